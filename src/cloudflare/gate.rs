@@ -50,7 +50,7 @@ impl Gate for EdgeGate {
             "idempotency_key": proof.key,
         });
         let signal = time_limit(CHECK_TIME_MAX);
-        let mut response = post(proof.url, headers, &body.to_string(), &signal).await.ok()?;
+        let mut response = post(proof.url, headers, body.to_string(), &signal).await.ok()?;
         let answer = read(&mut response, CHECK_BYTES_MAX).await?;
         let answer: serde_json::Value = serde_json::from_slice(&answer).ok()?;
         let passed = answer.get("success")?.as_bool()?;

@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use futures_util::StreamExt as _;
+use wasm_bindgen::JsValue;
 use web_sys::{RequestInit, RequestRedirect};
 use worker::{AbortSignal, Env, Fetch, Headers, Response};
 
@@ -47,9 +48,7 @@ impl Transport for DatabaseTransport {
         }
         set.map_err(|_| TransportError::Disconnected)?;
         let signal = time_limit(self.timeout);
-        let mut response = post(&url, headers, &body, &signal)
-            .await
-            .map_err(|_| failure(&signal))?;
+        let mut response = post(&url, headers, body, &signal).await.map_err(|_| failure(&signal))?;
         let status = response.status_code();
         match read(&mut response, DATABASE_ANSWER_BYTES_MAX).await {
             Some(body) => Ok(Reply { status, body }),
@@ -93,7 +92,7 @@ impl ProviderMailer {
             return MailAnswer::Disconnected;
         }
         let signal = time_limit(self.timeout);
-        let response = fetch(&url, method, headers, body, &signal).await;
+        let response = fetch(&url, method, headers, body.map(JsValue::from), &signal).await;
         mail_answer(response, &signal, bytes_max).await
     }
 }
@@ -125,8 +124,14 @@ fn failure(signal: &AbortSignal) -> TransportError {
     }
 }
 
-pub(super) async fn post(url: &str, headers: Headers, body: &str, signal: &AbortSignal) -> worker::Result<Response> {
-    fetch(url, "POST", headers, Some(body), signal).await
+/// A body that is given away is freed before the answer is waited for: it may have megabytes.
+pub(super) async fn post(
+    url: &str,
+    headers: Headers,
+    body: impl Into<JsValue>,
+    signal: &AbortSignal,
+) -> worker::Result<Response> {
+    fetch(url, "POST", headers, Some(body.into()), signal).await
 }
 
 /// Redirects are answers, not instructions: a body with personal data and a token goes to one address only.
@@ -134,7 +139,7 @@ async fn fetch(
     url: &str,
     method: &str,
     headers: Headers,
-    body: Option<&str>,
+    body: Option<JsValue>,
     signal: &AbortSignal,
 ) -> worker::Result<Response> {
     // The platform's own types: those of the library carry its caching and image options along.
@@ -142,7 +147,7 @@ async fn fetch(
     init.set_method(method);
     init.set_headers(&headers.0);
     if let Some(body) = body {
-        init.set_body(&body.into());
+        init.set_body(&body);
     }
     init.set_redirect(RequestRedirect::Manual);
     let request = web_sys::Request::new_with_str_and_init(url, &init)?;

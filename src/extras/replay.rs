@@ -237,7 +237,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 publish_count: 0,
                 not_before: None,
                 not_after: None,
-                letter: String::new(),
+                letter: "".into(),
                 attachments: [].into(),
                 letter_bytes: NO_LETTER_BYTES,
                 keys,

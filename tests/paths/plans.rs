@@ -141,6 +141,10 @@ impl Tour {
         .await;
         self.advance_to(10);
         bulk(&self.world, "campaign", "c", 2).await;
+        // A list that is refused is given up, and its mails go alone.
+        self.world.mailer.fault("refuse", 1);
+        self.tick_and_deliver().await;
+        self.advance_to(11);
         self.tick_and_deliver().await;
         self.advance_to(22);
         let asleep = bulk(&self.world, "campaign", "night", 1).await.remove(0);

@@ -5,10 +5,12 @@ use std::sync::Arc;
 use libsql::Value;
 use serde::Serialize;
 
+use super::identities::identities;
 use super::{send_secrets, tallies};
 use crate::db::extras::replays::Replay;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::lists::lists;
+use crate::db::query::json;
 use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -55,7 +57,7 @@ pub struct NewIntent {
     pub not_after: Option<i64>,
     /// The letter as JSON. It travels in a list of its own.
     #[serde(skip)]
-    pub letter: String,
+    pub letter: Arc<str>,
     /// Its length, with that of its attachments.
     pub letter_bytes: usize,
     /// The attachments as JSON, in their order. They travel in lists of their own.
@@ -184,7 +186,7 @@ pub(in crate::db) async fn record_with(
         position: usize,
         body: &'a str,
     }
-    let list = Value::Text(serde_json::json!(intents).to_string());
+    let list = identities(intents);
     let recorded = || intents.iter().filter(|intent| intent.again == 0);
     let letters = lists(
         recorded()
@@ -217,7 +219,12 @@ pub(in crate::db) async fn record_with(
     let (guards_end, has_business) = (statements.len(), business.is_some());
     let batch = replay.map_or(Value::Null, |replay| Value::Text(replay.batch.to_owned()));
     statements.extend([
-        query!("accept/record_mails", intents = &list, now = now, replay = &batch),
+        query!(
+            "accept/record_mails",
+            intents = json(&intents),
+            now = now,
+            replay = &batch
+        ),
         query!("accept/record_keys", intents = &list),
     ]);
     statements.extend(

@@ -1,5 +1,6 @@
 //! Recording what is owed, once.
 
+mod identities;
 pub mod intake;
 pub mod known;
 pub(in crate::db) mod send_secrets;

@@ -16,30 +16,40 @@ pub struct Change {
     /// The mail.
     pub id: String,
     /// The attempt that is closed, where one was to be opened.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub attempt: Option<String>,
     /// How it ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub outcome: Option<Outcome>,
     /// The provider's HTTP status, where one arrived.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub http_status: Option<u16>,
     /// The proof that the provider has accepted the mail.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub message_id: Option<String>,
     /// Where the mail goes.
     pub status: Status,
     /// Why; a code of ours.
     pub cause: &'static str,
     /// What went wrong, where something did; a code of ours.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<&'static str>,
     /// For `dead_letter`: whose.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub dead_class: Option<&'static str>,
     /// For `retry`: when (Unix ms).
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub next_attempt_at: Option<i64>,
     /// For `retry`: when the relay looks (Unix ms); later than the above where the queue still holds a message.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
     /// 1 where this counts against the family's limit.
     pub burns: u8,
     /// The version of the template that could not be rendered; a later one is tried again.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub template_version: Option<&'static str>,
     /// Why the frozen request of the mail is given up, where it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
     /// Whether its call went to a provider that sends its family no more: it says nothing about the family's pauses.
     #[serde(skip)]
@@ -56,39 +66,47 @@ pub enum GivesUp {
     Refused,
 }
 
-/// How many statements [`statements`] begins with until it reads where the mails stand.
-const STANDING_AT: usize = 6;
-
-/// The statements that write these changes; none where there are none. They come first in their transaction.
+/// The statements that write these changes, and where among them it is read how the mails stand then. They come first in their
+/// transaction. Each gets only the changes that it is about, and is left out where there are none.
 ///
 /// Repeatable: attempts close once by their own id, an accepted id is written where there is none, every other move names the
 /// claim, and what is returned is read afresh.
-pub(in crate::db) fn statements(token: &str, now: Millis, changes: &[Change]) -> Vec<Statement> {
-    if changes.is_empty() {
-        return Vec::new();
+pub(in crate::db) fn statements(token: &str, now: Millis, changes: &[Change]) -> (Vec<Statement>, Option<usize>) {
+    let those = |is_meant: fn(&Change) -> bool| {
+        let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
+        (!meant.is_empty()).then(|| json(&meant))
+    };
+    let Some(all) = those(|_| true) else {
+        return (Vec::new(), None);
+    };
+    let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
+    let mut statements = vec![query!("deliver/close_attempts", changes = &all, now = now)];
+    if let Some(accepted) = &accepted {
+        statements.extend([
+            query!("deliver/accept", changes = accepted, now = now),
+            query!("deliver/accept_conflict", changes = accepted, now = now),
+            query!("deliver/second_mail", changes = accepted, now = now),
+        ]);
     }
+    if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
+        statements.push(query!("deliver/change", changes = others, token = token, now = now));
+    }
+    if let Some(given_up) = those(|change| change.gives_up.is_some()) {
+        statements.push(query!("deliver/give_up", changes = given_up, now = now));
+    }
+    let standing_at = statements.len();
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
-    let list = json(&changes);
-    let mut statements = vec![
-        query!("deliver/close_attempts", changes = &list, now = now),
-        query!("deliver/accept", changes = &list, now = now),
-        query!("deliver/accept_conflict", changes = &list, now = now),
-        query!("deliver/second_mail", changes = &list, now = now),
-        query!("deliver/change", changes = &list, token = token, now = now),
-        query!("deliver/give_up", changes = &list, now = now),
-        standing::of(&ids, token, now),
-    ];
-    statements.extend(crate::db::outcome::receipts::joined_by(&list, now));
-    statements.push(query!("deliver/lift_pauses", changes = &list, token = token));
-    statements
+    statements.push(standing::of(&ids, token, now));
+    if let Some(accepted) = &accepted {
+        statements.extend(crate::db::outcome::receipts::joined_by(accepted, now));
+    }
+    statements.push(query!("deliver/lift_pauses", changes = all, token = token));
+    (statements, Some(standing_at))
 }
 
 /// Reads the answer to [`statements`]: where the mails stand now.
-pub(in crate::db) fn read(results: &[Rows], changes: &[Change]) -> Result<Vec<MailState>, DatabaseError> {
-    if changes.is_empty() {
-        return Ok(Vec::new());
-    }
-    rows_at(results, STANDING_AT)
+pub(in crate::db) fn read(results: &[Rows], standing_at: Option<usize>) -> Result<Vec<MailState>, DatabaseError> {
+    standing_at.map_or(Ok(Vec::new()), |at| rows_at(results, at))
 }
 
 /// What follows for the pauses when a claim has given mails back. Last in its transaction: a pause that begins in it keeps its

@@ -179,7 +179,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
     let changed = request.changes.iter().map(|change| change.id.as_str());
     let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
-    let mut statements = change::statements(token, now, request.changes);
+    let (mut statements, standing_at) = change::statements(token, now, request.changes);
     statements.push(query!(
         "deliver/freeze",
         mails = &mails,
@@ -223,7 +223,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let results = database.run(Transaction::repeatable_write(statements)).await?;
     Ok(Opened {
         attempts: rows_at(&results, opened_at)?,
-        changed: change::read(&results, request.changes)?,
+        changed: change::read(&results, standing_at)?,
         standings: rows_at(&results, opened_at.saturating_add(1))?,
     })
 }

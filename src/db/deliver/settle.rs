@@ -62,7 +62,7 @@ pub async fn settle(
         begun: u8,
     }
     row!(Begun { begun });
-    let mut statements = change::statements(token, now, changes);
+    let (mut statements, standing_at) = change::statements(token, now, changes);
     let begun_at = statements.len().saturating_add(1);
     if let Some(pause) = pause {
         statements.extend([
@@ -94,7 +94,7 @@ pub async fn settle(
         }
     };
     Ok(Settled {
-        standings: change::read(&results, changes)?,
+        standings: change::read(&results, standing_at)?,
         pause,
     })
 }

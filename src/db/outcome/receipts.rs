@@ -210,20 +210,16 @@ fn consequences(now: &Value) -> [Statement; 3] {
     ]
 }
 
-/// What each kind of news means for `delivery`: JSON array of `{news, word, rank, worse}`.
+/// What each kind of event means for `delivery`: JSON object of `{word, rank, worse}` by the kind.
 fn ranks() -> Value {
     static RANKS: OnceLock<String> = OnceLock::new();
     let text = RANKS.get_or_init(|| {
-        let list: Vec<_> = EventKind::ALL
-            .iter()
-            .map(|news| {
-                let worse = if news.is_worse() { news.rank() } else { 0 };
-                serde_json::json!({
-                    "news": news.as_str(), "word": news.delivery(), "rank": news.rank(), "worse": worse,
-                })
-            })
-            .collect();
-        serde_json::Value::Array(list).to_string()
+        let ranks = EventKind::ALL.iter().map(|kind| {
+            let worse = if kind.is_worse() { kind.rank() } else { 0 };
+            let rank = serde_json::json!({ "word": kind.delivery(), "rank": kind.rank(), "worse": worse });
+            (kind.as_str(), rank)
+        });
+        ranks.collect::<serde_json::Value>().to_string()
     });
     Value::Text(text.clone())
 }

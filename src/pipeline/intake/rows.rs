@@ -242,7 +242,7 @@ fn new_intent(config: &Config, intent: &Intent, opening: Opening, id: String, no
         not_before: not_before.map(Millis::get),
         not_after: intent.window.closes.map(Millis::get),
         letter_bytes: letter.len().saturating_add(room).saturating_add(attachment_bytes),
-        letter,
+        letter: letter.into(),
         attachments: attachments.into(),
         keys,
         send_id: intent

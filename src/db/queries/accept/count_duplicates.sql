@@ -1,12 +1,13 @@
 -- A row is new where it has the id that was chosen for it.
 INSERT INTO tallies (name, family, value, request)
+WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
 SELECT page.name, page.family, sum(page.times), :intents ->> '$[0].id'
 FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
     WHEN o.id IS NOT NULL OR EXISTS (
       SELECT 1 FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') THEN 'duplicate'
     ELSE 'send_id_duplicate' END AS name,
     j.value ->> 'family' AS family, (j.value ->> 'copies') + (o.id IS NULL) AS times
-  FROM json_each(:intents) j LEFT JOIN outbox o ON o.id = j.value ->> 'id'
+  FROM intents j LEFT JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE (o.id IS NULL OR (j.value ->> 'copies') > 0)
     AND NOT (j.value ->> 'contradicts'
         AND NOT EXISTS (
@@ -19,13 +20,13 @@ FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
               WHERE s.value ->> 'secret_id' = before.fingerprint_secret_id
                 AND s.value ->> 'fingerprint' <> before.fingerprint)))
   UNION ALL SELECT 'shadow_recipient_suppressed', o.family, 1
-  FROM json_each(:intents) j JOIN outbox o ON o.id = j.value ->> 'id'
+  FROM intents j CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed'
     AND EXISTS (SELECT 1 FROM suppressions s
       WHERE s.recipient_hash = o.recipient_hash AND s.family IN ('*', o.family) AND s.lifted_at IS NULL
         AND (s.until IS NULL OR s.until > :now))
-  UNION ALL SELECT 'shadow_window_closed', o.family, 1 FROM json_each(:intents) j
-    JOIN outbox o ON o.id = j.value ->> 'id'
+  UNION ALL SELECT 'shadow_window_closed', o.family, 1 FROM intents j
+    CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now) AS page
 WHERE true
 GROUP BY page.name, page.family

@@ -4,6 +4,7 @@
 INSERT INTO outbox (id, family, template, revision, fingerprint, fingerprint_version, fingerprint_secret_id,
   recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes,
   created_at, updated_at, settled_at, send_id, replay_batch, priority, bulk, domain_hash)
+WITH intents AS MATERIALIZED (SELECT key, value FROM json_each(:intents))
 SELECT j.value ->> 'id', j.value ->> 'family', j.value ->> 'template', j.value ->> 'revision',
   j.value ->> 'fingerprint', j.value ->> 'fingerprint_version', j.value ->> 'fingerprint_secret_id',
   j.value ->> 'recipient_hash',
@@ -11,19 +12,19 @@ SELECT j.value ->> 'id', j.value ->> 'family', j.value ->> 'template', j.value -
   j.value ->> 'relay_at', j.value ->> 'not_before', j.value ->> 'not_after', j.value ->> 'letter_bytes', :now, :now,
   CASE WHEN j.value ->> 'status' IN ('shadowed', 'expired', 'external') THEN :now END, j.value ->> 'send_id', :replay,
   j.value ->> 'priority', j.value ->> 'bulk', j.value ->> 'domain_hash'
-FROM json_each(:intents) j
+FROM intents j
 WHERE NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k
   JOIN intent_keys known ON known.key = k.value ->> 'key')
   AND NOT j.value ->> 'again'
   AND (j.value ->> 'send_id' IS NULL
-      OR j.key IN (SELECT min(h.key) FROM json_each(:intents) h
+      OR j.key IN (SELECT min(h.key) FROM intents h
         WHERE h.value ->> 'send_id' IS NOT NULL
           AND NOT EXISTS (
             SELECT 1 FROM json_each(h.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key')
           AND NOT EXISTS (
             SELECT 1 FROM outbox named WHERE named.send_id = h.value ->> 'send_id' AND named.relay_at IS NOT NULL)
           AND h.value ->> 'send_id' NOT IN (
-            SELECT own.send_id FROM json_each(:intents) s JOIN outbox own ON own.id = s.value ->> 'id'
+            SELECT own.send_id FROM intents s JOIN outbox own ON own.id = s.value ->> 'id'
             WHERE own.send_id IS NOT NULL)
         GROUP BY h.value ->> 'send_id', h.value ->> 'relay_at' IS NULL))
 ORDER BY j.key

@@ -5,5 +5,5 @@ UPDATE outbox SET
   lone_claim = 0,
   next_attempt_at = NULL, relay_at = NULL, updated_at = :now
 FROM json_each(:changes) c
-WHERE outbox.id = c.value ->> 'id' AND c.value ->> 'outcome' = 'accepted' AND outbox.provider_message_id IS NULL
+WHERE outbox.id = c.value ->> 'id' AND outbox.provider_message_id IS NULL
   AND outbox.status <> 'unknown'

@@ -15,6 +15,5 @@ FROM (SELECT o.id, iif(o.doubts > 0 AND c.value ->> 'status' <> 'retry', 'unknow
     c.value ->> 'next_attempt_at' AS next_attempt_at, c.value ->> 'relay_at' AS relay_at,
     c.value ->> 'burns' AS burns, c.value ->> 'template_version' AS template_version,
     EXISTS (SELECT 1 FROM attempts a WHERE a.id = c.value ->> 'attempt') AS was_opened
-  FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'
-  WHERE c.value ->> 'outcome' IS NOT 'accepted') AS change
+  FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change
 WHERE outbox.id = change.id AND outbox.claim_token = :token

@@ -12,7 +12,7 @@ UPDATE outbox SET
     ELSE substr(idempotency_key, 1, instr(idempotency_key, '.') - 1) || '.' || :now || '-' || resend END
 FROM (SELECT o.request_id, max(c.value ->> 'gives_up' = 'refused') AS was_refused
   FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'
-  WHERE c.value ->> 'gives_up' IS NOT NULL AND o.updated_at = :now AND o.cause = c.value ->> 'cause'
+  WHERE o.updated_at = :now AND o.cause = c.value ->> 'cause'
   GROUP BY o.request_id) AS given_up
 WHERE outbox.request_id = given_up.request_id AND outbox.settled_at IS NULL
   AND NOT EXISTS (SELECT 1 FROM outbox m

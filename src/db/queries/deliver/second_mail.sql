@@ -3,5 +3,5 @@
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT o.id, o.status, o.status, 'duplicate_seen', :now
 FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'
-WHERE c.value ->> 'outcome' = 'accepted' AND o.provider_message_id <> c.value ->> 'message_id'
+WHERE o.provider_message_id <> c.value ->> 'message_id'
   AND NOT EXISTS (SELECT 1 FROM events e WHERE e.outbox_id = o.id AND e.cause = 'duplicate_seen')

@@ -9,7 +9,7 @@ FROM (SELECT r.outbox_id AS id, r.at, r.detail, k.value ->> 'word' AS word, k.va
     row_number() OVER (
       PARTITION BY r.outbox_id ORDER BY k.value ->> 'worse' DESC, r.at DESC, k.value ->> 'rank' DESC) AS place
   FROM receipts r JOIN outbox o ON o.id = r.outbox_id AND o.provider_message_id = r.message_id
-    JOIN json_each(:ranks) k ON k.value ->> 'news' = r.news
+    CROSS JOIN json_each(:ranks) k ON k.key = r.news
   WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL) AS news
 WHERE outbox.id = news.id AND news.place = 1 AND outbox.status = 'sent'
   AND outbox.id IN (SELECT r.outbox_id FROM receipts r WHERE r.outbox_id IS NOT NULL AND r.processed_at IS NULL)

@@ -10,5 +10,6 @@ WHERE seq IN (SELECT o.seq FROM json_each(:known_templates) k
     AND (o.template_version IS NULL OR o.template_version <> k.value ->> 'version')
     AND (o.template IS NOT NULL OR o.cause = 'outbox_id_unclaimed')
     AND o.updated_at <= :dead_since
+  WHERE EXISTS (SELECT 1 FROM outbox WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '')
   LIMIT :rows_max)
 RETURNING id

@@ -1,0 +1,63 @@
+//! What statements need to tell whether an intent is known. The engine reads a whole item of a list for each member that it is
+//! asked for, so only the statement that inserts the rows gets all members.
+
+use libsql::Value;
+use serde::Serialize;
+
+use super::intake::{NewIntent, NewKey};
+use crate::db::query::json;
+use crate::mail::status::Status;
+
+/// Members of [`NewIntent`]. One that is left out reads as NULL.
+#[derive(Serialize)]
+struct Identity<'a> {
+    id: &'a str,
+    keys: &'a [NewKey],
+    family: &'a str,
+    status: Status,
+    fingerprint_version: u32,
+    copies: u32,
+    contradicts: u8,
+    #[serde(flatten)]
+    send: Option<Named<'a>>,
+    #[serde(flatten)]
+    secret: Option<WithSecret<'a>>,
+}
+
+/// Of an intent that names its send.
+#[derive(Serialize)]
+struct Named<'a> {
+    send_id: &'a str,
+    relay_at: Option<i64>,
+}
+
+/// Of an intent whose mail can have a secret.
+#[derive(Serialize)]
+struct WithSecret<'a> {
+    facts: &'a [String],
+    recipient_hash: &'a str,
+    secret: Option<&'a str>,
+}
+
+/// The argument `:intents` of an intake's statements.
+pub(super) fn identities(intents: &[NewIntent]) -> Value {
+    let list = intents.iter().map(|intent| Identity {
+        id: &intent.id,
+        keys: &intent.keys,
+        family: &intent.family,
+        status: intent.status,
+        fingerprint_version: intent.fingerprint_version,
+        copies: intent.copies,
+        contradicts: intent.contradicts,
+        send: intent.send_id.as_deref().map(|send_id| Named {
+            send_id,
+            relay_at: intent.relay_at,
+        }),
+        secret: (!intent.facts.is_empty()).then(|| WithSecret {
+            facts: &intent.facts,
+            recipient_hash: &intent.recipient_hash,
+            secret: intent.secret.as_deref(),
+        }),
+    });
+    json(&list.collect::<Vec<_>>())
+}
