@@ -16,10 +16,13 @@
 //!    *linked* where there are new ones (one transaction); dead before it, the next tick does it. The tick after a day
 //!    is over *reckons* the day instead: it counts in one transaction and writes in another. Dead before the second, the
 //!    next tick does it. Where the day cannot be reckoned, the lines are linked all the same.
-//! 5. *Look-up* of an unknown row, where a key is configured that may read (see [`crate::pipeline::reconcile`]). Last, because
-//!    nothing waits for them. Dead in them: the rows are due again ten minutes later.
+//! 5. *Look-up* of an unknown row, where a key is configured that may read (see [`crate::pipeline::reconcile`]).
+//!    Dead in it: the row is due again ten minutes later.
+//! 6. *Prune* what step 4 left, one transaction after the other. Dead after one: the next tick goes on.
 //!
 //! Two ticks may overlap: a reserved row is in nobody else's page.
+
+mod upkeep;
 
 use core::pin::pin;
 use core::time::Duration;
@@ -30,7 +33,6 @@ use serde_json::json;
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::operate::operator_log::link_lines;
-use crate::db::outcome::look_up::due;
 use crate::db::outcome::reconciliations::reckon;
 use crate::db::relay::kept_back::Sender;
 use crate::db::relay::publish::{PageRequest, reserve_page};
@@ -41,21 +43,20 @@ use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, looked_at};
 use crate::pipeline::letterbox::{Which, adopt_letters};
 use crate::pipeline::publish::publish_page;
-use crate::pipeline::reconcile::{self, Asked};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
 /// Pages of one tick: 100 × 100 rows is more than two ticks of any pace we know; what remains is reported.
 const PAGES_MAX: usize = 100;
 /// A tick stops opening pages after this long, so that it ends before the next but one begins.
-const TICK_TIME_MAX: Duration = Duration::from_secs(50);
+const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 /// Requests to the database and the queue that a page of up to a hundred rows needs: reserve, send, mark.
 const PAGE_SUBREQUESTS: u32 = 3;
 /// How long a tick waits for room where more bulk mails could go than may be admitted at once. At the highest pace that we know,
 /// a thousand mails a second, a fifth of them is sent meanwhile.
 const ROOM_WAIT: Duration = Duration::from_secs(2);
-/// A tick waits for room until then, so that look-ups have some time, too.
-const ROOM_TIME_MAX: Duration = Duration::from_secs(45);
+/// A tick waits for room until then: what is admitted lasts until the next tick at that pace, and look-ups have some time, too.
+const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
 /// What ended a tick that waited for room; the next one goes on.
 const BULK_WAITS: &str = "bulk_mails_wait";
 /// Requests that are kept for the end of a tick: the queue's own figures, the record and one repetition of it, alarms that
@@ -72,15 +73,6 @@ const BULK_ROWS_MAX: usize = 1_000;
 const REPUBLISH_BASE_MS: i64 = 30_000;
 /// The longest such wait: an outage's end is noticed within a quarter of an hour.
 const REPUBLISH_CAP_MS: i64 = 900_000;
-/// Unknown rows that one tick looks up at most: they wait for days as it is, and mails need the pace.
-const LOOK_UP_ROWS_MAX: u32 = 1;
-/// Calls of such a look-up at most. So many slots of the pace are kept from mails each minute while unknown rows are due:
-/// at one call a second a tenth of it. Five pages and their one candidate fit; for more, a person may ask.
-const LOOK_UP_CALLS_MAX: u32 = 6;
-/// Requests to the database that look-ups need: which are due, begin, finish, and one repetition.
-const LOOK_UP_SUBREQUESTS: u32 = 4;
-/// With fewer calls than a page and a mail, a look-up can find nothing.
-const LOOK_UP_CALLS_MIN: u32 = 2;
 /// How long the queue may take to say what it holds.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
 /// What a tick did.
@@ -170,9 +162,13 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
         }
     }
     let refused = broker_error.map(|error| error.code());
-    let unused = finish(world, broker, config, &mut tick, refused).await;
+    let (unused, more_to_prune) = finish(world, broker, config, &mut tick, refused).await;
     let requests_left = requests_left.saturating_add(unused);
-    look_ups(world, config, began.plus(TICK_TIME_MAX), requests_left).await;
+    let ends_at = began.plus(TICK_TIME_MAX);
+    upkeep::look_ups(world, config, ends_at, requests_left).await;
+    if more_to_prune {
+        upkeep::prune_rest(world, config, ends_at, requests_left).await;
+    }
     tick
 }
 
@@ -195,51 +191,14 @@ async fn adopt<W: World>(world: &W, broker: &impl Broker, config: &Config, tick:
     }
 }
 
-/// Asks the provider about the next unknown rows, within the time and the requests that the tick has left.
-async fn look_ups<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
-    let now = world.clock().now();
-    let calls = requests_left.saturating_sub(LOOK_UP_SUBREQUESTS) / LOOK_UP_ROWS_MAX;
-    let calls_max = calls.min(LOOK_UP_CALLS_MAX);
-    let readable = config.credentials.readable();
-    if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
-        return;
-    }
-    let asked = Asked {
-        order: None,
-        calls_max,
-        ends_at,
-    };
-    let looked_up = match due(
-        world.database(),
-        now,
-        LOOK_UP_ROWS_MAX,
-        reconcile::LOOK_UPS_MAX,
-        &readable,
-    )
-    .await
-    {
-        Ok(rows) if rows.is_empty() => return,
-        Ok(rows) => {
-            let ids: Vec<&str> = rows.iter().map(String::as_str).collect();
-            reconcile::look_up(world, config, &ids, &asked).await.map(|_| ())
-        }
-        Err(error) => Err(error),
-    };
-    if let Err(error) = looked_up {
-        world
-            .log()
-            .note(Level::Warn, "look_up_failed", &[("error", Field::Code(error.code()))]);
-    }
-}
-
-/// Ends the tick. Returns how many of the requests that are kept for it it did not need.
+/// Ends the tick. Returns how many of the requests that are kept for it it did not need, and whether more is to be pruned.
 async fn finish<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
     tick: &mut Tick,
     broker_error: Option<&'static str>,
-) -> u32 {
+) -> (u32, bool) {
     // Whatever the queue says of itself, the tick is recorded.
     let backlog = match select(pin!(broker.backlog()), pin!(world.clock().sleep(BACKLOG_TIME_MAX))).await {
         Either::Left((backlog, _)) => backlog,
@@ -264,6 +223,7 @@ async fn finish<W: World>(
         },
     };
     let recorded: Result<TickSeen, DatabaseError> = record_tick(world.database(), now, &record).await;
+    let more_to_prune = recorded.as_ref().is_ok_and(|seen| seen.more_to_prune);
     let mut unused = 0;
     match recorded {
         Ok(seen) => {
@@ -289,7 +249,7 @@ async fn finish<W: World>(
         Err(error) => tick.stopped_by = Some(error.code()),
     }
     note_tick(world, tick);
-    unused
+    (unused, more_to_prune)
 }
 
 /// The tick's own line in the log.

@@ -437,7 +437,8 @@ async fn no_statement_walks_a_table_that_grows() {
 /// Rows that the engine visited for an intake, a batch, a tick that publishes one mail, and a click on "unsubscribe", beside
 /// so many mails: half of them are sent and are the same person's, the others wait for next year.
 async fn cost(others: i64) -> [u64; 4] {
-    let world = TestWorld::new().await;
+    // The sent ones are past their retention: with so few requests, a tick prunes the same number of them in both worlds.
+    let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "20")])).await;
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
     let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)

@@ -6,7 +6,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::support::{
-    PRODUCER, TestWorld, Wire, event, hear, look, message_ids, notice_with_key, order, post_event, refusal, text,
+    PRODUCER, TestWorld, Wire, copy_rows, event, hear, look, message_ids, notice_with_key, order, post_event, refusal,
+    text,
 };
 
 const DAY: Duration = Duration::from_secs(86_400);
@@ -307,4 +308,28 @@ async fn after_the_retention_the_words_are_gone_and_a_second_mail_is_still_preve
         "heard"
     );
     assert_eq!(world.intent(&ids[0]).await["delivery"], "complained");
+}
+
+#[tokio::test]
+async fn a_tick_removes_as_many_old_letters_as_its_requests_allow() {
+    let mut world = TestWorld::new().await;
+    world.notices(1).await;
+    world.deliver().await;
+    copy_rows(
+        &world,
+        "outbox",
+        "'id', 'idempotency_key', 'provider_message_id'",
+        1_049,
+    )
+    .await;
+    copy_rows(&world, "letters", "'outbox_id'", 1_049).await;
+    world.clock.advance(8 * DAY);
+    let letters = async |world: &TestWorld| world.sql("SELECT outbox_id FROM letters", vec![]).await.len();
+
+    world.config.timing.subrequest_budget = 20;
+    world.tick().await;
+    assert_eq!(letters(&world).await, 750, "two requests were left for it");
+    world.config.timing.subrequest_budget = 50;
+    world.tick().await;
+    assert_eq!(letters(&world).await, 0);
 }

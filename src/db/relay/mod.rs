@@ -1,6 +1,6 @@
 //! What waits for the queue, and what each tick of the schedule does.
 
 pub mod kept_back;
-pub(in crate::db) mod prune;
+pub mod prune;
 pub mod publish;
 pub mod tick;

@@ -5,21 +5,44 @@
 //! goes once it has been decided about for as long; what waits for a person stays, but an event of the provider, which names
 //! people, loses its body after the same time.
 
+use crate::db::guard::{guarded, schema_guard};
 use crate::mail::time::Millis;
-use crate::ports::database::Statement;
+use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
 
-/// Rows that one tick prunes at most: it drains 144,000 rows a day, and never delays a publication.
+/// Rows that one transaction prunes at most: other writers wait for it, and each row may have megabytes of attachments.
 const ROWS_MAX: i64 = 100;
-/// Receipts that one tick prunes at most: a mail has several.
+/// Receipts that one transaction prunes at most: a mail has several.
 const RECEIPTS_MAX: i64 = 1_000;
-/// Closed entries of the unreadable input that one tick prunes at most: ten orders that discard as many as one may.
+/// Closed entries of the unreadable input that one transaction prunes at most: ten orders that discard as many as one may.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
-/// Unreadable events that lose their bodies in one tick at most: a body has up to 64 KiB.
+/// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
 const PARKED_BODIES_MAX: i64 = 200;
 /// How long an order's id is known, in ms: whoever repeats an order does so at once, and a session ends after eight hours.
 const ORDER_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
 const GRAVE_NEWS_MS: i64 = 90 * 86_400_000;
+
+/// The places among [`statements`] of those that count the pruned rows and receipts, each with its limit.
+const COUNTED: [(usize, i64); 2] = [(5, ROWS_MAX), (6, RECEIPTS_MAX)];
+
+/// "Prune the next rows." Returns whether more may be due.
+///
+/// # Errors
+/// [`DatabaseError`]; the next tick goes on.
+pub async fn prune(database: &impl Database, now: Millis, settled_until: Millis) -> Result<bool, DatabaseError> {
+    let mut all = vec![schema_guard()];
+    all.extend(statements(now, settled_until));
+    let results = database.run(Transaction::write(all)).await.map_err(guarded)?;
+    Ok(has_more(&results, 1))
+}
+
+/// Whether the [`statements`] that begin at this place pruned as much as they may.
+pub(super) fn has_more(results: &[Rows], begins_at: usize) -> bool {
+    COUNTED.iter().any(|(place, limit)| {
+        let pruned = results.get(begins_at.saturating_add(*place));
+        pruned.is_some_and(|pruned| pruned.affected >= limit.unsigned_abs())
+    })
+}
 
 /// The statements that prune the next rows which were settled at or before `settled_until`. They belong into one
 /// transaction, in this order: the last one takes the rows out of the page of all.

@@ -33,6 +33,8 @@ pub struct TickRecord<'a> {
 pub struct TickSeen {
     /// Rows that need no admission and are still due, counted up to 1000.
     pub remaining: i64,
+    /// Whether more rows may be past their retention.
+    pub more_to_prune: bool,
     /// Whether a day waits to be reckoned.
     pub day_is_over: bool,
     /// Alarms that must be said now, and those that the other system has not taken yet.
@@ -78,6 +80,7 @@ pub async fn record_tick(
         rows_max = BUCKETS_MAX
     ));
     statements.extend(crate::db::outcome::receipts::joined_late(now));
+    let prune_at = statements.len();
     statements.extend(super::prune::statements(now, tick.prune_settled_until));
     statements.push(crate::db::operate::pauses::woken(
         Value::Null,
@@ -99,6 +102,7 @@ pub async fn record_tick(
     let (alarms, over) = crate::db::watch::alarms::told(&results, alarms_at, now)?;
     let day_is_over = results.get(day_at).is_some_and(|day| !day.rows.is_empty());
     Ok(TickSeen {
+        more_to_prune: super::prune::has_more(&results, prune_at),
         day_is_over,
         alarms,
         over,

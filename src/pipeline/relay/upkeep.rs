@@ -1,0 +1,73 @@
+//! What a tick does with the time and the requests that it has left. No mail waits for it.
+
+use crate::config::Config;
+use crate::db::outcome::look_up::due;
+use crate::db::relay::prune::prune;
+use crate::mail::time::Millis;
+use crate::pipeline::reconcile::{self, Asked};
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
+
+/// Unknown rows that one tick looks up at most: they wait for days as it is, and mails need the pace.
+const LOOK_UP_ROWS_MAX: u32 = 1;
+/// Calls of such a look-up at most. So many slots of the pace are kept from mails each minute while unknown rows are due:
+/// at one call a second a tenth of it. Five pages and their one candidate fit; for more, a person may ask.
+const LOOK_UP_CALLS_MAX: u32 = 6;
+/// Requests to the database that look-ups need: which are due, begin, finish, and one repetition.
+const LOOK_UP_SUBREQUESTS: u32 = 4;
+/// With fewer calls than a page and a mail, a look-up can find nothing.
+const LOOK_UP_CALLS_MIN: u32 = 2;
+
+/// Asks the provider about the next unknown rows, within the time and the requests that the tick has left.
+pub(super) async fn look_ups<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
+    let now = world.clock().now();
+    let calls = requests_left.saturating_sub(LOOK_UP_SUBREQUESTS) / LOOK_UP_ROWS_MAX;
+    let calls_max = calls.min(LOOK_UP_CALLS_MAX);
+    let readable = config.credentials.readable();
+    if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
+        return;
+    }
+    let asked = Asked {
+        order: None,
+        calls_max,
+        ends_at,
+    };
+    let looked_up = match due(
+        world.database(),
+        now,
+        LOOK_UP_ROWS_MAX,
+        reconcile::LOOK_UPS_MAX,
+        &readable,
+    )
+    .await
+    {
+        Ok(rows) if rows.is_empty() => return,
+        Ok(rows) => {
+            let ids: Vec<&str> = rows.iter().map(String::as_str).collect();
+            reconcile::look_up(world, config, &ids, &asked).await.map(|_| ())
+        }
+        Err(error) => Err(error),
+    };
+    if let Err(error) = looked_up {
+        world
+            .log()
+            .note(Level::Warn, "look_up_failed", &[("error", Field::Code(error.code()))]);
+    }
+}
+
+/// Prunes until nothing is past its retention, with the requests that look-ups can't have taken.
+pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
+    for _ in LOOK_UP_SUBREQUESTS + LOOK_UP_CALLS_MAX..requests_left {
+        let now = world.clock().now();
+        if now >= ends_at {
+            return;
+        }
+        match prune(world.database(), now, now.minus(config.timing.retention)).await {
+            Ok(true) => {}
+            Ok(false) => return,
+            Err(error) => {
+                let fields = [("error", Field::Code(error.code()))];
+                return world.log().note(Level::Warn, "prune_failed", &fields);
+            }
+        }
+    }
+}
