@@ -6,20 +6,19 @@ import { ensureNodeModules } from './lib/npm.mjs';
 import { pinnedNode, root } from './lib/paths.mjs';
 import { overlay } from './lib/run.mjs';
 import { Failure, main } from './lib/say.mjs';
-import { OPTIMISED } from './lib/simulation.mjs';
 import { buildWorker } from './lib/worker-build.mjs';
 
 await main(async () => {
   await ensureNodeModules();
   await buildWorker();
   const isGrowth = process.argv.includes('growth');
-  if (isGrowth) await shown('cargo', ['bench', '--locked', '--profile', 'dev', '--features', 'cli', '--bench', 'growth'], OPTIMISED);
-  await shown(pinnedNode, ['--disable-warning=ExperimentalWarning', join(root, 'benches', 'main.ts'), ...(isGrowth ? ['backlog'] : [])]);
+  if (isGrowth) await shown('cargo', ['bench', '--locked', '--profile', 'long', '--features', 'cli', '--bench', 'growth']);
+  await shown(pinnedNode, ['--disable-warning=ExperimentalWarning', join(root, 'benches', 'main.ts'), ...process.argv.slice(2)]);
 });
 
 /** Runs a program with this terminal as its own; fails where it does. */
-async function shown(program, args, env = {}) {
-  const child = spawn(program, args, { cwd: root, env: overlay(env), stdio: 'inherit' });
+async function shown(program, args) {
+  const child = spawn(program, args, { cwd: root, env: overlay({}), stdio: 'inherit' });
   const code = await new Promise((resolve, reject) => {
     child.on('error', reject);
     child.on('close', resolve);

@@ -10,12 +10,6 @@ import { Failure, sayPart } from './say.mjs';
 /** Output of cargo's build messages: one line of JSON for each crate. */
 const MESSAGES_CHARS_MAX = 50_000_000;
 
-/**
- * How the program is compiled for runs of many minutes. It makes them 2.6 times as fast, and takes longer to compile than
- * a thousand seeds to run. Incremental builds and lines for debuggers would undo it.
- */
-export const OPTIMISED = { CARGO_INCREMENTAL: '0', CARGO_PROFILE_DEV_OPT_LEVEL: '2', CARGO_PROFILE_DEV_DEBUG: '0' };
-
 /** What the binary is told: the words as they are; without any, a thousand seeds. */
 export function simulationWords(words) {
   return words.length === 0 || words[0].startsWith('--') && words[0] !== '--help' ? ['seeds', ...words] : words;
@@ -24,15 +18,15 @@ export function simulationWords(words) {
 /** Builds the binary where anything changed, as the other tests are built or optimised: `{ program, ms, compiled }`. */
 export async function buildSimulation({ optimised = false } = {}) {
   await ensureRust();
-  // The database engine is most of the first build; other tests have it, too.
-  const libraries = join(nativeTargetDir, 'debug', 'deps');
+  // The database engine is most of the first build.
+  const libraries = join(nativeTargetDir, optimised ? 'long' : 'debug', 'deps');
   const first = !existsSync(libraries) || !readdirSync(libraries).some((name) => name.startsWith('librusqlite'));
   if (first) sayPart('build', 'compiling the simulation (about 4 min, most of it the embedded database engine)');
   const args = ['test', '--locked', '--features', 'cli', '--test', 'simulation', '--no-run', '--message-format=json-render-diagnostics'];
+  if (optimised) args.push('--profile', 'long');
   const { stdout, stderr, ms } = await mustRun('cargo test --no-run', 'cargo', args, {
     label: 'cargo build',
     about: first ? '4 min' : optimised ? '3 min' : '30 s',
-    env: optimised ? OPTIMISED : {},
     outputCharsMax: MESSAGES_CHARS_MAX,
     explain: (said) =>
       looksOffline(said) ? 'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.' : undefined,

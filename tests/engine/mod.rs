@@ -34,7 +34,7 @@ pub fn open() -> Connection {
     // Plans do not depend on the values that are bound: otherwise every new value would compile the text again.
     connection
         .set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_QPSG, true)
-        .and_then(|_| connection.execute_batch("PRAGMA foreign_keys = ON"))
+        .and_then(|_| connection.execute_batch("PRAGMA page_size = 4096; PRAGMA foreign_keys = ON"))
         .expect("the engine has these settings");
     connection
 }

@@ -3,10 +3,7 @@
 use std::borrow::Cow;
 use std::cell::RefCell;
 use std::collections::hash_map::Entry;
-use std::collections::{BTreeMap, HashMap};
-use std::rc::Rc;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::collections::{BTreeSet, HashMap};
 
 use rusqlite::types::{ToSqlOutput, ValueRef};
 use rusqlite::{Connection, ErrorCode};
@@ -15,7 +12,9 @@ use sealpost::db::migrations::MIGRATIONS;
 use sealpost::ports::database::{DatabaseError, Mode, Rows, Statement, Transaction};
 
 use super::engine;
+use cache::{Cache, Targets};
 
+mod cache;
 mod reads;
 
 /// Replaces pieces of SQL: how a planted bug takes a guard out of a statement or of the schema.
@@ -90,6 +89,8 @@ struct Prepared {
     /// The names of its arguments, and where each is bound.
     names: Vec<&'static str>,
     places: Vec<usize>,
+    /// The tables that it may write.
+    targets: BTreeSet<String>,
 }
 
 pub struct Store {
@@ -104,9 +105,8 @@ pub struct Store {
     prepared: RefCell<HashMap<(usize, usize), Prepared>>,
     /// Which rewrites found their text at least once.
     pub hits: RefCell<Vec<bool>>,
-    /// The outbox as it was last read, and whether a row of it was written since.
-    outbox: RefCell<Rc<BTreeMap<String, OutboxRow>>>,
-    written: Arc<AtomicBool>,
+    cache: Cache,
+    targets: Targets,
 }
 
 /// What a letter says that loses it on its way into the database: as if its template needed more than when it was recorded.
@@ -137,8 +137,9 @@ impl Store {
     /// A fresh database with all migrations, some of their text replaced.
     pub fn open(schema: Rewrites, rewrites: Rewrites) -> Self {
         let connection = engine::open();
+        // Each page that a statement writes is copied twice, for a rollback: small ones cost less.
         connection
-            .execute_batch("PRAGMA foreign_keys = OFF; PRAGMA temp_store = MEMORY")
+            .execute_batch("PRAGMA page_size = 1024; PRAGMA foreign_keys = OFF; PRAGMA temp_store = MEMORY")
             .expect("a setting of the engine");
         Self::with(connection, false, schema, rewrites)
     }
@@ -176,20 +177,15 @@ impl Store {
         let deletes: String = connection
             .query_row(tables, [], |row| row.get(0))
             .expect("the schema has tables");
-        let written = Arc::new(AtomicBool::new(true));
-        let writes = Arc::clone(&written);
-        connection.update_hook(Some(move |_, _: &str, table: &str, _| {
-            writes.fetch_or(table == "outbox", Ordering::Relaxed);
-        }));
         Self {
+            targets: Targets::of(&connection),
             connection: Box::leak(Box::new(connection)),
             protocol,
             clearing: format!("BEGIN; {deletes}; COMMIT"),
             rewrites,
             prepared: RefCell::default(),
             hits: RefCell::new(vec![false; rewrites.len()]),
-            outbox: RefCell::default(),
-            written,
+            cache: Cache::default(),
         }
     }
 
@@ -201,6 +197,7 @@ impl Store {
         self.connection
             .execute_batch(&self.clearing)
             .expect("the tables are emptied");
+        self.cache.forget(|_| true);
     }
 
     /// Makes a plan for a statement of the program, with what a planted bug makes of its text.
@@ -212,6 +209,7 @@ impl Store {
                 text = text.replace(find, replace);
             }
         }
+        self.targets.take();
         let statement = self.connection.prepare(&text)?;
         let columns = statement.column_names().into_iter().map(str::to_owned).collect();
         let mut places: Vec<usize> = (1..=args.len()).collect();
@@ -224,6 +222,7 @@ impl Store {
             columns,
             names: names.clone(),
             places,
+            targets: self.targets.take(),
         })
     }
 
@@ -231,6 +230,8 @@ impl Store {
     pub fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         let transaction = &outdated(transaction);
         if self.protocol {
+            // Runs with the protocol must equal those without, which so shows a cache that is wrong.
+            self.cache.forget(|_| true);
             let (answer, _) = engine::answer(self.connection, &transaction_request(transaction));
             return read_answer(answer.as_bytes(), transaction.statements.len()).outcome;
         }
@@ -282,6 +283,7 @@ impl Store {
             statement,
             columns,
             places,
+            targets,
             ..
         } = known;
         assert_eq!(
@@ -299,10 +301,14 @@ impl Store {
             rows.push(values?);
         }
         drop(found);
+        let affected = self.connection.changes();
+        if affected > 0 {
+            self.cache.forget(|table| targets.contains(table));
+        }
         Ok(Rows {
-            columns: columns.clone(),
+            columns: if rows.is_empty() { Vec::new() } else { columns.clone() },
             rows,
-            affected: self.connection.changes(),
+            affected,
         })
     }
 }

@@ -135,9 +135,9 @@ struct State {
     links: Vec<(String, String)>,
     transactions: u64,
     rows: Rc<BTreeMap<String, OutboxRow>>,
-    /// For each invocation the rows that stood without a live claim after one of its own writes: what it may forget.
+    /// For each delivery the rows that stood without a live claim after one of its own writes: what it may forget.
     seen: BTreeMap<u64, BTreeSet<String>>,
-    attempts: BTreeMap<String, AttemptRow>,
+    attempts: Rc<BTreeMap<String, AttemptRow>>,
     /// When each row was last changed, by the true time.
     changed_at: BTreeMap<String, i64>,
     replayed: BTreeMap<String, String>,

@@ -108,8 +108,8 @@ impl State {
         let now = self.transactions;
         let active = store.suppressed();
         self.suppressed.retain(|of, _| active.contains(of));
-        for of in active {
-            if self.suppressed.contains_key(&of) {
+        for of in active.iter() {
+            if self.suppressed.contains_key(of) {
                 continue;
             }
             let by_news = store.one_number(
@@ -135,7 +135,7 @@ impl State {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
                 self.broken(Invariant::I7, what);
             }
-            self.suppressed.insert(of, now);
+            self.suppressed.insert(of.clone(), now);
         }
     }
 

@@ -5,6 +5,7 @@
 //! whatever it put aside and no other pause keeps.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use super::{Oracle, Role, State, Who};
 use crate::report::Invariant;
@@ -13,7 +14,7 @@ use crate::store::{AttemptRow, OutboxRow, PauseRow, Store};
 /// What the oracle knows of pauses.
 #[derive(Default)]
 pub(super) struct Account {
-    stand: BTreeMap<String, PauseRow>,
+    stand: Rc<BTreeMap<String, PauseRow>>,
     /// What operators were told, and nobody has ordered to lift since.
     told: BTreeMap<String, i64>,
     /// What somebody has ordered to lift: an order whose answer was lost may land at any time.
@@ -62,7 +63,7 @@ impl State {
         store: &Store,
     ) {
         let stand = store.pauses();
-        let before = std::mem::replace(&mut self.pauses.stand, stand.clone());
+        let before = std::mem::replace(&mut self.pauses.stand, Rc::clone(&stand));
         let local = now + who.skew;
         for (id, row) in rows {
             let old = rows_before.get(id);
@@ -86,7 +87,7 @@ impl State {
         for attempt in opened {
             self.opened_against(&rows[&attempt.outbox_id], &attempt.token, local, &before, &stand);
         }
-        for (scope, pause) in &before {
+        for (scope, pause) in before.iter() {
             let lifted = match stand.get(scope) {
                 None => true,
                 // Where people paused it for another reason, too, that pause goes on, and nobody wakes.

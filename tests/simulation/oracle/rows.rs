@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::{Oracle, Role, State, Who, arrows};
 use crate::report::Invariant;
 use crate::setting::{HELD_FAMILY, SWITCHED_FAMILY};
-use crate::store::{OutboxRow, Store};
+use crate::store::{EventRow, OutboxRow, Store};
 
 /// States that say that nothing went out.
 pub(super) const NOTHING_WENT_OUT: [&str; 7] = [
@@ -28,34 +28,27 @@ impl Oracle {
         let state = &mut *state;
         state.transactions += 1;
         let before = std::mem::replace(&mut state.rows, Rc::clone(&after));
-        let seen = state.seen.entry(who.invocation).or_default();
-        for (id, row) in after.iter() {
-            if !is_claimed(row, now + who.skew) && !seen.contains(id) {
-                seen.insert(id.clone());
-            }
+        if matches!(who.role, Role::Consumer | Role::DeadLetters) {
+            let unclaimed = after.values().filter(|row| !is_claimed(row, now + who.skew));
+            let seen = state.seen.entry(who.invocation).or_default();
+            seen.extend(unclaimed.map(|row| row.id.clone()));
         }
         let attempts_before = std::mem::replace(&mut state.attempts, attempts);
-        for (id, row) in after.iter() {
-            match before.get(id) {
-                Some(old) if old == row => continue,
-                Some(old) => {
-                    state.moved(who, now, old, row);
-                    state.put_aside(old, row, store);
-                }
-                None => state.recorded(row, store),
-            }
-            state.changed_at.insert(id.clone(), now);
-        }
-        state.links_recorded(&before, &after, store);
         state.report.checked(Invariant::I10);
-        for id in before.keys().filter(|id| !after.contains_key(*id)) {
-            state.broken(Invariant::I1, format!("the row {id} is gone"));
+        let is_written = !Rc::ptr_eq(&before, &after);
+        if is_written {
+            state.rows_changed(who, now, (&before, &after), store);
         }
-        state.attempts_changed(who, &attempts_before);
+        if !Rc::ptr_eq(&attempts_before, &state.attempts) {
+            state.attempts_changed(who, &attempts_before);
+        }
         state.admitted(who, now, &before, &after);
         state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
         state.suppressions_changed(store);
-        state.replay(store, &after);
+        let events = store.events(state.last_event);
+        if is_written || !events.is_empty() {
+            state.replay(events, &after);
+        }
     }
 }
 
@@ -92,6 +85,30 @@ impl Oracle {
 }
 
 impl State {
+    fn rows_changed(
+        &mut self,
+        who: Who,
+        now: i64,
+        (before, after): (&BTreeMap<String, OutboxRow>, &BTreeMap<String, OutboxRow>),
+        store: &Store,
+    ) {
+        for (id, row) in after {
+            match before.get(id) {
+                Some(old) if old == row => continue,
+                Some(old) => {
+                    self.moved(who, now, old, row);
+                    self.put_aside(old, row, store);
+                }
+                None => self.recorded(row, store),
+            }
+            self.changed_at.insert(id.clone(), now);
+        }
+        self.links_recorded(before, after, store);
+        for id in before.keys().filter(|id| !after.contains_key(*id)) {
+            self.broken(Invariant::I1, format!("the row {id} is gone"));
+        }
+    }
+
     fn recorded(&mut self, row: &OutboxRow, store: &Store) {
         let letter = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
@@ -247,7 +264,7 @@ impl State {
             return;
         }
         let mut broken = Vec::new();
-        for (id, attempt) in &self.attempts {
+        for (id, attempt) in self.attempts.iter() {
             let changed = before.get(id) != Some(attempt);
             let owner = self.tokens.get(&attempt.token).map(|(owner, _)| *owner);
             if changed && owner != Some(who.invocation) {
@@ -275,8 +292,8 @@ impl State {
 
     /// The event log, replayed: each event is an arrow that exists, begins where the one before ended, and the last
     /// ends where the row stands. One transaction may take a row along two arrows.
-    fn replay(&mut self, store: &Store, rows: &BTreeMap<String, OutboxRow>) {
-        for event in store.events(self.last_event) {
+    fn replay(&mut self, events: Vec<EventRow>, rows: &BTreeMap<String, OutboxRow>) {
+        for event in events {
             self.last_event = event.seq;
             if self.moves_nothing(&event) {
                 continue;

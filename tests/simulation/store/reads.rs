@@ -1,8 +1,7 @@
 //! What the oracle and the world read of the database, with questions of their own.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-use std::sync::atomic::Ordering;
 
 use rusqlite::types::ValueRef;
 
@@ -11,13 +10,7 @@ use super::{AttemptRow, EventRow, OutboxRow, PauseRow, Store};
 impl Store {
     /// The rows of the outbox, by id; the very same map as long as none of them was written.
     pub fn outbox(&self) -> Rc<BTreeMap<String, OutboxRow>> {
-        let mut known = self.outbox.borrow_mut();
-        // The engine tells of each written row, but not of a table that is emptied at once.
-        let count = self.one_number("SELECT count(*) FROM outbox WHERE ?1 = ''", "");
-        if self.written.swap(false, Ordering::Relaxed) || usize::try_from(count) != Ok(known.len()) {
-            *known = Rc::new(self.read_outbox());
-        }
-        Rc::clone(&known)
+        self.cache.outbox.or_read(|| self.read_outbox())
     }
 
     fn read_outbox(&self) -> BTreeMap<String, OutboxRow> {
@@ -69,7 +62,11 @@ impl Store {
     }
 
     /// Who must not be written to now, by hash and family.
-    pub fn suppressed(&self) -> std::collections::BTreeSet<(String, String)> {
+    pub fn suppressed(&self) -> Rc<BTreeSet<(String, String)>> {
+        self.cache.suppressions.or_read(|| self.read_suppressed())
+    }
+
+    fn read_suppressed(&self) -> BTreeSet<(String, String)> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT recipient_hash, family FROM suppressions WHERE lifted_at IS NULL AND until IS NULL")
@@ -81,7 +78,11 @@ impl Store {
     }
 
     /// The pauses, by their scope.
-    pub fn pauses(&self) -> BTreeMap<String, PauseRow> {
+    pub fn pauses(&self) -> Rc<BTreeMap<String, PauseRow>> {
+        self.cache.pauses.or_read(|| self.read_pauses())
+    }
+
+    fn read_pauses(&self) -> BTreeMap<String, PauseRow> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT scope, until, probe_token, reason, strikes FROM pauses")
@@ -101,7 +102,11 @@ impl Store {
     }
 
     /// The attempts, by id.
-    pub fn attempts(&self) -> BTreeMap<String, AttemptRow> {
+    pub fn attempts(&self) -> Rc<BTreeMap<String, AttemptRow>> {
+        self.cache.attempts.or_read(|| self.read_attempts())
+    }
+
+    fn read_attempts(&self) -> BTreeMap<String, AttemptRow> {
         let mut statement = self
             .connection
             .prepare_cached("SELECT id, outbox_id, claim_token, outcome FROM attempts")
@@ -158,15 +163,15 @@ impl Store {
     pub fn put_letter(&self, id: &str, intent: &str, now: i64) {
         const PUT: &str =
             "INSERT INTO letterbox (id, intent, created_at) VALUES (?1, ?2, ?3) ON CONFLICT (id) DO NOTHING";
-        self.connection.execute(PUT, (id, intent, now)).expect("a letter fits");
+        let mut put = self.connection.prepare_cached(PUT).expect("the letterbox");
+        put.execute((id, intent, now)).expect("a letter fits");
     }
 
     /// The row that a letter became, or the code it was refused with.
     pub fn letter(&self, id: &str) -> (Option<String>, Option<String>) {
         const LETTER: &str = "SELECT outbox_id, refused FROM letterbox WHERE id = ?1";
-        let found = self
-            .connection
-            .query_row(LETTER, [id], |row| Ok((row.get(0)?, row.get(1)?)));
+        let mut letter = self.connection.prepare_cached(LETTER).expect("the letterbox");
+        let found = letter.query_row([id], |row| Ok((row.get(0)?, row.get(1)?)));
         found.expect("the letter is there")
     }
 
