@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { main, say, sayPart } from '../scripts/lib/say.mjs';
-import { acceptanceTimes, answerTimes, deliveryCpu, load, quantile, type Load } from './measures.ts';
+import { Failure, main, say, sayPart } from '../scripts/lib/say.mjs';
+import { acceptanceTimes, answerTimes, invocationCpu, load, quantile, type Load } from './measures.ts';
 import { Outbox, type Options } from './outbox.ts';
 import { Provider } from './provider.ts';
 
@@ -55,14 +55,27 @@ async function stack<T>(ratePerSecond: number, kinds: Kind[], run: (provider: Pr
 function line(what: string, figures: number[], digits: number, more: 'is better' | 'is worse'): void {
   const own = figures.at(-1) ?? Number.NaN;
   const ratios = figures.slice(0, -1).map((figure) => (more === 'is better' ? own / figure : figure / own));
-  const cells = [...figures.map((figure) => figure.toFixed(digits)), ...ratios.map((ratio) => `${ratio.toFixed(ratio < 10 ? 1 : 0)} ×`)];
+  const cells = [...figures.map((figure) => figure.toFixed(digits)), ...ratios.map((ratio) => `${ratio.toFixed(ratio < 10 ? 2 : 0)} ×`)];
   say(`${what.padEnd(46)}${cells.map((cell) => cell.padStart(12)).join('')}`);
 }
 
-async function compare(provider: Provider, outboxes: Outbox[]): Promise<void> {
-  sayPart('bench', 'answers to requests');
-  const one = await answerTimes(outboxes, provider, 200, 1);
-  const many = await answerTimes(outboxes, provider, 20, 20);
+function heading(outboxes: Outbox[]): void {
+  say(`\n${''.padEnd(46)}${[...outboxes.map(({ name }) => name), 'Sealpost is'].map((cell) => cell.padStart(12)).join('')}`);
+}
+
+/** Nothing is sent meanwhile: on one machine, the consumers of one outbox would delay the answers of another. */
+async function answers(provider: Provider, outboxes: Outbox[]): Promise<void> {
+  sayPart('bench', 'answers to requests (about 2 min)');
+  for (const outbox of outboxes) await outbox.queue.hold(true);
+  const many = await answerTimes(outboxes, provider, 15, 20);
+  const one = await answerTimes(outboxes, provider, 1_000, 1);
+  heading(outboxes);
+  line('202 for one mail, median (ms)', one.map((times) => quantile(times, 0.5)), 1, 'is worse');
+  line('202 for one mail, 99th percentile (ms)', one.map((times) => quantile(times, 0.99)), 1, 'is worse');
+  line('202 for 20 mails, median (ms)', many.map((times) => quantile(times, 0.5)), 1, 'is worse');
+}
+
+async function sending(provider: Provider, outboxes: Outbox[]): Promise<void> {
   sayPart('bench', 'mails on their own');
   const accepted = await acceptanceTimes(outboxes, provider);
   sayPart('bench', 'many mails at once');
@@ -71,10 +84,7 @@ async function compare(provider: Provider, outboxes: Outbox[]): Promise<void> {
   const sealpost = outboxes.at(-1);
   const lists = sealpost ? [await load(sealpost, provider, 10_000, 'campaign')] : [];
 
-  say(`\n${''.padEnd(46)}${[...outboxes.map(({ name }) => name), 'Sealpost is', ''].map((cell) => cell.padStart(12)).join('')}`);
-  line('202 for one mail, median (ms)', one.map((times) => quantile(times, 0.5)), 1, 'is worse');
-  line('202 for one mail, 99th percentile (ms)', one.map((times) => quantile(times, 0.99)), 1, 'is worse');
-  line('202 for 20 mails, median (ms)', many.map((times) => quantile(times, 0.5)), 1, 'is worse');
+  heading(outboxes);
   line('from 202 to acceptance, median (ms)', accepted.map((times) => quantile(times, 0.5)), 0, 'is worse');
   line('mails a second', loads.map(({ perSecond }) => perSecond), 1, 'is better');
   line('mails a second, family with batch = true', [...loads.slice(0, -1), ...lists].map(({ perSecond }) => perSecond), 1, 'is better');
@@ -90,18 +100,28 @@ async function atTheLimit(provider: Provider, [outbox]: Outbox[]): Promise<void>
   say(`\nAt ${PROVIDER_LIMIT} requests a second: ${single.perSecond.toFixed(1)} mails a second; with batch = true ${lists.perSecond.toFixed(0)}`);
 }
 
-/** What the platform's limits are about: CPU time of an invocation on the free plan, and memory. */
-async function limits(provider: Provider, [outbox]: Outbox[]): Promise<void> {
+/** CPU time of each kind of invocation, with the settings for the free plan. */
+async function cpu(provider: Provider, [outbox]: Outbox[]): Promise<void> {
+  if (!outbox) return;
+  sayPart('bench', 'CPU time on the free plan');
+  const { request, delivery, tick } = await invocationCpu(outbox, provider, FREE_PLAN_BATCH, 100);
+  say(`\nCPU time (ms): ${request.toFixed(1)} for a request with ${FREE_PLAN_BATCH} mails, ${delivery.toFixed(1)} for their delivery, ${tick.toFixed(1)} for an idle tick`);
+}
+
+async function memory(provider: Provider, [outbox]: Outbox[]): Promise<void> {
   if (!outbox) return;
   sayPart('bench', 'the largest mails');
-  const cpu = await deliveryCpu(outbox, provider, FREE_PLAN_BATCH, 100);
-  // As much as a request may bring, and more than one claim takes.
-  for (let request = 0; request < 4; request += 1) await outbox.post(provider.mails(16, 'notice', 250_000));
+  await outbox.queue.hold(true);
+  // As much as a request may bring, until both consumers have more than a claim takes. The last ones come while they work.
+  for (let request = 0; request < 10; request += 1) {
+    if (request === 8) await outbox.queue.hold(false);
+    await outbox.post(provider.mails(16, 'notice', 250_000));
+  }
   const ticker = setInterval(() => void outbox.tick(), 5_000);
   await provider.untilAll();
   clearInterval(ticker);
   const megabytes = (await outbox.memoryBytes()) / 1_000_000;
-  say(`\nA delivery of ${FREE_PLAN_BATCH} messages takes ${cpu.toFixed(1)} ms of CPU; the largest mails take ${megabytes.toFixed(0)} MB of memory`);
+  say(`\nThe largest mails take ${megabytes.toFixed(0)} MB of Wasm memory`);
 }
 
 /** A backlog that has to drain: its last mails must leave as fast as its first. */
@@ -112,10 +132,23 @@ async function backlog(provider: Provider, [outbox]: Outbox[]): Promise<void> {
   say(`\n${BACKLOG} mails with batch = true: ${perSecond.toFixed(0)} a second; the first tenth ${tenths[0]?.toFixed(0)}, the last ${tenths.at(-1)?.toFixed(0)}`);
 }
 
+const SEALPOST: Kind = { name: 'Sealpost', variables: UNPACED };
+/** A consumer takes about a fifth of a second for a list: two can't fill ten calls a second. */
+const PACED: Kind = { ...SEALPOST, variables: { ...UNPACED, PACE_PER_SECOND: String(PROVIDER_LIMIT) }, consumer: { max_concurrency: 4 } };
+const FREE_PLAN: Kind = { ...SEALPOST, variables: { ...UNPACED, SUBREQUEST_BUDGET: '50' }, consumer: { max_batch_size: FREE_PLAN_BATCH } };
+
+/** The parts by the names that the command takes. Without a name, all run but the last. */
+const PARTS: Record<string, () => Promise<void>> = {
+  answers: () => stack(0, COMPARED, answers),
+  sending: () => stack(0, COMPARED, sending),
+  pace: () => stack(PROVIDER_LIMIT, [PACED], atTheLimit),
+  cpu: () => stack(0, [FREE_PLAN], cpu),
+  memory: () => stack(0, [SEALPOST], memory),
+  growth: () => stack(PROVIDER_LIMIT, [PACED], backlog),
+};
+
 await main(async () => {
-  const sealpost = { name: 'Sealpost', variables: UNPACED };
-  if (process.argv.includes('backlog')) return stack(0, [sealpost], backlog);
-  await stack(0, COMPARED, compare);
-  await stack(PROVIDER_LIMIT, [{ ...sealpost, variables: { ...UNPACED, PACE_PER_SECOND: String(PROVIDER_LIMIT) } }], atTheLimit);
-  await stack(0, [{ ...sealpost, consumer: { max_batch_size: FREE_PLAN_BATCH } }], limits);
+  const [known, asked] = [Object.keys(PARTS), process.argv.slice(2)];
+  if (asked.some((name) => !known.includes(name))) throw new Failure(`The bench has these parts: ${known.join(', ')}.`);
+  for (const name of asked.length > 0 ? asked : known.slice(0, -1)) await PARTS[name]?.();
 });

@@ -24,7 +24,6 @@ export async function answerTimes(outboxes: Outbox[], provider: Provider, reques
       times[place]?.push(performance.now() - began);
     }
   }
-  await provider.untilAll();
   return times.map(sorted);
 }
 
@@ -83,16 +82,21 @@ export async function load(outbox: Outbox, provider: Provider, count: number, fa
   };
 }
 
-/** CPU time that the Worker takes for a delivery of so many messages (ms). */
-export async function deliveryCpu(outbox: Outbox, provider: Provider, batchSize: number, batches: number): Promise<number> {
+/** CPU time of the Worker's own code (ms): for a request with so many mails, their delivery, and a tick with nothing to do. */
+export async function invocationCpu(outbox: Outbox, provider: Provider, mails: number, rounds: number): Promise<Record<'request' | 'delivery' | 'tick', number>> {
+  const repeated = (invoke: () => Promise<void>): Promise<number> =>
+    outbox.ownCpuMs(async () => {
+      for (let round = 0; round < rounds; round += 1) await invoke();
+    });
   await outbox.queue.hold(true);
-  for (let batch = 0; batch < batches; batch += 1) await outbox.post(provider.mails(batchSize));
-  const delivered = outbox.queue.batches;
-  const cpuMs = await outbox.ownCpuMs(async () => {
+  const requests = await repeated(() => outbox.post(provider.mails(mails)));
+  const before = outbox.queue.batches;
+  const deliveries = await outbox.ownCpuMs(async () => {
     await outbox.queue.hold(false);
     await provider.untilAll();
   });
-  return cpuMs / (outbox.queue.batches - delivered);
+  const ticks = await repeated(() => outbox.tick());
+  return { request: requests / rounds, delivery: deliveries / (outbox.queue.batches - before), tick: ticks / rounds };
 }
 
 /** The value below which this part of a sorted list lies. */
