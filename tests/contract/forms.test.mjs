@@ -150,7 +150,7 @@ describe('public forms', () => {
       if (silent) return answer.destroy();
       answer.setHeader('content-type', 'application/json').end(JSON.stringify({ success: asked.at(-1).response === 'person' }));
     });
-    before(() => new Promise((listening) => turnstile.listen(0, '127.0.0.1', listening)));
+    before(() => new Promise((listening) => turnstile.listen(0, '127.0.0.1', listening).unref()));
     withSettings(() => ({ TURNSTILE_SECRET: 'a secret', TURNSTILE_URL: `http://127.0.0.1:${turnstile.address().port}/siteverify` }));
     after(() => {
       turnstile.closeAllConnections();

@@ -51,6 +51,10 @@ export async function startRuntime({ home, name, config, main, front, port, vari
       ],
     }),
   );
-  await runtime.ready;
+  await runtime.ready.catch(async (error) => {
+    // Its servers would keep the test's process alive. It fails with the same error.
+    await runtime.dispose().catch(() => {});
+    throw error;
+  });
   return { stop: () => runtime.dispose() };
 }
