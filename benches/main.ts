@@ -144,7 +144,7 @@ const PARTS: Record<string, () => Promise<void>> = {
   pace: () => stack(PROVIDER_LIMIT, [PACED], atTheLimit),
   cpu: () => stack(0, [FREE_PLAN], cpu),
   memory: () => stack(0, [SEALPOST], memory),
-  growth: () => stack(PROVIDER_LIMIT, [PACED], backlog),
+  growth: () => stack(0, [SEALPOST], backlog),
 };
 
 await main(async () => {
