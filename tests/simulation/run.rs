@@ -100,6 +100,10 @@ pub fn settle(sim: &Rc<Sim>) {
     // Who waits for a pause now is not late the moment it ends.
     for row in sim.oracle.rows().values() {
         waited_for_a_pause(sim, row);
+        // A bulk row that the queue refused until now shows nothing of that: its ticks count from here.
+        if row.bulk && ["pending", "retry"].contains(&row.status.as_str()) {
+            sim.paused_at.borrow_mut().insert(row.id.clone(), sim.now());
+        }
     }
     if sim.setting.quiet_before_the_last {
         // The same versions, without faults: what they hold back must hold back nothing else.
