@@ -1,5 +1,6 @@
 -- A second message id for a mail that is sent already: the mail stays as it is, and the fact is written down
 -- once.
+-- The list holds only the changes of mails that were accepted.
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT o.id, o.status, o.status, 'duplicate_seen', :now
 FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'
