@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, main, say, sayPart } from '../scripts/lib/say.mjs';
-import { acceptanceTimes, answerTimes, invocationCpu, load, quantile, type Load } from './measures.ts';
+import { acceptanceTimes, answerTimes, invocationCpu, load, medianLoads, quantile } from './measures.ts';
 import { Outbox, type Options } from './outbox.ts';
 import { Provider } from './provider.ts';
 
@@ -23,9 +23,9 @@ const UNPACED = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQU
 type Kind = Pick<Options, 'name' | 'peer' | 'variables' | 'consumer'>;
 
 const COMPARED: (Kind & { mails: number })[] = [
-  { name: 'one by one', peer: PEER, variables: { BATCH: 'off' }, mails: 400 },
-  { name: 'with batch', peer: PEER, variables: { BATCH: 'on' }, mails: 400 },
-  { name: 'Sealpost', variables: UNPACED, mails: 4_000 },
+  { name: 'one by one', peer: PEER, variables: { BATCH: 'off' }, mails: 200 },
+  { name: 'with batch', peer: PEER, variables: { BATCH: 'on' }, mails: 200 },
+  { name: 'Sealpost', variables: UNPACED, mails: 2_000 },
 ];
 
 /** Runs something with a provider and these outboxes, each warmed up by a few mails. */
@@ -78,11 +78,11 @@ async function answers(provider: Provider, outboxes: Outbox[]): Promise<void> {
 async function sending(provider: Provider, outboxes: Outbox[]): Promise<void> {
   sayPart('bench', 'mails on their own');
   const accepted = await acceptanceTimes(outboxes, provider);
-  sayPart('bench', 'many mails at once');
-  const loads: Load[] = [];
-  for (const [place, outbox] of outboxes.entries()) loads.push(await load(outbox, provider, COMPARED[place]?.mails ?? 0));
-  const sealpost = outboxes.at(-1);
-  const lists = sealpost ? [await load(sealpost, provider, 10_000, 'campaign')] : [];
+  const loads = await medianLoads([
+    ...outboxes.map((outbox, place) => () => load(outbox, provider, COMPARED[place]?.mails ?? 0)),
+    ...outboxes.slice(-1).map((sealpost) => () => load(sealpost, provider, 10_000, 'campaign')),
+  ]);
+  const lists = loads.splice(-1);
 
   heading(outboxes);
   line('from 202 to acceptance, median (ms)', accepted.map((times) => quantile(times, 0.5)), 0, 'is worse');
@@ -108,20 +108,26 @@ async function cpu(provider: Provider, [outbox]: Outbox[]): Promise<void> {
   say(`\nCPU time (ms): ${request.toFixed(1)} for a request with ${FREE_PLAN_BATCH} mails, ${delivery.toFixed(1)} for their delivery, ${tick.toFixed(1)} for an idle tick`);
 }
 
-async function memory(provider: Provider, [outbox]: Outbox[]): Promise<void> {
-  if (!outbox) return;
+async function memory(provider: Provider, outboxes: Outbox[]): Promise<void> {
   sayPart('bench', 'the largest mails');
-  await outbox.queue.hold(true);
-  // As much as a request may bring, until both consumers have more than a claim takes. The last ones come while they work.
-  for (let request = 0; request < 10; request += 1) {
-    if (request === 8) await outbox.queue.hold(false);
-    await outbox.post(provider.mails(16, 'notice', 250_000));
+  const megabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(0)} MB`;
+  for (const outbox of outboxes) {
+    const isAlone = outbox.name === ALONE.name;
+    await outbox.queue.hold(true);
+    const ticker = setInterval(() => void outbox.tick(), 5_000);
+    const heap = await outbox.heapBytesMax(async () => {
+      // As much as a request may bring, until each consumer has more than a claim takes.
+      for (let request = 0; request < (isAlone ? 4 : 10); request += 1) {
+        if (request === 8) await outbox.queue.hold(false);
+        await outbox.post(provider.mails(16, 'notice', 250_000));
+      }
+      await outbox.queue.hold(false);
+      await provider.untilAll();
+    });
+    clearInterval(ticker);
+    const what = isAlone ? 'One batch at a time' : 'Two batches and a request at once';
+    say(`${what}: ${megabytes(await outbox.memoryBytes())} in Wasm, up to ${megabytes(heap)} in JavaScript`);
   }
-  const ticker = setInterval(() => void outbox.tick(), 5_000);
-  await provider.untilAll();
-  clearInterval(ticker);
-  const megabytes = (await outbox.memoryBytes()) / 1_000_000;
-  say(`\nThe largest mails take ${megabytes.toFixed(0)} MB of Wasm memory`);
 }
 
 /** A backlog that has to drain: its last mails must leave as fast as its first. */
@@ -135,6 +141,7 @@ async function backlog(provider: Provider, [outbox]: Outbox[]): Promise<void> {
 const SEALPOST: Kind = { name: 'Sealpost', variables: UNPACED };
 /** A consumer takes about a fifth of a second for a list: two can't fill ten calls a second. */
 const PACED: Kind = { ...SEALPOST, variables: { ...UNPACED, PACE_PER_SECOND: String(PROVIDER_LIMIT) }, consumer: { max_concurrency: 4 } };
+const ALONE: Kind = { ...SEALPOST, name: 'alone', consumer: { max_concurrency: 1 } };
 const FREE_PLAN: Kind = { ...SEALPOST, variables: { ...UNPACED, SUBREQUEST_BUDGET: '50' }, consumer: { max_batch_size: FREE_PLAN_BATCH } };
 
 /** The parts by the names that the command takes. Without a name, all run but the last. */
@@ -143,7 +150,7 @@ const PARTS: Record<string, () => Promise<void>> = {
   sending: () => stack(0, COMPARED, sending),
   pace: () => stack(PROVIDER_LIMIT, [PACED], atTheLimit),
   cpu: () => stack(0, [FREE_PLAN], cpu),
-  memory: () => stack(0, [SEALPOST], memory),
+  memory: () => stack(0, [ALONE, SEALPOST], memory),
   growth: () => stack(0, [SEALPOST], backlog),
 };
 

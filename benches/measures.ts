@@ -1,4 +1,5 @@
 // What the bench measures of one outbox, or of several in turn.
+import { sayPart } from '../scripts/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import type { Provider } from './provider.ts';
 
@@ -9,6 +10,8 @@ const LONE_INTERVAL_MS = 1_500;
 const TICK_MS = 60_000;
 /** Mails of one request where many are sent at once. */
 const REQUEST_MAILS = 100;
+/** How often each of the loads that are compared runs. */
+const LOAD_ROUNDS = 5;
 
 /**
  * How long each takes to answer so many requests with so many mails (ms), shortest first. They take turns: a slow moment of the
@@ -46,7 +49,7 @@ export async function acceptanceTimes(outboxes: Outbox[], provider: Provider): P
   return (await Promise.all(times)).map(sorted);
 }
 
-export interface Load {
+interface Load {
   perSecond: number;
   /** The same of each tenth of the mails. */
   tenths: number[];
@@ -80,6 +83,19 @@ export async function load(outbox: Outbox, provider: Provider, count: number, fa
     roundTrips: requests / count,
     cpuMs,
   };
+}
+
+/** The median figures of each load. They take turns, so neither a slow moment of the machine nor a cold runtime decides. */
+export async function medianLoads(loads: (() => Promise<Load>)[]): Promise<Omit<Load, 'tenths'>[]> {
+  const results: Load[][] = loads.map(() => []);
+  for (let round = 1; round <= LOAD_ROUNDS; round += 1) {
+    sayPart('bench', `many mails at once, round ${round} of ${LOAD_ROUNDS}`);
+    for (const [place, run] of loads.entries()) results[place]?.push(await run());
+  }
+  return results.map((rounds) => {
+    const median = (figure: Exclude<keyof Load, 'tenths'>): number => quantile(sorted(rounds.map((round) => round[figure])), 0.5);
+    return { perSecond: median('perSecond'), roundTrips: median('roundTrips'), cpuMs: median('cpuMs') };
+  });
 }
 
 /** CPU time of the Worker's own code (ms): for a request with so many mails, their delivery, and a tick with nothing to do. */

@@ -10,7 +10,7 @@ import { readSettings, workerVariables } from '../scripts/lib/settings.mjs';
 import { fireSchedule, migrate, startDatabase } from '../scripts/lib/stack.mjs';
 import { databaseControl, request } from '../tests/e2e/control.mjs';
 import { startRuntime } from '../tests/e2e/runtime.mjs';
-import { ownCpuMs } from './profiler.ts';
+import { heapBytesMax, ownCpuMs } from './profiler.ts';
 import { Queue, type Consumer } from './queue.ts';
 
 /** As wrangler.toml has it. */
@@ -129,6 +129,11 @@ export class Outbox {
   /** Runs something and returns how long the Worker's own code ran meanwhile (ms). */
   async ownCpuMs(run: () => Promise<void>): Promise<number> {
     return ownCpuMs(this.#inspectorUrl, this.name, run);
+  }
+
+  /** Runs something and returns the most memory that the Worker's JavaScript had meanwhile (bytes). */
+  async heapBytesMax(run: () => Promise<void>): Promise<number> {
+    return heapBytesMax(this.#inspectorUrl, this.name, run);
   }
 
   /** The memory of the Worker's Wasm, which never shrinks (bytes). */

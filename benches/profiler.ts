@@ -1,9 +1,11 @@
-// CPU time that a Worker's own code takes, as V8's profiler sees it. The runtime's process does more, such as to carry requests, which
-// no platform counts.
+// What a Worker's own code takes, as V8's inspector sees it. The runtime's process does more, such as to carry requests, which no
+// platform counts.
 
 /** The time from one sample to the next (µs), and the longest that still counts as work in between (ms). */
 const INTERVAL_US = 100;
 const SAMPLE_MS_MAX = 1;
+/** The time from one look at the heap to the next (ms). */
+const HEAP_INTERVAL_MS = 20;
 
 interface Profile {
   nodes: { id: number; callFrame: { functionName: string } }[];
@@ -14,6 +16,30 @@ interface Profile {
 
 /** Runs something and returns how long the Worker's code ran meanwhile (ms). `inspectorUrl` is the runtime's. */
 export async function ownCpuMs(inspectorUrl: string, worker: string, run: () => Promise<void>): Promise<number> {
+  const { ask, close } = await connect(inspectorUrl, worker);
+  await ask('Profiler.enable');
+  await ask('Profiler.setSamplingInterval', { interval: INTERVAL_US });
+  await ask('Profiler.start');
+  await run();
+  const { profile } = await ask<{ profile: Profile }>('Profiler.stop');
+  close();
+  const resting = new Set(profile.nodes.filter(({ callFrame }) => /^\((idle|program|root)\)$/.test(callFrame.functionName)).map(({ id }) => id));
+  const times = profile.samples.map((node, place) => (resting.has(node) ? 0 : (profile.timeDeltas[place + 1] ?? 0) / 1_000));
+  return times.filter((ms) => ms < SAMPLE_MS_MAX).reduce((sum, ms) => sum + ms, 0);
+}
+
+/** Runs something and returns the most that JavaScript's objects and buffers took meanwhile, with garbage not yet collected (bytes). */
+export async function heapBytesMax(inspectorUrl: string, worker: string, run: () => Promise<void>): Promise<number> {
+  const { ask, close } = await connect(inspectorUrl, worker);
+  const samples: Promise<{ usedSize: number; backingStorageSize: number }>[] = [];
+  const sampler = setInterval(() => samples.push(ask('Runtime.getHeapUsage')), HEAP_INTERVAL_MS);
+  await run().finally(() => clearInterval(sampler));
+  const sizes = (await Promise.all(samples)).map(({ usedSize, backingStorageSize }) => usedSize + backingStorageSize);
+  close();
+  return Math.max(...sizes);
+}
+
+async function connect(inspectorUrl: string, worker: string): Promise<{ ask: <T>(method: string, params?: object) => Promise<T>; close: () => void }> {
   const targets = (await (await fetch(`${inspectorUrl}/json`)).json()) as { id: string; webSocketDebuggerUrl: string }[];
   const target = targets.find(({ id }) => id === `core:user:${worker}`);
   if (!target) throw new Error(`the runtime has no Worker ${worker}`);
@@ -22,21 +48,13 @@ export async function ownCpuMs(inspectorUrl: string, worker: string, run: () => 
     socket.onopen = resolve;
     socket.onerror = () => reject(new Error('the inspector cannot be reached'));
   });
-  const ask = (id: number, method: string, params = {}): Promise<{ profile: Profile }> =>
-    new Promise((resolve) => {
-      socket.addEventListener('message', ({ data }) => {
-        const answer = JSON.parse(String(data)) as { id?: number; result: { profile: Profile } };
-        if (answer.id === id) resolve(answer.result);
-      });
-      socket.send(JSON.stringify({ id, method, params }));
-    });
-  await ask(1, 'Profiler.enable');
-  await ask(2, 'Profiler.setSamplingInterval', { interval: INTERVAL_US });
-  await ask(3, 'Profiler.start');
-  await run();
-  const { profile } = await ask(4, 'Profiler.stop');
-  socket.close();
-  const resting = new Set(profile.nodes.filter(({ callFrame }) => /^\((idle|program|root)\)$/.test(callFrame.functionName)).map(({ id }) => id));
-  const times = profile.samples.map((node, place) => (resting.has(node) ? 0 : (profile.timeDeltas[place + 1] ?? 0) / 1_000));
-  return times.filter((ms) => ms < SAMPLE_MS_MAX).reduce((sum, ms) => sum + ms, 0);
+  const waiting: ((result: never) => void)[] = [];
+  socket.onmessage = ({ data }) => {
+    const { id = 0, result } = JSON.parse(String(data)) as { id?: number; result: never };
+    waiting[id - 1]?.(result);
+  };
+  return {
+    ask: (method, params = {}) => new Promise((resolve) => socket.send(JSON.stringify({ id: waiting.push(resolve), method, params }))),
+    close: () => socket.close(),
+  };
 }
