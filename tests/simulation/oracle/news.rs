@@ -98,9 +98,9 @@ impl Oracle {
     }
 }
 
-/// When news of a mail found its row; 0 where nothing is kept of it any more.
+/// When one kind of news of a mail (`ID NEWS`) found its row; 0 where nothing is kept of it any more.
 const APPLIED_AT: &str = "SELECT iif(count(*) = 0, 0, coalesce(min(processed_at), 9223372036854775807))
-  FROM receipts WHERE message_id = ?1";
+  FROM receipts WHERE message_id || ' ' || news = ?1";
 
 impl State {
     /// Suppressions come and go; a call is judged by those that stood before its claim.
@@ -128,7 +128,8 @@ impl State {
             );
             let heard = self.told_of.values().flatten().filter(said);
             let before = heard.filter(|told| {
-                told.heard_at + self.skew_ms < lifted && store.one_number(APPLIED_AT, &told.message_id) < lifted
+                let news = format!("{} {}", told.message_id, told.news);
+                told.heard_at + self.skew_ms < lifted && store.one_number(APPLIED_AT, &news) < lifted
             });
             let known = before.map(|told| told.at).max();
             if by_news > 0 && last.is_none_or(|last| known.is_some_and(|known| last <= known)) {
