@@ -106,7 +106,7 @@ impl State {
     fn probe_was_proved(&mut self, row: &OutboxRow, token: &str) {
         for (scope, keys) in self.pauses.probes.get_mut(token).into_iter().flatten() {
             if scope == "*" || *scope == row.family {
-                keys.insert(row.key.clone());
+                keys.insert(row.batch.as_ref().unwrap_or(&row.key).clone());
             }
         }
     }
