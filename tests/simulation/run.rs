@@ -24,8 +24,9 @@ use super::together;
 
 /// Says that a run did not end by itself.
 pub const NEVER_ENDS: &str = "the run never ends";
-/// Steps of one run; more means that something runs in circles.
-const STEPS_MAX: u64 = 400_000;
+/// Steps of one run; more means that something runs in circles. A queue that waits three hours for a free consumer takes
+/// up to 864,000.
+const STEPS_MAX: u64 = 2_000_000;
 /// Rounds of the quiet time; each moves to the next row that is due.
 const ROUNDS_MAX: usize = 120;
 /// In the quiet time the relay looks at a row that is due within so many ticks.
