@@ -14,6 +14,8 @@ use super::report::Invariant;
 
 /// Runs that one shrinking may take; a run takes some ten milliseconds, and nobody waits longer than a minute or two.
 pub const RUNS_MAX: u64 = 1_500;
+/// Steps of all those runs together, about: a long run is tried less often.
+const STEPS_MAX: u64 = 20_000_000;
 /// Rounds over all passes; each starts from what the one before left, and most find nothing after three.
 const ROUNDS_MAX: usize = 6;
 
@@ -67,6 +69,7 @@ struct Shrinker<'a> {
 pub fn shrink(lane: &mut Lane, tapes: &Tapes, kind: Kind, runs_max: u64) -> Option<Shrunk> {
     let first = lane.tapes(tapes, false);
     let line = first.first(kind)?.line;
+    let runs_max = runs_max.min(STEPS_MAX / first.report.steps.max(1));
     let mut shrinker = Shrinker {
         lane,
         kind,
