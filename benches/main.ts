@@ -118,6 +118,7 @@ async function memory(provider: Provider, outboxes: Outbox[]): Promise<void> {
     const heap = await outbox.heapBytesMax(async () => {
       // As much as a request may bring, until each consumer has more than a claim takes.
       for (let request = 0; request < (isAlone ? 4 : 10); request += 1) {
+        // Of ten requests, the last two come while the consumers work.
         if (request === 8) await outbox.queue.hold(false);
         await outbox.post(provider.mails(16, 'notice', 250_000));
       }
