@@ -29,11 +29,6 @@ const verbs = {
   provider: async (options) => (await servers()).runProvider(options),
 };
 
-// A reader who has seen enough, such as `head`, is no failure.
-process.stdout.on('error', (error) => {
-  if (error.code !== 'EPIPE') throw error;
-});
-
 await main(() => {
   const [major, minor] = process.versions.node.split('.').map(Number);
   const tooOld = major < NODE_LEAST.major || (major === NODE_LEAST.major && minor < NODE_LEAST.minor);

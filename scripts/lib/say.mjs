@@ -3,6 +3,11 @@
 /** A failure that is explained by one sentence. It is printed without a stack trace and ends the script with code 1. */
 export class Failure extends Error {}
 
+// A reader who has seen enough, such as `head`, is no failure.
+process.stdout.on('error', (error) => {
+  if (error.code !== 'EPIPE') throw error;
+});
+
 /** Prints one line. */
 export function say(text) {
   process.stdout.write(`${text}\n`);
