@@ -1,4 +1,4 @@
-//! What a mail costs with a thousand, a hundred thousand and a million mails in the database:
+//! What a mail costs with a thousand, a hundred thousand and a million mails in the database, and in a backlog:
 //! `npm run bench -- growth`. Fails where the rows that it reads grow by more than a tenth.
 
 #![cfg(not(target_arch = "wasm32"))]
@@ -21,7 +21,7 @@ mod support;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value as Json, json};
-use support::{ONE_BY_ONE, TestWorld, config_with, copy_rows, notice_with_key, policy_with, text};
+use support::{ONE_BY_ONE, TestWorld, config_with, copy_rows, notice_with_key, policy_with, release, text};
 
 // The usual one takes longer the more the database holds, and its time would be counted.
 #[global_allocator]
@@ -32,6 +32,8 @@ const STORED: [usize; 3] = [1_000, 100_000, 1_000_000];
 /// Mails of one request, and how many such requests are measured.
 const REQUEST_MAILS: usize = 100;
 const REQUESTS: usize = 50;
+/// Mails that wait at once.
+const BACKLOGS: [usize; 2] = [10_000, 100_000];
 
 /// What a mail takes from its request to its end.
 #[derive(Debug)]
@@ -43,6 +45,27 @@ struct Cost {
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
+    beside_stored_mails().await;
+    in_a_backlog().await;
+}
+
+/// Backlogs that leave at a pace, by a simulated clock.
+async fn in_a_backlog() {
+    let mut most = Vec::new();
+    for waiting in BACKLOGS {
+        println!("draining {waiting} mails at a pace");
+        let drained = release(waiting).await;
+        assert_eq!((drained.unsent, drained.twice), (0, 0));
+        let tenths = drained.parts.iter();
+        let rows: Vec<u64> = tenths.map(|part| part.visited / part.rows as u64).collect();
+        let percent = 100.0 * drained.share();
+        println!("{percent:.1} % of the pace used; rows for a mail in each tenth: {rows:?}");
+        most.push(rows.into_iter().max().expect("tenths"));
+    }
+    assert!(most[1] * 10 <= most[0] * 11, "{most:?}");
+}
+
+async fn beside_stored_mails() {
     let mut worlds = Vec::new();
     for stored in STORED {
         println!("storing {stored} mails");
