@@ -11,11 +11,11 @@ const tools = stages.filter((stage) => stage.name === 'tools');
 
 await main(async () => {
   untilAskedToStop().promise.then(() => process.exit(INTERRUPTED));
-  const [option, value] = process.argv.slice(2);
+  const [option, value, surplus] = process.argv.slice(2);
   if (option === undefined) return runGate(stages);
-  if (option === '--fast') return runGate(stages.filter((stage) => stage.fast));
-  if (option === '--deep') return runGate([...tools, ...deepStages]);
-  const names = option === '--only' ? (value ?? '').split(',') : [];
+  if (option === '--fast' && value === undefined) return runGate(stages.filter((stage) => stage.fast));
+  if (option === '--deep' && value === undefined) return runGate([...tools, ...deepStages]);
+  const names = option === '--only' && surplus === undefined ? (value ?? '').split(',') : [];
   const unknown = names.filter((name) => !all.some((stage) => stage.name === name));
   if (names.length === 0 || unknown.length > 0) {
     throw new Failure(`usage: npm test [-- --fast | --deep | --only STAGE,STAGE]; the stages are ${all.map((stage) => stage.name).join(', ')}`);
