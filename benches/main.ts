@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, main, say, sayPart } from '../scripts/lib/say.mjs';
-import { acceptanceTimes, answerTimes, invocationCpu, load, quantile, repeatedLoads } from './measures.ts';
+import { acceptanceTimes, answerTimes, invocationCpu, load, medianLoads, quantile } from './measures.ts';
 import { Outbox, type Options } from './outbox.ts';
 import { Provider } from './provider.ts';
 
@@ -78,7 +78,7 @@ async function answers(provider: Provider, outboxes: Outbox[]): Promise<void> {
 async function sending(provider: Provider, outboxes: Outbox[]): Promise<void> {
   sayPart('bench', 'mails on their own');
   const accepted = await acceptanceTimes(outboxes, provider);
-  const loads = await repeatedLoads([
+  const loads = await medianLoads([
     ...outboxes.map((outbox, place) => () => load(outbox, provider, COMPARED[place]?.mails ?? 0)),
     ...outboxes.slice(-1).map((sealpost) => () => load(sealpost, provider, 10_000, 'campaign')),
   ]);

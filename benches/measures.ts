@@ -85,11 +85,8 @@ export async function load(outbox: Outbox, provider: Provider, count: number, fa
   };
 }
 
-/**
- * The median figures of each load, and its lowest CPU time: other work on the machine only adds to that. They take turns, so neither a
- * slow moment of the machine nor a cold runtime decides.
- */
-export async function repeatedLoads(loads: (() => Promise<Load>)[]): Promise<Omit<Load, 'tenths'>[]> {
+/** The median figures of each load. They take turns, so neither a slow moment of the machine nor a cold runtime decides. */
+export async function medianLoads(loads: (() => Promise<Load>)[]): Promise<Omit<Load, 'tenths'>[]> {
   const results: Load[][] = loads.map(() => []);
   for (let round = 1; round <= LOAD_ROUNDS; round += 1) {
     sayPart('bench', `many mails at once, round ${round} of ${LOAD_ROUNDS}`);
@@ -97,7 +94,7 @@ export async function repeatedLoads(loads: (() => Promise<Load>)[]): Promise<Omi
   }
   return results.map((rounds) => {
     const median = (figure: Exclude<keyof Load, 'tenths'>): number => quantile(sorted(rounds.map((round) => round[figure])), 0.5);
-    return { perSecond: median('perSecond'), roundTrips: median('roundTrips'), cpuMs: Math.min(...rounds.map(({ cpuMs }) => cpuMs)) };
+    return { perSecond: median('perSecond'), roundTrips: median('roundTrips'), cpuMs: median('cpuMs') };
   });
 }
 
