@@ -2,7 +2,7 @@
 // `npm test -- --only native,e2e`: some stages of either.
 import { deepStages } from './lib/deep-stages.mjs';
 import { Failure, main } from './lib/say.mjs';
-import { runGate } from './lib/gate.mjs';
+import { runGate, withNeeds } from './lib/gate.mjs';
 import { stages } from './lib/stages.mjs';
 import { INTERRUPTED, untilAskedToStop } from './lib/stop.mjs';
 
@@ -20,6 +20,6 @@ await main(async () => {
   if (names.length === 0 || unknown.length > 0) {
     throw new Failure(`usage: npm test [-- --fast | --deep | --only STAGE,STAGE]; the stages are ${all.map((stage) => stage.name).join(', ')}`);
   }
-  // What the others run with has to be there, in a fresh clone too.
-  return runGate(all.filter((stage) => stage.name === 'tools' || names.includes(stage.name)));
+  // What they need runs too: a fresh clone has no tools and no Worker, and an older build is not what should be tested.
+  return runGate(withNeeds(all, ['tools', ...names]));
 });

@@ -31,6 +31,13 @@ export async function runGate(stages, print = say) {
   return results.some(([, { failed }]) => failed > 0) ? 1 : 0;
 }
 
+/** The stages with these names and those that they need, in their order. */
+export function withNeeds(stages, names) {
+  const wanted = new Set(names);
+  for (const { name, needs = [] } of stages.toReversed()) if (wanted.has(name)) needs.forEach((need) => wanted.add(need));
+  return stages.filter(({ name }) => wanted.has(name));
+}
+
 /** Runs a stage once those before it have ended, and those that it needs; says how it ended. */
 async function runAfter(before, stage, ends, print) {
   await Promise.all(before);

@@ -1,7 +1,7 @@
 // The gate adds up what the runners report, and cannot end green where something failed.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { countCargo, countNode, runGate, shown } from '../../scripts/lib/gate.mjs';
+import { countCargo, countNode, runGate, shown, withNeeds } from '../../scripts/lib/gate.mjs';
 import { Failure } from '../../scripts/lib/say.mjs';
 
 test('the closing lines of cargo and of Node are added up', () => {
@@ -16,6 +16,11 @@ test('the output of a failed stage is shown without what passed', () => {
   const details = "  ---\n  duration_ms: 5\n  ...\n";
   const node = `# Subtest: one\nok 1 - one\n${details}# Subtest: two\nnot ok 2 - two\n  ---\n  error: 'no'\n  ...\n1..2\n`;
   assert.equal(shown(node), "not ok 2 - two\n  ---\n  error: 'no'\n  ...");
+});
+
+test('a stage that is asked for brings those that it needs', () => {
+  const stages = [{ name: 'tools' }, { name: 'build', needs: ['tools'] }, { name: 'lints' }, { name: 'pages', needs: ['build'], after: 'lints' }];
+  assert.deepEqual(withNeeds(stages, ['pages']).map(({ name }) => name), ['tools', 'build', 'pages']);
 });
 
 test('a failed stage fails the gate, and what needs it is not run', async () => {
