@@ -10,7 +10,7 @@ import { startDatabase } from '../../scripts/lib/stack.mjs';
 import { until } from '../e2e/harness.mjs';
 import { arrived, call, notices, record, recordUnwritable, refusal, renewal, settled, states } from './calls.mjs';
 import { assertReleased, shape } from './released.mjs';
-import { stack } from './stack.mjs';
+import { drained, stack } from './stack.mjs';
 import { signed } from './steps.mjs';
 
 const LATER = '2099-01-01T00:00:00Z';
@@ -293,7 +293,6 @@ describe('the HTTP surface', () => {
     const lost = await brought('surface-lost', 'retry');
     mail.unknown.push(lost);
     assert.equal((await done(`POST /v1/intents/${lost}/cancel`, order())).status, 'unknown');
-    const held = await brought('surface-held', 'processing');
     // The provider says of a mail of which nobody knows that it has it, under the message id of another one.
     const [, , , unknown, proved] = mail.unknown;
     await tell('email.sent', { email_id: mail.messageId, tags: { sealpost_env: 'local', sealpost_id: proved } });
@@ -301,6 +300,10 @@ describe('the HTTP surface', () => {
     await done('POST /v1/flows/demo-requests', sentForm, 202);
     const pledge = { amount: '5', currency: 'EUR', beneficiary: 'The library', email: 'surface-many@example.org' };
     for (let count = 0; count < 5; count += 1) await done('POST /v1/flows/pledges', form(pledge), 202);
+    // The faults of the database below are not meant for the mails of these forms.
+    await drained();
+    const held = await brought('surface-held', 'processing');
+    await until(async () => (await stack.provider.faultsNow()).held === 1, { what: 'its call is held' });
 
     const json = { headers: { 'content-type': 'application/json' } };
     const plain = { headers: { 'content-type': 'text/plain' } };

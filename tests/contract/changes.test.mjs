@@ -11,7 +11,7 @@ import { stack } from './stack.mjs';
 describe('a Worker that changes', () => {
   const { vars, build } = stack.profile;
   const deploy = async (more, other = build) => {
-    await stack.killWorker();
+    await stack.stopWorker();
     await stack.startWorker({ ...vars, ...more }, { build: other });
   };
   after(() => deploy());

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, describe, test } from 'node:test';
 import { until } from '../e2e/harness.mjs';
+import { MOVING } from './calls.mjs';
 import { stack } from './stack.mjs';
 import { notice, operator, somebody } from './steps.mjs';
 
@@ -13,8 +14,6 @@ describe('mails through Cloudflare Email Service', () => {
   after(async () => {
     await stack.calm();
     await worker.killWorker();
-    // The lost answer has paused sending for some seconds.
-    await operator('/v1/pauses/*/lift', {});
   });
 
   /** Records a mail, and resolves with its intent when it is no longer on its way. */
@@ -23,8 +22,9 @@ describe('mails through Cloudflare Email Service', () => {
     const { id } = body.intents[0];
     return until(async () => {
       const found = await worker.intent(id);
-      return ['sent', 'failed', 'unknown'].includes(found.status) && found;
-    });
+      if (MOVING.includes(found.status)) throw new Error(`${found.status}, ${found.cause}`);
+      return found;
+    }, { what: 'the mail has come to an end' });
   }
 
   test('a mail goes out through the binding, and its events say that it was delivered', async () => {
@@ -36,7 +36,9 @@ describe('mails through Cloudflare Email Service', () => {
     await until(async () => (await worker.intent(id)).delivery === 'delivered', { what: 'the event has come' });
   });
 
-  test('a mail whose answer is lost is unknown, until an event proves it', async () => {
+  test('a mail whose answer is lost is unknown, until an event proves it', async (context) => {
+    // A lost answer pauses sending for some seconds.
+    context.after(() => operator('/v1/pauses/*/lift', {}));
     const to = somebody();
     await stack.faults.provider({ kind: 'accept_then_drop', match: { to } });
     const { id, status } = await sent(notice(to));

@@ -1,10 +1,32 @@
 // One running stack for all files of this folder: they run in one process, one test after the other, and each names its
 // mails, addresses and keys for itself. What a test changes in the stack it puts back.
-import { after } from 'node:test';
-import { startStack } from '../e2e/harness.mjs';
+import { after, afterEach } from 'node:test';
+import { startStack, until } from '../e2e/harness.mjs';
 import { UNPACED } from '../e2e/checks.mjs';
 
 /** The stack: the built Worker in workerd, the database and the provider model. See tests/e2e/harness.mjs. */
 export const stack = await startStack({ vars: UNPACED });
+
+/** Mails that were changed since a time, and are on their way into the queue, in it, or with the consumer. */
+const UNDER_WAY = `SELECT id, status, cause FROM outbox
+  WHERE updated_at >= ?1 AND (status IN ('enqueued', 'processing') OR (status = 'pending' AND publish_count > 0))`;
+
+let lastTestEndedAt = 0;
+
+/** Waits until the mails of the running test have passed through the queue. */
+export function drained() {
+  const check = async () => {
+    const mails = await stack.sql(UNDER_WAY, [lastTestEndedAt]);
+    if (mails.length > 0) throw new Error(JSON.stringify(mails));
+    return true;
+  };
+  return until(check, { what: 'no mail of this test is under way' });
+}
+
+// A mail that is still under way would run into the next test's faults and pauses, and be counted with its requests.
+afterEach(async () => {
+  await stack.database.clearFaults();
+  await drained().finally(() => (lastTestEndedAt = Date.now()));
+});
 
 after(() => stack.stop());

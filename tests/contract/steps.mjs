@@ -44,7 +44,7 @@ export const received = async (to) => (await stack.accepted()).filter((mail) => 
 
 /** Runs the Worker anew with these settings over those of a local stack. */
 export async function restart(settings) {
-  await stack.killWorker();
+  await stack.stopWorker();
   await stack.startWorker(settings);
 }
 

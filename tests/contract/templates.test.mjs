@@ -47,7 +47,7 @@ test('the compiler names file, line and rule of a mistake', () => {
 describe('a new version of the Worker', () => {
   const { vars, build } = stack.profile;
   const restart = async (more, options) => {
-    await stack.killWorker();
+    await stack.stopWorker();
     await stack.startWorker({ ...vars, ...more }, options);
   };
   const invitation = (name) => ({
@@ -65,7 +65,7 @@ describe('a new version of the Worker', () => {
     await stack.provider.faults([{ kind: 'accept_then_drop', match }, { kind: 'refuse_connection', match, count: -1 }]);
     [lost] = await record([invitation('redeploy-before')]);
     await until(async () => (await stack.intent(lost)).status === 'retry', { what: 'the answer is lost' });
-    await stack.killWorker();
+    await stack.stopWorker();
     await stack.provider.clearFaults();
     await restart({ MAIL_FROM: 'Another name <other@sealpost.example>', ENVIRONMENT: 'changed' }, { build: other });
   });

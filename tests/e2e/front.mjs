@@ -1,5 +1,6 @@
-// A module before the built Worker, for what cannot be done to it from outside: messages of any kind on the real queue, and
-// a queue that refuses. It stands beside the build's own modules; the Worker behind it is the one that is deployed.
+// A module before the built Worker, for what cannot be done to it from outside: messages of any kind on the real queue, a
+// queue that refuses, and a consumer that takes no more batches. It stands beside the build's own modules; the Worker behind
+// it is the one that is deployed.
 import { onThisMachine } from './binding.mjs';
 import Worker from './index.js';
 
@@ -7,6 +8,9 @@ const PATH = '/__test/';
 
 /** Whether the queue refuses; it lives as long as the instance. */
 let refusing = false;
+
+/** Whether the consumer takes no more batches, and how many it is working on. */
+const consumer = { stopped: false, batches: 0 };
 
 /** A queue that takes nothing. It has the class name by which the Worker knows its binding. */
 class WorkerQueue {
@@ -24,13 +28,24 @@ export default class extends onThisMachine(Worker) {
     super(context, refusing ? { ...env, OUTBOX_QUEUE: new WorkerQueue() } : env);
   }
 
+  async queue(batch) {
+    if (consumer.stopped) return batch.retryAll();
+    consumer.batches += 1;
+    try {
+      return await super.queue(batch);
+    } finally {
+      consumer.batches -= 1;
+    }
+  }
+
   async fetch(request) {
     const { pathname } = new URL(request.url);
     if (!pathname.startsWith(PATH)) return super.fetch(request);
     const order = await request.json();
     if (pathname === `${PATH}queue`) refusing = order.refuse;
+    else if (pathname === `${PATH}stop`) consumer.stopped = true;
     // Bytes come as a list of numbers, the rest as it is.
     else await this.env.OUTBOX_QUEUE.sendBatch(order.map(({ type, body }) => ({ contentType: type, body: type === 'bytes' ? new Uint8Array(body) : body })));
-    return new Response();
+    return Response.json(consumer);
   }
 }

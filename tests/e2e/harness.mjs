@@ -89,7 +89,7 @@ class Stack {
   }
 
   /**
-   * Starts the Worker on the same port, after `killWorker`. What is given here replaces what it ran with before, and
+   * Starts the Worker on the same port, once it has ended. What is given here replaces what it ran with before, and
    * stays for the next start. The queues of the local runtime live in memory: a new Worker starts with empty ones.
    */
   async startWorker(vars = this.profile.vars, { build = this.profile.build } = {}) {
@@ -120,10 +120,11 @@ class Stack {
     return neighbour;
   }
 
-  /** An order to the module before the Worker: `queue` with `{ refuse }`, or `send` with a list of `{ type, body }`. */
-  async knock(order, body) {
-    const { status } = await this.fetch(`/__test/${order}`, { method: 'POST', body });
+  /** An order to the module before the Worker: `queue` with `{ refuse }`, `send` with a list of `{ type, body }`, or `stop`. */
+  async knock(order, body = {}) {
+    const { status, body: consumer } = await this.fetch(`/__test/${order}`, { method: 'POST', body });
     if (status !== 200) throw new Error(`${order} was answered ${status}`);
+    return consumer;
   }
 
   /** Forgets what the servers were told and what they counted, between two tests; the data stays. */
@@ -145,6 +146,12 @@ class Stack {
   async killWorker() {
     await this.worker?.stop();
     this.worker = undefined;
+  }
+
+  /** Ends the Worker between two batches, so that no mail has to wait for the end of a claim. */
+  async stopWorker() {
+    if (this.worker) await until(async () => (await this.knock('stop')).batches === 0, { what: 'the last batch has ended' });
+    await this.killWorker();
   }
 
   /** One request to the Worker: `{ status, headers, body }`, the body parsed where it is JSON. */
