@@ -7,19 +7,20 @@ import { stages } from './lib/stages.mjs';
 import { INTERRUPTED, untilAskedToStop } from './lib/stop.mjs';
 
 const all = [...stages, ...deepStages];
-const tools = stages.filter((stage) => stage.name === 'tools');
+
+/** Runs these stages and what they need: a fresh clone has no tools and no Worker, and an older build must not be tested. */
+const runNamed = (names) => runGate(withNeeds(all, ['tools', ...names]));
 
 await main(async () => {
   untilAskedToStop().promise.then(() => process.exit(INTERRUPTED));
   const [option, value, surplus] = process.argv.slice(2);
   if (option === undefined) return runGate(stages);
   if (option === '--fast' && value === undefined) return runGate(stages.filter((stage) => stage.fast));
-  if (option === '--deep' && value === undefined) return runGate([...tools, ...deepStages]);
+  if (option === '--deep' && value === undefined) return runNamed(deepStages.map((stage) => stage.name));
   const names = option === '--only' && surplus === undefined ? (value ?? '').split(',') : [];
   const unknown = names.filter((name) => !all.some((stage) => stage.name === name));
   if (names.length === 0 || unknown.length > 0) {
     throw new Failure(`usage: npm test [-- --fast | --deep | --only STAGE,STAGE]; the stages are ${all.map((stage) => stage.name).join(', ')}`);
   }
-  // What they need runs too: a fresh clone has no tools and no Worker, and an older build is not what should be tested.
-  return runGate(withNeeds(all, ['tools', ...names]));
+  return runNamed(names);
 });

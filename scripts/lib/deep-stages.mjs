@@ -19,7 +19,7 @@ const FUZZ_CASES = 10_000;
 /** In the order in which a mistake is cheapest to learn of. */
 export const deepStages = [
   { name: 'fuzz', run: fuzz },
-  { name: 'sqld', run: realServer },
+  { name: 'sqld', needs: ['build'], run: realServer },
   { name: 'mutants', run: mutantsStage },
   { name: 'same', run: () => simulate('same', '--seeds', SAME_SEEDS) },
   { name: 'interleavings', run: () => simulate('interleavings') },
