@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { arrived, call, notices, record, recorded, settled, states } from './calls.mjs';
-import { buildOther } from './other-build.mjs';
+import { buildOther } from './builds.mjs';
 import { SHORT } from '../e2e/checks.mjs';
 import { stack } from './stack.mjs';
 

@@ -3,9 +3,10 @@
 import { after, afterEach } from 'node:test';
 import { startStack, until } from '../e2e/harness.mjs';
 import { UNPACED } from '../e2e/checks.mjs';
+import { buildUsual } from './builds.mjs';
 
 /** The stack: the built Worker in workerd, the database and the provider model. See tests/e2e/harness.mjs. */
-export const stack = await startStack({ vars: UNPACED });
+export const stack = await startStack({ vars: UNPACED, build: buildUsual() });
 
 /** Mails that were changed since a time, and are on their way into the queue, in it, or with the consumer. */
 const UNDER_WAY = `SELECT id, status, cause FROM outbox

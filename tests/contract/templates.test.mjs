@@ -13,7 +13,7 @@ import { after, before, describe, test } from 'node:test';
 import { compileProject } from '../../scripts/lib/project.mjs';
 import { until } from '../e2e/harness.mjs';
 import { arrived, call, letter, record, settled } from './calls.mjs';
-import { CORPUS, buildOther } from './other-build.mjs';
+import { CORPUS, buildOther } from './builds.mjs';
 import { stack } from './stack.mjs';
 
 const corpus = (file) => JSON.parse(readFileSync(join(CORPUS, file), 'utf8'));

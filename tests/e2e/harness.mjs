@@ -45,7 +45,7 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, what = check.
 /**
  * Starts a stack, to be stopped in the test's `after`. The provider takes any pace. `vars` are laid over the Worker's
  * variables; a value of undefined takes one away. `consumer` is laid over both queue consumers (`{ maxRetries: 2 }`).
- * `databaseUrl` is an empty database that runs already: it has no faults.
+ * `databaseUrl` is an empty database that runs already: it has no faults. `build` is the folder of another build.
  */
 export async function startStack(options = {}) {
   const stack = new Stack(mkdtempSync(join(tmpdir(), 'sealpost-e2e-')));
@@ -71,7 +71,7 @@ class Stack {
   }
 
   /** Starts everything; `startStack` calls it. */
-  async open({ vars = {}, consumer = {}, databaseUrl }) {
+  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir }) {
     this.secrets = loadSecrets(this.home);
     const { home } = this;
     if (!databaseUrl) this.parts.unshift(await startDatabase({ home }));
@@ -84,7 +84,7 @@ class Stack {
     this.provider = providerControl(providerUrl);
     /** The faults of both servers, as their `/_/faults` takes them. */
     this.faults = { database: this.database.faults, provider: this.provider.faults };
-    this.profile = { vars, consumer, build: buildDir };
+    this.profile = { vars, consumer, build };
     await this.startWorker();
   }
 

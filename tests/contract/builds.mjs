@@ -1,0 +1,35 @@
+// The versions of the Worker that the tests of this folder run: the built program, each time with another project.
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { buildDir, root } from '../../scripts/lib/paths.mjs';
+import { compileProject, writeProject } from '../../scripts/lib/project.mjs';
+
+/** The corpus of templates; see templates.test.mjs. */
+export const CORPUS = join(import.meta.dirname, 'templates');
+
+/** The repository's families at the highest pace: at their own, each mail of a form would wait two seconds. */
+const FAMILIES = readFileSync(join(root, 'families.toml'), 'utf8').replace(/^pace_per_minute = \d+/gm, 'pace_per_minute = 60000');
+
+/** Families that do not send in the other version. */
+const MODES = { notice: 'shadow', report: 'hold', announcement: 'hold' };
+
+/** Returns the folder of a build with the repository's families and templates. */
+export const buildUsual = () => build(FAMILIES, []);
+
+/** Returns the folder of a build that also has the families and templates of the corpus, and with them other layouts. */
+export function buildOther() {
+  const families = Object.entries(MODES).reduce((all, [family, mode]) => all.replace(`[family.${family}]\n`, `$&mode = "${mode}"\n`), FAMILIES);
+  return build(`${families}\n${readFileSync(join(CORPUS, 'families.toml'), 'utf8')}`, [CORPUS]);
+}
+
+function build(families, moreTemplates) {
+  const folder = mkdtempSync(join(tmpdir(), 'sealpost-build-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  writeFileSync(join(folder, 'families.toml'), families);
+  for (const source of [join(root, 'templates'), ...moreTemplates]) cpSync(source, join(folder, 'templates'), { recursive: true });
+  const built = join(folder, 'build');
+  cpSync(buildDir, built, { recursive: true });
+  writeProject(compileProject(folder), built);
+  return built;
+}
