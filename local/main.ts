@@ -12,11 +12,11 @@ type Options = Record<string, string>;
 
 export async function runDatabase({ listen = '', file, 'latency-ms': latencyMs, 'auth-token': token }: Options): Promise<void> {
   const folder = file ? undefined : mkdtempSync(join(tmpdir(), 'sealpost-'));
+  if (folder) process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const path = file ?? join(folder ?? '', 'outbox.db');
   const server = await listening(listen, startDatabase({ listen, file: path, latencyMs: Number(latencyMs), token }));
   say(`database listening on ${server.url} (${file ?? 'a temporary file'})`);
   await untilEnded(server);
-  if (folder) rmSync(folder, { recursive: true });
 }
 
 export async function runProvider({ listen = '', 'rate-per-second': rate, 'latency-ms': latencyMs, 'allow-example-domains': domains }: Options): Promise<void> {

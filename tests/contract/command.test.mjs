@@ -1,7 +1,7 @@
 // The command `sealpost`: its verbs and flags as they were released, and what it does against the running stack.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -139,13 +139,15 @@ describe('the command', () => {
     });
   }
 
-  test('a server whose port is taken says so in one line', async () => {
+  test('a server whose port is taken says so in one line, and leaves no file', async () => {
     const { host } = new URL(stack.settings.databaseUrl);
+    const TMPDIR = mkdtempSync(join(stack.home, 'temporary-'));
     for (const verb of ['database', 'provider']) {
-      const { code, err } = await sealpost(`${verb} --listen ${host}`);
+      const { code, err } = await sealpost(`${verb} --listen ${host}`, { TMPDIR });
       assert.equal(code, 1);
       assert.match(err.trim(), /^error: [\d.:]+ is in use by another program: end it, .*--listen$/);
     }
+    assert.deepEqual(readdirSync(TMPDIR), []);
   });
 
   test('--json prints the answer as it came, and refusals too', async () => {
