@@ -167,18 +167,6 @@ export async function ensureFreePort(port, what, variable) {
   if (busy) throw new Failure(`Port ${port} for the ${what} is taken (${busy}): end what uses it, or choose another with ${variable}=PORT.`);
 }
 
-/** A port of 127.0.0.1 that was free a moment ago. */
-export function freePort() {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once('error', reject);
-    server.listen(0, '127.0.0.1', () => {
-      const { port } = server.address();
-      server.close(() => resolve(port));
-    });
-  });
-}
-
 /** Resolves after `ms` milliseconds. */
 export function delay(ms) {
   return new Promise((resolve) => setTimeout(resolve, ms));

@@ -8,10 +8,10 @@ import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 import { buildApp } from '../../scripts/lib/app.mjs';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
-import { freePort } from '../../scripts/lib/part.mjs';
 import { exampleApp, nativeTargetDir } from '../../scripts/lib/paths.mjs';
 import { UNPACED } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
+import { freePort } from '../e2e/ports.mjs';
 import { startRuntime } from '../e2e/runtime.mjs';
 
 /** How long a page may take to show something. Generous, for machines that compile at the same time. */

@@ -3,12 +3,13 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { delay, freePort } from '../../scripts/lib/part.mjs';
+import { delay } from '../../scripts/lib/part.mjs';
 import { buildDir, root } from '../../scripts/lib/paths.mjs';
 import { loadSecrets } from '../../scripts/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../../scripts/lib/settings.mjs';
 import { connectWebhook, fireSchedule, migrate, startDatabase, startProvider } from '../../scripts/lib/stack.mjs';
 import { databaseControl, fromHrana, providerControl, request, toHrana } from './control.mjs';
+import { freePort } from './ports.mjs';
 import { startRuntime } from './runtime.mjs';
 
 /** How long a condition may take to come true. Generous, for machines that compile at the same time. */

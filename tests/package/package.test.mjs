@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { freePort, groupLives } from '../../scripts/lib/part.mjs';
+import { groupLives } from '../../scripts/lib/part.mjs';
 import { nodeModule, pinnedNode } from '../../scripts/lib/paths.mjs';
 import { mustRun, run } from '../../scripts/lib/run.mjs';
 import { startDatabase } from '../../scripts/lib/stack.mjs';
@@ -15,6 +15,7 @@ import { withCloudflare } from '../../scripts/lib/with-cloudflare.mjs';
 import { wranglerEnv } from '../../scripts/lib/wrangler.mjs';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
+import { freePort } from '../e2e/ports.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-package-'));
 const at = (...names) => join(folder, ...names);

@@ -1,0 +1,26 @@
+// Ports for servers that have to know their address before they start, and keep it when they start again.
+import { randomInt } from 'node:crypto';
+import { createServer } from 'node:net';
+
+/** Below the ports that a system hands out by itself (from 32768 on Linux): any connection may take one of those at any time. */
+const FIRST_PORT = 20_000;
+const PAIRS = 5_000;
+
+/** A free port of 127.0.0.1. This process listens on the next one for as long as it lives, so that no other test is given the same. */
+export async function freePort() {
+  const first = randomInt(PAIRS);
+  for (let step = 0; step < PAIRS; step += 1) {
+    const port = FIRST_PORT + 2 * ((first + step) % PAIRS);
+    const probe = (await listen(port + 1))?.unref() && (await listen(port));
+    if (probe) return new Promise((resolve) => probe.close(() => resolve(port)));
+  }
+  throw new Error(`no port from ${FIRST_PORT} to ${FIRST_PORT + 2 * PAIRS} is free`);
+}
+
+/** Resolves with a server at this port, or with nothing where it is taken. */
+function listen(port) {
+  return new Promise((resolve) => {
+    const server = createServer().once('error', () => resolve(undefined));
+    server.listen(port, '127.0.0.1', () => resolve(server));
+  });
+}
