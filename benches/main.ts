@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, main, say, sayPart } from '../scripts/lib/say.mjs';
-import { acceptanceTimes, answerTimes, invocationCpu, load, medianLoads, quantile } from './measures.ts';
+import { acceptanceTimes, answerTimes, cpuTimes, invocationCpu, load, medianLoads, quantile } from './measures.ts';
 import { Outbox, type Options } from './outbox.ts';
 import { Provider } from './provider.ts';
 
@@ -22,10 +22,11 @@ const UNPACED = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQU
 
 type Kind = Pick<Options, 'name' | 'peer' | 'variables' | 'consumer'>;
 
-const COMPARED: (Kind & { mails: number })[] = [
-  { name: 'one by one', peer: PEER, variables: { BATCH: 'off' }, mails: 200 },
-  { name: 'with batch', peer: PEER, variables: { BATCH: 'on' }, mails: 200 },
-  { name: 'Sealpost', variables: UNPACED, mails: 2_000 },
+/** Each with its mails for a round of the load, and for one of CPU time: full batches that keep all three busy about equally long. */
+const COMPARED: (Kind & { mails: number; cpuMails: number })[] = [
+  { name: 'one by one', peer: PEER, variables: { BATCH: 'off' }, mails: 200, cpuMails: 100 },
+  { name: 'with batch', peer: PEER, variables: { BATCH: 'on' }, mails: 200, cpuMails: 100 },
+  { name: 'Sealpost', variables: UNPACED, mails: 2_000, cpuMails: 2_500 },
 ];
 
 /** Runs something with a provider and these outboxes, each warmed up by a few mails. */
@@ -83,13 +84,14 @@ async function sending(provider: Provider, outboxes: Outbox[]): Promise<void> {
     ...outboxes.slice(-1).map((sealpost) => () => load(sealpost, provider, 10_000, 'campaign')),
   ]);
   const lists = loads.splice(-1);
+  const cpuMs = await cpuTimes(outboxes, provider, COMPARED.map(({ cpuMails }) => cpuMails));
 
   heading(outboxes);
   line('from 202 to acceptance, median (ms)', accepted.map((times) => quantile(times, 0.5)), 0, 'is worse');
   line('mails a second', loads.map(({ perSecond }) => perSecond), 1, 'is better');
   line('mails a second, family with batch = true', [...loads.slice(0, -1), ...lists].map(({ perSecond }) => perSecond), 1, 'is better');
   line('requests to the database for a mail', loads.map(({ roundTrips }) => roundTrips), 3, 'is worse');
-  line('CPU time of the Worker for a mail (ms)', loads.map(({ cpuMs }) => cpuMs), 2, 'is worse');
+  line('CPU time of the Worker for a mail (ms)', cpuMs, 2, 'is worse');
 }
 
 async function atTheLimit(provider: Provider, [outbox]: Outbox[]): Promise<void> {

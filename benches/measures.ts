@@ -1,6 +1,6 @@
 // What the bench measures of one outbox, or of several in turn.
 import { sayPart } from '../scripts/lib/say.mjs';
-import type { Outbox } from './outbox.ts';
+import type { Mail, Outbox } from './outbox.ts';
 import type { Provider } from './provider.ts';
 
 /** Mails that have their batch for themselves: so many, and the time from one to the next (ms). */
@@ -12,6 +12,8 @@ const TICK_MS = 60_000;
 const REQUEST_MAILS = 100;
 /** How often each of the loads that are compared runs. */
 const LOAD_ROUNDS = 5;
+/** How often the outboxes work side by side for their CPU time. */
+const CPU_ROUNDS = 8;
 
 /**
  * How long each takes to answer so many requests with so many mails (ms), shortest first. They take turns: a slow moment of the
@@ -55,24 +57,25 @@ interface Load {
   tenths: number[];
   /** Requests to the database for each mail, from its request to its end. */
   roundTrips: number;
-  /** CPU time of the Worker's runtime for each mail (ms); not a number where the system does not say it. */
-  cpuMs: number;
+}
+
+/** Asks for the mails before the queue delivers any, so that its batches are full. */
+async function postAll(outbox: Outbox, mails: Mail[]): Promise<void> {
+  await outbox.queue.hold(true);
+  for (let at = 0; at < mails.length; at += REQUEST_MAILS) await outbox.post(mails.slice(at, at + REQUEST_MAILS));
+  await outbox.queue.hold(false);
 }
 
 /** Many mails at once: how fast they leave, and what each costs. */
 export async function load(outbox: Outbox, provider: Provider, count: number, family?: string): Promise<Load> {
   await outbox.database.resetCounters();
-  const cpuBefore = outbox.cpuMs();
   const mails = provider.mails(count, family);
-  await outbox.queue.hold(true);
-  for (let at = 0; at < count; at += REQUEST_MAILS) await outbox.post(mails.slice(at, at + REQUEST_MAILS));
-  await outbox.queue.hold(false);
+  await postAll(outbox, mails);
   // The relay admits the mails of such families, and goes on with it until its next run.
   const ticks = family === undefined ? [] : [outbox.tick()];
   const ticker = setInterval(() => ticks.push(outbox.tick()), TICK_MS);
   await provider.untilAll();
   clearInterval(ticker);
-  const cpuMs = (outbox.cpuMs() - cpuBefore) / count;
   const { requests } = await outbox.database.counters();
   await Promise.all(ticks);
   const times = sorted(await provider.acceptedAt(mails));
@@ -81,7 +84,6 @@ export async function load(outbox: Outbox, provider: Provider, count: number, fa
     perSecond: pace(0, 1),
     tenths: Array.from({ length: 10 }, (_, tenth) => pace(tenth / 10, (tenth + 1) / 10)),
     roundTrips: requests / count,
-    cpuMs,
   };
 }
 
@@ -94,8 +96,22 @@ export async function medianLoads(loads: (() => Promise<Load>)[]): Promise<Omit<
   }
   return results.map((rounds) => {
     const median = (figure: Exclude<keyof Load, 'tenths'>): number => quantile(sorted(rounds.map((round) => round[figure])), 0.5);
-    return { perSecond: median('perSecond'), roundTrips: median('roundTrips'), cpuMs: median('cpuMs') };
+    return { perSecond: median('perSecond'), roundTrips: median('roundTrips') };
   });
+}
+
+/**
+ * CPU time of each Worker's runtime for a mail (ms), with so many mails for each in a round; not a number where the system does
+ * not say it. They work at the same time, because the speed of a shared machine changes from one turn to the next.
+ */
+export async function cpuTimes(outboxes: Outbox[], provider: Provider, counts: number[]): Promise<number[]> {
+  const runs = outboxes.map((outbox, place) => ({ outbox, count: counts[place] ?? 0, before: outbox.cpuMs() }));
+  for (let round = 1; round <= CPU_ROUNDS; round += 1) {
+    sayPart('bench', `CPU time side by side, round ${round} of ${CPU_ROUNDS}`);
+    await Promise.all(runs.map(({ outbox, count }) => postAll(outbox, provider.mails(count))));
+    await provider.untilAll();
+  }
+  return runs.map(({ outbox, count, before }) => (outbox.cpuMs() - before) / (count * CPU_ROUNDS));
 }
 
 /** CPU time of the Worker's own code (ms): for a request with so many mails, their delivery, and a tick with nothing to do. */
