@@ -22,7 +22,7 @@ const UNPACED = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', SUBREQU
 
 type Kind = Pick<Options, 'name' | 'peer' | 'variables' | 'consumer'>;
 
-/** Each with its mails for a round of the load, and for one of CPU time: full batches that keep all three busy about equally long. */
+/** `mails` are sent in a round that measures speed, `cpuMails` in one that measures CPU time. Both fill whole batches. */
 const COMPARED: (Kind & { mails: number; cpuMails: number })[] = [
   { name: 'one by one', peer: PEER, variables: { BATCH: 'off' }, mails: 200, cpuMails: 100 },
   { name: 'with batch', peer: PEER, variables: { BATCH: 'on' }, mails: 200, cpuMails: 100 },

@@ -1,4 +1,4 @@
-// What the bench measures of one outbox, or of several in turn.
+// What the bench measures of one outbox, or of several.
 import { sayPart } from '../scripts/lib/say.mjs';
 import type { Mail, Outbox } from './outbox.ts';
 import type { Provider } from './provider.ts';
@@ -101,8 +101,8 @@ export async function medianLoads(loads: (() => Promise<Load>)[]): Promise<Omit<
 }
 
 /**
- * CPU time of each Worker's runtime for a mail (ms), with so many mails for each in a round; not a number where the system does
- * not say it. They work at the same time, because the speed of a shared machine changes from one turn to the next.
+ * CPU time of each Worker's runtime for a mail (ms); NaN except on Linux. `counts` has each outbox's mails for a round.
+ * They work at the same time, because the speed of a shared machine changes from one turn to the next.
  */
 export async function cpuTimes(outboxes: Outbox[], provider: Provider, counts: number[]): Promise<number[]> {
   const runs = outboxes.map((outbox, place) => ({ outbox, count: counts[place] ?? 0, before: outbox.cpuMs() }));

@@ -7,13 +7,11 @@ import { arrived, call, notices, record, recorded, settled, states } from './cal
 import { buildOther } from './builds.mjs';
 import { SHORT } from '../e2e/checks.mjs';
 import { stack } from './stack.mjs';
+import { restart } from './steps.mjs';
 
 describe('a Worker that changes', () => {
   const { vars, build } = stack.profile;
-  const deploy = async (more, other = build) => {
-    await stack.stopWorker();
-    await stack.startWorker({ ...vars, ...more }, { build: other });
-  };
+  const deploy = (more, other = build) => restart({ ...vars, ...more }, other);
   after(() => deploy());
   const old = `k1:${stack.secrets.keySecret}`;
   const fresh = `new:${randomBytes(32).toString('base64')}`;

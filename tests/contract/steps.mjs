@@ -42,10 +42,10 @@ export async function mailed(...intents) {
 /** The mails that the provider accepted for an address. */
 export const received = async (to) => (await stack.accepted()).filter((mail) => mail.to.some((one) => one.includes(to)));
 
-/** Runs the Worker anew with these settings over those of a local stack. */
-export async function restart(settings) {
+/** Runs the Worker anew with these settings over those of a local stack; `build` is the folder of another build. */
+export async function restart(settings, build) {
   await stack.stopWorker();
-  await stack.startWorker(settings);
+  await stack.startWorker(settings, { build });
 }
 
 /** Inside a `describe`: its tests run with these settings laid over the usual ones, which come back afterwards. */

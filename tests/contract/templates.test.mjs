@@ -15,6 +15,7 @@ import { until } from '../e2e/harness.mjs';
 import { arrived, call, letter, record, settled } from './calls.mjs';
 import { CORPUS, buildOther } from './builds.mjs';
 import { stack } from './stack.mjs';
+import { restart } from './steps.mjs';
 
 const corpus = (file) => JSON.parse(readFileSync(join(CORPUS, file), 'utf8'));
 
@@ -46,10 +47,6 @@ test('the compiler names file, line and rule of a mistake', () => {
 
 describe('a new version of the Worker', () => {
   const { vars, build } = stack.profile;
-  const restart = async (more, options) => {
-    await stack.stopWorker();
-    await stack.startWorker({ ...vars, ...more }, options);
-  };
   const invitation = (name) => ({
     family: 'invitation',
     key: { invitationId: name },
@@ -60,19 +57,19 @@ describe('a new version of the Worker', () => {
   before(async () => {
     const other = await buildOther();
     // The answer to a mail of the version before is lost. The mail is tried again in a few seconds, and not in this version.
-    await restart({ BACKOFF_BASE_MS: 3_000, PENDING_GRACE_MS: 100 });
+    await restart({ ...vars, BACKOFF_BASE_MS: 3_000, PENDING_GRACE_MS: 100 });
     const match = { to: 'redeploy-before' };
     await stack.provider.faults([{ kind: 'accept_then_drop', match }, { kind: 'refuse_connection', match, count: -1 }]);
     [lost] = await record([invitation('redeploy-before')]);
     await until(async () => (await stack.intent(lost)).status === 'retry', { what: 'the answer is lost' });
     await stack.stopWorker();
     await stack.provider.clearFaults();
-    await restart({ MAIL_FROM: 'Another name <other@sealpost.example>', ENVIRONMENT: 'changed' }, { build: other });
+    await restart({ ...vars, MAIL_FROM: 'Another name <other@sealpost.example>', ENVIRONMENT: 'changed' }, other);
   });
   after(async () => {
     // The released version does not know the families of the corpus.
     for (const family of ['one', 'choices']) await call('POST /v1/queues/main/purge', { scope: 'dead', family, note: 'test' });
-    await restart({}, { build });
+    await restart(vars, build);
   });
 
   test('writes each mail of the corpus, and none whose data do not fit', async () => {

@@ -6,12 +6,15 @@ import { createServer } from 'node:net';
 const FIRST_PORT = 20_000;
 const PAIRS = 5_000;
 
-/** A free port of 127.0.0.1. This process listens on the next one for as long as it lives, so that no other test is given the same. */
+/** A free port of 127.0.0.1. The port above it is its lock: this process holds that until it ends, so no other test takes the pair. */
 export async function freePort() {
   const first = randomInt(PAIRS);
   for (let step = 0; step < PAIRS; step += 1) {
     const port = FIRST_PORT + 2 * ((first + step) % PAIRS);
-    const probe = (await listen(port + 1))?.unref() && (await listen(port));
+    const lock = await listen(port + 1);
+    if (!lock) continue;
+    lock.unref();
+    const probe = await listen(port);
     if (probe) return new Promise((resolve) => probe.close(() => resolve(port)));
   }
   throw new Error(`no port from ${FIRST_PORT} to ${FIRST_PORT + 2 * PAIRS} is free`);
