@@ -9,7 +9,7 @@ import { chromium } from 'playwright-core';
 import { buildApp } from '../../scripts/lib/app.mjs';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
 import { exampleApp, nativeTargetDir } from '../../scripts/lib/paths.mjs';
-import { UNPACED } from '../e2e/checks.mjs';
+import { STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { startRuntime } from '../e2e/runtime.mjs';
@@ -34,7 +34,7 @@ class Pages {
 
   async start() {
     await buildApp();
-    this.stack = await startStack({ vars: UNPACED });
+    this.stack = await startStack({ vars: STEADY });
     await this.stack.webhooks({ auto: true });
     const variables = { SEALPOST_URL: this.stack.settings.workerUrl, OPEN_MANAGERS_PAGES: 'yes' };
     this.app = await startBuiltApp(this.stack, 'app', variables);

@@ -1,7 +1,7 @@
 // The dashboard in a real browser: signed in by a token, every page, and an order given without a script.
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
-import { notices, record, settled } from '../e2e/checks.mjs';
+import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
 import { look, pages } from './browser.mjs';
 
@@ -178,6 +178,7 @@ test('an outage is on the overview at once, and leads to its mails and to their 
   await page.getByText('Done.').waitFor();
   await stack.tick();
   await settled(stack, ids);
+  await assertSentOnce(stack, ids);
 });
 
 test('nobody gets in without a token, and no other site sends an order', async () => {

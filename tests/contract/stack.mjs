@@ -2,11 +2,11 @@
 // mails, addresses and keys for itself. What a test changes in the stack it puts back.
 import { after, afterEach } from 'node:test';
 import { startStack, until } from '../e2e/harness.mjs';
-import { UNPACED } from '../e2e/checks.mjs';
+import { STEADY } from '../e2e/checks.mjs';
 import { buildUsual } from './builds.mjs';
 
 /** The stack: the built Worker in workerd, the database and the provider model. See tests/e2e/harness.mjs. */
-export const stack = await startStack({ vars: UNPACED, build: buildUsual() });
+export const stack = await startStack({ vars: STEADY, build: buildUsual() });
 
 /** Mails that were changed since a time, and are on their way into the queue, in it, or with the consumer. */
 const UNDER_WAY = `SELECT id, status, cause FROM outbox

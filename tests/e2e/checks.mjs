@@ -27,8 +27,11 @@ export const SHORT = {
   LONE_DEATHS_MAX: 20,
 };
 
-/** Production's own times, without a pace: for tests that count and wait for nothing. */
-export const UNPACED = { CALLS_AT_ONCE: 100, PACE_PER_SECOND: 0, PACE_PER_DOMAIN_PER_MINUTE: 0, SUBREQUEST_BUDGET: 1_000 };
+/**
+ * For stacks that many tests share. Nothing waits for a pace, and a mail whose try failed stays as it is for five minutes
+ * or more: with the default of five seconds, its next try would race with the test that looks at it.
+ */
+export const STEADY = { CALLS_AT_ONCE: 100, PACE_PER_SECOND: 0, PACE_PER_DOMAIN_PER_MINUTE: 0, SUBREQUEST_BUDGET: 1_000, BACKOFF_BASE_MS: 600_000 };
 
 /** `count` intents with ready content, their keys beginning with `name`. */
 export function notices(name, count) {
