@@ -9,6 +9,7 @@ import { chromium } from 'playwright-core';
 import { buildApp } from '../../scripts/lib/app.mjs';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
 import { exampleApp, nativeTargetDir } from '../../scripts/lib/paths.mjs';
+import { buildUsual } from '../contract/builds.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
@@ -34,7 +35,7 @@ class Pages {
 
   async start() {
     await buildApp();
-    this.stack = await startStack({ vars: STEADY });
+    this.stack = await startStack({ vars: STEADY, build: buildUsual() });
     await this.stack.webhooks({ auto: true });
     const variables = { SEALPOST_URL: this.stack.settings.workerUrl, OPEN_MANAGERS_PAGES: 'yes' };
     this.app = await startBuiltApp(this.stack, 'app', variables);

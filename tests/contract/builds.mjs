@@ -1,4 +1,4 @@
-// The versions of the Worker that the tests of this folder run: the built program, each time with another project.
+// The versions of the Worker that the contract and browser tests run: the built program, each time with another project.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
