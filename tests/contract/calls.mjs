@@ -49,8 +49,11 @@ export const record = async (intents) => (await recorded(intents)).map(({ id }) 
 /** Sends invitations whose letters lose their data before they leave, as after a change of the template; returns their ids. */
 export async function recordUnwritable(names, to) {
   const data = { company: 'Example', inviterName: 'Ada', programme: 'Tea', acceptUrl: 'https://example.org/' };
-  const ids = await record(names.map((name) => ({ family: 'invitation', key: { invitationId: name }, to, data, delay: 1_000 })));
+  await stack.faults.database([{ kind: 'hold_before', match: "cause = 'claimed'", count: -1 }]);
+  const ids = await record(names.map((name) => ({ family: 'invitation', key: { invitationId: name }, to, data })));
   await stack.sql("UPDATE letters SET body = json_set(body, '$.data', json('{}')) WHERE outbox_id IN (SELECT value FROM json_each(?1))", [JSON.stringify(ids)]);
+  await stack.database.clearFaults();
+  await stack.database.release();
   return ids;
 }
 

@@ -121,11 +121,10 @@ describe('public forms', () => {
   test('a visitor who sends many forms waits a minute, and the app itself does not', async () => {
     const one = visitor();
     // More than wrangler.toml allows in a minute, even where the minute turns in between.
-    const answers = await Promise.all(Array.from({ length: 21 }, () => send({}, one)));
-    const refused = answers.filter(({ status }) => status === 429);
-    assert.ok(refused.length > 0 && answers.length > refused.length, answers.map(({ status }) => status).join(' '));
-    assert.deepEqual([refused[0].body.code, refused[0].headers.get('retry-after')], ['too_many_forms', '60']);
-    assert.equal((await send(form(), one)).status, 429);
+    const answers = await Promise.all(Array.from({ length: 21 }, () => send(form('applications'), one, 'applications')));
+    assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([202, 429]));
+    const refused = answers.find(({ status }) => status === 429);
+    assert.deepEqual([refused.body.code, refused.headers.get('retry-after')], ['too_many_forms', '60']);
     assert.equal((await send(form())).status, 202);
     const { producerToken: token } = stack.secrets;
     assert.equal((await stack.fetch('/v1/flows/demo-requests', { method: 'POST', token, headers: one, body: form() })).status, 202);

@@ -258,8 +258,6 @@ describe('settings of a running Worker', () => {
     return restart({ ...usual, BACKOFF_BASE_MS: 10, PENDING_GRACE_MS: 10, ENQUEUED_PATIENCE_MS: 10, ...settings });
   };
   const tell = ({ status, cause }) => `${status} ${cause}`;
-  /** Mails of which the provider takes nothing, and of which it may have taken one. */
-  const waiting = { refused: somebody('refused'), doubtful: somebody('doubtful') };
 
   before(() => new Promise((listening) => listener.listen(0, '127.0.0.1', listening)));
   after(async () => {
@@ -352,15 +350,8 @@ describe('settings of a running Worker', () => {
     assert.equal((await ended([id]))[0].status, 'sent');
 
     const dead = somebody('dead');
-    await stack.faults.provider([
-      { kind: 'security_error', match: { to: waiting.refused }, count: -1 },
-      // As many as its family tries.
-      { kind: 'security_error', match: { to: dead }, count: 5 },
-      { kind: 'accept_then_drop', match: { to: waiting.doubtful } },
-      { kind: 'refuse_connection', match: { to: waiting.doubtful }, count: -1 },
-    ]);
-    waiting.ids = await record(stack, [waiting.refused, waiting.doubtful].map((to) => notice(to)));
-    await until(async () => (await standing(waiting.ids)).every(({ status }) => status === 'retry'), { what: 'both are to be tried again' });
+    // As many as its family tries.
+    await stack.faults.provider([{ kind: 'security_error', match: { to: dead }, count: 5 }]);
     const [letter] = await mailed({ ...notice(dead), family: 'report_test' });
     assert.deepEqual([letter.status, letter.deadLetterClass], ['dead_letter', 'recipient']);
     assert.equal((await operator('/v1/queues/main/retry-dead', { ids: [letter.id] })).body.items[0].result, 'retried');
@@ -368,12 +359,17 @@ describe('settings of a running Worker', () => {
   });
 
   test('say which account sends, and how long a wrong key stops it', async () => {
+    // Of one mail the provider takes nothing, and the other it may have taken. Neither is tried again until the test says so.
+    await run({ BACKOFF_BASE_MS: usual.BACKOFF_BASE_MS });
+    const [refused, doubtful] = [somebody('refused'), somebody('doubtful')];
+    await stack.faults.provider([{ kind: 'security_error', match: { to: refused } }, { kind: 'accept_then_drop', match: { to: doubtful } }]);
+    const ids = await record(stack, [refused, doubtful].map((to) => notice(to)));
+    await until(async () => (await standing(ids)).every(({ status }) => status === 'retry'), { what: 'both are to be tried again' });
+
     await run({ PROVIDER_SCOPE: 'second', PAUSE_MS: 600_000 });
-    await stack.provider.clearFaults();
-    const told = async () => (await standing(waiting.ids)).map(tell);
+    assert.equal((await operator('/v1/queues/main/try-now', { ids })).body.woken, 2);
+    const told = async () => (await standing(ids)).map(tell);
     await until(async () => {
-      // Their waits have grown while the other tests ran.
-      await operator('/v1/queues/main/try-now', { ids: waiting.ids });
       await stack.tick();
       return String(await told()) === 'sent accepted,retry provider_scope_changed';
     }, { what: 'the new account sends what the old one has not taken' });
@@ -385,8 +381,8 @@ describe('settings of a running Worker', () => {
     await operator(`/v1/pauses/${encodeURIComponent(pause.scope)}/lift`, {});
     await ended([id]);
     await run({});
-    await ended(waiting.ids);
-    assert.deepEqual([await told(), (await received(waiting.doubtful)).length], [['sent accepted', 'sent accepted'], 1]);
+    await ended(ids);
+    assert.deepEqual([await told(), (await received(doubtful)).length], [['sent accepted', 'sent accepted'], 1]);
   });
 
   test('each setting has an effect here, or the reason why not', () => {
