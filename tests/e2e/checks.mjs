@@ -28,10 +28,17 @@ export const SHORT = {
 };
 
 /**
- * For stacks that many tests share. Nothing waits for a pace, and a mail whose try failed stays as it is for five minutes
- * or more: with the default of five seconds, its next try would race with the test that looks at it.
+ * For stacks that many tests share. Nothing waits for a pace, and no timer of the Worker races with a test: a call that the
+ * provider holds stays open for a minute, and a mail whose try failed waits five minutes or more for its next.
  */
-export const STEADY = { CALLS_AT_ONCE: 100, PACE_PER_SECOND: 0, PACE_PER_DOMAIN_PER_MINUTE: 0, SUBREQUEST_BUDGET: 1_000, BACKOFF_BASE_MS: 600_000 };
+export const STEADY = {
+  CALLS_AT_ONCE: 100,
+  PACE_PER_SECOND: 0,
+  PACE_PER_DOMAIN_PER_MINUTE: 0,
+  SUBREQUEST_BUDGET: 1_000,
+  PROVIDER_TIMEOUT_MS: 60_000,
+  BACKOFF_BASE_MS: 600_000,
+};
 
 /** `count` intents with ready content, their keys beginning with `name`. */
 export function notices(name, count) {
