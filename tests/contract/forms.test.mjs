@@ -120,11 +120,14 @@ describe('public forms', () => {
 
   test('a visitor who sends many forms waits a minute, and the app itself does not', async () => {
     const one = visitor();
-    // More than wrangler.toml allows in a minute, even where the minute turns in between.
-    const answers = await Promise.all(Array.from({ length: 21 }, () => send(form('applications'), one, 'applications')));
-    assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([202, 429]));
-    const refused = answers.find(({ status }) => status === 429);
-    assert.deepEqual([refused.body.code, refused.headers.get('retry-after')], ['too_many_forms', '60']);
+    // Invalid forms count as valid ones do.
+    for (const [from, more, usual] of [[visitor(), { email: 'nobody' }, 422], [one, {}, 202]]) {
+      // More than wrangler.toml allows in a minute, even where the minute turns in between.
+      const answers = await Promise.all(Array.from({ length: 21 }, () => send(form('applications', more), from, 'applications')));
+      assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([usual, 429]));
+      const refused = answers.find(({ status }) => status === 429);
+      assert.deepEqual([refused.body.code, refused.headers.get('retry-after')], ['too_many_forms', '60']);
+    }
     assert.equal((await send(form())).status, 202);
     const { producerToken: token } = stack.secrets;
     assert.equal((await stack.fetch('/v1/flows/demo-requests', { method: 'POST', token, headers: one, body: form() })).status, 202);
