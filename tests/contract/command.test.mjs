@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
+import { before, describe, test } from 'node:test';
 import { pinnedNode, sealpostCommand } from '../../scripts/lib/paths.mjs';
 import { until } from '../e2e/harness.mjs';
 import { call, notices, record } from './calls.mjs';
@@ -108,8 +108,7 @@ const STEPS = [
 describe('the command', () => {
   let ids;
   before(async () => {
-    const match = { to: 'command-doubtful' };
-    await stack.provider.faults([{ kind: 'accept_then_drop', match }, { kind: 'refuse_connection', match, count: -1 }]);
+    await stack.provider.faults([{ kind: 'accept_then_drop', match: { to: 'command-doubtful' } }]);
     const [sent, doubtful, waiting] = await record([...notices('command-sent', 1), ...notices('command-doubtful', 1), ...notices('command-waiting', 1, LATER)]);
     await stack.knock('send', [{ type: 'json', body: { this: 'is not an envelope' } }]);
     const stands = async (id, status) => (await stack.intent(id)).status === status;
@@ -117,7 +116,6 @@ describe('the command', () => {
     const parked = await until(async () => (await call('GET /v1/parking')).body.items.find((entry) => entry.source === 'queue')?.hash);
     ids = { sent, doubtful, waiting, parked, database: stack.settings.databaseUrl, host: new URL(stack.settings.databaseUrl).host };
   });
-  after(() => stack.provider.clearFaults());
 
   test('has the released verbs, arguments and flags', async () => {
     const { out } = await sealpost('--help', {});

@@ -56,14 +56,10 @@ describe('a new version of the Worker', () => {
   let lost;
   before(async () => {
     const other = await buildOther();
-    // The answer to a mail of the version before is lost. The mail is tried again in a few seconds, and not in this version.
-    await restart({ ...vars, BACKOFF_BASE_MS: 3_000, PENDING_GRACE_MS: 100 });
-    const match = { to: 'redeploy-before' };
-    await stack.provider.faults([{ kind: 'accept_then_drop', match }, { kind: 'refuse_connection', match, count: -1 }]);
+    // The answer to a mail of the version before is lost.
+    await stack.provider.faults([{ kind: 'accept_then_drop', match: { to: 'redeploy-before' } }]);
     [lost] = await record([invitation('redeploy-before')]);
     await until(async () => (await stack.intent(lost)).status === 'retry', { what: 'the answer is lost' });
-    await stack.stopWorker();
-    await stack.provider.clearFaults();
     await restart({ ...vars, MAIL_FROM: 'Another name <other@sealpost.example>', ENVIRONMENT: 'changed' }, other);
   });
   after(async () => {
@@ -94,6 +90,7 @@ describe('a new version of the Worker', () => {
 
   test('sends what may have been accepted again as it was, and new mails as it writes them', async () => {
     const ids = [lost, ...(await record([invitation('redeploy-later')]))];
+    assert.equal((await call('POST /v1/queues/main/try-now', { ids: [lost] })).body.woken, 1);
     await settled(ids, { ticks: true });
     const [first, ...more] = (await stack.accepted()).filter(({ to }) => String(to).includes('redeploy-before'));
     assert.deepEqual([(await stack.intent(lost)).providerMessageId, more], [first.id, []]);
