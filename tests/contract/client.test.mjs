@@ -12,7 +12,8 @@ import { resultOf, stories } from '../client/stories.mjs';
 import { failure, program } from './client/program.ts';
 import { stack } from './stack.mjs';
 
-const RELEASED = join(import.meta.dirname, 'released', 'client', 'index.d.ts');
+/** The client's declarations at cb611be and at b0b31cb. */
+const RELEASED = ['client', 'client-b0b31cb'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
 
 /** What the programs of the README count on in the app around them. */
 const AROUND = `declare const process: { env: Record<string, string | undefined> };
@@ -44,7 +45,7 @@ describe('the client package', () => {
   }
 
   /** Fails with what the compiler says about these files; texts are written into files first. */
-  async function compile(files) {
+  async function compile(files, released = RELEASED[0]) {
     const paths = files.map((file, number) => {
       if (!file.includes('\n')) return join(import.meta.dirname, 'client', file);
       const path = join(folder, `program-${number}.ts`);
@@ -53,7 +54,7 @@ describe('the client package', () => {
     });
     const compilerOptions = {
       noEmit: true, strict: true, skipLibCheck: true, target: 'es2024', lib: ['es2024', 'dom', 'dom.iterable'], types: [], module: 'nodenext',
-      paths: { 'sealpost-client': [join(folder, 'package', 'dist', 'index.d.ts')], 'released-client': [RELEASED] },
+      paths: { 'sealpost-client': [join(folder, 'package', 'dist', 'index.d.ts')], 'released-client': [released] },
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: paths }));
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
@@ -90,5 +91,6 @@ describe('the client package', () => {
     assert.ok(readme.length > 1, 'there are programs');
     const sealpost = "declare const sealpost: import('sealpost-client').Client;\n";
     await compile(['compare.ts', 'program.ts', 'intents.ts', ...readme.map((text) => AROUND + (text.includes('const sealpost') ? '' : sealpost) + text)]);
+    await compile(['compare.ts'], RELEASED[1]);
   });
 });

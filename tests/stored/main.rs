@@ -22,8 +22,11 @@ use std::time::Duration;
 use program::{Mail, Program, unix_ms};
 use serde_json::{Map, Value as Json, json};
 
-const TABLES: &str = include_str!("schema-5.sql");
-const RECORD: &str = include_str!("schema-5.json");
+/// Each release's tables, and its record.
+const RELEASES: [(&str, &str); 2] = [
+    (include_str!("schema-5.sql"), include_str!("schema-5.json")),
+    (include_str!("schema-7.sql"), include_str!("schema-7.json")),
+];
 const HOUR: Duration = Duration::from_secs(3_600);
 
 /// What each mail is two days later, by the name of its stage. Whoever is `sent` one has it once, and so has whoever got the
@@ -35,9 +38,9 @@ const ENDS: &[(&str, &str)] = &[
          sent_suppressed sent_bounced sent_complained replayed demo_visitor held pledged decided invited letter_adopted \
          letter_mended campaign_one campaign_other announced one_time_code in_paused_family frozen_alone frozen_one \
          frozen_other answer_lost retry waiting waiting_for_later waiting_for_admission waiting_with_attachment \
-         waiting_with_code claimed published",
+         waiting_with_code claimed published forgotten bound_sent bound_frozen",
     ),
-    ("unknown", "unknown unknown_then_sent_again"),
+    ("unknown", "unknown unknown_then_sent_again bound_unknown"),
     ("failed", "unknown_then_not_sent failed"),
     ("dead_letter", "dead_recipient dead_pipeline"),
     ("suppressed", "suppressed unsubscribed waiting_to_suppressed"),
@@ -67,8 +70,14 @@ const LOSSES: &[(&str, &str)] = &[
     ("UPDATE leads SET phone = NULL", "leads/0/phone"),
 ];
 
-fn record() -> Json {
-    serde_json::from_str(RECORD).expect("the record is JSON")
+/// Each release's record, with its tables as the member `tables`.
+fn records() -> impl Iterator<Item = Json> {
+    RELEASES.into_iter().map(|(tables, record)| {
+        let mut record: Json = serde_json::from_str(record).expect("the record is JSON");
+        println!("the release {}", record["commit"]);
+        record["tables"] = tables.into();
+        record
+    })
 }
 
 fn members(of: &Json) -> &Map<String, Json> {
@@ -92,7 +101,8 @@ async fn open(record: &Json, change: &str, key_secrets: &Json) -> Program {
             .iter()
             .map(|(name, value)| (name.as_str(), text(value))),
     );
-    Program::open(&format!("{TABLES}{change};"), &record["recordedAt"], &settings).await
+    let tables = format!("{}{change};", text(&record["tables"]));
+    Program::open(&tables, &record["recordedAt"], &settings).await
 }
 
 async fn open_whole(record: &Json) -> Program {
@@ -181,24 +191,26 @@ async fn faults(program: &Program, record: &Json) -> Vec<String> {
 
 #[tokio::test]
 async fn everything_that_was_stored_is_answered_as_before() {
-    let record = record();
+    for record in records() {
     assert_eq!(faults(&open_whole(&record).await, &record).await, Vec::<String>::new());
+    }
 }
 
 #[tokio::test]
 async fn a_migration_that_loses_a_column_is_told_by_name() {
-    let record = record();
+    for record in records() {
     let changes: Vec<&str> = LOSSES.iter().map(|(change, _)| *change).collect();
     let program = open(&record, &changes.join(";\n"), &record["settings"]["KEY_SECRETS"]).await;
     let told = faults(&program, &record).await;
     for (change, fault) in LOSSES {
         assert!(told.iter().any(|told| told.starts_with(fault)), "{change}: {told:#?}");
     }
+    }
 }
 
 #[tokio::test]
 async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() {
-    let record = record();
+    for record in records() {
     let (later, _) = text(&record["settings"]["KEY_SECRETS"])
         .split_once(',')
         .expect("two secrets");
@@ -207,6 +219,7 @@ async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() 
         faults.len() == 1 && faults[0].starts_with("past_retention:"),
         "{faults:#?}"
     );
+    }
 }
 
 /// What became of one mail, beside what should have.
@@ -236,7 +249,8 @@ async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str,
     let same = |sent: &&&Mail| {
         frozen["idempotencyKey"] == sent.key.as_str() && frozen["bodySha256"] == sent.body_sha256.as_str()
     };
-    if !frozen.is_null() && !of_it.iter().all(|sent| same(&sent)) {
+    // Cloudflare's binding takes no key and no bytes.
+    if !frozen.is_null() && !stage.starts_with("bound_") && !of_it.iter().all(|sent| same(&sent)) {
         faults.push(format!("{stage}: its request was frozen, and another one went out"));
     }
     faults
@@ -244,7 +258,7 @@ async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str,
 
 #[tokio::test]
 async fn every_mail_comes_to_its_end() {
-    let record = record();
+    for record in records() {
     let mails = members(&record["mails"]);
     let program = open_whole(&record).await;
     for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
@@ -263,7 +277,7 @@ async fn every_mail_comes_to_its_end() {
     let at_provider = program.mails();
     let (mut faults, mut ended) = (Vec::new(), 0);
     for (end, stages) in ENDS {
-        for stage in stages.split(' ') {
+        for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
             faults.extend(end_of(&program, &at_provider, stage, end, &mails[stage]).await);
             ended += 1;
         }
@@ -272,7 +286,13 @@ async fn every_mail_comes_to_its_end() {
     let recorded_at = unix_ms(&record["recordedAt"]);
     for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
         let time = recorded_at..unix_ms(&pause["until"]);
-        let is_paused = |sent: &&Mail| pause["scope"] == "*" || sent.message_id.starts_with("<inv_");
+        let prefix = match text(&pause["scope"]) {
+            "*" => "",
+            "invitation" => "<inv_",
+            "report" => "rpt_",
+            other => panic!("a pause of {other}"),
+        };
+        let is_paused = |sent: &&Mail| sent.message_id.starts_with(prefix);
         let early = at_provider
             .iter()
             .filter(is_paused)
@@ -284,8 +304,11 @@ async fn every_mail_comes_to_its_end() {
             .iter()
             .rfind(|sent| sent.to == format!("{name}@example.com"))
     };
-    if mail_to("waiting-with-attachment").is_none_or(|sent| sent.files != ["report.csv"]) {
-        faults.push("waiting_with_attachment: its attachment is not in the mail".to_owned());
+    for stage in ["waiting_with_attachment", "bound_frozen"] {
+        let mail = mail_to(&stage.replace('_', "-"));
+        if mails.contains_key(stage) && mail.is_none_or(|sent| sent.files != ["report.csv"]) {
+            faults.push(format!("{stage}: its attachment is not in the mail"));
+        }
     }
     if mail_to("one-time-code")
         .is_none_or(|sent| !sent.text.contains("/cancel/first") || sent.text.contains("/cancel/second"))
@@ -304,11 +327,12 @@ async fn every_mail_comes_to_its_end() {
         &mut faults,
     );
     assert_eq!(faults, Vec::<String>::new());
+    }
 }
 
 #[tokio::test]
 async fn what_waits_for_a_person_can_still_be_decided() {
-    let record = record();
+    for record in records() {
     let program = open_whole(&record).await;
     program.run_for(12 * HOUR, 4 * HOUR).await;
     let mend = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
@@ -345,13 +369,15 @@ async fn what_waits_for_a_person_can_still_be_decided() {
         program.verify_log().await.is_ok_and(|found| found > lines),
         "the log of orders goes on"
     );
+    }
 }
 
 #[tokio::test]
 async fn what_is_only_counted_or_remembered_stays() {
-    let record = record();
+    for record in records() {
     let program = open_whole(&record).await;
-    let until = &record["lists"]["/v1/pauses"]["items"][2]["until"];
+    let mut pauses = list(&record["lists"]["/v1/pauses"]["items"]).iter();
+    let until = &pauses.find(|pause| pause["scope"] == "invitation").expect("its pause")["until"];
     let order = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
     let (_, answer) = program.order("/v1/pauses", &order).await;
     assert_eq!(answer["code"], "order_known", "{answer}");
@@ -368,5 +394,6 @@ async fn what_is_only_counted_or_remembered_stays() {
         r#"sealpost_duplicates_suppressed_total{family="notice",by="key"}"#,
     ] {
         assert_eq!(program.figure(figure).await, Some(1.0), "{figure}");
+    }
     }
 }

@@ -20,6 +20,7 @@ pub struct Mail {
     pub key: String,
     pub body_sha256: String,
     pub at: i64,
+    /// The header that has our id: `Message-ID` with Resend, `X-Sealpost-Id` with Cloudflare.
     pub message_id: String,
     pub to: String,
     pub text: String,
@@ -120,7 +121,10 @@ impl Program {
             key: sent.idempotency_key.clone().unwrap_or_default(),
             body_sha256: sent.body_sha256.clone(),
             at: sent.accepted_at.get(),
-            message_id: sent.mail.headers.get("Message-ID").cloned().unwrap_or_default(),
+            message_id: ["Message-ID", "X-Sealpost-Id"]
+                .iter()
+                .find_map(|name| sent.mail.headers.get(*name).cloned())
+                .unwrap_or_default(),
             to: sent.mail.to.join(","),
             text: sent.mail.text.clone().unwrap_or_default(),
             files: sent.mail.attachments.iter().map(|file| file.filename.clone()).collect(),

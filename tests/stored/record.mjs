@@ -1,6 +1,6 @@
 // Records what a released Worker leaves in its database: `node tests/stored/record.mjs` (see README.md).
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,7 +10,7 @@ import { SETTINGS, makeStages } from './stages.mjs';
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: 'cb611be' },
+    commit: { type: 'string', default: 'b0b31cb' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
     /** Where the two files go. */
@@ -55,35 +55,36 @@ if (options.checkout) {
   }
 }
 
-/**
- * A fresh checkout of a commit, with the Worker and the local servers built by its own scripts. Two families have another
- * mode in it, as an app would set it: one only records, one keeps its mails back.
- */
+/** A fresh checkout of a commit, with the Worker and the local servers built by its own scripts. */
 function build(commit, folder) {
   const run = (program, args, cwd = folder) => execFileSync(program, args, { cwd, stdio: 'inherit' });
   // Another commit's build does not belong into a folder that is shared.
   delete process.env.CARGO_TARGET_DIR;
   run('git', ['worktree', 'add', '--detach', folder, commit], root);
-  const path = join(folder, 'families.toml');
-  let families = readFileSync(path, 'utf8');
-  for (const [family, mode] of [['report', 'shadow'], ['demo_request_team', 'hold']]) {
-    families = families.replace(`[family.${family}]\n`, `$&mode = "${mode}"\n`);
-  }
-  writeFileSync(path, families);
   // The Worker's libraries that were compiled here before need not be compiled again.
   const compiled = join(root, 'target-wasm');
   if (existsSync(compiled)) cpSync(compiled, join(folder, 'target-wasm'), { recursive: true, preserveTimestamps: true });
   run('npm', ['run', 'build']);
-  run('cargo', ['build', '--locked', '--features', 'cli', '--bin', 'sealpost']);
 }
 
 async function record(folder) {
   const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: folder, encoding: 'utf8' }).trim();
-  const harness = join(folder, 'tests', 'e2e');
-  const { startStack, until } = await import(pathToFileURL(join(harness, 'harness.mjs')).href);
-  const stack = await startStack({ worker: false, endpoint: true });
+  const from = (path) => import(pathToFileURL(join(folder, path)).href);
+  const { startStack, until } = await from('tests/e2e/harness.mjs');
+  const { compileProject, writeProject } = await from('scripts/lib/project.mjs');
+  const stack = await startStack();
+  /** A copy of the build in which families have another mode, as an app would set it. */
+  const buildWith = (modes) => {
+    const build = mkdtempSync(join(stack.home, 'build-'));
+    cpSync(join(folder, 'build'), build, { recursive: true });
+    const project = compileProject(folder);
+    for (const family of project.families) family.mode = modes[family.name] ?? family.mode;
+    writeProject(project, build);
+    return build;
+  };
   try {
-    const { mails, now, look } = await makeStages(stack, harness, until);
+    await stack.stopWorker();
+    const { mails, now, look } = await makeStages(stack, buildWith, until);
     const [accepted, frozen] = [await stack.accepted(), await frozenRequests(stack)];
     const recordedAt = new Date(now()).toISOString();
     for (const [stage, mail] of Object.entries(mails)) {
@@ -91,7 +92,7 @@ async function record(folder) {
       mail.explained = await look(`/v1/explain/${mail.id}`);
       // What the provider took of it, and what must go out byte for byte where it may not have taken it yet.
       mail.accepted = accepted
-        .filter((one) => one.headers['Message-ID']?.includes(mail.id))
+        .filter((one) => (one.headers['Message-ID'] ?? one.headers['X-Sealpost-Id'])?.includes(mail.id))
         .map(({ id, idempotencyKey, bodySha256, acceptedAt }) => ({ id, idempotencyKey, bodySha256, acceptedAt }));
       mail.frozen = frozen.find(({ id }) => id === mail.id)?.request;
       console.log(`${stage.padEnd(24)} ${mail.answer.status} (${mail.answer.cause})`);
@@ -112,13 +113,11 @@ async function record(folder) {
   }
 }
 
-/** The requests that stand frozen in this schema: of one mail, or of the batch that it is in. */
+/** The frozen request of each open mail that has one. */
 async function frozenRequests(stack) {
   const rows = await stack.sql(
-    `SELECT o.id, coalesce(o.batch_id, o.idempotency_key) AS key, o.batch_id IS NOT NULL AS batch,
-       coalesce(s.sha256, b.sha256) AS sha256, coalesce(s.body, b.body) AS body
-     FROM outbox o LEFT JOIN seals s ON s.outbox_id = o.id LEFT JOIN batch_seals b ON b.batch_id = o.batch_id
-     WHERE o.relay_at IS NOT NULL AND o.seal_sha256 IS NOT NULL`,
+    `SELECT o.id, r.id AS key, r.mails > 1 AS batch, o.request_sha256 AS sha256, r.body
+     FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.relay_at IS NOT NULL`,
   );
   return rows.map(({ id, key, batch, sha256, body }) => ({ id, request: { idempotencyKey: key, bodySha256: sha256, batch: batch === 1, body } }));
 }

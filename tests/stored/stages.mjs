@@ -31,21 +31,23 @@ export const SETTINGS = {
   RECIPIENT_SECRET: SECRETS.recipientSecret,
   WEBHOOK_SECRETS: SECRETS.webhookSecret,
   KEY_SECRETS: `${NEW_KEY},${OLD_KEY}`,
+  PROVIDER: 'resend, report:cloudflare',
+  EMAIL: 'binding',
 };
 
 /** For the recording alone: unknown mails are looked up by nobody, and a mail that failed waits until the clock moves. */
 const QUIET = { RESEND_READ_KEY: undefined, BACKOFF_BASE_MS: 600_000, DATABASE_TIMEOUT_MS: 30_000 };
 
-/** The build's Worker, with a clock that runs ahead and can be moved, and with the endpoints of the harness' own module. */
-const clockModule = (worker, endpoint, ahead) => `import Worker from ${JSON.stringify(worker)};
-import { withDoor } from ${JSON.stringify(endpoint)};
+/** A build's first module, with a clock that runs ahead and can be moved. */
+const clockModule = (ahead) => `import './project.js';
+import Worker from './worker.js';
 const Machine = Date;
 let ahead = ${ahead};
 globalThis.Date = class extends Machine {
   constructor(...when) { super(...(when.length ? when : [Machine.now() + ahead])); }
   static now() { return Machine.now() + ahead; }
 };
-export default class extends withDoor(Worker) {
+export default class extends Worker {
   async fetch(request) {
     const { pathname, searchParams } = new URL(request.url);
     if (pathname !== '/__clock') return super.fetch(request);
@@ -56,36 +58,34 @@ export default class extends withDoor(Worker) {
 `;
 
 /**
- * Makes all stages in a stack that has no Worker yet. `harness` is the folder of the harness that started it, `until` its
- * function. Returns `{ mails, now, look }`: the mails by the name of their stage, `{ id, request }` each, the clock, and a
+ * Makes all stages in a stack that has no Worker yet. `buildWith(modes)` gives the folder of a build whose families have these
+ * modes, and `until` is the function of the stack's harness. Returns `{ mails, now, look }`: the mails by the name of their stage, `{ id, request }` each, the clock, and a
  * GET with the token that the path wants.
  */
-export async function makeStages(stack, harness, until) {
+export async function makeStages(stack, buildWith, until) {
   const mails = {};
   let ahead = 0;
   let events = 0;
   const now = () => Date.now() + ahead;
   const time = (ms) => new Date(now() + ms).toISOString();
   stack.secrets = SECRETS;
-  stack.doorMain = () => {
-    const path = join(stack.home, 'main.mjs');
-    writeFileSync(path, clockModule(join(stack.profile.build, 'index.js'), join(harness, 'endpoint.mjs'), ahead));
-    return path;
-  };
 
   // ---- The clock and the Worker --------------------------------------------------------------------------------------
   async function moveTo(moment) {
     ahead = moment - Date.now();
     await stack.provider.clock({ nowMs: moment });
-    if (stack.parts.worker) await stack.fetch(`/__clock?ahead=${ahead}`);
+    if (stack.worker) await stack.fetch(`/__clock?ahead=${ahead}`);
   }
-  const start = (keys) => stack.startWorker({ ...SETTINGS, ...QUIET, KEY_SECRETS: keys });
+  async function start(keys, modes = { demo_request_team: 'hold' }) {
+    const build = buildWith(modes);
+    writeFileSync(join(build, 'index.js'), clockModule(ahead));
+    await stack.startWorker({ ...SETTINGS, ...QUIET, KEY_SECRETS: keys }, { build });
+  }
   /** Lets the Worker die while the database holds a request of it; what was held and did not run never runs. */
-  async function die(signal = 'SIGKILL') {
-    await stack.killWorker(signal);
+  async function die() {
+    await stack.killWorker();
     await stack.database.clearFaults();
     await stack.database.release({ discard: true });
-    stack.parts.worker = undefined;
   }
 
   // ---- Requests --------------------------------------------------------------------------------------------------------
@@ -154,7 +154,7 @@ export async function makeStages(stack, harness, until) {
   await start(OLD_KEY);
   await owe('past_retention');
   await reach('past_retention', 'sent');
-  await die('SIGTERM');
+  await stack.stopWorker();
 
   // ---- Day 9: the second secret is known, the first one still makes the keys -------------------------------------------
   await moveTo(first + 8 * DAY);
@@ -174,6 +174,7 @@ export async function makeStages(stack, harness, until) {
     content: { subject: `The report "${stage}"`, text: 'See the attachment.' },
     attachments: [{ filename: 'report.csv', contentType: 'text/csv', content: base64('day,mails\nMonday,3\n') }],
   });
+  const bound = (stage) => ({ ...report(stage), family: 'report', key: { reportId: 'weekly', period: '1', readerId: stage } });
   await owe('dead_recipient', report('dead_recipient'));
   for (const stage of unknown) await reach(stage, 'retry');
   // Its family has five tries; each wait is an hour at most.
@@ -185,12 +186,15 @@ export async function makeStages(stack, harness, until) {
   await reach('dead_recipient', 'dead_letter');
   // An event of tomorrow's evening is not believed today.
   await hear('email.delivered', 'past_retention', { at: 30 * HOUR });
-  await die('SIGTERM');
+  await stack.stopWorker();
 
   // ---- Day 10: the second secret makes the keys --------------------------------------------------------------------------
   await moveTo(first + 9 * DAY);
   await stack.provider.clearFaults();
-  await start(`${NEW_KEY},${OLD_KEY}`);
+  await start(SETTINGS.KEY_SECRETS, { report: 'shadow' });
+  await owe('shadowed', bound('shadowed'));
+  await stack.stopWorker();
+  await start(SETTINGS.KEY_SECRETS);
   for (const stage of unknown) await reach(stage, 'unknown', { ticks: true });
   await order(`/v1/parking/${(await parked('receipt_time_invalid')).hash}/replay`, { note: 'its time has come' });
   const taken = (await stack.accepted()).find(({ to }) => to[0] === address('unknown_then_sent'));
@@ -233,11 +237,23 @@ export async function makeStages(stack, harness, until) {
   await owe('expired', notice('expired', { notAfter: time(-HOUR) }));
   await owe('canceled', notice('canceled', { notBefore: time(DAY) }));
   await send(`/v1/intents/${mails.canceled.id}/cancel`, {}, SECRETS.producerToken);
-  await owe('shadowed', { ...report('shadowed'), family: 'report', key: { reportId: 'weekly', period: '1', readerId: '1' } });
   await ask(['external'], '/v1/replays', { batch: 'old-system', mode: 'backfill', intents: [notice('external')] });
   await ask(['replayed'], '/v1/replays', { batch: 'backlog', intents: [notice('replayed'), notice('sent')] });
-  await owe('dead_pipeline', { family: 'invitation', key: { invitationId: 'without data' }, to: address('dead_pipeline'), data: {} });
-  await reach('dead_pipeline', 'dead_letter');
+  await owe('dead_pipeline', notice('dead_pipeline', { delay: 60_000 }));
+  await stack.sql("UPDATE letters SET body = '{}' WHERE outbox_id = ?", [mails.dead_pipeline.id]);
+  await moveTo(now() + HOUR / 10);
+  await reach('dead_pipeline', 'dead_letter', { ticks: true });
+  await owe('forgotten');
+  await reach('forgotten', 'sent');
+  await order('/v1/recipients/forget', { address: address('forgotten'), note: 'asked by phone' });
+
+  // Through Cloudflare Email Service, where a lost answer cannot be repeated.
+  await owe('bound_sent', bound('bound_sent'));
+  await reach('bound_sent', 'sent');
+  await stack.faults.provider([{ kind: 'accept_then_drop', match: { to: 'bound-unknown' } }]);
+  await owe('bound_unknown', bound('bound_unknown'));
+  await reach('bound_unknown', 'unknown');
+  await order('/v1/pauses/report/lift');
 
   // Business rows. Of the two mails about a demo request, the team's is on hold.
   const person = (stage) => ({ id: `form-${stage.replaceAll('_', '-')}`, name: 'Ada', email: address(stage) });
@@ -335,6 +351,9 @@ export async function makeStages(stack, harness, until) {
   await owe('retry');
   await reach('answer_lost', 'retry');
   await reach('retry', 'retry');
+  await stack.faults.provider([{ kind: 'unverified_domain', match: { to: 'bound-frozen' } }]);
+  await owe('bound_frozen', bound('bound_frozen'));
+  await reach('bound_frozen', 'retry');
   // The provider says that it has the mail. Without our tags nobody can tell which one it is.
   const lost = (await stack.accepted()).find(({ to }) => to[0] === address('answer_lost'));
   await hear('email.delivered', 'answer_lost', { messageId: lost.id, data: { tags: undefined } });
