@@ -76,7 +76,13 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
             continue;
         };
         numbers += 1;
-        assert_eq!(bounds, format!("{least} to {most}"), "{name}");
+        // "143000 to 840000; from 1300 with …": the first two hold while no other setting is changed.
+        let mut named = bounds.split([' ', ';']).filter_map(|word| word.parse::<u64>().ok());
+        let (least_alone, most_alone) = (named.next().unwrap(), named.next().unwrap());
+        assert_eq!((named.next().unwrap_or(least_alone), most_alone), (least, most), "{name}");
+        for value in [least_alone, most_alone] {
+            assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
+        }
         // Said aloud, the default changes nothing; and it is one that the code would take.
         assert_eq!(read(&[(&name, &default)]).unwrap().timing, usual, "{name}");
     }
@@ -103,6 +109,15 @@ fn a_lease_that_ends_before_its_calls_could_is_refused() {
 }
 
 #[test]
+fn a_lease_that_is_not_set_grows_with_what_a_batch_needs() {
+    let lease = |changes| read(changes).unwrap().timing.lease;
+    assert_eq!(lease(&[]), Duration::from_secs(300));
+    assert_eq!(lease(&[("CALLS_AT_ONCE", "1")]), Duration::from_secs(473));
+    // The platform would end the consumer before such a batch is done.
+    assert!(refused(&[("CALLS_AT_ONCE", "1"), ("PROVIDER_TIMEOUT_MS", "60000")]).starts_with("LEASE_MS must be at least"));
+}
+
+#[test]
 fn a_margin_in_which_a_call_does_not_fit_is_refused() {
     assert_eq!(
         refused(&[("PROVIDER_WINDOW_MARGIN_MS", "41999")]),
@@ -115,7 +130,7 @@ fn a_margin_in_which_a_call_does_not_fit_is_refused() {
 
 #[test]
 fn a_budget_that_the_database_uses_up_is_refused() {
-    assert!(refused(&[("SUBREQUEST_BUDGET", "8")]).starts_with("SUBREQUEST_BUDGET must be at least 9"));
+    assert!(refused(&[("SUBREQUEST_BUDGET", "8")]).starts_with("SUBREQUEST_BUDGET must be a whole number from 9"));
     assert_eq!(
         read(&[("SUBREQUEST_BUDGET", "9")])
             .unwrap()

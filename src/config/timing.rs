@@ -11,6 +11,10 @@ pub const BATCH_MAX: usize = 100;
 pub const DATABASE_SUBREQUESTS: u32 = 8;
 /// The platform ends a consumer after 15 minutes; a lease that is longer would outlive every owner for nothing.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
+/// The shortest lease that any other settings allow: one call, two requests to the database and the margin.
+const LEASE_MS_MIN: u64 = 1_300;
+/// The lease where `LEASE_MS` is not set and a batch needs no longer.
+const LEASE_MS_DEFAULT: u64 = 300_000;
 /// Requests of one invocation that may wait for the headers of their answers at the same time, as the platform has it.
 const CONNECTIONS_MAX: usize = 6;
 /// The part of the distance between two calls by which they are planned farther apart: a timer always ends a little late, and a
@@ -80,9 +84,6 @@ pub enum TimingError {
         /// What would be enough.
         needed_ms: u64,
     },
-    /// No call would fit.
-    #[error("SUBREQUEST_BUDGET must be at least {0}: some requests are kept for the database")]
-    BudgetTooSmall(u32),
 }
 
 impl Timing {
@@ -92,21 +93,21 @@ impl Timing {
         let count = |name, default, bounds| {
             number(lookup, name, default, bounds).map(|value| u32::try_from(value).unwrap_or(u32::MAX))
         };
-        let timing = Self {
+        let mut timing = Self {
             provider_timeout: ms("PROVIDER_TIMEOUT_MS", 10_000, (100, 60_000))?,
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
             calls_at_once: usize::try_from(count("CALLS_AT_ONCE", 5, (1, 100))?).unwrap_or(1),
             pace_per_second: count("PACE_PER_SECOND", 8, (0, 10_000))?,
             pace_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
             pace_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
-            lease: ms("LEASE_MS", 300_000, (500, LEASE_MS_MAX))?,
+            lease: Duration::ZERO,
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
             backoff_base: ms("BACKOFF_BASE_MS", 10_000, (10, 600_000))?,
             window: ProviderWindow {
                 length: ms("PROVIDER_WINDOW_MS", 86_400_000, (0, 604_800_000))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", 3_600_000, (0, 86_400_000))?,
             },
-            subrequest_budget: count("SUBREQUEST_BUDGET", 50, (1, 10_000))?,
+            subrequest_budget: count("SUBREQUEST_BUDGET", 50, (u64::from(DATABASE_SUBREQUESTS) + 1, 10_000))?,
             lone_deaths_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
             pending_grace: ms("PENDING_GRACE_MS", 30_000, (10, 600_000))?,
             enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, 86_400_000))?,
@@ -114,6 +115,8 @@ impl Timing {
             retention: ms("RETENTION_MS", 604_800_000, (3_600_000, 34_560_000_000))?,
             pause: ms("PAUSE_MS", 60_000, (10, 3_600_000))?,
         };
+        let lease_default = timing.lease_needed_ms().clamp(LEASE_MS_DEFAULT, LEASE_MS_MAX);
+        timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
         timing.check()?;
         Ok(timing)
     }
@@ -123,25 +126,27 @@ impl Timing {
     /// # Errors
     /// [`TimingError`] says what would be enough.
     pub fn check(&self) -> Result<(), TimingError> {
-        if self.subrequest_budget <= DATABASE_SUBREQUESTS {
-            return Err(TimingError::BudgetTooSmall(DATABASE_SUBREQUESTS.saturating_add(1)));
-        }
-        let ms = |duration: Duration| u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
-        let rounds = u64::try_from(self.rows_per_invocation().div_ceil(self.calls_at_once)).unwrap_or(u64::MAX);
-        let needed_ms = rounds
-            .saturating_mul(ms(self.provider_timeout))
-            .saturating_add(ms(self.pace_wait))
-            .saturating_add(ms(self.database_timeout).saturating_mul(2))
-            .saturating_add(ms(self.skew))
-            .saturating_add(LEASE_MARGIN_MS);
-        if ms(self.lease) < needed_ms {
+        let needed_ms = self.lease_needed_ms();
+        if whole_ms(self.lease) < needed_ms {
             return Err(TimingError::LeaseTooShort { needed_ms });
         }
         let needed = self.margin_min();
         if !self.window.length.is_zero() && self.window.margin < needed {
-            return Err(TimingError::MarginTooShort { needed_ms: ms(needed) });
+            let needed_ms = whole_ms(needed);
+            return Err(TimingError::MarginTooShort { needed_ms });
         }
         Ok(())
+    }
+
+    /// How long one batch may take: its calls, the wait for the pace and two requests to the database.
+    fn lease_needed_ms(&self) -> u64 {
+        let rounds = u64::try_from(self.rows_per_invocation().div_ceil(self.calls_at_once)).unwrap_or(u64::MAX);
+        rounds
+            .saturating_mul(whole_ms(self.provider_timeout))
+            .saturating_add(whole_ms(self.pace_wait))
+            .saturating_add(whole_ms(self.database_timeout).saturating_mul(2))
+            .saturating_add(whole_ms(self.skew))
+            .saturating_add(LEASE_MARGIN_MS)
     }
 
     /// What must be left of a provider's window at least: a call that begins within it has to end within it.
@@ -193,6 +198,10 @@ impl Timing {
     pub fn domain_interval_ms(&self) -> i64 {
         interval_ms(60_000, self.pace_per_domain)
     }
+}
+
+fn whole_ms(duration: Duration) -> u64 {
+    u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
 }
 
 /// Time between two of so many in `within_ms`, in ms, rounded up: a pace is never exceeded. 0 for no limit.

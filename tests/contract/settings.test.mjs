@@ -24,14 +24,14 @@ const times = (count, text) => Array(count).fill(text).join(',');
 /** The settings as docs/configuration.md has them: numbers with bounds, and for the others whether they are required. */
 const DESCRIBED = Object.fromEntries(
   [...readFileSync(join(root, 'docs', 'configuration.md'), 'utf8').matchAll(/^\| `([A-Z_]+)` \| (.*?) \| (.*?) \|/gm)].map(([, name, usual, bounds]) => {
-    const [, least, most] = bounds.match(/^(\d+) to (\d+)$/) ?? [];
+    const [, alone, most, least = alone] = bounds.match(/^(\d+) to (\d+)(?:$|; from (\d+))/) ?? [];
     return [name, least ? { default: Number(usual), least: Number(least), most: Number(most) } : { required: usual.startsWith('required') }];
   }),
 );
 const NUMBERS = Object.entries(DESCRIBED).filter(([, { most }]) => most);
 
-/** The least that the rules between the settings allow, where that is more than a setting's own least. */
-const TOGETHER = { LEASE_MS: 1_300, SUBREQUEST_BUDGET: 9 };
+/** Lower bounds that the released docs named and no release took: the rules between the settings refused them. */
+const NEVER_TAKEN = { LEASE_MS: 500, SUBREQUEST_BUDGET: 1 };
 
 const { databaseUrl, providerUrl } = stack.settings;
 /** An address with another scheme. No address here leads away from this machine, not even where a rule should fail. */
@@ -81,7 +81,6 @@ const RULES = [
   [{ PROVIDER_WINDOW_MARGIN_MS: 0, PROVIDER_WINDOW_MS: 0 }, { PROVIDER_WINDOW_MARGIN_MS: 0, PROVIDER_WINDOW_MS: 1 }],
   // Nine rounds of calls, the pace's wait and two requests to the database.
   [{ LEASE_MS: 143_000 }, { LEASE_MS: 139_999 }],
-  [{ SUBREQUEST_BUDGET: 9 }, { SUBREQUEST_BUDGET: 8 }],
 ];
 
 /** What a member of `GET /v1/queues` says without a setting, and with one. */
@@ -150,7 +149,8 @@ describe('settings', () => {
   }
 
   test('have their released names, defaults and bounds', () => {
-    assertReleased('settings', DESCRIBED);
+    assert.deepEqual([DESCRIBED.LEASE_MS.least, DESCRIBED.SUBREQUEST_BUDGET.least], [1_300, 9], 'the least that the releases took');
+    assertReleased('settings', { ...DESCRIBED, ...Object.fromEntries(Object.entries(NEVER_TAKEN).map(([name, least]) => [name, { ...DESCRIBED[name], least }])) });
     const tried = new Set([...Object.keys(TEXTS), ...NUMBERS.map(([name]) => name)]);
     assert.deepEqual(Object.keys(DESCRIBED).filter((name) => !tried.has(name)), [], 'each is tried here');
   });
@@ -163,7 +163,7 @@ describe('settings', () => {
     };
     // Numbers stand in wrangler.toml with quotation marks or without.
     for (const end of ['least', 'most']) {
-      const numbers = { ...Object.fromEntries(NUMBERS.map(([name, bounds]) => [name, bounds[end]])), ...(end === 'least' && TOGETHER) };
+      const numbers = Object.fromEntries(NUMBERS.map(([name, bounds]) => [name, bounds[end]]));
       await ask(numbers, {}, taken);
       await ask(Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, String(value)])), {}, taken);
     }
