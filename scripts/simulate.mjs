@@ -1,9 +1,8 @@
 // `npm run simulate -- --seeds 10000 [--from N]`, `-- --seed N [--trace] [--shrink] [--keep NAME]`, `-- finds`, `-- --help`:
-// builds the simulation and runs it, with `--release` optimised. `-- record` and `-- recorded` are in lib/simulation-record.mjs.
+// builds the simulation and runs it, with `--release` optimised.
 // docs/testing.md says how to read what they print.
 import { main, say, sayPart, seconds } from './lib/say.mjs';
 import { buildSimulation, runSimulation, simulationWords } from './lib/simulation.mjs';
-import { record, sayRecorded } from './lib/simulation-record.mjs';
 import { INTERRUPTED, untilAskedToStop } from './lib/stop.mjs';
 
 /** The one word that is for the build, as cargo has it. */
@@ -21,8 +20,6 @@ await main(async () => {
     return built.program;
   };
   try {
-    if (given[0] === 'recorded') return await sayRecorded();
-    if (given[0] === 'record') return await record(given.slice(1), build, stop);
     const words = simulationWords(given.filter((word) => word !== RELEASE));
     return await runSimulation(await build(given.includes(RELEASE)), words, stop);
   } catch (error) {

@@ -44,15 +44,10 @@ export function testProgram(messages) {
 }
 
 /**
- * Runs the binary with this terminal as its own, and returns its code; `hear` gets what it prints, too. It is asked to stop,
- * and says what it did until then.
+ * Runs the binary with this terminal as its own, and returns its code. It is asked to stop, and says what it did until then.
  */
-export function runSimulation(program, words, stop, hear) {
-  const child = spawn(program, words, { cwd: root, stdio: ['inherit', hear ? 'pipe' : 'inherit', 'inherit'] });
-  child.stdout?.setEncoding('utf8').on('data', (text) => {
-    process.stdout.write(text);
-    hear(text);
-  });
+export function runSimulation(program, words, stop) {
+  const child = spawn(program, words, { cwd: root, stdio: 'inherit' });
   stop.promise.then(() => child.kill('SIGTERM'));
   return new Promise((resolve, reject) => {
     child.on('error', reject);
