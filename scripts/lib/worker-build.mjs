@@ -1,7 +1,7 @@
 // Builds the Worker for release, strips it, measures it, and does nothing where nothing changed. What a family or a template says is
 // no part of it: that is compiled apart, in milliseconds.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { mustRun, looksOffline } from './run.mjs';
@@ -44,7 +44,7 @@ export async function buildWorker({ small = true } = {}) {
   const current = compiled && known === inputs;
   if (!current) {
     const ms = await compile();
-    renameSync(join(buildDir, 'index.js'), join(buildDir, 'worker.js'));
+    await bundleEntry();
     writeFileSync(join(buildDir, 'index.js'), ENTRY);
     // It says that no module but one has an effect of its own, and the project would be left out.
     rmSync(join(buildDir, 'package.json'), { force: true });
@@ -88,6 +88,16 @@ async function compile() {
   // The folder above may say that its files are modules; this one is none.
   writeFileSync(join(programDir, 'package.json'), '{ "type": "commonjs" }\n');
   return worker.ms + tools.ms;
+}
+
+/** Writes worker.js: our handlers around what worker-build wrote. */
+async function bundleEntry() {
+  const source = (name) => join(root, 'src', 'cloudflare', name);
+  await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [
+    ...[source('entry.ts'), `--inject:${source('recovery.ts')}`, `--alias:worker-build-shim=${join(buildDir, 'index.js')}`],
+    ...['--bundle', '--minify', '--format=esm', '--ignore-annotations', '--external:cloudflare:*', '--external:*.wasm', '--log-level=warning'],
+    `--outfile=${join(buildDir, 'worker.js')}`,
+  ]);
 }
 
 /**

@@ -1,0 +1,17 @@
+declare module 'cloudflare:workers' {
+  export class WorkerEntrypoint {
+    constructor(ctx: unknown, env: unknown);
+    protected ctx: unknown;
+    protected env: unknown;
+  }
+}
+
+/** What worker-build writes. */
+declare module 'worker-build-shim' {
+  export default class Shim {
+    constructor(ctx: unknown, env: unknown);
+    fetch(request: Request): Promise<Response>;
+    queue(batch: unknown): Promise<void>;
+    scheduled(event: unknown): Promise<void>;
+  }
+}

@@ -1,0 +1,108 @@
+// The platform ends an invocation that has used up its CPU time, and goes on with the same isolate. The local workerd has no such limit,
+// so the built Worker runs in Node's V8 here, which is told to terminate it in the same way: no `finally` runs.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { registerHooks } from 'node:module';
+import { join } from 'node:path';
+import { mock, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { runInThisContext } from 'node:vm';
+import { buildDir } from '../../scripts/lib/paths.mjs';
+
+const ENTRYPOINT = 'export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
+
+registerHooks({
+  resolve: (specifier, context, next) => (specifier === 'cloudflare:workers' ? { url: specifier, shortCircuit: true } : next(specifier, context)),
+  load(url, context, next) {
+    if (url === 'cloudflare:workers') return { format: 'module', source: ENTRYPOINT, shortCircuit: true };
+    if (!url.endsWith('.wasm')) return next(url, context);
+    globalThis.compiled = new WebAssembly.Module(readFileSync(new URL(url)));
+    return { format: 'module', source: 'export default globalThis.compiled;', shortCircuit: true };
+  },
+});
+globalThis.addEventListener = () => {};
+const { default: Worker } = await import(pathToFileURL(join(buildDir, 'index.js')).href);
+
+const log = mock.method(console, 'log', () => {});
+mock.method(console, 'error', () => {});
+const replacements = () => log.mock.calls.filter((call) => /Reinitializing/.test(call.arguments[0])).length;
+
+/** Runs `work` so that `terminate` can end it; says whether that happened. */
+function isTerminated(work) {
+  globalThis.work = work;
+  try {
+    runInThisContext('work()', { breakOnSigint: true });
+    return false;
+  } catch (error) {
+    if (error.code !== 'ERR_SCRIPT_EXECUTION_INTERRUPTED') throw error;
+    return true;
+  }
+}
+
+function terminate() {
+  process.kill(process.pid, 'SIGINT');
+  for (;;);
+}
+
+/** The three events. Without settings each has an answer that needs no network. */
+const EVENTS = {
+  fetch: async (env) => assert.equal((await new Worker({}, env).fetch(new Request('http://127.0.0.1/health'))).status, 503),
+  async queue(env) {
+    const retry = mock.fn();
+    await new Worker({}, env).queue({ queue: 'outbox', messages: [{ body: '', attempts: 1, retry }] });
+    assert.equal(retry.mock.callCount(), 1);
+  },
+  scheduled: (env) => new Worker({}, env).scheduled({ cron: '* * * * *', type: 'scheduled', scheduledTime: 0 }),
+};
+
+/** Starts an event that never ends, with `queue` in place of `queueMicrotask`, and resolves when `queue` says so. */
+async function cutOff(event, env, queue) {
+  const { promise, resolve } = Promise.withResolvers();
+  const real = queueMicrotask;
+  globalThis.queueMicrotask = (task) => queue(task, real, resolve);
+  event(env);
+  await promise;
+  globalThis.queueMicrotask = real;
+}
+
+const WAYS = {
+  'while Rust runs': (event) => cutOff(event, new Proxy({}, { get: terminate }), (task, real, done) => real(() => isTerminated(task) && done())),
+  'while its next step waits among the microtasks, which are dropped': (event) => cutOff(event, {}, (_task, _real, done) => done()),
+  async 'while a promise wakes Rust'() {
+    // Rust waits for the body's first piece. The callback that it hands to that promise is terminated before it can queue a step.
+    const { promise, resolve } = Promise.withResolvers();
+    const env = { ENVIRONMENT: 'test', DATABASE_URL: 'http://127.0.0.1:1', PROVIDER_URL: 'http://127.0.0.1:1', PUBLIC_URL: 'http://127.0.0.1:1', MAIL_FROM: 'a@example.com', QUEUE_NAME: 'a', DEAD_LETTER_QUEUE_NAME: 'b', RESEND_API_KEY: 'c', KEY_SECRETS: `k1:${'A'.repeat(24)}`, RECIPIENT_SECRET: 'A'.repeat(24) };
+    const body = new ReadableStream();
+    // biome-ignore lint/suspicious/noThenProperty: this stands for the promise of the stream's reader
+    body.getReader = () => ({ read: () => ({ then: resolve }) });
+    new Worker({}, env).fetch(new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }));
+    const wake = await promise;
+    const real = queueMicrotask;
+    globalThis.queueMicrotask = terminate;
+    assert.ok(isTerminated(() => wake({ done: true })));
+    globalThis.queueMicrotask = real;
+  },
+};
+
+for (const [way, cut] of Object.entries(WAYS)) {
+  for (const [name, event] of Object.entries(EVENTS)) {
+    test(`${name} works after an invocation was ended ${way}`, async () => {
+      const before = replacements();
+      await cut(event);
+      await Promise.all([event({}), event({})]);
+      await event({});
+      assert.equal(replacements(), before + 1);
+    });
+  }
+}
+
+test('events that overlap keep their instance', async () => {
+  const before = replacements();
+  const started = [];
+  for (let turn = 0; turn < 30; turn += 1) {
+    started.push(...Object.values(EVENTS).map((event) => event({})));
+    await Promise.resolve();
+  }
+  await Promise.all(started);
+  assert.equal(replacements(), before);
+});
