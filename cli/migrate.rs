@@ -2,7 +2,6 @@
 
 use core::time::Duration;
 
-use anyhow::Context as _;
 use clap::ArgMatches;
 
 use super::host::{Host, NoReply, Request, Stream};
@@ -10,8 +9,9 @@ use super::tools::{STATUS, VERB};
 use super::words::{TOKEN, URL};
 use super::{DONE, FAILED};
 use crate::db::hrana::{Hrana, Reply, Transport, TransportError};
-use crate::db::migrations::{Applied, MIGRATIONS, applied, migrate};
+use crate::db::migrations::{Applied, MIGRATIONS, MigrateError, applied, migrate};
 use crate::mail::time::Millis;
+use crate::ports::database::DatabaseError;
 
 /// One request to the database, its body included. A migration may take a while.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -55,14 +55,37 @@ pub(super) async fn run(host: &impl Host, words: &ArgMatches) -> anyhow::Result<
     };
     let database = Hrana::new(server, host.clone());
     if said(VERB).as_deref() == Some(STATUS) {
-        let had = applied(&database).await.context("the database could not be asked")?;
+        let had = applied(&database).await;
+        let had = had.map_err(|error| explained(error.into(), "the database could not be asked"))?;
         return Ok(status(host, &had));
     }
     let migrated = migrate(&database, MIGRATIONS, host.now())
         .await
-        .context("the database is not up to date; running the command again is safe")?;
+        .map_err(|error| explained(error, "the database is not up to date; running the command again is safe"))?;
     host.write(Stream::Output, &format!("{migrated}\n"));
     Ok(DONE)
+}
+
+/// An error with what to do about it; `usual` stands before those that speak for themselves.
+fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
+    let cause = match &error {
+        MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
+        MigrateError::OtherEngine => return error.into(),
+        MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => return anyhow::Error::from(error).context(usual),
+    };
+    let DatabaseError::Refused { status } = cause else {
+        let is_silent = *cause == DatabaseError::Ambiguous;
+        let silent = "the database does not answer: check DATABASE_URL and the network; running the command again is safe";
+        return anyhow::anyhow!("{}: {error}", if is_silent { silent } else { usual });
+    };
+    let advice = match status {
+        // A token that is no JWT is a bad request to Turso.
+        400 | 401 => "the database refuses the token: DATABASE_TOKEN is wrong, has expired, or belongs to another database",
+        403 => "the database refuses the token: DATABASE_TOKEN may only read, or belongs to another database",
+        200 => "the database takes no writes: look at the usage of your Turso plan",
+        _ => "there is no database at this address: check DATABASE_URL",
+    };
+    anyhow::anyhow!("{advice} ({error}, HTTP {status})")
 }
 
 /// The address as HTTP has it. It may begin with `libsql://` or `wss://`, which mean HTTPS, or with `ws://`, and stand in

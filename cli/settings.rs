@@ -6,7 +6,7 @@ use clap::ArgMatches;
 use serde::Deserialize;
 
 use super::host::Host;
-use super::words::{CONFIG, TOKEN, URL};
+use super::words::{CONFIG, ENV, TOKEN, URL};
 
 /// Where `npm start` has the Worker.
 const LOCAL: &str = "http://127.0.0.1:8787";
@@ -19,7 +19,7 @@ struct File {
     token: Option<String>,
 }
 
-/// What a running stack says of itself in `dev.json`.
+/// What a running stack says of itself in `dev.json`, and what `sealpost deploy` notes of a deployment.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Stack {
@@ -38,6 +38,9 @@ pub(super) struct Settings {
 /// Reads the settings; the command line outranks the environment, and both the file.
 pub(super) fn read(host: &impl Host, words: &ArgMatches) -> anyhow::Result<Settings> {
     let said = |name: &str| words.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
+    if let Some(environment) = said(ENV) {
+        return deployed(host, &environment);
+    }
     let file = match said(CONFIG) {
         Some(path) => parse(host, &path, true)?,
         None => match default_path(host) {
@@ -46,7 +49,7 @@ pub(super) fn read(host: &impl Host, words: &ArgMatches) -> anyhow::Result<Setti
         },
     };
     let (url, token) = match (said(URL).or(file.url), said(TOKEN).or(file.token)) {
-        (None, None) => running_here(host).map_or((None, None), |stack| {
+        (None, None) => stack(host, "dev.json").map_or((None, None), |stack| {
             (Some(stack.worker_url), Some(stack.operator_token))
         }),
         said => said,
@@ -61,9 +64,22 @@ pub(super) fn read(host: &impl Host, words: &ArgMatches) -> anyhow::Result<Setti
     })
 }
 
-fn running_here(host: &impl Host) -> Option<Stack> {
+/// The deployment of an environment of `wrangler.toml`. The file's top level is production, unless an environment has that name.
+fn deployed(host: &impl Host, environment: &str) -> anyhow::Result<Settings> {
+    let top_level = || stack(host, "deployed.json").filter(|_| environment == "production");
+    let found = stack(host, &format!("deployed-{environment}.json")).or_else(top_level);
+    let found = found.with_context(|| {
+        format!("this folder has no address and operator token of {environment}: run `sealpost deploy {environment}` here, or give --url and a token")
+    })?;
+    Ok(Settings {
+        url: found.worker_url,
+        token: found.operator_token,
+    })
+}
+
+fn stack(host: &impl Host, file: &str) -> Option<Stack> {
     let home = host.variable("SEALPOST_HOME").filter(|home| !home.is_empty());
-    let path = format!("{}/dev.json", home.as_deref().unwrap_or(".sealpost"));
+    let path = format!("{}/{file}", home.as_deref().unwrap_or(".sealpost"));
     serde_json::from_str(&host.read(&path).ok()??).ok()
 }
 

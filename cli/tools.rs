@@ -17,8 +17,11 @@ pub(super) const SHELL: &str = "shell";
 /// Requests to the provider model may take so long, in milliseconds.
 const PROVIDER_LATENCY_MS_MAX: u64 = 600_000;
 
+/// `deploy` and `check` wait so long at most, in seconds.
+const WAIT_SECONDS_MAX: u64 = 3_600;
+
 /// The verbs. Those that neither `migrate` nor `completions` names are the host's to carry out.
-pub(super) fn tools() -> [Command; 8] {
+pub(super) fn tools() -> [Command; 9] {
     [
         Command::new("init")
             .about("Writes wrangler.toml, families.toml and templates/ into this folder")
@@ -34,11 +37,9 @@ pub(super) fn tools() -> [Command; 8] {
         Command::new("build").about("Checks families and templates, and writes the Worker and their types"),
         Command::new("deploy")
             .about("Leads through a deployment to Cloudflare; run it again at any point")
-            .arg(
-                Arg::new("environment")
-                    .value_name("ENVIRONMENT")
-                    .help("The environment of wrangler.toml, where it has several"),
-            ),
+            .arg(environment())
+            .arg(wait("30").help("How long the new Worker may take to answer at PUBLIC_URL")),
+        check(),
         migrate(),
         database(),
         provider(),
@@ -52,6 +53,39 @@ pub(super) fn tools() -> [Command; 8] {
                     .help("The shell"),
             ),
     ]
+}
+
+fn environment() -> Arg {
+    Arg::new("environment")
+        .value_name("ENVIRONMENT")
+        .help("The environment of wrangler.toml, where it has several")
+}
+
+fn wait(default: &'static str) -> Arg {
+    Arg::new("wait")
+        .long("wait")
+        .value_name("SECONDS")
+        .default_value(default)
+        .value_parser(value_parser!(u64).range(..=WAIT_SECONDS_MAX))
+}
+
+fn check() -> Command {
+    Command::new("check")
+        .about("Sends one mail through a deployment and follows it until it is delivered")
+        .arg(environment())
+        .arg(
+            Arg::new("to")
+                .long("to")
+                .value_name("ADDRESS")
+                .help("Who gets the mail [default: Resend's test address; with Cloudflare, TEAM_MAIL or the sender]"),
+        )
+        .arg(
+            Arg::new("family")
+                .long("family")
+                .value_name("FAMILY")
+                .help("The kind of mail; it must have no template [default: notice, or the first that fits]"),
+        )
+        .arg(wait("120").help("How long the mail may take"))
 }
 
 fn migrate() -> Command {

@@ -18,6 +18,7 @@ pub(super) const YES: &str = "yes";
 pub(super) const URL: &str = "url";
 pub(super) const TOKEN: &str = "token";
 pub(super) const CONFIG: &str = "config";
+pub(super) const ENV: &str = "env";
 const WATCH: &str = "watch";
 /// The operation whose answers can be verified, and the word that asks for it.
 const AUDIT: &str = "audit";
@@ -78,6 +79,12 @@ fn verb(operation: &'static Operation) -> Command {
                 .env("SEALPOST_CONFIG")
                 .value_name("FILE")
                 .help("TOML file with url and token [default: ~/.config/sealpost/config.toml]"),
+        )
+        .arg(
+            Arg::new(ENV)
+                .long(ENV)
+                .value_name("ENVIRONMENT")
+                .help("Ask what `sealpost deploy` deployed from this folder, such as production or staging; outranks url and token"),
         )
         .arg(
             Arg::new(JSON)

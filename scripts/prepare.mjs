@@ -27,8 +27,10 @@ async function makePackage() {
   for (const name of ['families.toml', 'templates']) cpSync(join(root, name), join(dist, 'flows', name), { recursive: true });
   for (const name of ['layout.html', 'layout.txt']) cpSync(join(root, 'templates', name), join(dist, 'starter', 'templates', name));
 
-  const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:../scripts/*', '--log-level=warning'];
-  await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, 'local', 'main.ts'), ...esbuild, `--outfile=${join(dist, 'local.mjs')}`]);
+  const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:../scripts/*', '--external:../../scripts/*', '--log-level=warning'];
+  for (const [source, bundle] of [['local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy/index.mjs']]) {
+    await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, source), ...esbuild, `--outfile=${join(dist, bundle)}`]);
+  }
 
   // Each project has families of its own: `sealpost build` declares them.
   change(join(dist, 'client', 'schema.d.ts'), /(export interface Families \{)[^]*?\n\}/, '$1}');

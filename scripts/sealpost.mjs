@@ -6,13 +6,10 @@ import { appendFileSync, copyFileSync, cpSync, existsSync, mkdirSync, readFileSy
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Machine, sealpost } from './lib/machine.mjs';
-import { buildDir, dist, installed, localServers, pinnedNode, programDir, project, root } from './lib/paths.mjs';
+import { buildDir, deployVerbs, dist, installed, localServers, pinnedNode, programDir, project, root } from './lib/paths.mjs';
 import { compileProject, writeProject } from './lib/project.mjs';
 import { Failure, main, say } from './lib/say.mjs';
 import { withCloudflare } from './lib/with-cloudflare.mjs';
-
-/** What wrangler and the servers of the local stack need. */
-const NODE_LEAST = { major: 22, minor: 18 };
 
 /** What no repository needs. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules'];
@@ -21,19 +18,21 @@ const verbs = {
   init,
   build,
   dev: async () => (await import('./lib/dev.mjs')).runStack({ build }),
-  deploy: async ({ environment = '' }) => {
+  deploy: async (options) => {
     await build();
-    await (await import('./lib/deploy.mjs')).deploy(environment);
+    await (await import(pathToFileURL(deployVerbs).href)).deploy(options);
   },
+  check: async (options) => (await import(pathToFileURL(deployVerbs).href)).check(options),
   database: async (options) => (await servers()).runDatabase(options),
   provider: async (options) => (await servers()).runProvider(options),
 };
 
 await main(() => {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  const tooOld = major < NODE_LEAST.major || (major === NODE_LEAST.major && minor < NODE_LEAST.minor);
+  // Every Node.js that runs TypeScript by itself has all that wrangler and the local servers need.
+  const tooOld = !process.features.typescript;
   if (tooOld && installed) {
-    throw new Failure(`Node.js ${NODE_LEAST.major}.${NODE_LEAST.minor} or later is needed, and this is ${process.version}: install a newer one (https://nodejs.org).`);
+    const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    throw new Failure(`Node.js ${engines.node.replace('>=', '')} or later is needed, and this is ${process.version}: install a newer one (https://nodejs.org).`);
   }
   const words = process.argv.slice(2);
   // A clone has never been built, and brings the Node that it needs.

@@ -3,6 +3,7 @@
 
 mod command;
 mod provider;
+mod settings;
 
 use js_sys::Function;
 use serde_json::json;

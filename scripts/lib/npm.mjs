@@ -43,7 +43,7 @@ function installedFrom(folder) {
 }
 
 async function install(folder, whose) {
-  if (!which('npm')) throw new Failure('npm is missing: install Node.js 20 or later, which brings it, and try again.');
+  if (!which('npm')) throw new Failure('npm is missing: install Node.js 22.22 or later, which brings it, and try again.');
   sayPart('packages', `installing the npm packages of ${whose} (about 20 s)`);
   const { ms } = await mustRun('npm ci', 'npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
     cwd: folder,

@@ -32,6 +32,9 @@ export const programDir = installed ? join(dist, 'wasm') : join(root, 'local', '
 /** The servers of the local stack. Node strips no types below node_modules. */
 export const localServers = installed ? join(dist, 'local.mjs') : join(root, 'local', 'main.ts');
 
+/** The verbs `deploy` and `check`. */
+export const deployVerbs = installed ? join(dist, 'deploy', 'index.mjs') : join(root, 'npm', 'deploy', 'index.ts');
+
 /** Where the native build goes. */
 export const nativeTargetDir = process.env.CARGO_TARGET_DIR ? resolve(root, process.env.CARGO_TARGET_DIR) : join(root, 'target');
 

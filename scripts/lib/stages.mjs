@@ -41,7 +41,7 @@ export const stages = [
   { name: 'client', lane: 'light', fast: true, needs: ['tools'], run: () => nodeTests('client') },
   { name: 'clients', lane: 'light', needs: ['build'], run: () => nodeTests('clients') },
   { name: 'e2e', lane: 'light', needs: ['build'], run: () => nodeTests('e2e') },
-  { name: 'package', lane: 'light', needs: ['build'], run: () => nodeTests('package') },
+  { name: 'package', lane: 'light', needs: ['build'], run: () => nodeTests('package', ONE_PROCESS) },
   { name: 'deploy', lane: 'light', needs: ['build'], run: deployDryRun },
 ];
 
@@ -104,7 +104,7 @@ async function nodeTests(folder, options = [], belongs = (name) => name.endsWith
 const NEEDS_NO_BROWSER = 'production.test.mjs';
 
 async function types() {
-  for (const project of ['local', 'benches']) await piece(`types-${project}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
+  for (const project of ['local', 'benches', 'npm', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
 }
 
 /** The example app in a real browser. */

@@ -92,6 +92,11 @@ pub enum MigrateError {
         /// What the database said.
         error: DatabaseError,
     },
+    /// The server runs Turso's new engine, which does not take the schema.
+    #[error(
+        "this database runs on Turso's new engine (--tursodb), and Sealpost needs libSQL: make one with `turso db create NAME`, without that flag"
+    )]
+    OtherEngine,
     /// A newer program has migrated this database further than this one knows.
     #[error("the schema is at version {found}, and this program knows {known}: use the newer program")]
     Newer {
@@ -167,10 +172,7 @@ pub async fn migrate<T: Transport, C: Clock>(
                 // Another runner may have been faster, or the answer was lost: the ledger knows.
                 Err(error) => {
                     if !is_applied(database, migration, &sha256).await? {
-                        return Err(MigrateError::Failed {
-                            name: migration.name,
-                            error,
-                        });
+                        return Err(why_failed(database, migration, error).await);
                     }
                 }
             }
@@ -178,6 +180,18 @@ pub async fn migrate<T: Transport, C: Clock>(
         migrated.version = migration.version;
     }
     Ok(migrated)
+}
+
+/// Only Turso's new engine has the function `turso_version`.
+async fn why_failed<D: Database>(database: &D, migration: &Migration, error: DatabaseError) -> MigrateError {
+    let question = Statement::new("SELECT turso_version()", Vec::new());
+    match database.run(Transaction::read(vec![question])).await {
+        Ok(_) => MigrateError::OtherEngine,
+        Err(_) => MigrateError::Failed {
+            name: migration.name,
+            error,
+        },
+    }
 }
 
 /// A migration that a database has had.

@@ -1,0 +1,122 @@
+// `sealpost check`: sends one mail through a deployment and follows it until it is delivered, with a line for each step.
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { compileProject } from '../../scripts/lib/project.mjs';
+import { Failure, sayPart, seconds } from '../../scripts/lib/say.mjs';
+import { advice, type Deployment, isFinal, type Mail } from './advice.ts';
+import { type Environment, findEnvironment } from './environment.ts';
+import { keptPath, readKept } from './secrets.ts';
+import { readSettings, UNKNOWN_SENDER } from './settings.ts';
+import { ask, faultOf, type Health } from './worker.ts';
+
+/** Time between two looks at the mail. */
+const POLL_MS = 500;
+
+/** How often a step that takes long says so. */
+const HEARTBEAT_MS = 15_000;
+
+/** Resend reports mails to this address as delivered, and nobody gets them. */
+const RESEND_TEST_ADDRESS = 'delivered@resend.dev';
+
+interface Family {
+  name: string;
+  template: string | null;
+  mode: string;
+  bulk: boolean;
+  quiet_hours: unknown;
+  window_hours: unknown;
+}
+
+/** The steps after the recording: when a mail has passed each, and what is said then. */
+const STEPS: { name: string; isPassed(mail: Mail): boolean; done(mail: Mail): string }[] = [
+  { name: 'queued', isPassed: (mail) => mail.status !== 'pending', done: () => 'the queue took it' },
+  { name: 'consumed', isPassed: (mail) => mail.claimCount > 0, done: () => 'the Worker got it from the queue' },
+  { name: 'sent', isPassed: (mail) => mail.status === 'sent', done: (mail) => `the provider took it as ${mail.providerMessageId}` },
+  { name: 'delivered', isPassed: (mail) => mail.delivery === 'delivered', done: () => "the provider's event says that it arrived" },
+];
+
+export async function check({ environment: name = '', to, family: wanted, wait = '0' }: Record<string, string>): Promise<void> {
+  const environment = findEnvironment(name);
+  const kept = readKept(environment);
+  const producerToken = kept.producerToken ?? process.env.SEALPOST_PRODUCER_TOKEN;
+  const operatorToken = kept.operatorToken ?? process.env.SEALPOST_OPERATOR_TOKEN;
+  if (!producerToken || !operatorToken) {
+    throw new Failure(`${keptPath(environment)} has no tokens. Run \`${environment.command('deploy')}\` first; if somebody else deployed it, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN.`);
+  }
+  const settings = readSettings(environment);
+  const url = settings.publicUrl ?? kept.workerUrl;
+  if (!url) throw new Failure(`Set PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml: the check needs the Worker's address.`);
+  const family = chooseFamily(wanted);
+  const provider = settings.providerOf[family] ?? '';
+  const troubles = await checkWorker(environment, url, operatorToken);
+  const deployment: Deployment = { environment, url, operatorToken, provider, from: settings.from, troubles };
+
+  const recipient = to ?? (provider === 'resend' ? RESEND_TEST_ADDRESS : settings.team);
+  if (recipient === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
+  const id = await record(deployment, producerToken, family, recipient);
+  sayPart('recorded', `${id}, to ${recipient} through ${provider}`);
+  await follow(deployment, id, Number(wait) * 1_000);
+
+  if (troubles.includes('relay_stopped')) throw stop(environment, 'relay', "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.");
+  sayPart('relay', troubles.includes('relay_never_ran') ? 'has not run yet; a new schedule can take 15 minutes, so check again then' : 'runs');
+}
+
+/** A family whose mails need no data and leave at once. */
+function chooseFamily(wanted: string | undefined): string {
+  const families: Family[] = compileProject().families;
+  const fit = families.filter((each) => !each.template && each.mode === 'live' && !each.bulk && !each.quiet_hours && !each.window_hours).map(({ name }) => name);
+  const chosen = fit.find((name) => name === (wanted ?? 'notice')) ?? (wanted ? undefined : fit[0]);
+  if (chosen) return chosen;
+  const cure = fit.length > 0 ? `Take one of: ${fit.join(', ')}.` : 'Add this to families.toml, and deploy:\n[family.check]\nprefix = "chk"\nkey = ["reference"]\nretry_limit = 3\npriority = 5';
+  throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${cure}`);
+}
+
+/** Fails unless the Worker can take a mail; returns its other troubles. */
+async function checkWorker(environment: Environment, url: string, operatorToken: string): Promise<string[]> {
+  const health = await ask<Health>(`${url}/health`, operatorToken);
+  const fault = faultOf(url, health);
+  if (fault) throw stop(environment, 'worker', `${fault}. Mend that, and run \`${environment.command('deploy')}\`.`);
+  if (health.body.schemaVersion === undefined) throw stop(environment, 'worker', tokenRefused(environment, url, 'operator'));
+  sayPart('worker', `${url} answers, and takes its settings`);
+  sayPart('database', `the Worker reaches it; schema ${health.body.schemaVersion}`);
+  return health.body.troubles ?? [];
+}
+
+async function record({ environment, url }: Deployment, producerToken: string, family: string, to: string): Promise<string> {
+  const content = { subject: `Sealpost check of ${environment.title}`, text: `\`${environment.command('check')}\` sent this mail to see that the deployment works.` };
+  const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content }];
+  const { status, body, error } = await ask<{ intents: { id: string }[]; errors: { path: string; detail: string }[] }>(`${url}/v1/intents`, producerToken, { intents });
+  const id = body.intents?.[0]?.id;
+  if (status === 202 && id) return id;
+  if (status === 401) throw stop(environment, 'recorded', tokenRefused(environment, url, 'producer'));
+  const fields = (body.errors ?? []).map(({ path, detail }) => `\n  ${path.replace('/intents/0/', '')}: ${detail}`).join('');
+  throw stop(environment, 'recorded', `The Worker did not take the mail (${body.code ?? error ?? status}). ${body.detail ?? ''}${fields}`);
+}
+
+async function follow(deployment: Deployment, id: string, waitMs: number): Promise<void> {
+  const started = Date.now();
+  let heartbeat = started;
+  let mail: Mail = { id, status: 'pending', cause: 'recorded', claimCount: 0 };
+  for (const step of STEPS) {
+    while (!step.isPassed(mail)) {
+      const isLate = Date.now() - started > waitMs;
+      if (isLate || isFinal(deployment, mail)) throw stop(deployment.environment, step.name, await advice(deployment, mail));
+      if (Date.now() - heartbeat > HEARTBEAT_MS) {
+        heartbeat = Date.now();
+        sayPart(step.name, `not yet, after ${seconds(heartbeat - started)} of ${seconds(waitMs)} (${mail.lastError ?? mail.status})`);
+      }
+      await sleep(POLL_MS);
+      const { status, body } = await ask<Mail>(`${deployment.url}/v1/intents/${id}`, deployment.operatorToken);
+      if (status === 200) mail = body as Mail;
+    }
+    sayPart(step.name, step.done(mail));
+  }
+}
+
+function tokenRefused(environment: Environment, url: string, role: string): string {
+  return `The Worker at ${url} refuses the ${role} token. If PUBLIC_URL is the address of ${environment.title}, write the token that it has into ${keptPath(environment)}.`;
+}
+
+function stop(environment: Environment, step: string, what: string): Failure {
+  return new Failure(`The check stopped at "${step}". ${what}\nThen run \`${environment.command('check')}\` again.`);
+}

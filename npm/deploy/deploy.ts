@@ -1,0 +1,98 @@
+// `sealpost deploy`. Every step looks first at what is there, so it can be stopped and run again at any point. Whatever a person
+// must do ends it with a sentence that says what.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Failure, say, sayPart } from '../../scripts/lib/say.mjs';
+import { Account } from './account.ts';
+import { prepareDatabase } from './database.ts';
+import { type Environment, findEnvironment } from './environment.ts';
+import { cloudflareSteps, resendSteps } from './events.ts';
+import { ensureQueues } from './queues.ts';
+import { keptPath, Secrets } from './secrets.ts';
+import { checkPlaceholders, checkWiring, readSettings, type Settings } from './settings.ts';
+import { ask, faultOf, type Health } from './worker.ts';
+
+/** Time between two questions to a Worker that does not answer yet. */
+const POLL_MS = 2_000;
+
+export async function deploy({ environment: name = '', wait = '0' }: Record<string, string>): Promise<void> {
+  const environment = findEnvironment(name);
+  checkPlaceholders(environment);
+  const settings = readSettings(environment);
+  checkWiring(environment, settings);
+  sayPart('settings', `${environment.title}: the Worker ${environment.config.name} takes them`);
+
+  const account = new Account(environment);
+  await account.checkLogin();
+  const deployed = await account.secretNames();
+  const secrets = new Secrets(environment, deployed, uses(settings, 'resend'));
+  await secrets.bring();
+  readSettings(environment, secrets.toUpload(), deployed);
+  const { hasMails } = await prepareDatabase(environment, settings.databaseUrl, secrets.kept);
+  secrets.make(hasMails);
+  // Before anything is uploaded: a deployment that was stopped goes on with the same secrets.
+  secrets.save();
+
+  await ensureQueues(account, environment);
+  const upload = secrets.toUpload();
+  const hosts = await account.upload(upload);
+  const url = settings.publicUrl ?? `https://${hosts[0]}`;
+  secrets.kept.workerUrl = url;
+  secrets.save();
+  sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
+  say(
+    secrets.kept.producerToken
+      ? `\nThe tokens of your app and of its operators are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.\n`
+      : '\nThe tokens of your app and of its operators are with whoever deployed it first.\n',
+  );
+
+  const fault = await faultAt(url, { hosts, waitMs: Number(wait) * 1_000, newToken: upload.OPERATOR_TOKENS && secrets.kept.operatorToken });
+  if (fault) throw new Failure(`The Worker was uploaded, but ${fault}.\nMend that, and run \`${environment.command('deploy')}\` again.`);
+  for (const steps of await stepsLeft(environment, account, secrets, settings, url)) say(`\nLeft to do, so that you hear what became of each mail. ${steps}`);
+  say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
+}
+
+function uses({ providerOf }: Settings, provider: string): boolean {
+  return Object.values(providerOf).includes(provider);
+}
+
+/**
+ * Waits until the new Worker answers at `url`; returns what is wrong if it does not. `hosts` are its addresses by wrangler's word,
+ * `newToken` is an operator token that only this Worker can know.
+ */
+async function faultAt(url: string, { hosts, waitMs, newToken }: { hosts: string[]; waitMs: number; newToken?: string }): Promise<string | undefined> {
+  const host = URL.parse(url)?.hostname ?? '';
+  if (host.endsWith('.workers.dev') && !hosts.includes(host)) {
+    const right = hosts.find((each) => each.endsWith('.workers.dev'));
+    return `PUBLIC_URL is not its address: ${right ? `that is https://${right}` : 'it has none at workers.dev'}`;
+  }
+  const deadline = Date.now() + waitMs;
+  // For some seconds the version before may still answer, or nothing yet.
+  for (let tries = 0; ; tries += 1) {
+    const health = await ask<Health>(`${url}/health`);
+    const fault = faultOf(url, health) ?? (await anotherWorker(url, newToken));
+    if (!fault) {
+      sayPart('worker', `${url} answers, and reaches its database`);
+      return undefined;
+    }
+    if (Date.now() >= deadline) {
+      if (health.status !== 0 || !hosts.includes(host)) return fault;
+      sayPart('worker', `${url} is its address, but does not answer from here yet (${health.error}): a new name can take some minutes`);
+      return undefined;
+    }
+    if (tries === 0) sayPart('worker', `waiting up to ${waitMs / 1_000} s for ${url}`);
+    await sleep(POLL_MS);
+  }
+}
+
+async function anotherWorker(url: string, newToken: string | undefined): Promise<string | undefined> {
+  const isRefused = newToken && (await ask(`${url}/v1/queues`, newToken)).status === 401;
+  return isRefused ? `another Sealpost answers at ${url}: PUBLIC_URL must be this Worker's own address` : undefined;
+}
+
+async function stepsLeft(environment: Environment, account: Account, secrets: Secrets, settings: Settings, url: string): Promise<string[]> {
+  const steps: string[] = [];
+  const queue = environment.variable('EVENTS_QUEUE_NAME');
+  if (uses(settings, 'cloudflare') && !(queue && (await account.hasEmailSubscription(queue)))) steps.push(cloudflareSteps(environment, settings.from));
+  if (uses(settings, 'resend') && !secrets.has('WEBHOOK_SECRETS')) steps.push(resendSteps(environment, url));
+  return steps;
+}

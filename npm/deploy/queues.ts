@@ -1,0 +1,53 @@
+// The queues of an environment, and what their creation tells about the account's plan.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { Failure, sayPart } from '../../scripts/lib/say.mjs';
+import type { Account } from './account.ts';
+import { configPath, Environment } from './environment.ts';
+
+/** The longest that a queue keeps a message on each plan, in seconds. */
+const RETENTION_S = { paid: 1_209_600, free: 86_400 };
+
+/** The most that fits the free plan: messages that a consumer handles in 10 ms of CPU time, and requests of one invocation. */
+const FREE_MAX = { max_batch_size: 10, SUBREQUEST_BUDGET: 50 };
+
+/** Makes the queues that are missing. On the free plan, it lowers in wrangler.toml what that plan cannot run. */
+export async function ensureQueues(account: Account, environment: Environment): Promise<void> {
+  let isFree = false;
+  for (const { queue } of environment.config.queues.consumers) {
+    if (await account.hasQueue(queue)) {
+      sayPart('queue', `${queue} is there`);
+      continue;
+    }
+    if (!isFree && !(await account.createQueue(queue, RETENTION_S.paid, { mayBeTooLong: true }))) {
+      isFree = true;
+      // First, because a later run that finds the queues cannot tell the plan.
+      fitFreePlan(environment);
+    }
+    if (isFree) await account.createQueue(queue, RETENTION_S.free);
+    sayPart('queue', `${queue} was made`);
+  }
+}
+
+function fitFreePlan(environment: Environment): void {
+  const [consumers, vars] = [environment.table('queues.consumers'), environment.table('vars')];
+  const text = readFileSync(configPath, 'utf8');
+  writeFileSync(configPath, lowered(lowered(text, consumers, 'max_batch_size'), vars, 'SUBREQUEST_BUDGET'));
+  const fitted = new Environment(environment.name);
+  const isTooLarge = fitted.config.queues.consumers.some(({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size);
+  if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {
+    const cure = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
+    throw new Failure(`Your account is on Cloudflare's free plan: ${cure}, and run \`${environment.command('deploy')}\` again.`);
+  }
+  sayPart('plan', `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}, which fit 10 ms of CPU time. Commit that change.`);
+}
+
+/** A TOML text with one key of a table lowered to the free plan's limit. wrangler's own editor would drop the file's comments. */
+function lowered(text: string, table: string, key: keyof typeof FREE_MAX): string {
+  const assignment = new RegExp(`^(\\s*${key}\\s*=\\s*["']?)([\\d_]+)(["']?).*`);
+  let current = '';
+  return text.replace(/[^\r\n]+/g, (line) => {
+    current = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? current;
+    const [, before, value = '0', quote] = (current === table && assignment.exec(line)) || [];
+    return Number(value.replaceAll('_', '')) > FREE_MAX[key] ? `${before}${FREE_MAX[key]}${quote} # for the free plan; a paid one allows ${value}` : line;
+  });
+}

@@ -1,0 +1,125 @@
+// The secrets of a deployment: those that a person brings, those that are made here, and the file that keeps both.
+import { createHash, randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { createInterface } from 'node:readline/promises';
+import { Writable } from 'node:stream';
+import { stackHome } from '../../scripts/lib/paths.mjs';
+import { Failure, say } from '../../scripts/lib/say.mjs';
+import type { Environment } from './environment.ts';
+
+/** What this machine keeps of a deployment: its secrets, `workerUrl` and `databaseCreatedAt`. */
+export type Kept = Record<string, string | undefined>;
+
+interface Made {
+  /** Its name in the file. */
+  name: string;
+  /** Whether recorded mails depend on it. */
+  isLasting?: true;
+  create(): string;
+  /** What the Worker gets. */
+  sent(value: string): string;
+}
+
+/** Bytes of every secret that is made. */
+const SECRET_BYTES = 32;
+
+const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+/** Secrets that are made here, by the Worker's names for them. */
+const MADE: Record<string, Made> = {
+  PRODUCER_TOKENS: { name: 'producerToken', create: () => `producer_${random('base64url')}`, sent: sha256 },
+  OPERATOR_TOKENS: { name: 'operatorToken', create: () => `operator_${random('base64url')}`, sent: sha256 },
+  KEY_SECRETS: { name: 'keySecrets', isLasting: true, create: () => `k1:${random('base64')}`, sent: String },
+  RECIPIENT_SECRET: { name: 'recipientSecret', isLasting: true, create: () => random('base64'), sent: String },
+};
+
+/** The file of an environment, as a path from here. */
+export function keptPath({ name }: Environment): string {
+  return relative(process.cwd(), join(stackHome, `deployed${name && `-${name}`}.json`));
+}
+
+export function readKept(environment: Environment): Kept {
+  const path = keptPath(environment);
+  try {
+    return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8').replace(/^\ufeff/, '')) as Kept) : {};
+  } catch {
+    throw new Failure(`${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`);
+  }
+}
+
+export class Secrets {
+  readonly kept: Kept;
+  readonly #environment: Environment;
+  /** The names of those that the deployed Worker has. */
+  readonly #deployed: string[];
+  /** The names of those that a person brings. */
+  readonly #brought: string[];
+
+  constructor(environment: Environment, deployed: string[], usesResend: boolean) {
+    this.kept = readKept(environment);
+    this.#environment = environment;
+    this.#deployed = deployed;
+    this.#brought = ['DATABASE_TOKEN', ...(usesResend ? ['RESEND_API_KEY'] : []), 'WEBHOOK_SECRETS'];
+  }
+
+  /** Whether the Worker has this secret after the upload. */
+  has(name: string): boolean {
+    return this.#deployed.includes(name) || Boolean(this.kept[name]);
+  }
+
+  /** Takes what a person brings from the environment's variables, or asks for it. */
+  async bring(): Promise<void> {
+    for (const name of this.#brought) this.kept[name] = process.env[name]?.trim() || this.kept[name];
+    // The database is migrated from here each time, so its token is needed even where the Worker has one.
+    this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
+    if (this.#brought.includes('RESEND_API_KEY') && !this.has('RESEND_API_KEY')) {
+      this.kept.RESEND_API_KEY = await this.#ask('RESEND_API_KEY', 'a key that may send, from https://resend.com/api-keys');
+    }
+  }
+
+  /** Makes the secrets that are neither deployed nor known here. */
+  make(databaseHasMails: boolean): void {
+    const missing = Object.entries(MADE).filter(([binding, { name }]) => !this.#deployed.includes(binding) && !this.kept[name]);
+    const lost = missing.filter(([, { isLasting }]) => isLasting).map(([, { name }]) => name);
+    if (lost.length > 0 && databaseHasMails) {
+      throw new Failure(`The database has mails already, and the secrets that they were recorded with are neither at Cloudflare nor in ${keptPath(this.#environment)}: ${lost.join(', ')}.
+If it is the database of another environment, take a new one. Otherwise write the old secrets into that file, as {"${lost[0]}": "…"}: with new ones, a repeated request would be a second mail. Then run \`${this.#environment.command('deploy')}\` again.`);
+    }
+    for (const [, { name, create }] of missing) this.kept[name] = create();
+  }
+
+  save(): void {
+    mkdirSync(stackHome, { recursive: true, mode: 0o700 });
+    writeFileSync(keptPath(this.#environment), `${JSON.stringify(this.kept, null, 2)}\n`, { mode: 0o600 });
+  }
+
+  /** What the Worker lacks, and what a person brought just now. Made secrets that it has stay: with others, repeated requests would be second mails. */
+  toUpload(): Record<string, string> {
+    const upload: Record<string, string> = {};
+    for (const [binding, { name, sent }] of Object.entries(MADE)) {
+      const value = this.kept[name];
+      if (value && !this.#deployed.includes(binding)) upload[binding] = sent(value);
+    }
+    for (const name of this.#brought) {
+      const value = this.kept[name];
+      if (value && (process.env[name] || !this.#deployed.includes(name))) upload[name] = value;
+    }
+    return upload;
+  }
+
+  /** Asks for a secret without showing it. */
+  async #ask(name: string, source: string): Promise<string> {
+    const missing = new Failure(`${name} is missing: ${source}. Then run:\n  ${name}=… ${this.#environment.command('deploy')}`);
+    if (!process.stdin.isTTY) throw missing;
+    process.stdout.write(`${name} (${source}): `);
+    const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
+    const lines = createInterface({ input: process.stdin, output: unseen, terminal: true });
+    const answer = (await lines.question('')).trim();
+    lines.close();
+    say('');
+    if (!answer) throw missing;
+    return answer;
+  }
+}

@@ -1,0 +1,118 @@
+// What must be right in wrangler.toml before anything is uploaded.
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { programDir } from '../../scripts/lib/paths.mjs';
+import { compileProject } from '../../scripts/lib/project.mjs';
+import { Failure } from '../../scripts/lib/say.mjs';
+import type { Environment } from './environment.ts';
+
+/** The settings as the Worker understands them. */
+export interface Settings {
+  databaseUrl: string;
+  publicUrl: string | null;
+  from: string;
+  team: string;
+  /** The provider of each family. */
+  providerOf: Record<string, string>;
+}
+
+interface Program {
+  readSettings(families: string, get: (name: string) => string | undefined): string;
+}
+
+/** What stands in wrangler.toml until somebody has decided. */
+const PLACEHOLDER = 'change-me';
+
+const BASE64_OF_16_BYTES = 'AAAAAAAAAAAAAAAAAAAAAA==';
+
+/** Valid values for required secrets that are still to come, or that only Cloudflare knows. */
+const STAND_INS: Record<string, string> = {
+  DATABASE_TOKEN: 'token',
+  RESEND_API_KEY: 'key',
+  KEY_SECRETS: `k1:${BASE64_OF_16_BYTES}`,
+  RECIPIENT_SECRET: BASE64_OF_16_BYTES,
+};
+
+/** Stands in for a `MAIL_FROM` that is no variable: it may be a secret. */
+export const UNKNOWN_SENDER = 'mail@your-domain.invalid';
+
+/** Fails while a person still has to fill in a variable, and says where each value is found. */
+export function checkPlaceholders(environment: Environment): void {
+  const { name, vars } = environment.config;
+  const hints: Record<string, string> = {
+    DATABASE_URL: `where the database is. \`turso db create ${name}\` makes one, \`turso db show ${name} --url\` says its address`,
+    PUBLIC_URL: `where the Worker will be reached: https://${name}.SUBDOMAIN.workers.dev with your account's subdomain (dash.cloudflare.com, Workers), or a domain of your own, which \`routes\` must name too. Links in mails lead there for ever`,
+    MAIL_FROM: 'who the mails are from, at a domain that your provider has verified: https://resend.com/domains, or Email Sending in the Cloudflare dashboard',
+  };
+  const open = Object.keys(vars).filter((variable) => environment.variable(variable)?.includes(PLACEHOLDER));
+  if (open.length > 0) throw refusal(environment, open.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`));
+}
+
+/**
+ * Reads the variables and these `secrets` with the Worker's own code; fails where the Worker would answer 503. `deployed` names the
+ * secrets at Cloudflare, once they are known.
+ */
+export function readSettings(environment: Environment, secrets: Record<string, string> = {}, deployed?: string[]): Settings {
+  const standIns = { ...STAND_INS, ...((deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: UNKNOWN_SENDER }) } as typeof STAND_INS;
+  const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
+  const binding = (name: string): string | undefined => environment.config.send_email.find((each) => each.name === name)?.name;
+  const get = (name: string): string | undefined => secrets[name] ?? environment.variable(name) ?? binding(name) ?? standIns[name];
+  try {
+    return JSON.parse(program.readSettings(JSON.stringify(compileProject().families), get)) as Settings;
+  } catch (error) {
+    if (typeof error !== 'string') throw error;
+    const [name = ''] = error.split(' ');
+    if (secrets[name] !== undefined) throw new Failure(`${error}. Nothing was uploaded.`);
+    throw refusal(environment, [name === 'EMAIL' ? `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"` : error]);
+  }
+}
+
+/** Fails where the Worker would start and still carry no mail, or take the mails of another environment. */
+export function checkWiring(environment: Environment, settings: Settings): void {
+  const faults = [...bindingFaults(environment), ...addressFaults(environment, settings), ...environment.others().flatMap((other) => sharedWith(environment, other))];
+  if (faults.length > 0) throw refusal(environment, faults);
+}
+
+function bindingFaults(environment: Environment): string[] {
+  const { queues, triggers } = environment.config;
+  const faults: string[] = [];
+  for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
+    const queue = environment.variable(variable)?.trim();
+    if (queue && !queues.consumers.some((consumer) => consumer.queue === queue)) faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
+  }
+  if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === environment.variable('QUEUE_NAME')?.trim())) {
+    faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
+  }
+  if (!triggers.crons?.length) faults.push('[triggers] needs crons = ["* * * * *"], or the relay never runs');
+  return faults;
+}
+
+function addressFaults({ config }: Environment, { publicUrl }: Settings): string[] {
+  const host = URL.parse(publicUrl ?? '')?.hostname ?? '';
+  const isOfAnother = host.endsWith('.workers.dev') && !host.startsWith(`${config.name}.`);
+  return isOfAnother ? [`PUBLIC_URL is the address of another Worker; this one's is https://${config.name}.SUBDOMAIN.workers.dev`] : [];
+}
+
+function sharedWith(environment: Environment, other: Environment): string[] {
+  const shared = environment.config.queues.consumers.filter(({ queue }) => other.config.queues.consumers.some((consumer) => consumer.queue === queue));
+  const faults = shared.map(({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`);
+  if (database(environment) === database(other)) faults.push(sharedDatabase(environment, other));
+  return faults;
+}
+
+/** Why two environments must not have one database, and the cure. */
+export function sharedDatabase(environment: Environment, other: Environment): string {
+  const second = environment.name ? environment : other;
+  return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.config.name}\` makes one for ${second.title}`;
+}
+
+/** An address without what may differ for one database: scheme, case, a last slash, and Turso's region. */
+function database(environment: Environment): string | undefined {
+  const url = environment.variable('DATABASE_URL')?.trim().toLowerCase();
+  return url?.replace(/^\w+:\/\/|\/+$/g, '').replace(/\.[^/]*\.turso\.io$/, '.turso.io');
+}
+
+function refusal(environment: Environment, faults: string[]): Failure {
+  const list = faults.map((fault) => `  ${fault}`).join('\n');
+  return new Failure(`wrangler.toml waits for you, under [${environment.table('vars')}]:\n${list}\nNothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
+}

@@ -1,0 +1,62 @@
+// The deployed Worker, asked over HTTP.
+import { exchange } from '../../scripts/lib/http.mjs';
+
+/** How long one answer may take. */
+const ANSWER_MS = 15_000;
+
+/** The most that is read of an answer: something else than Sealpost may be at the address. */
+const ANSWER_BYTES_MAX = 1_000_000;
+
+/** An answer. `status` is 0 where there was none, and `error` then has the system's code; `body` is empty unless it is a JSON object. */
+export interface Answer<Body> {
+  status: number;
+  body: Partial<Body> & { code?: string; detail?: string };
+  error?: string;
+}
+
+export interface Health {
+  status: string;
+  troubles: string[];
+  /** Only for operators. */
+  schemaVersion: number;
+}
+
+/** Troubles of `/health` with which no mail can be recorded, and what to do. */
+const FATAL: Record<string, string> = {
+  database_refused: 'the database refuses it: check DATABASE_URL, DATABASE_TOKEN and the usage of your Turso plan',
+  database_ambiguous: "the database does not answer it: check DATABASE_URL and Turso's status",
+  database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
+  schema_mismatch: "its database's schema belongs to another version",
+  producer_door_closed: 'it has no PRODUCER_TOKENS',
+};
+
+/** One request, a POST where it has a body. It never fails. */
+export async function ask<Body>(url: string, token?: string, body?: unknown): Promise<Answer<Body>> {
+  const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
+  const request = { method: body ? 'POST' : 'GET', headers, body: body ? JSON.stringify(body) : undefined, timeoutMs: ANSWER_MS, bytesMax: ANSWER_BYTES_MAX };
+  try {
+    const { status, text } = (await exchange(url, request)) as { status: number; text: string };
+    return { status, body: parsed(text) };
+  } catch (error) {
+    return { status: 0, body: {}, error: (error as { code?: string }).code ?? 'no answer' };
+  }
+}
+
+/** Why the Worker that gave this answer to `/health` cannot take a mail; nothing where it can. */
+export function faultOf(url: string, { status, body, error }: Answer<Health>): string | undefined {
+  if (body.code?.startsWith('setting')) return `${url} answers 503 to everything: ${body.detail}`;
+  if (body.status !== 'ok' && body.status !== 'troubled') {
+    const what = error ? `does not answer (${error})` : `answers ${status}, and not as Sealpost does`;
+    return `${url}/health ${what}. PUBLIC_URL must be this Worker's address; a domain of your own needs routes = [{ pattern = "mail.example.com", custom_domain = true }] in wrangler.toml`;
+  }
+  const fatal = body.troubles?.find((trouble) => trouble in FATAL);
+  return fatal && `the Worker at ${url} runs, but ${FATAL[fatal]} (${fatal})`;
+}
+
+function parsed(text: string): object {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,108 @@
+// As much of Cloudflare's API as wrangler asks for in a deployment. The answers follow wrangler's source and public reports; none is
+// a recording.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+
+const FREE_RETENTION_S = 86_400;
+const VERSION = '11111111-1111-1111-1111-111111111111';
+
+export const API_TOKEN = 'cloudflare-token';
+
+class Refusal extends Error {
+  constructor(status, code, message) {
+    super(message);
+    Object.assign(this, { status, code });
+  }
+}
+
+/**
+ * Starts an account and returns it. Tests may change `isFree`, `accounts` (their number), `subdomain` and `failsUploads` at any time,
+ * and read `queues`, `workers`, `subscriptions` and `writes` (every request that was no GET).
+ */
+export async function startAccount(given = {}) {
+  const account = { isFree: false, accounts: 1, subdomain: 'acme', failsUploads: false, queues: {}, workers: {}, subscriptions: [], writes: [], ...given };
+  const server = createServer(async (request, response) => {
+    const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
+    const path = pathname.replace(/^\/client\/v4(\/accounts\/[^/]+(?=\/))?/, '');
+    const body = new Response(Buffer.concat(await request.toArray()), { headers: { 'content-type': request.headers['content-type'] ?? '' } });
+    if (request.method !== 'GET') account.writes.push(`${request.method} ${path}`);
+    const send = (status, envelope) => response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify({ messages: [], ...envelope }));
+    try {
+      if (request.headers.authorization !== `Bearer ${API_TOKEN}`) throw path.endsWith('/verify') ? new Refusal(401, 1000, 'Invalid API Token') : new Refusal(403, 9109, 'Invalid access token');
+      const result = await answer(account, request.method, path, searchParams, body);
+      const page = Array.isArray(result) && { result_info: { page: 1, per_page: 100, count: result.length, total_count: result.length, total_pages: 1 } };
+      send(200, { success: true, errors: [], result, ...page });
+    } catch ({ status = 500, code, message }) {
+      send(status, { success: false, errors: [{ code, message }], result: null });
+    }
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return Object.assign(account, { url: `http://127.0.0.1:${server.address().port}/client/v4`, stop: () => server.close() });
+}
+
+async function answer(account, method, path, query, body) {
+  const accounts = Array.from({ length: account.accounts }, (_, at) => ({ id: String(at + 1).repeat(32), name: `Account ${at + 1}` }));
+  switch (`${method} ${path}`) {
+    case 'GET /user/tokens/verify':
+      return { id: 'token', status: 'active' };
+    case 'GET /user':
+      return { email: 'owner@example.com' };
+    case 'GET /accounts':
+      return accounts;
+    case 'GET /memberships':
+      return accounts.map((each) => ({ account: each, roles: [] }));
+    case 'GET /queues': {
+      const names = query.getAll('name');
+      return Number(query.get('page')) > 1 ? [] : Object.values(account.queues).filter(({ queue_name: name }) => names.length === 0 || names.includes(name));
+    }
+    case 'POST /queues': {
+      const { queue_name: name, settings } = await body.json();
+      if (account.isFree && settings?.message_retention_period > FREE_RETENTION_S) throw new Refusal(400, 100128, 'Invalid queue settings');
+      const users = { producers: [], consumers: [], producers_total_count: 0, consumers_total_count: 0 };
+      account.queues[name] = { queue_id: `id-${name}`, queue_name: name, settings, created_on: '', modified_on: '', ...users };
+      return account.queues[name];
+    }
+    case 'GET /event_subscriptions/subscriptions':
+      return account.subscriptions.filter(({ destination }) => destination.queue_id === query.get('queue_id'));
+    case 'POST /event_subscriptions/subscriptions':
+      account.subscriptions.push({ id: 'subscription', ...(await body.json()) });
+      return account.subscriptions.at(-1);
+    case 'GET /workers/subdomain':
+      if (!account.subdomain) throw new Refusal(404, 10007, 'This account has no workers.dev subdomain');
+      return { subdomain: account.subdomain };
+  }
+  const [, queue] = /^\/queues\/id-([^/]+)\/consumers/.exec(path) ?? [];
+  if (queue && method !== 'GET') {
+    const consumer = await body.json();
+    account.queues[queue].consumers = [{ ...consumer, script: consumer.script_name, consumer_id: 'consumer' }];
+    return {};
+  }
+  const [, kind, name, rest] = /^\/workers\/(scripts|services|workers)\/([^/]+)(.*)$/.exec(path) ?? [];
+  if (!name) throw new Refusal(404, 7003, `No route for ${method} ${path}`);
+  const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
+  return isUpload ? upload(account, name, await body.formData()) : aboutWorker(account, method, { kind, name, rest }, body);
+}
+
+async function aboutWorker(account, method, { kind, name, rest }, body) {
+  const worker = account.workers[name];
+  if (!worker) throw new Refusal(404, kind === 'services' ? 10090 : 10007, 'This Worker does not exist on your account.');
+  if (rest === '/subdomain' && method === 'POST') worker.isPublic = (await body.json()).enabled;
+  if (rest === '/schedules' && method === 'PUT') worker.schedules = await body.json();
+  const subdomain = { enabled: Boolean(worker.isPublic), previews_enabled: Boolean(worker.isPublic) };
+  if (kind === 'services') return { default_environment: { environment: 'production', script: { tag: 'tag', tags: [], last_deployed_from: 'wrangler' } } };
+  if (kind === 'workers') return { name, subdomain: { ...subdomain, ...(account.subdomain && { url: `https://${name}.${account.subdomain}.workers.dev` }) } };
+  const secrets = Object.keys(worker.secrets).map((secret) => ({ name: secret, type: 'secret_text' }));
+  return { '/secrets': secrets, '/subdomain': subdomain, '/deployments': { id: 'deployment', deployments: [] }, '/settings': { bindings: [] } }[rest] ?? {};
+}
+
+/** Keeps the modules, their bindings and the secrets. */
+async function upload(account, name, form) {
+  if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
+  const part = form.get('metadata');
+  const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());
+  const before = account.workers[name];
+  const uploaded = Object.fromEntries(metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]));
+  const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && before?.secrets), ...uploaded };
+  account.workers[name] = { ...before, metadata, modules: [...form].filter(([each]) => each !== 'metadata'), uploaded, secrets };
+  return { id: VERSION, etag: 'etag', deployment_id: VERSION.replaceAll('-', ''), startup_time_ms: 10, resources: { script: { etag: 'etag' } }, metadata: {} };
+}

@@ -1,0 +1,95 @@
+// Runs what wrangler uploaded to the mock of Cloudflare's API: the very modules, with their bindings, secrets and consumers, in workerd.
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { mkdtempSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
+import { exchange } from '../../scripts/lib/http.mjs';
+
+const MODULE_TYPES = { 'application/javascript+module': 'ESModule', 'application/wasm': 'CompiledWasm' };
+
+const TIMEOUT_MS = 60_000;
+
+/**
+ * Gives the Worker `name` an address, which answers 404 until it is uploaded and always runs its newest upload. Requests to Resend go to
+ * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`.
+ */
+export async function startEdge({ account, name, home, resendUrl }) {
+  const edge = { toResend: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
+  let running;
+
+  async function outbound(request) {
+    const url = request.url.replace('https://api.resend.com', resendUrl);
+    if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
+    const body = Buffer.from(await request.arrayBuffer());
+    if (url !== request.url) edge.toResend.push(JSON.parse(body));
+    const answer = await exchange(url, { method: request.method, headers: Object.fromEntries(request.headers), body, timeoutMs: TIMEOUT_MS });
+    return new Response(answer.bytes, { status: answer.status });
+  }
+
+  async function start(worker) {
+    const options = { ...(await workerOptions(account, name, worker)), outboundService: outbound };
+    // Cloudflare's own services write into queues, too.
+    const queueProducers = Object.keys(options.queueConsumers);
+    const cloudflare = { name: 'cloudflare', modules: true, script: 'export default {};', compatibilityDate: options.compatibilityDate, queueProducers };
+    const shared = { host: '127.0.0.1', cf: false, logRequests: false, resourceTmpPath: edge.sentFolder, handleStructuredLogs: () => {} };
+    return new Miniflare(convertV4MiniflareOptions({ ...shared, workers: [options, cloudflare] }));
+  }
+
+  function runtime() {
+    const worker = account.workers[name];
+    if (worker && running?.worker !== worker) running = { worker, started: stopRuntime().then(() => start(worker)) };
+    return running?.started;
+  }
+
+  async function stopRuntime() {
+    await (await running?.started)?.dispose();
+  }
+
+  const server = createServer(async (request, response) => {
+    const body = Buffer.concat(await request.toArray());
+    const address = await (await runtime())?.ready;
+    if (!address) return response.writeHead(404).end('There is nothing here yet');
+    const answer = await exchange(address.origin + request.url, { method: request.method, headers: request.headers, body, timeoutMs: TIMEOUT_MS });
+    return response.writeHead(answer.status).end(answer.bytes);
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+
+  return Object.assign(edge, {
+    url: `http://127.0.0.1:${server.address().port}`,
+    /** Says that a mail was delivered, as Cloudflare Email Service does: to each queue that is subscribed to that. */
+    async tellDelivered(messageId, recipient) {
+      const event = { type: 'cf.email.sending.message.delivered', payload: { eventId: randomUUID(), messageId, recipient }, metadata: { eventTimestamp: new Date().toISOString() } };
+      for (const { destination, events } of account.subscriptions) {
+        const queue = await (await runtime()).getQueueProducer(destination.queue_id.replace('id-', ''), 'cloudflare');
+        if (events.includes('message.delivered')) await queue.send(event);
+      }
+    },
+    async stop() {
+      server.close();
+      await stopRuntime();
+    },
+  });
+}
+
+async function workerOptions(account, name, { metadata, modules, secrets }) {
+  const bound = (type) => metadata.bindings.filter((binding) => binding.type === type);
+  const byName = (type, value) => Object.fromEntries(bound(type).map((binding) => [binding.name, value(binding)]));
+  const consumers = Object.values(account.queues).flatMap((queue) => queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]));
+  const files = modules.filter(([, file]) => file.type in MODULE_TYPES).sort(([one]) => (one === metadata.main_module ? -1 : 1));
+  return {
+    name,
+    compatibilityDate: metadata.compatibility_date,
+    compatibilityFlags: metadata.compatibility_flags,
+    modulesRoot: '/',
+    modules: await Promise.all(files.map(async ([path, file]) => ({ type: MODULE_TYPES[file.type], path: join('/', path), contents: Buffer.from(await file.arrayBuffer()) }))),
+    bindings: { ...byName('plain_text', ({ text }) => text), ...byName('json', ({ json }) => json), ...secrets },
+    ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
+    email: { send_email: bound('send_email').map((binding) => ({ name: binding.name })) },
+    queueProducers: byName('queue', ({ queue_name }) => ({ queueName: queue_name })),
+    queueConsumers: Object.fromEntries(
+      consumers.map(([queue, { settings, dead_letter_queue: deadLetterQueue }]) => [queue, { maxBatchSize: settings.batch_size, maxBatchTimeout: settings.max_wait_time_ms / 1_000, maxRetries: settings.max_retries, deadLetterQueue }]),
+    ),
+  };
+}

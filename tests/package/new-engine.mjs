@@ -1,0 +1,39 @@
+// Turso's new engine behind as much of Hrana as a migration needs until it fails.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { connect } from '@tursodatabase/database';
+import { fromHrana, toHrana } from '../e2e/control.mjs';
+
+/** Starts it with an empty database; resolves with `{ url, stop }`. */
+export async function startNewEngine() {
+  const database = await connect(':memory:');
+  const failure = ({ message }) => ({ message, code: 'SQLITE_ERROR' });
+
+  async function execute({ sql, args = [] }) {
+    const statement = await database.prepare(sql);
+    const rows = await statement.raw().all(...args.map(fromHrana));
+    return { cols: statement.columns().map(({ name }) => ({ name })), rows: rows.map((row) => row.map(toHrana)), affected_row_count: 0 };
+  }
+
+  async function batch({ steps }) {
+    const result = { step_results: [], step_errors: [] };
+    const holds = ({ type, step, cond, conds }) => ({ ok: () => Boolean(result.step_results[step]), not: () => !holds(cond), and: () => conds.every(holds), is_autocommit: () => !database.inTransaction })[type]();
+    for (const { stmt, condition } of steps) {
+      const [rows, error] = condition && !holds(condition) ? [] : await execute(stmt).then((done) => [done], (thrown) => [null, failure(thrown)]);
+      result.step_results.push(rows ?? null);
+      result.step_errors.push(error ?? null);
+    }
+    return result;
+  }
+
+  const verbs = { batch: (request) => batch(request.batch), sequence: ({ sql }) => database.exec(sql), close: () => database.exec('ROLLBACK').catch(() => {}) };
+  const server = createServer(async (request, response) => {
+    const results = [];
+    for (const each of JSON.parse(Buffer.concat(await request.toArray())).requests) {
+      results.push(await verbs[each.type](each).then((result) => ({ type: 'ok', response: { type: each.type, result } }), (thrown) => ({ type: 'error', error: failure(thrown) })));
+    }
+    response.end(JSON.stringify({ baton: null, results }));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return { url: `http://127.0.0.1:${server.address().port}`, stop: () => server.close() };
+}
