@@ -8,7 +8,7 @@ use crate::db::operate::inspect;
 use crate::db::operate::pauses::Pause;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
-use crate::mail::alarm::LATE_MAX;
+use crate::mail::alarm::{LATE_MAX, UNHEARD};
 use crate::mail::time::Millis;
 use crate::operate::pauses::listed;
 use crate::pipeline::receipts::WebhookSecrets;
@@ -18,10 +18,11 @@ use crate::provider::code::passes;
 /// Ticks that may be missed before the relay counts as stopped.
 const TICKS_MISSED_MAX: u32 = 5;
 
-/// Whether a pause keeps back every mail, or all those of a provider, until somebody does something.
+/// Whether a pause keeps back every mail, or all those of a provider, until somebody does something. One without
+/// strikes was lifted.
 fn stops_sending(pause: &Pause, now: Millis) -> bool {
     let is_wide = pause.scope == "*" || pause.set_by == "system";
-    is_wide && pause.until > now.get() && !passes(&pause.reason)
+    is_wide && pause.strikes > 0 && pause.until > now.get() && !passes(&pause.reason)
 }
 
 /// 200 where intake and pipeline work, 503 otherwise; details for operators only.
@@ -68,6 +69,10 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         }
         if config.parked_alarm_at > 0 && health.parked >= i64::from(config.parked_alarm_at) {
             troubles.push("input_parked");
+        }
+        // Without `ALARM_URL` the log is where alarms are told, and it has them.
+        if config.alarm_url.is_some() && health.alarms_unheard > 0 {
+            troubles.push(UNHEARD);
         }
         if config.producers.is_closed() {
             troubles.push("producer_door_closed");

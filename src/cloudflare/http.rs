@@ -11,6 +11,7 @@ use crate::api::{answer, body_bytes_max, not_configured};
 use crate::config::Config;
 use crate::http::{Request, Response};
 use crate::pipeline::publish::publish_after_intake;
+use crate::pipeline::relay::sweep;
 
 /// Bytes of a body that are read at most, kept or not (16 MiB): four times what any endpoint takes.
 const DROPPED_BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -58,9 +59,14 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
     let world = EdgeWorld::with_form_users(&config, &env);
     let mut answer = answer(&world, &config, &plain).await;
     let to_publish = core::mem::take(&mut answer.to_publish);
-    if !to_publish.is_empty() {
+    let sweeps = answer.sweeps;
+    if sweeps || !to_publish.is_empty() {
         context.wait_until(async move {
-            publish_after_intake(&world, &QueueBroker::of(&env), &config, &to_publish).await;
+            let broker = QueueBroker::of(&env);
+            publish_after_intake(&world, &broker, &config, &to_publish).await;
+            if sweeps {
+                sweep(&world, &broker, &config).await;
+            }
         });
     }
     respond(&answer)

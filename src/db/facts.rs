@@ -39,7 +39,12 @@ row!(Mail {
     earlier_was_sent,
 });
 
-row!(Pause { scope, reason, until });
+row!(Pause {
+    scope,
+    reason,
+    until,
+    probing
+});
 
 row!(Suppression {
     recipient_hash,

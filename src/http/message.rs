@@ -104,6 +104,8 @@ pub struct Response {
     pub page: Option<Box<str>>,
     /// Rows to publish after the answer.
     pub to_publish: Vec<Reservation>,
+    /// Whether it has made mails due: the relay's pages are run after the answer, without waiting for a tick.
+    pub sweeps: bool,
 }
 
 impl Response {
@@ -116,6 +118,7 @@ impl Response {
             body: serde_json::to_value(body).unwrap_or(Value::Null),
             page: None,
             to_publish: Vec::new(),
+            sweeps: false,
         }
     }
 
@@ -195,6 +198,12 @@ impl Response {
         if let Value::Object(members) = &mut self.body {
             members.insert("detail".to_owned(), detail.into());
         }
+        self
+    }
+
+    /// The same answer, after which the mails that are due go to the queue.
+    pub(crate) fn then_sweep(mut self) -> Self {
+        self.sweeps = true;
         self
     }
 

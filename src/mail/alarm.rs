@@ -7,6 +7,11 @@ use serde::Serialize;
 /// How late the pipeline may be before somebody should look: longer than every wait that is meant.
 pub const LATE_MAX: Duration = Duration::from_secs(600);
 
+/// The trouble that `ALARM_URL` does not take alarms. It is no alarm itself: nobody would hear it.
+pub const UNHEARD: &str = "alarms_unheard";
+/// What to do about it.
+pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not answer within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
+
 /// A reason to call somebody. The words stand in the database, in the log and in answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -92,7 +97,7 @@ impl Alarm {
                 "The provider gives errors or no answer, and these mails wait for their next try. Look at its status page; when it is well again, try-now spares them the wait."
             }
             Self::SendingPaused => {
-                "Sending has been paused for more than ten minutes: a quota, a wrong key, an unverified domain. The pause says which."
+                "Sending is paused, and the mails wait. Run sealpost causes to see what to mend, then lift the pause."
             }
             Self::OutcomesUnknown => {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."

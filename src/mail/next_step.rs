@@ -65,6 +65,8 @@ pub struct Pause {
     pub reason: String,
     /// When it ends (Unix ms).
     pub until: i64,
+    /// 1 while a single mail tries whether it is over: it may end at any moment.
+    pub probing: u8,
 }
 
 /// A recipient who must not be written to.

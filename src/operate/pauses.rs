@@ -138,7 +138,8 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
             "woken": lifted.woken,
             "remaining": lifted.remaining,
         }),
-    ))
+    )
+    .then_sweep())
 }
 
 /// The pauses that mean anything now.

@@ -216,6 +216,7 @@ fn invalid() -> Response {
 /// The answer to an order that was only tried: it says so, and nothing follows from it.
 pub(crate) fn tried(mut answer: Response) -> Response {
     answer.to_publish.clear();
+    answer.sweeps = false;
     if let (200..=299, Value::Object(members)) = (answer.status, &mut answer.body) {
         members.insert(DRY_RUN.to_owned(), true.into());
         answer.status = 200;

@@ -1,5 +1,5 @@
-//! `POST /v1/queues/{name}/try-now`: mails that wait for their next try are due at once. The next tick of the relay
-//! hands them to the queue, as the pace allows.
+//! `POST /v1/queues/{name}/try-now`: mails that wait for their next try are due at once. They go to the queue after
+//! the answer, as the pace allows.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -51,8 +51,5 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     if let Some(refusal) = misspelt(config, family.as_deref(), done.woken > 0) {
         return Ok(refusal);
     }
-    Ok(Response::json(
-        200,
-        json!({ "woken": done.woken, "remaining": done.remaining }),
-    ))
+    Ok(Response::json(200, json!({ "woken": done.woken, "remaining": done.remaining })).then_sweep())
 }

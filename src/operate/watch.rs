@@ -6,8 +6,8 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
-use super::mails;
 use super::story::time;
+use super::{causes, mails};
 use crate::db::operate::mails::Mail;
 use crate::db::operate::operator_log::{Linked, lines};
 use crate::db::outcome::differences::{self, Gap, Stray};
@@ -15,6 +15,7 @@ use crate::db::outcome::reconciliations::{self, days};
 use crate::db::watch::alarms;
 use crate::http::lists::{Page, query_invalid, reason_why};
 use crate::http::message::Response;
+use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
@@ -28,22 +29,43 @@ const HOURS_MAX: u32 = 168;
 const NEWEST: &str = "newest";
 const OLDEST: &str = "oldest";
 
-pub(crate) async fn alarms<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
-    Page::of(request)?;
-    let raised = alarms::raised(world.database()).await?;
-    let items: Vec<Value> = raised.iter().map(shown).collect();
+pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    Page::of(context.request)?;
+    let raised = alarms::raised(context.world.database()).await?;
+    let posts = context.config.alarm_url.is_some();
+    let items: Vec<Value> = raised.iter().map(|alarm| shown(alarm, posts)).collect();
     Ok(Response::json(200, json!({ "items": items })))
 }
 
-/// One alarm, as lists have it.
-pub(crate) fn shown(alarm: &alarms::Raised) -> Value {
+/// One alarm, as lists have it. Where alarms are posted, it is told when it was taken; elsewhere, when the log has it.
+fn shown(alarm: &alarms::Raised, posts: bool) -> Value {
     json!({
         "alarm": alarm.code,
         "figure": alarm.figure,
         "since": time(alarm.since),
-        "toldAt": alarm.told_at.map(time),
-        "text": alarm.code.text(),
+        "toldAt": alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
+        "unheard": posts && alarm.reached_nobody(),
+        "text": alarm.text(),
     })
+}
+
+/// The overview: what keeps mails from going out, and last that alarms reach nobody, where they do not.
+pub(crate) async fn overview<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let (world, config) = (context.world, context.config);
+    let mut answer = causes::answer(context).await?;
+    if config.alarm_url.is_none() {
+        return Ok(answer);
+    }
+    let raised = alarms::raised(world.database()).await?;
+    let unheard = raised.iter().find(|alarm| alarm.reached_nobody());
+    if let (Some(alarm), Some(Value::Array(items))) = (unheard, answer.body.get_mut("items")) {
+        items.push(json!({
+            "cause": UNHEARD, "class": "ours", "mails": 0, "since": time(alarm.since),
+            "title": "Alarms reach nobody", "text": UNHEARD_TEXT, "may": [],
+            "family": null, "example": null, "deadClass": null, "pausedFor": null, "pauseReason": null, "until": null,
+        }));
+    }
+    Ok(answer)
 }
 
 /// The newest days. There are never many, so that one page is all there is.

@@ -1,6 +1,7 @@
 //! A mail's way, one file a step: accepted, published to the queue, delivered, heard of; and what brings on whatever was left.
 
 pub(crate) mod admission;
+pub mod alarms;
 pub mod consume;
 pub mod dead_letter;
 pub(crate) mod hours;

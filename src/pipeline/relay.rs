@@ -11,8 +11,8 @@
 //! 2. *Send*, and 3. *mark*: as for every publication (see [`crate::pipeline::publish`]).
 //! 4. *Health record*, *prune* and *wake* (one transaction), once a tick. Dead before it: `/health` shows an old tick, which is
 //!    the truth, and the next tick prunes.
-//!    With it, what asks for a person is found; it is *said* to another system where one is
-//!    configured. Dead before that: the log has it, and it is said again a day later. Lines of the operators' log are
+//!    With it, what asks for a person is found; it is *posted* to `ALARM_URL` where that is
+//!    set (see [`crate::pipeline::alarms`]). Dead before that: the next tick posts it. Lines of the operators' log are
 //!    *linked* where there are new ones (one transaction); dead before it, the next tick does it. The tick after a day
 //!    is over *reckons* the day instead: it counts in one transaction and writes in another. Dead before the second, the
 //!    next tick does it. Where the day cannot be reckoned, the lines are linked all the same.
@@ -37,10 +37,11 @@ use crate::db::outcome::reconciliations::reckon;
 use crate::db::relay::kept_back::Sender;
 use crate::db::relay::publish::{PageRequest, reserve_page};
 use crate::db::relay::tick::{TickRecord, TickSeen, record_tick};
-use crate::db::watch::alarms::{Watch, unheard};
-use crate::mail::alarm::{Alarm, LATE_MAX};
+use crate::db::watch::alarms::Watch;
+use crate::mail::alarm::LATE_MAX;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, looked_at};
+use crate::pipeline::alarms;
 use crate::pipeline::letterbox::{Which, adopt_letters};
 use crate::pipeline::publish::publish_page;
 use crate::ports::database::DatabaseError;
@@ -50,6 +51,8 @@ use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, Worl
 const PAGES_MAX: usize = 100;
 /// A tick stops opening pages after this long, so that it ends before the next but one begins.
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
+/// The same for a sweep: the platform ends work 30 s after its answer.
+const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
 /// Requests to the database and the queue that a page of up to a hundred rows needs: reserve, send, mark.
 const PAGE_SUBREQUESTS: u32 = 3;
 /// How long a tick waits for room where more bulk mails could go than may be admitted at once. At the highest pace that we know,
@@ -60,7 +63,7 @@ const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
 /// What ended a tick that waited for room; the next one goes on.
 const BULK_WAITS: &str = "bulk_mails_wait";
 /// Requests that are kept for the end of a tick: the queue's own figures, the record and one repetition of it, alarms that
-/// are carried, what follows where nobody took them, and the log that is linked, or once a day its reckoning in two.
+/// are posted, the record of whether they were taken, and the log that is linked, or once a day its reckoning in two.
 const END_SUBREQUESTS: u32 = 7;
 /// Requests that each further hundred rows of a page need: send.
 const CHUNK_SUBREQUESTS: u32 = 1;
@@ -90,6 +93,34 @@ pub struct Tick {
 
 /// Runs one tick. Never fails: what went wrong is in the note, in the record, and is mended by the next tick.
 pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
+    let began = world.clock().now();
+    let (mut tick, broker_error, requests_left) = pages(world, broker, config, TICK_TIME_MAX, ROOM_TIME_MAX).await;
+    let refused = broker_error.map(|error| error.code());
+    let (unused, more_to_prune) = finish(world, broker, config, &mut tick, refused).await;
+    let requests_left = requests_left.saturating_add(unused);
+    let ends_at = began.plus(TICK_TIME_MAX);
+    upkeep::look_ups(world, config, ends_at, requests_left).await;
+    if more_to_prune {
+        upkeep::prune_rest(world, config, ends_at, requests_left).await;
+    }
+    tick
+}
+
+/// The pages of a tick and nothing else, after the answer to an operation that has made mails due. Bulk mails are admitted as
+/// the pace allows. What it leaves, or cannot do, the next tick does.
+pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
+    pages(world, broker, config, SWEEP_TIME_MAX, Duration::ZERO).await;
+}
+
+/// Publishes what is due, page by page: no page begins after `time_max`, and none waits for room after `room_time_max`. Returns
+/// what it did, what the queue refused with, and how many requests are left beside those for the end of a tick.
+async fn pages<W: World>(
+    world: &W,
+    broker: &impl Broker,
+    config: &Config,
+    time_max: Duration,
+    room_time_max: Duration,
+) -> (Tick, Option<BrokerError>, u32) {
     let clock = world.clock();
     let began = clock.now();
     let mut tick = Tick::default();
@@ -107,7 +138,7 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
             break;
         }
         let now = clock.now();
-        if now.since(began) >= TICK_TIME_MAX {
+        if now.since(began) >= time_max {
             tick.stopped_by = Some("tick_time_over");
             break;
         }
@@ -154,22 +185,14 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
             break;
         }
         if waits_for_room {
-            if clock.now().since(began) >= ROOM_TIME_MAX {
+            if clock.now().since(began) >= room_time_max {
                 tick.stopped_by = Some(BULK_WAITS);
                 break;
             }
             clock.sleep(ROOM_WAIT).await;
         }
     }
-    let refused = broker_error.map(|error| error.code());
-    let (unused, more_to_prune) = finish(world, broker, config, &mut tick, refused).await;
-    let requests_left = requests_left.saturating_add(unused);
-    let ends_at = began.plus(TICK_TIME_MAX);
-    upkeep::look_ups(world, config, ends_at, requests_left).await;
-    if more_to_prune {
-        upkeep::prune_rest(world, config, ends_at, requests_left).await;
-    }
-    tick
+    (tick, broker_error, requests_left)
 }
 
 /// Adopts the next letters and publishes what they became. Whether there may be more that can be adopted now.
@@ -229,7 +252,12 @@ async fn finish<W: World>(
         Ok(seen) => {
             unused = END_SUBREQUESTS.saturating_sub(end_requests(config, &seen));
             tick.remaining = Some(seen.remaining);
-            say(world, config, &seen).await;
+            alarms::log(world, &seen.alarms);
+            for alarm in &seen.over {
+                let fields = [("alarm", Field::Code(alarm.as_str()))];
+                world.log().note(Level::Info, "alarm_over", &fields);
+            }
+            alarms::post(world, config, &seen.alarms).await;
             let mut reckoned = false;
             if seen.day_is_over {
                 match reckon(world.database(), now).await {
@@ -281,50 +309,6 @@ fn end_requests(config: &Config, seen: &TickSeen) -> u32 {
         (false, true) => 0,
     };
     if carried { last + 4 } else { last + 2 }
-}
-
-/// Says what asks for a person: once, and then once a day, or when it has doubled. The other system is asked until it takes
-/// it.
-async fn say<W: World>(world: &W, config: &Config, seen: &TickSeen) {
-    for alarm in seen.alarms.iter().filter(|alarm| alarm.again == 0) {
-        let fields = [
-            ("alarm", Field::Code(alarm.code.as_str())),
-            ("figure", Field::Number(alarm.figure)),
-        ];
-        // The log has heard of a pause when it began.
-        let level = if alarm.code == Alarm::SendingPaused {
-            Level::Warn
-        } else {
-            Level::Alarm
-        };
-        world.log().note(level, "alarm_raised", &fields);
-    }
-    for alarm in &seen.over {
-        let fields = [("alarm", Field::Code(alarm.as_str()))];
-        world.log().note(Level::Info, "alarm_over", &fields);
-    }
-    let Some(url) = config.alarm_url.as_deref().filter(|_| !seen.alarms.is_empty()) else {
-        return;
-    };
-    let alarms: Vec<_> = seen
-        .alarms
-        .iter()
-        .map(|alarm| {
-            json!({
-                "alarm": alarm.code,
-                "figure": alarm.figure,
-                "since": Millis::new(alarm.since).to_string(),
-                "text": alarm.code.text(),
-            })
-        })
-        .collect();
-    let body = json!({ "source": "sealpost", "environment": config.sender.environment, "alarms": alarms });
-    if world.log().carry(url, &body.to_string()).await {
-        return;
-    }
-    let said_again = unheard(world.database(), &seen.alarms).await.is_ok();
-    let fields = [("saidAgain", Field::Number(i64::from(said_again)))];
-    world.log().note(Level::Warn, "alarms_not_carried", &fields);
 }
 
 fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageRequest<'a> {

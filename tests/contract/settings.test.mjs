@@ -249,8 +249,11 @@ describe('settings of a running Worker', () => {
   /** What was posted to `ALARM_URL`. */
   const alarms = [];
   const listener = createServer(async (posted, answer) => {
-    alarms.push(JSON.parse(Buffer.concat(await posted.toArray())));
-    answer.end();
+    const body = JSON.parse(Buffer.concat(await posted.toArray()));
+    // It refuses what Slack or Discord would.
+    const isShown = body.text?.length > 0 && body.content?.length > 0 && body.content.length <= 2_000;
+    if (isShown) alarms.push(body);
+    answer.writeHead(isShown ? 204 : 400).end();
   });
   const usual = stack.profile.vars;
   const run = (settings) => {

@@ -9,7 +9,7 @@ use crate::support::{OPERATOR, PRODUCER, Request, Response, TestWorld, config_wi
 
 const HOUR: Duration = Duration::from_secs(3_600);
 
-async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Option<&str>) -> Response {
+pub async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Option<&str>) -> Response {
     let request = Request {
         method: if form.is_some() { "POST" } else { "GET" },
         path,

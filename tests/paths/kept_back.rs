@@ -40,12 +40,13 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
             world.deliver().await;
             assert_eq!(world.status(&proof).await, "sent");
         }
+        let woken = if by_order {
+            state("enqueued", "published")
+        } else {
+            state("retry", "pause_lifted")
+        };
         for id in &ids {
-            assert_eq!(
-                world.state(id).await,
-                state("retry", "pause_lifted"),
-                "{kind}, {by_order}"
-            );
+            assert_eq!(world.state(id).await, woken, "{kind}, {by_order}");
         }
         TestQueue::default().run_for(&world, 5 * MINUTE, MINUTE).await;
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{kind}");

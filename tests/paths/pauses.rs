@@ -4,8 +4,10 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{TestQueue, TestWorld, config_with, look, notice_with_key, order};
+use crate::access::send;
+use crate::support::{TestQueue, TestWorld, bulk, config_with, look, notice_with_key, order};
 
+const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -199,4 +201,228 @@ async fn what_arrives_late_of_a_claim_that_is_over_holds_nobody_back() {
     let second = world.record(&[notice_with_key("second")]).await.remove(0);
     queue.deliver(&world).await;
     assert_eq!(world.status(&second).await, "sent");
+}
+
+/// So many mails wait for a key that has been wrong for an hour and is mended; the queue has no message of them.
+async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> (TestQueue, Vec<String>) {
+    let ids = world.notices(mails).await;
+    let queue = TestQueue::default();
+    world.mailer.fault("invalid_key", -1);
+    queue.deliver_all(world).await;
+    queue.run_for(world, HOUR, 10 * MINUTE).await;
+    queue.run_without_ticks(world, 5 * SECOND).await;
+    assert_eq!(queue.len(), 0);
+    assert_eq!(pauses(world).await, ["invalid_api_key in_force"]);
+    world.mailer.clear_faults();
+    (queue, ids)
+}
+
+/// Whether anything that an operator looks at names the key, or calls a person for a pause.
+async fn blames_the_key(world: &TestWorld) -> bool {
+    let causes = look(world, "/v1/causes").await.body;
+    let alarms = look(world, "/v1/alarms").await.body;
+    let health = look(world, "/health").await.body;
+    let said = json!([causes, alarms, health["troubles"], health["pause"]]).to_string();
+    said.contains("api_key") || said.contains("sending_paused")
+}
+
+#[tokio::test]
+async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_probe() {
+    for (fault, mails, seconds, sent) in [
+        (None, 5, 2, 5),
+        (Some("service_unavailable"), 5, 8, 5),
+        (Some("service_unavailable"), 1, 5, 1),
+        (Some("rate_limit"), 5, 10, 5),
+        (Some("rate_limit"), 1, 6, 1),
+        (Some("stall"), 5, 18, 5),
+        (Some("refuse_connection"), 5, 8, 5),
+        (Some("refuse"), 5, 2, 4),
+    ] {
+        let world = TestWorld::new().await;
+        let (queue, _) = after_a_wrong_key(&world, mails).await;
+        assert!(blames_the_key(&world).await);
+        if let Some(fault) = fault {
+            world.mailer.fault(fault, 1);
+        }
+        let began = world.clock.now();
+        world.lift("*").await;
+        assert!(!blames_the_key(&world).await, "lifted");
+        queue.deliver(&world).await;
+        assert!(!blames_the_key(&world).await, "{fault:?}");
+        let left = (seconds * SECOND).saturating_sub(world.clock.now().since(began));
+        queue.run_without_ticks(&world, left).await;
+        assert_eq!(world.count("sent").await, sent, "{fault:?} with {mails}");
+        assert_eq!(pauses(&world).await, Vec::<String>::new(), "{fault:?}");
+    }
+}
+
+/// Each lost answer leaves an unknown mail there, so the probes slow down sooner; but not for the sake of the key's strikes.
+#[tokio::test]
+async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
+    let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
+    let (queue, _) = after_a_wrong_key(&world, 5).await;
+    world.mailer.fault("service_unavailable", 1);
+    world.lift("*").await;
+    queue.run_without_ticks(&world, 8 * SECOND).await;
+    assert_eq!((world.count("sent").await, world.count("unknown").await), (4, 1));
+}
+
+#[tokio::test]
+async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_is() {
+    let world = TestWorld::new().await;
+    let (queue, _) = after_a_wrong_key(&world, 30).await;
+    let before = world.mailer.calls();
+    world.mailer.fault("service_unavailable", -1);
+    world.lift("*").await;
+    queue.run_without_ticks(&world, MINUTE).await;
+    assert_eq!(
+        world.mailer.calls() - before,
+        8,
+        "after 0, 2, 6, 12, 20, 30, 42 and 56 seconds"
+    );
+    assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);
+    world.mailer.clear_faults();
+    world.lift("*").await;
+    queue.run_without_ticks(&world, 2 * SECOND).await;
+    assert_eq!(pauses(&world).await, Vec::<String>::new());
+    assert!(
+        world.count("sent").await >= 22,
+        "all but those that wait for their own next try"
+    );
+}
+
+#[tokio::test]
+async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
+    let world = TestWorld::new().await;
+    let (queue, _) = after_a_wrong_key(&world, 3).await;
+    let before = world.mailer.calls();
+    world.mailer.fault("invalid_key", -1);
+    world.lift("*").await;
+    queue.run_without_ticks(&world, 30 * SECOND).await;
+    assert_eq!(world.mailer.calls() - before, 1);
+    assert!(blames_the_key(&world).await);
+}
+
+#[tokio::test]
+async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
+    let world = TestWorld::new().await;
+    let (queue, ids) = after_a_wrong_key(&world, 3).await;
+    world.lift("*").await;
+    assert_eq!(world.cancel(&ids[0]).await.status, 200);
+    queue.run_without_ticks(&world, 2 * SECOND).await;
+    assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
+}
+
+/// Its own mail waits for the end of its lease, as after every death.
+#[tokio::test]
+async fn a_probe_whose_worker_dies_holds_the_others_until_its_answer_is_overdue_or_somebody_lifts() {
+    for lifts in [false, true] {
+        let world = TestWorld::new().await;
+        let (queue, _) = after_a_wrong_key(&world, 4).await;
+        let before = world.mailer.calls();
+        world.lift("*").await;
+        world.mailer.hold_next.set(true);
+        let comes_again = if lifts { HOUR } else { SECOND };
+        assert!(
+            queue
+                .die_in_batch_when(&world, || world.mailer.calls() > before, comes_again)
+                .await
+        );
+        assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
+        if lifts {
+            assert_eq!(world.lift("*").await, (3, 0));
+        } else {
+            queue.run_without_ticks(&world, 10 * SECOND).await;
+            assert_eq!(world.mailer.calls(), before + 1, "its answer may still come");
+        }
+        let left = if lifts { 2 } else { 6 };
+        queue.run_without_ticks(&world, left * SECOND).await;
+        assert_eq!(world.count("sent").await, 3, "lifted: {lifts}");
+    }
+}
+
+#[tokio::test]
+async fn the_answer_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
+    let world = TestWorld::new().await;
+    let (queue, _) = after_a_wrong_key(&world, 4).await;
+    let before = world.mailer.calls();
+    world.mailer.fault("invalid_key", 1);
+    world.lift("*").await;
+    world.mailer.hold_next.set(true);
+    let operator = async {
+        while world.mailer.calls() == before {
+            tokio::task::yield_now().await;
+        }
+        world.lift("*").await;
+        world.mailer.let_go.set(true);
+    };
+    tokio::join!(queue.deliver(&world), operator);
+    queue.run_without_ticks(&world, 2 * SECOND).await;
+    assert_eq!(world.count("sent").await, 4);
+}
+
+#[tokio::test]
+async fn a_lift_admits_bulk_mails_and_its_dry_run_hands_nothing_over() {
+    let world = TestWorld::new().await;
+    world.pause("*", HOUR).await;
+    bulk(&world, "announcement", "a", 3).await;
+    world.tick().await;
+    let tried = order(&world, "/v1/pauses/*/lift", &json!({ "dryRun": true })).await;
+    assert_eq!((tried.status, world.broker.len()), (200, 0));
+    world.lift("*").await;
+    assert_eq!(world.broker.len(), 3);
+}
+
+/// The cookie of an operator's session.
+pub async fn sign_in(world: &TestWorld) -> String {
+    let answer = send(world, "/dashboard/sign-in", None, Some("token=operator")).await;
+    let (_, cookie) = answer
+        .headers
+        .iter()
+        .find(|(name, _)| *name == "set-cookie")
+        .expect("a cookie");
+    cookie.split(';').next().expect("its value").to_owned()
+}
+
+/// A page of the dashboard, or its answer to a form.
+pub async fn dashboard(world: &TestWorld, cookie: &str, path: &str, form: Option<&str>) -> String {
+    send(world, path, Some(cookie), form).await.page.expect("a page").into()
+}
+
+#[tokio::test]
+async fn a_lift_in_the_dashboard_or_by_an_agent_hands_the_mails_over_too() {
+    let world = TestWorld::new().await;
+    after_a_wrong_key(&world, 3).await;
+    let cookie = sign_in(&world).await;
+    let field = |page: &str, name: &str| {
+        let (_, rest) = page.split_once(&format!("name=\"{name}\" value=\"")).expect(name);
+        format!("{name}={}", rest.split('"').next().expect("its value"))
+    };
+    let path = "/dashboard/lift_pause";
+    let form = format!(
+        "scope=*&{}",
+        field(&dashboard(&world, &cookie, path, None).await, "formWord")
+    );
+    let tried = dashboard(&world, &cookie, path, Some(&form)).await;
+    assert_eq!(world.broker.len(), 0);
+    dashboard(
+        &world,
+        &cookie,
+        path,
+        Some(&format!("{form}&{}", field(&tried, "confirm"))),
+    )
+    .await;
+    assert_eq!(world.broker.len(), 3);
+
+    let world = TestWorld::new().await;
+    after_a_wrong_key(&world, 3).await;
+    let call = async |arguments: Json| {
+        let params = json!({ "name": "lift_pause", "arguments": arguments });
+        let message = json!({ "jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": params });
+        order(&world, "/mcp", &message).await.body["result"]["structuredContent"].clone()
+    };
+    let tried = call(json!({ "scope": "*" })).await;
+    assert_eq!(world.broker.len(), 0);
+    call(json!({ "scope": "*", "confirm": tried["confirm"] })).await;
+    assert_eq!(world.broker.len(), 3);
 }

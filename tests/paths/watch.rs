@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
+use crate::pauses::{dashboard, sign_in};
 use crate::support::{TestQueue, TestWorld, config_with, hear, look, notice_with_key, one_sent, order, unknown_row};
 
 const MINUTE: Duration = Duration::from_secs(60);
@@ -50,6 +51,79 @@ async fn an_alarm_is_said_once_a_day_and_carried_until_it_is_taken_and_ends_with
     );
     tick_after(HOUR).await;
     assert_eq!((alarms(&world).await.len(), world.notes.count("alarm_over")), (0, 1));
+}
+
+#[tokio::test]
+async fn an_alarm_that_reached_nobody_is_not_told_and_shows_until_it_is_taken() {
+    let mut world = TestWorld::new().await;
+    unknown_row(&world).await;
+    let after_a_tick = async |world: &TestWorld| {
+        world.clock.advance(MINUTE);
+        world.tick().await;
+        let alarm = items(world, "/v1/alarms").await.remove(0);
+        let causes = items(world, "/v1/causes").await;
+        let in_overview = causes.iter().any(|cause| cause["cause"] == "alarms_unheard");
+        let troubles = look(world, "/health").await.body["troubles"].clone();
+        json!([alarm["toldAt"], alarm["unheard"], in_overview, troubles])
+    };
+    let told = |world: &TestWorld| json!([world.clock.now().to_string(), false, false, []]);
+    assert_eq!(
+        after_a_tick(&world).await,
+        told(&world),
+        "without an address, the log is told"
+    );
+    world.config = config_with(&[("ALARM_URL", "https://pager.example/hook")]);
+    world.notes.refuses.set(true);
+    for _ in 0..2 {
+        assert_eq!(
+            after_a_tick(&world).await,
+            json!([null, true, true, ["alarms_unheard"]])
+        );
+    }
+    let overview = dashboard(&world, &sign_in(&world).await, "/dashboard", None).await;
+    assert_eq!(overview.matches("An alarm has reached nobody").count(), 1);
+    world.notes.refuses.set(false);
+    assert_eq!(after_a_tick(&world).await, told(&world));
+    assert_eq!(
+        (world.notes.count("alarm_raised"), world.notes.carried.borrow().len()),
+        (1, 3)
+    );
+}
+
+#[tokio::test]
+async fn chats_take_the_alarm_of_a_wrong_key_before_any_tick() {
+    for url in [
+        "https://slack.example/services/T0/B0/x",
+        "https://discord.example/api/webhooks/1/x",
+        "https://google-chat.example/v1/spaces/AAAA/messages?key=k&token=t",
+        "https://teams.example/workflows/1/triggers/manual/paths/invoke?api-version=1&sig=s",
+    ] {
+        let world = TestWorld::with(config_with(&[("ALARM_URL", url)])).await;
+        world.notices(2).await;
+        world.mailer.fault("invalid_key", -1);
+        world.deliver().await;
+        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        assert_eq!(alarm["alarm"], "sending_paused");
+        assert!(alarm["toldAt"].is_string(), "{url}");
+        world.run_for(5 * MINUTE, MINUTE).await;
+        let posted = world.notes.carried.take();
+        assert_eq!((posted.len(), world.notes.count("alarm_raised")), (1, 1), "{url}");
+        assert!(posted[0].1.contains("invalid_api_key"), "{}", posted[0].1);
+    }
+}
+
+#[tokio::test]
+async fn a_missing_queue_is_an_alarm_at_once_and_a_pause_that_passes_is_none() {
+    let world = TestWorld::new().await;
+    world.notices(1).await;
+    world.mailer.rule(&json!({ "kind": "rate_limit", "retryAfter": 300 }));
+    world.deliver().await;
+    world.broker.is_missing.set(true);
+    world.record(&[notice_with_key("next")]).await;
+    world.clock.advance(MINUTE);
+    world.tick().await;
+    assert_eq!(alarms(&world).await, ["queue_refuses"]);
+    assert_eq!(world.notes.count("alarm_raised"), 1);
 }
 
 #[tokio::test]

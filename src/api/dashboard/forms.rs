@@ -221,6 +221,7 @@ pub(super) async fn order<W: World>(
             }
             return Response {
                 to_publish: done.to_publish,
+                sweeps: done.sweeps,
                 ..page(200, &title(operation.name), None, Some(&desk.word), &html)
             };
         }

@@ -9,7 +9,7 @@ use super::lists::all_at_once;
 use super::{Desk, forms};
 use crate::db::watch::causes::CAUSE_ROWS_MAX;
 use crate::http::message::Request;
-use crate::mail::alarm::Alarm;
+use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
 use crate::mail::time::{Millis, whole_ms};
 use crate::operate::catalogue::Operation;
 use crate::ports::{Clock as _, World};
@@ -58,7 +58,9 @@ pub(super) async fn write<W: World>(desk: &Desk<'_, W>, stats: &Value, last_tick
     if is_blind {
         html.raw("<p class=\"wrong\" role=\"alert\">Why mails do not go out cannot be read now.</p>\n");
     }
-    let causes = items(&causes);
+    // That alarms reach nobody is about no mails: it is shown as the trouble of `/health` that it is.
+    let of_mails = items(&causes).iter().filter(|cause| said(cause, "cause") != UNHEARD);
+    let causes: &[Value] = &of_mails.cloned().collect::<Vec<_>>();
     let mut codes = codes(desk, &alarms, stats).await;
     codes.retain(|code| !is_told(code, causes));
     let silence = last_tick.map(|at| now.since(at));
@@ -275,6 +277,7 @@ fn other(code: &str, html: &mut Html) {
         "receipt_secret_invalid" => {
             "Nobody learns of bounces and complaints, because WEBHOOK_SECRETS is no list of signing secrets. Copy the secret anew."
         }
+        UNHEARD => UNHEARD_TEXT,
         "schema_mismatch" => {
             "The database is older than the program, or too new for it. Run sealpost migrate, or deploy the newer Worker. Nothing is written meanwhile."
         }

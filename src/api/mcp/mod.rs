@@ -245,6 +245,7 @@ fn said(answer: Response, proof: Option<String>) -> Response {
     });
     Response {
         to_publish: answer.to_publish,
+        sweeps: answer.sweeps,
         ..Response::json(200, result)
     }
 }

@@ -110,7 +110,7 @@ pub(in crate::db) fn read(results: &[Rows], standing_at: Option<usize>) -> Resul
 }
 
 /// What follows for the pauses when a claim has given mails back. Last in its transaction: a pause that begins in it keeps its
-/// mails.
+/// mails. `ids`: mails whose answers a later settle still has to judge.
 pub(in crate::db) fn pauses_after(ids: &[&str], token: &str, now: Millis) -> [Statement; 2] {
     [
         query!("deliver/return_pauses", ids = json(&ids), token = token, now = now),

@@ -61,8 +61,8 @@ pub struct OpenRequest<'a> {
     pub token: &'a str,
     /// Now.
     pub now: Millis,
-    /// When the claim ends.
-    pub claim_ends: Millis,
+    /// When the answer to a probe is overdue, and another claim may make one.
+    pub probe_ends: Millis,
     /// The account at the providers, as it is written down with new requests.
     pub provider_scope: &'a str,
     /// What was decided about other mails, and what the calls before came to.
@@ -202,7 +202,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             scopes = scopes,
             token = token,
             now = now,
-            claim_ends = request.claim_ends
+            probe_ends = request.probe_ends
         ));
     }
     let opened_at = statements.len().saturating_add(2);

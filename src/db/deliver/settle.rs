@@ -2,10 +2,20 @@
 
 use super::change::{self, Change};
 use super::standing::MailState;
+use crate::db::operate::pauses::passing;
 use crate::db::query::json;
 use crate::db::row::{row, rows_at};
+use crate::db::watch::alarms::{self, Raised};
+use crate::mail::attempt::Outcome;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::provider::code::passes;
+
+/// The wait after a probe that met a passing error, in ms. Each further one in a row adds as much: after a minute of errors
+/// the wait is a quarter of a minute, after an hour two minutes. Each round costs a claim or two for every waiting mail.
+const PROBE_STEP_MS: i64 = 2_000;
+/// The longest such wait, in ms.
+const PROBE_WAIT_MS_MAX: i64 = 300_000;
 
 /// A reason not to send anything for a while.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +37,8 @@ pub struct Settled {
     pub standings: Vec<MailState>,
     /// What became of the pause that was asked for.
     pub pause: Option<PauseNow>,
+    /// The alarm that this settle has raised, where its pause needs a person.
+    pub alarms: Vec<Raised>,
 }
 
 /// A pause after a settle that asked for one. Only a new one is worth an alarm: who knows of a fault does not need
@@ -62,6 +74,10 @@ pub async fn settle(
         begun: u8,
     }
     row!(Begun { begun });
+    struct Woken {
+        id: String,
+    }
+    row!(Woken { id });
     let (mut statements, standing_at) = change::statements(token, now, changes);
     let begun_at = statements.len().saturating_add(1);
     if let Some(pause) = pause {
@@ -73,14 +89,35 @@ pub async fn settle(
                 now = now,
                 base_ms = pause.base_ms,
                 cap_ms = pause.cap_ms,
+                passing = passing(),
                 token = token
             ),
             query!("deliver/pause_begun", scopes = json(&pause.scopes), now = now),
         ]);
     }
-    let tried = changes.iter().filter(|change| !change.went_elsewhere);
-    let ids: Vec<&str> = tried.map(|change| change.id.as_str()).collect();
-    statements.extend(change::pauses_after(&ids, token, now));
+    let alarm_at = pause.filter(|pause| !passes(pause.reason)).map(|_| statements.len());
+    if alarm_at.is_some() {
+        statements.extend(alarms::of_pause(now));
+    }
+    let undecided: Vec<&Change> = changes
+        .iter()
+        .filter(|change| matches!(change.outcome, Some(Outcome::Ambiguous | Outcome::Throttled)))
+        .filter(|change| !change.went_elsewhere && change.error.is_some_and(passes))
+        .collect();
+    if !undecided.is_empty() {
+        statements.push(query!(
+            "deliver/repeat_probe",
+            changes = json(&undecided),
+            passing = passing(),
+            step_ms = PROBE_STEP_MS,
+            cap_ms = PROBE_WAIT_MS_MAX,
+            now = now,
+            token = token
+        ));
+    }
+    // Every answer has had its say: a probe that is still this claim's has proved nothing.
+    statements.extend(change::pauses_after(&[], token, now));
+    let woken_at = statements.len().saturating_sub(1);
     let results = database.run(Transaction::repeatable_write(statements)).await?;
     let pause = match pause {
         None => None,
@@ -93,8 +130,18 @@ pub async fn settle(
             })
         }
     };
+    // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
+    let woken: Vec<Woken> = rows_at(&results, woken_at)?;
+    let mut standings = change::read(&results, standing_at)?;
+    for mail in standings
+        .iter_mut()
+        .filter(|mail| woken.iter().any(|woken| woken.id == mail.id))
+    {
+        mail.due_at = now.get();
+    }
     Ok(Settled {
-        standings: change::read(&results, standing_at)?,
+        standings,
         pause,
+        alarms: alarm_at.map_or(Ok(Vec::new()), |at| alarms::raised_by_pause(&results, at))?,
     })
 }

@@ -210,6 +210,8 @@ pub struct Health {
     pub pause_reason: Option<String>,
     /// Until when (Unix ms).
     pub pause_until: Option<i64>,
+    /// Alarms that `ALARM_URL` did not take.
+    pub alarms_unheard: i64,
     /// When the letter was written that has waited in the letterbox the longest (Unix ms, by the app's clock).
     pub letter_at: Option<i64>,
     /// Inputs that wait for a person, counted up to 1000.
@@ -228,6 +230,7 @@ row!(Health {
     bulk_waiting,
     pause_reason,
     pause_until,
+    alarms_unheard,
     letter_at,
     parked,
     unknown,

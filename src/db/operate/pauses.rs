@@ -1,6 +1,7 @@
 //! Pauses: what must not be sent for a while. A fault sets one of everything, people set them for everything or for one
 //! family. A pause that has run out lets a single mail through first, its probe; what the provider says to that one lifts the
-//! pause (`queries/try_pauses.sql`, `lift_pauses.sql`).
+//! pause, renews it, or has the probe repeated (`queries/deliver/try_pauses.sql`, `lift_pauses.sql`, `pause.sql`,
+//! `repeat_probe.sql`).
 //!
 //! Rows that a pause keeps back have the cause `paused`, those that ran into its fault themselves too, and sleep until it
 //! should end. It may end before: so each transaction that can end one, and each tick, wakes rows that no pause keeps any
@@ -10,9 +11,11 @@ use libsql::Value;
 
 use super::operator_log::Order;
 use crate::db::guard::{guarded, schema_guard};
+use crate::db::query::json;
 use crate::db::row::{row, rows_at};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::provider::code::{ProviderCode, passes};
 
 /// Rows that one transaction wakes: each is an update with an event. The next tick wakes the next ones, which is more a
 /// minute than any pace we know drains.
@@ -25,9 +28,9 @@ pub struct Pause {
     pub scope: String,
     /// Why; a code of ours.
     pub reason: String,
-    /// When it runs out, or when its probe's claim ends (Unix ms).
+    /// When it runs out, or when its probe's answer is overdue (Unix ms).
     pub until: i64,
-    /// How often in a row it was renewed.
+    /// How often in a row it was renewed; 0 where it was lifted, and no call has failed since.
     pub strikes: i64,
     /// `system` or `operator`.
     pub set_by: String,
@@ -58,6 +61,13 @@ row!(Pause {
 pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError> {
     let results = database.run(Transaction::read(vec![all()])).await.map_err(guarded)?;
     rows_at(&results, 0)
+}
+
+/// The reasons of pauses that end without a person, as statements read them.
+pub(in crate::db) fn passing() -> Value {
+    let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
+    let reasons = codes.chain(["provider_rate_limited"]);
+    json(&reasons.filter(|reason| passes(reason)).collect::<Vec<_>>())
 }
 
 /// The statement of [`list`].
@@ -141,7 +151,7 @@ pub struct Lifted {
 }
 
 /// "This may be sent again." The pause runs out now, so that a probe goes first, and rows that were kept back by it
-/// are due: the next ones of them with each order and each tick. A probe that is under way already is left alone. Where
+/// are due: the next ones of them with each order and each tick. A probe that is under way counts no more. Where
 /// people paused it for another reason, too, that pause goes on, and nobody is woken.
 ///
 /// # Errors

@@ -99,7 +99,7 @@ pub async fn record_tick(
         .await
         .map_err(guarded)?;
     let remaining: Remaining = rows_at(&results, 1)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    let (alarms, over) = crate::db::watch::alarms::told(&results, alarms_at, now)?;
+    let (alarms, over) = crate::db::watch::alarms::told(&results, alarms_at)?;
     let day_is_over = results.get(day_at).is_some_and(|day| !day.rows.is_empty());
     Ok(TickSeen {
         more_to_prune: super::prune::has_more(&results, prune_at),

@@ -69,6 +69,7 @@ pub(crate) fn pause(scope: &str, until: i64) -> Pause {
         scope: scope.to_owned(),
         reason: "manual".to_owned(),
         until,
+        probing: 0,
     }
 }
 

@@ -16,8 +16,8 @@ use super::{Kind, Operation};
 use crate::http::message::Response;
 use crate::operate::handler::{Context, Failure};
 use crate::operate::{
-    cancel, causes, explain, forget, mails, pauses, purge, queues, replays, reveal, story, suppressions, try_now,
-    unknown, unreadable, watch,
+    cancel, explain, forget, mails, pauses, purge, queues, replays, reveal, story, suppressions, try_now, unknown,
+    unreadable, watch,
 };
 use crate::ports::World;
 
@@ -25,7 +25,7 @@ operations! {
     shows("alarms", "/v1/alarms", watch::alarms,
         "Lists what a person must do something about now.",
         []),
-    shows("causes", "/v1/causes", causes::answer,
+    shows("causes", "/v1/causes", watch::overview,
         "Groups the mails that do not go out by what keeps them, with how many they are and since when.",
         []),
     shows("queues", "/v1/queues", queues::list,

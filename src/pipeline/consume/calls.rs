@@ -10,6 +10,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::FuturesUnordered;
 use serde_json::Value as Json;
 
+use super::judge::is_probe;
 use super::request::Request;
 use super::verdict::{self, Case, NotCalled};
 use crate::config::Config;
@@ -57,6 +58,8 @@ struct Wave<'a, W> {
     world: &'a W,
     config: &'a Config,
     claim_ends: Millis,
+    /// The pauses that this claim probes.
+    tries_pauses: &'a [String],
     /// By provider.
     brakes: RefCell<BTreeMap<&'static str, Brake>>,
     pause: RefCell<Option<NewPause>>,
@@ -70,12 +73,14 @@ pub(super) async fn call_all<W: World>(
     world: &W,
     config: &Config,
     claim_ends: Millis,
+    tries_pauses: &[String],
     wave: Vec<(&Request, Millis)>,
 ) -> Called {
     let shared = Wave {
         world,
         config,
         claim_ends,
+        tries_pauses,
         brakes: RefCell::default(),
         pause: RefCell::default(),
         next_call_at: RefCell::default(),
@@ -188,9 +193,14 @@ impl<W: World> Wave<'_, W> {
         // A first call counts from its beginning.
         let anchor = request.anchor().unwrap_or(began);
         let cases = request.cases(now, random);
+        let decide = if is_probe(request, self.tries_pauses) {
+            verdict::probed
+        } else {
+            verdict::answered
+        };
         let answered = cases.iter().filter_map(|case| {
             let case = Case { anchor, ..*case };
-            let change = verdict::answered(&case, answers.get(case.held.place)?, http_status, timing);
+            let change = decide(&case, answers.get(case.held.place)?, http_status, timing);
             let is_usual = self.config.providers.of_family(&case.held.mail.family) == request.provider;
             Some(if is_usual { change } else { verdict::elsewhere(change) })
         });

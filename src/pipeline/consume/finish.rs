@@ -12,6 +12,7 @@ use crate::mail::attempt::Outcome;
 use crate::mail::next_step::StopCause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::code::passes;
@@ -34,6 +35,7 @@ impl<W: World> Run<'_, W> {
     /// the same bytes are sent again under the same key.
     pub(super) async fn settle_halving(&self, claim: &Claim, called: Called, fates: &mut BTreeMap<String, Fate>) {
         let mut settles = 0u32;
+        let mut raised = Vec::new();
         let settles_max = self.settles_max(called.calls);
         let mut stack = vec![(called.changes, called.pause, 0u32)];
         while let Some((list, pause, halvings)) = stack.pop() {
@@ -43,6 +45,7 @@ impl<W: World> Run<'_, W> {
                 Ok(settled) => {
                     self.note_changed(&settled.standings, &list, now, fates);
                     self.note_pause(settled.pause);
+                    raised.extend(settled.alarms);
                 }
                 Err(error) => {
                     self.note_database("settle_failed", &error);
@@ -58,6 +61,11 @@ impl<W: World> Run<'_, W> {
                     }
                 }
             }
+        }
+        // Last, when the mails are written. Where no request is left for it, the next tick posts it.
+        alarms::log(self.world, &raised);
+        if settles.saturating_add(alarms::POST_SUBREQUESTS) <= settles_max {
+            alarms::post(self.world, self.config, &raised).await;
         }
     }
 

@@ -1,7 +1,7 @@
 //! Decides about the mails of a claim before anything is done for them: which requests go out, and where the other mails go.
 
 use super::request::{Bytes, Held, Request};
-use super::verdict::{Case, NotCalled, not_called};
+use super::verdict::{Case, NotCalled, PROBE_POLL, behind_a_probe, not_called};
 use crate::config::Config;
 use crate::db::deliver::change::{Change, GivesUp};
 use crate::mail::next_step::{self, NextStep, Reason, Surroundings, next_step};
@@ -28,13 +28,19 @@ pub(super) struct Judged {
     pub(super) tries_pauses: Vec<String>,
 }
 
+/// Whether this request is the probe of one of the pauses that its claim tries.
+pub(super) fn is_probe(request: &Request, tries_pauses: &[String]) -> bool {
+    let is_of = |scope: &String| scope == "*" || request.mails.iter().any(|held| held.mail.family == *scope);
+    tries_pauses.iter().any(is_of)
+}
+
 /// Decides about each request. The mails of one go out, wait and end together.
 pub(super) fn judge<W: World>(
     requests: Vec<Request>,
     around: &Surroundings<'_>,
     world: &W,
     config: &Config,
-    (now, claim_ends): (Millis, Millis),
+    now: Millis,
 ) -> Judged {
     let mut judged = Judged::default();
     for request in requests {
@@ -42,7 +48,7 @@ pub(super) fn judge<W: World>(
         let timing = config.timing_of(request.provider);
         let mut kept = why_not_called(&request, &cases, around, world, now);
         if kept.is_none() && !tries_its_pauses(&request, around, now, &mut judged.tries_pauses) {
-            kept = Some(Kept::all(&cases, NotCalled::Waits("paused", claim_ends)));
+            kept = Some(Kept::all(&cases, behind_a_probe(now)));
         }
         let Some(kept) = kept else {
             judged.requests.push(request);
@@ -98,6 +104,9 @@ fn why_not_called(
         return Some(ends(request, &stops, is_forgotten));
     }
     let waits = steps.iter().filter_map(|step| match step {
+        NextStep::Wait(reason @ Reason::Paused(pause), _) if pause.probing == 1 => {
+            Some((cause_of(reason), now.plus(PROBE_POLL)))
+        }
         NextStep::Wait(reason, until) => Some((cause_of(reason), until.unwrap_or(now.plus(KEPT_BACK)))),
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });

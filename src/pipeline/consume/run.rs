@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::calls::{Called, call_all};
 use super::decision::{self, Decision};
-use super::judge::judge;
+use super::judge::{is_probe, judge};
 use super::lists::put_together;
 use super::render::render;
 use super::request::{Bytes, Request, requests};
 use super::slots::{Pace, Slot};
-use super::verdict::{NotCalled, not_called};
+use super::verdict::{NotCalled, behind_a_probe, not_called};
 use super::waves;
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
@@ -177,7 +177,7 @@ impl<W: World> Run<'_, W> {
             now,
             world.random(),
         );
-        let judged = judge(requests, &claimed.surroundings, world, config, (now, claim.ends));
+        let judged = judge(requests, &claimed.surroundings, world, config, now);
         let mut before = Called {
             changes: judged.changes,
             ..Called::default()
@@ -228,10 +228,15 @@ impl<W: World> Run<'_, W> {
                     Slot::Later(_) => None,
                 })
                 .collect();
+            let probes = wave.iter().zip(&slots).filter_map(|(request, slot)| match slot {
+                Slot::At(at, _) if is_probe(request, &judged.tries_pauses) => Some(*at),
+                Slot::At(_, _) | Slot::Later(_) => None,
+            });
+            let probe_at = probes.max().unwrap_or(now);
             let request = OpenRequest {
                 token: &claim.token,
                 now,
-                claim_ends: claim.ends,
+                probe_ends: probe_at.plus(config.timing.provider_timeout).plus(config.timing.skew),
                 provider_scope: &config.provider_scope,
                 changes: &before.changes,
                 openings: &openings,
@@ -253,13 +258,17 @@ impl<W: World> Run<'_, W> {
             for (request, _) in planned {
                 match opened.slot_of(request) {
                     Some(at) => called.push((request, at)),
+                    // Another claim was faster, and makes the probe.
+                    None if is_probe(request, &judged.tries_pauses) => {
+                        late.extend(self.given_back(request, behind_a_probe(now)));
+                    }
                     // Others have taken its slot, or paused it, since the claim.
                     None => late.extend(self.given_back(request, NotCalled::Paced(now))),
                 }
             }
             // In the order of their slots: one that waits long for its family or domain keeps no place from the others.
             called.sort_by_key(|(_, planned_at)| *planned_at);
-            let called = call_all(world, config, claim.ends, called).await;
+            let called = call_all(world, config, claim.ends, &judged.tries_pauses, called).await;
             before = Called {
                 changes: called.changes.into_iter().chain(late).collect(),
                 calls: called.calls,

@@ -36,6 +36,13 @@ const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
 /// The wait of a mail that the next claim may take.
 const SOON: Duration = Duration::from_secs(1);
 
+/// How long a mail waits behind a probe before it asks again. The queue keeps its message for so short a wait: whatever becomes
+/// of the probe, the mail goes on or makes the next one without a tick of the relay.
+pub(super) const PROBE_POLL: Duration = Duration::from_secs(2);
+/// The back-off base of a probe's own mail at most: where no other mail waits, it makes the next probe. Twice the wait of the
+/// pause, so that another mail comes first where there is one: the error may be this mail's own.
+const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
+
 /// Why a claimed mail is not called now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NotCalled {
@@ -80,6 +87,24 @@ pub(super) struct Case<'a> {
     pub(super) is_in_a_list: bool,
     pub(super) now: Millis,
     pub(super) random: u64,
+}
+
+/// Another mail makes the probe.
+pub(super) fn behind_a_probe(now: Millis) -> NotCalled {
+    NotCalled::Waits(PAUSED, now.plus(PROBE_POLL))
+}
+
+/// The same as [`answered`] for a probe. It comes back soon, however often the pause has put it aside.
+pub(super) fn probed(case: &Case<'_>, answer: &Answer, http_status: Option<u16>, timing: &Timing) -> Change {
+    let timing = Timing {
+        backoff_base: timing.backoff_base.min(PROBE_BACKOFF_BASE),
+        ..*timing
+    };
+    let case = Case {
+        idle_claims: 0,
+        ..*case
+    };
+    answered(&case, answer, http_status, &timing)
 }
 
 /// Where a mail goes that is not called. Burns no try.

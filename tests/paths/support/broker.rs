@@ -15,6 +15,8 @@ pub struct TestBroker {
     pub stuck_since: Cell<Option<i64>>,
     /// Takes the batch and answers with an error all the same.
     pub lies: Cell<bool>,
+    /// The Worker has no binding of the queue.
+    pub is_missing: Cell<bool>,
 }
 
 impl TestBroker {
@@ -50,6 +52,9 @@ impl Broker for TestBroker {
             messages.iter().all(|message| message.delay_seconds <= 86_400),
             "a delay beyond the platform"
         );
+        if self.is_missing.get() {
+            return Err(BrokerError::NotConfigured);
+        }
         if self.refuses.get() {
             return Err(BrokerError::Refused);
         }

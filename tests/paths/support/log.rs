@@ -52,6 +52,23 @@ impl Log for Notes {
 
     async fn carry(&self, url: &str, alarms: &str) -> bool {
         self.carried.borrow_mut().push((url.to_owned(), alarms.to_owned()));
-        !self.refuses.get()
+        !self.refuses.get() && chat_shows(url, &serde_json::from_str(alarms).expect("JSON"))
+    }
+}
+
+/// Whether the chat at this address shows the message; any other address takes everything. The names of the hosts are ours.
+fn chat_shows(url: &str, body: &serde_json::Value) -> bool {
+    let chars = |member: &str| body[member].as_str().map_or(0, |text| text.chars().count());
+    let card = &body["attachments"][0];
+    match url.split('/').nth(2).unwrap_or_default() {
+        "slack.example" => chars("text") > 0 && card.is_null(),
+        "discord.example" => (1..=2_000).contains(&chars("content")),
+        "google-chat.example" => chars("text") > 0 && body.as_object().is_some_and(|members| members.len() == 1),
+        "teams.example" => {
+            body["type"] == "message"
+                && card["contentType"] == "application/vnd.microsoft.card.adaptive"
+                && card["content"]["body"][0]["text"].is_string()
+        }
+        _ => true,
     }
 }

@@ -115,6 +115,16 @@ impl TestQueue {
         while self.deliver(world).await > 0 {}
     }
 
+    /// Lets time run without the relay, as between two ticks: each second, all deliveries that are due.
+    pub async fn run_without_ticks(&self, world: &TestWorld, time: Duration) {
+        let end = world.clock.now().plus(time);
+        self.deliver_all(world).await;
+        while world.clock.now() < end {
+            world.clock.advance(Duration::from_secs(1));
+            self.deliver_all(world).await;
+        }
+    }
+
     /// Lets time run: after each step a tick of the relay, and all deliveries that are due.
     pub async fn run_for(&self, world: &TestWorld, time: Duration, step: Duration) {
         let end = world.clock.now().plus(time);

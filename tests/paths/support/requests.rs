@@ -6,6 +6,7 @@ use sealpost::api::answer;
 use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::pipeline::publish::publish_after_intake;
+use sealpost::pipeline::relay::sweep;
 use serde_json::{Value as Json, json};
 
 use super::world::{TestWorld, notice_with_key};
@@ -23,10 +24,13 @@ impl TestWorld {
         answer
     }
 
-    /// What the Worker does after an answer: it hands new mails to the queue.
+    /// What the Worker does after an answer: it hands new and woken mails to the queue.
     pub async fn finish(&self, answer: &Response) {
         if !answer.to_publish.is_empty() {
             publish_after_intake(self, &self.broker, &self.config, &answer.to_publish).await;
+        }
+        if answer.sweeps {
+            sweep(self, &self.broker, &self.config).await;
         }
     }
 

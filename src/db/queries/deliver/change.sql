@@ -1,12 +1,13 @@
 -- processing -> where the program has decided. Only for the claim that holds the mail; one that may have been
 -- accepted ends as unknown, whatever else would have ended it. What was given back without an attempt runs
--- alone again if it did.
+-- alone again if it did. A claim that ends in a pause makes no later wait longer.
 -- The list holds only the changes of mails that were not accepted.
 UPDATE outbox SET
   status = change.status, cause = change.cause, last_error = coalesce(change.error, last_error),
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at, attempt_count = attempt_count + change.burns,
+  claims_before = claims_before + (change.cause = 'paused'),
   template_version = coalesce(outbox.template_version, change.template_version),
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim), lone_claim = 0,
   lone_deaths = iif(change.was_opened, 0, lone_deaths),

@@ -1,9 +1,13 @@
--- Pauses everything, or some families: anew, or longer where the mail of this claim was to try whether the pause
--- is over. A pause that others wrote in the same moment is not a second strike.
+-- Pauses everything, or some families: anew, or again where this claim made the probe. A pause that others wrote
+-- in the same moment is not a second strike, and after a lift only the probe counts: other calls began before it.
+-- Strikes and age begin anew where a passing fault follows a lasting one or an operator's pause, or the reverse.
 INSERT INTO pauses (scope, reason, until, strikes, created_at)
 SELECT value, :reason, :now + min(:base_ms, :cap_ms), 1, :now FROM json_each(:scopes) WHERE true
 ON CONFLICT (scope) DO UPDATE SET
-  reason = :reason, set_by = 'system', strikes = strikes + 1,
-  until = :now + min(:base_ms << min(strikes, 20), :cap_ms),
-  probe_token = NULL
-WHERE probe_token = :token OR until <= :now
+  reason = :reason, set_by = 'system', probe_token = NULL,
+  (strikes, until, created_at) = (
+    SELECT iif(goes_on, strikes + 1, 1), :now + min(:base_ms << iif(goes_on, min(strikes, 20), 0), :cap_ms),
+      iif(goes_on, created_at, :now)
+    FROM (SELECT set_by = 'system' AND (reason IN (SELECT value FROM json_each(:passing)))
+      = (:reason IN (SELECT value FROM json_each(:passing))) AS goes_on))
+WHERE probe_token = :token OR (until <= :now AND strikes > 0)

@@ -1,5 +1,5 @@
--- A mail that was to try whether a pause is over, and was given back without a call, proves nothing: the next
--- mail may try. An attempt whose call was made has an answer, or an outcome that nobody knows.
+-- A probe that has proved nothing is given back: the next mail may try. It is kept while the claim holds its
+-- mail, and where one of these mails was called: the settle says what that answer means.
 UPDATE pauses SET probe_token = NULL, until = :now
 WHERE probe_token = :token
   AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.claim_token = :token AND pauses.scope IN ('*', o.family))

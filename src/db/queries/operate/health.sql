@@ -14,8 +14,9 @@ SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,
   (SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
       FROM waiting) AS bulk_due_at,
   (SELECT count(*) FROM (SELECT 1 FROM bulk_waiting WHERE family > '' LIMIT 1000)) AS bulk_waiting,
-  (SELECT reason FROM pauses WHERE scope = '*' AND until > :now) AS pause_reason,
-  (SELECT until FROM pauses WHERE scope = '*' AND until > :now) AS pause_until,
+  (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
+  (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
+  (SELECT count(*) FROM alarms WHERE unheard = 1) AS alarms_unheard,
   (SELECT created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1) AS letter_at,
   (SELECT count(*) FROM (SELECT 1 FROM parking WHERE state = 'parked' AND source <> 'outbox' LIMIT 1000)) AS parked,
   (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL

@@ -1,4 +1,4 @@
--- A probe that is under way goes on: its answer no longer lifts anything. Until its claim's end others may
+-- A probe that is under way goes on: its answer no longer lifts anything. Until the probe's end others may
 -- sleep, so that the pause is no shorter.
 INSERT INTO pauses (scope, reason, until, strikes, set_by, created_at)
 VALUES (:scope, :reason, :until, 1, 'operator', :now)

@@ -1,5 +1,5 @@
--- How many mails the order to lift leaves asleep. Behind it, only a pause that a mail is trying is still the
--- one that was meant: any other that is in force is another one, whose mails wait for its end.
+-- How many mails the order to lift leaves asleep. A pause that is in force behind it is another one, whose
+-- mails wait for its end.
 WITH RECURSIVE aside (family) AS (
   SELECT min(family) FROM paused_mails
   UNION ALL SELECT (SELECT min(family) FROM paused_mails WHERE family > aside.family) FROM aside
@@ -7,5 +7,5 @@ WITH RECURSIVE aside (family) AS (
 SELECT count(*) AS remaining FROM (SELECT 1 FROM aside CROSS JOIN outbox o INDEXED BY outbox_paused
     ON o.status = 'retry' AND o.cause = 'paused' AND o.family = aside.family
   WHERE :scope IN ('*', aside.family) AND NOT EXISTS (SELECT 1 FROM pauses p
-    WHERE p.scope IN ('*', aside.family) AND p.until > :now AND (p.scope <> :scope OR p.probe_token IS NULL))
+    WHERE p.scope IN ('*', aside.family) AND p.until > :now)
   LIMIT :rows_max)

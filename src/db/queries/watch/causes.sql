@@ -1,5 +1,6 @@
 -- What keeps mails from going out, by cause. Each part reads so many rows of one index at most. A mail that met an
 -- error of the provider counts by it, whatever it waits for now; any other is named once it is late.
+-- A pause without strikes was lifted: its reason is not known to hold.
 WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) AS (
   SELECT iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
     iif(fails, coalesce(window_anchor_at, owed_since), owed_since), iif(cause = last_error, updated_at, NULL)
@@ -10,7 +11,7 @@ WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) 
   FROM pauses p
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
     ON p.scope = '*' OR (p.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
-  WHERE p.until > :now OR mail.id IS NOT NULL
+  WHERE p.strikes > 0 AND (p.until > :now OR mail.id IS NOT NULL)
   UNION ALL SELECT 'held', cause, family, NULL, NULL, family, id, owed_since, NULL
   FROM (SELECT * FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
   WHERE cause = 'held'

@@ -1,7 +1,4 @@
--- Raises what asks for a person. A queue that refuses is told when it has done so for long: once is no news. A
--- provider fails where the third try of a mail did, too, and no mail had an answer for a minute; of several
--- providers, the last answer may be another's. It is told again where it has doubled, or a day later: how late
--- something is grows by itself.
+-- Raises what asks for a person; `looked_at` in src/db/watch/alarms.rs has the rules.
 WITH found (code, figure) AS MATERIALIZED (
   SELECT 'rows_late', :now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :late_since
     ORDER BY owed_since LIMIT 1)
@@ -17,8 +14,8 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE :several_providers OR coalesce((SELECT at FROM events INDEXED BY events_settled
       WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
         ORDER BY seq DESC LIMIT 1), 0) < :now - 60000)
-  UNION ALL SELECT 'sending_paused',
-    (SELECT count(*) FROM pauses WHERE set_by = 'system' AND created_at <= :late_since AND until > :late_since)
+  UNION ALL SELECT 'sending_paused', (SELECT count(*) FROM pauses WHERE set_by = 'system' AND strikes > 0
+    AND until > :late_since AND (created_at <= :late_since OR reason NOT IN (SELECT value FROM json_each(:passing))))
   UNION ALL SELECT 'outcomes_unknown', (SELECT count(*) FROM (SELECT 1 FROM outbox
     WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000))
   UNION ALL SELECT 'input_parked', (SELECT count(*) FROM (SELECT 1 FROM parking
@@ -29,14 +26,14 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
   UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
     WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1))
-INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure)
-SELECT code, figure, :now, :now, iif(code = 'queue_refuses', NULL, :now), figure FROM found
+INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
+SELECT code, figure, :now, :now, iif(waits, NULL, :now), figure, iif(waits, 0, 2)
+FROM (SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS waits FROM found)
 WHERE figure <> 0 AND (code <> 'letters_late' OR figure >= :now - :late_since)
   AND (code <> 'input_parked' OR figure >= :parked_alarm_at)
 ON CONFLICT (code) DO UPDATE SET figure = excluded.figure, seen_at = :now,
-  unheard = iif(unheard IN (1, :now), :now, 0),
-  (told_figure, told_at) = (SELECT iif(is_known, min(told_figure, excluded.figure), excluded.figure),
-    CASE WHEN is_known THEN told_at WHEN code = 'queue_refuses' AND since > :late_since THEN NULL ELSE :now END
-    FROM (SELECT told_at > :told_since
+  (told_figure, told_at, unheard) = (SELECT iif(is_known, min(told_figure, excluded.figure), excluded.figure),
+    CASE WHEN is_known THEN told_at WHEN waits THEN NULL ELSE :now END,
+    CASE WHEN unheard IN (1, 2) THEN unheard WHEN is_known OR waits THEN 0 ELSE 2 END
+    FROM (SELECT excluded.told_at IS NULL AND since > :late_since AS waits, told_at > :told_since
       AND (excluded.figure < 2 * told_figure OR code IN ('rows_late', 'letters_late')) AS is_known))
-RETURNING code, figure, since, told_at, unheard = :now AS again

@@ -1,0 +1,139 @@
+//! Tells people of alarms: in the log, and at `ALARM_URL` where that is set.
+//!
+//! An alarm is stored as not posted when it is raised, and as told only after `ALARM_URL` has taken it. A death in between, a
+//! refusal or a timeout leaves it to the next tick: it may arrive twice, and is never lost while it stands.
+
+use serde_json::{Value, json};
+
+use crate::config::Config;
+use crate::db::watch::alarms::{Raised, record_post};
+use crate::mail::alarm::Alarm;
+use crate::mail::time::Millis;
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
+
+/// Requests that [`post`] makes at most: the post, and the record of how it went.
+pub(crate) const POST_SUBREQUESTS: u32 = 2;
+/// The longest message, in characters: Discord refuses more, and other chats take more.
+const MESSAGE_CHARS_MAX: usize = 2_000;
+
+/// Writes the alarms to the log that it does not have yet.
+pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
+    for alarm in alarms.iter().filter(|alarm| alarm.is_new == 1) {
+        let fields = [
+            ("alarm", Field::Code(alarm.code.as_str())),
+            ("figure", Field::Number(alarm.figure)),
+        ];
+        // The log has heard of a pause when it began.
+        let level = if alarm.code == Alarm::SendingPaused {
+            Level::Warn
+        } else {
+            Level::Alarm
+        };
+        world.log().note(level, "alarm_raised", &fields);
+    }
+}
+
+/// Posts the alarms to `ALARM_URL`, and records whether it took them.
+pub(crate) async fn post<W: World>(world: &W, config: &Config, alarms: &[Raised]) {
+    let Some(url) = config.alarm_url.as_deref().filter(|_| !alarms.is_empty()) else {
+        return;
+    };
+    let body = body(url, &config.sender.environment, alarms);
+    let is_taken = world.log().carry(url, &body.to_string()).await;
+    if !is_taken {
+        let fields = [("saidAgain", Field::Number(1))];
+        world.log().note(Level::Warn, "alarms_not_carried", &fields);
+    }
+    if let Err(error) = record_post(world.database(), alarms, is_taken, world.clock().now()).await {
+        let fields = [("error", Field::Code(error.code()))];
+        world.log().note(Level::Warn, "database_failed", &fields);
+    }
+}
+
+/// What is posted. Programs read `alarms`, Slack and Mattermost `text`, Discord `content`; each ignores the rest. Google Chat
+/// and Teams are known by the path of their webhooks, since their hosts vary.
+fn body(url: &str, environment: &str, alarms: &[Raised]) -> Value {
+    let text = message(environment, alarms);
+    let path = url.split('?').next().unwrap_or(url);
+    if path.contains("/v1/spaces/") && path.ends_with("/messages") {
+        // Google Chat refuses every member that it does not know.
+        return json!({ "text": text });
+    }
+    let listed = |alarm: &Raised| {
+        json!({
+            "alarm": alarm.code,
+            "figure": alarm.figure,
+            "since": Millis::new(alarm.since).to_string(),
+            "text": alarm.text(),
+        })
+    };
+    let mut body = json!({
+        "source": "sealpost",
+        "environment": environment,
+        "alarms": alarms.iter().map(listed).collect::<Vec<_>>(),
+        "text": text,
+        "content": text,
+        "allowed_mentions": { "parse": [] },
+    });
+    if let (true, Value::Object(members)) = (path.ends_with("/triggers/manual/paths/invoke"), &mut body) {
+        // A workflow of Teams shows only cards. Slack reads `attachments` as its own, so nobody else gets them.
+        let blocks: Vec<Value> = text
+            .lines()
+            .map(|line| json!({ "type": "TextBlock", "text": line, "wrap": true }))
+            .collect();
+        let card = json!({
+            "contentType": "application/vnd.microsoft.card.adaptive",
+            "content": { "type": "AdaptiveCard", "version": "1.2", "body": blocks },
+        });
+        members.insert("type".to_owned(), json!("message"));
+        members.insert("attachments".to_owned(), json!([card]));
+    }
+    body
+}
+
+/// The alarms for a person, one a line. Every alarm is named, and explained while there is room.
+///
+/// It has only our own words, numbers and the environment's name (letters, digits, `_` and `-`), so it can mention nobody.
+fn message(environment: &str, alarms: &[Raised]) -> String {
+    let name = |alarm: &Raised| match alarm.code {
+        Alarm::RowsLate | Alarm::LettersLate => format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000),
+        _ => format!("{} ({})", alarm.code.as_str(), alarm.figure),
+    };
+    let mut message = format!("Sealpost ({environment}) needs a person.");
+    // Bytes are counted: no text has more characters than bytes.
+    let names: usize = alarms.iter().map(|alarm| name(alarm).len().saturating_add(1)).sum();
+    let mut room = MESSAGE_CHARS_MAX.saturating_sub(message.len().saturating_add(names));
+    for alarm in alarms {
+        message.push('\n');
+        message.push_str(&name(alarm));
+        let advice = format!(": {}", alarm.text());
+        if let Some(left) = room.checked_sub(advice.len()) {
+            message.push_str(&advice);
+            room = left;
+        }
+    }
+    message
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_alarms_at_once_fit_into_one_chat_message_that_mentions_nobody() {
+        let alarms = Alarm::ALL.map(|code| Raised {
+            code,
+            figure: i64::MAX,
+            since: 0,
+            told_at: None,
+            is_new: 1,
+            unheard: 1,
+            reason: Some("x".repeat(40)),
+        });
+        let message = message(&"e".repeat(64), &alarms);
+        assert!(message.chars().count() <= 2_000, "{message}");
+        assert!(Alarm::ALL.iter().all(|alarm| message.contains(alarm.as_str())));
+        assert!(message.contains(Alarm::RowsLate.text()));
+        assert!(Alarm::ALL.iter().all(|alarm| !alarm.text().contains(['@', '<'])));
+    }
+}
