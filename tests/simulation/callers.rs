@@ -175,7 +175,8 @@ fn contradiction(sim: &Rc<Sim>, request: &Request) {
 }
 
 async fn ask(sim: &Rc<Sim>, request: &Request, wait_ms: i64) -> Option<Answer> {
-    let replayed = ledger::is_replayed(sim);
+    // The mails of a replay wait for the relay, which does not run while a recovery is timed.
+    let replayed = !sim.recovery.is_timed.get() && ledger::is_replayed(sim);
     for (fact, other) in &request.facts {
         sim.oracle.stated(&fact.name, *other);
     }

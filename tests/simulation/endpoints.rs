@@ -8,6 +8,7 @@ use sealpost::http::Request;
 use sealpost::pipeline::consume::{Decision, Delivery};
 use sealpost::pipeline::publish::publish_after_intake;
 use sealpost::pipeline::receipts::consume_events;
+use sealpost::pipeline::relay::sweep;
 use sealpost::provider::cloudflare::Cloudflare;
 use serde_json::Value as Json;
 
@@ -15,7 +16,7 @@ use super::choices::Subject;
 use super::faults::OTHERS;
 use super::oracle::Role;
 use super::ports::Worker;
-use super::sim::Sim;
+use super::sim::{Instance, Sim};
 
 /// The longest that anybody waits for an answer, in ms.
 const WAIT_MS: i64 = 15_000;
@@ -63,7 +64,7 @@ pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Answered {
     let handler = async move {
         // On the way in; who dies here has done nothing.
         worker.sim.kernel.sleep(1).await;
-        handle(&worker, &what, &told).await;
+        handle(&worker, instance, &what, &told).await;
     };
     sim.kernel
         .spawn_mortal(instance.group, dies_in, Some(on_death), handler);
@@ -80,7 +81,7 @@ pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Answered {
 }
 
 /// The handler: answers, and publishes after the answer.
-async fn handle(worker: &Worker, what: &Ask, told: &RefCell<Option<Answered>>) {
+async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Answered>>) {
     let config = worker.config();
     if what.path == EVENTS_QUEUE {
         let event = Delivery {
@@ -123,4 +124,9 @@ async fn handle(worker: &Worker, what: &Ask, told: &RefCell<Option<Answered>>) {
     worker.sim.oracle.public_text("an answer", &answer.body.to_string());
     told.replace(Some(Some((answer.status, answer.body))));
     publish_after_intake(worker, &worker.broker(), &config, &answer.to_publish).await;
+    if answer.sweeps {
+        // It does the relay's work, and is held to the relay's promises.
+        let relay = Worker::new(&worker.sim, Role::Relay, instance);
+        sweep(&relay, &relay.broker(), &config).await;
+    }
 }

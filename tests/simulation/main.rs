@@ -33,6 +33,7 @@ mod planted;
 mod ports;
 mod progress;
 mod queue;
+mod recovery;
 mod report;
 mod run;
 mod runner;

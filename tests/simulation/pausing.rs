@@ -113,7 +113,8 @@ async fn pause(sim: &Rc<Sim>, scope: &'static str, lasts: i64) {
     }
 }
 
-async fn lift(sim: &Rc<Sim>, scope: &'static str) {
+/// Lifts a pause, as an operator does.
+pub async fn lift(sim: &Rc<Sim>, scope: &'static str) {
     sim.oracle.is_to_be_lifted(scope);
     let path = format!("/v1/pauses/{scope}/lift");
     give(sim, "operator: lifts a pause", path, &json!({}), &[404]).await;

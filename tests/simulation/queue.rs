@@ -264,7 +264,13 @@ impl Queue {
     /// A message that was not acknowledged.
     fn again(&self, sim: &Rc<Sim>, message: Message, wait_ms: i64) {
         let deliveries = message.deliveries + 1;
-        if deliveries > self.max_retries {
+        // A queue that gives up after a few retries is one more fault: a recovery is timed with the hundred of wrangler.toml.
+        let max_retries = if sim.recovery.is_timed.get() {
+            100
+        } else {
+            self.max_retries
+        };
+        if deliveries > max_retries {
             if self.is_dead_letters() {
                 sim.oracle.report().event("dead-letter queue: message dropped");
             } else {

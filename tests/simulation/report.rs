@@ -35,9 +35,11 @@ pub enum Invariant {
     P2,
     /// Nothing is called while a pause stands; one probe goes first, and what ends the pause wakes what it put aside.
     P3,
+    /// Once a pause is lifted, its mails go out within seconds of the last fault, without a tick of the relay.
+    P4,
 }
 
-pub const INVARIANTS: [Invariant; 15] = [
+pub const INVARIANTS: [Invariant; 16] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -53,6 +55,7 @@ pub const INVARIANTS: [Invariant; 15] = [
     Invariant::P1,
     Invariant::P2,
     Invariant::P3,
+    Invariant::P4,
 ];
 
 impl Invariant {
@@ -73,6 +76,7 @@ impl Invariant {
             Self::P1 => "no call without its slot of the pace",
             Self::P2 => "the urgent first, bulk mails as the pace drains",
             Self::P3 => "a pause stops, probes once and wakes",
+            Self::P4 => "mails move again soon after the last fault",
         }
     }
 }
@@ -93,6 +97,8 @@ pub const BOUND: &[&str] = &[
     "pause: a probe without a call was given back",
     "pause: what its probe woke",
     "pause: what a lift woke",
+    "recovery: a probe had no result",
+    "recovery: a prober died",
     "letter: put into the letterbox",
     "letter: woken",
     "letter: adopted",

@@ -14,6 +14,7 @@ use super::paced;
 use super::pausing;
 use super::people;
 use super::planted::Planted;
+use super::recovery;
 use super::report::{Invariant, Report};
 use super::schedule;
 use super::setting::{HELD_FAMILY, Program, SWITCHED_FAMILY, Setting};
@@ -63,6 +64,9 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     settle(&sim);
     if people::tidy(&sim) {
         run_until(&sim, sim.now() + TIDY_MS);
+        settle(&sim);
+    }
+    if !is_caught(&sim) && recovery::play(&sim) {
         settle(&sim);
     }
     if sim.setting.after_life {

@@ -14,6 +14,7 @@ use super::oracle::{Limits, Oracle, Truth, Who};
 use super::people::People;
 use super::planted::Planted;
 use super::queue::Queue;
+use super::recovery::Recovery;
 use super::script::Script;
 use super::setting::{Fact, Program, Setting, hash_of};
 use super::store::Store;
@@ -56,6 +57,8 @@ pub struct Sim {
     pub letters: RefCell<std::collections::BTreeMap<String, String>>,
     /// Faults have stopped.
     pub quiet: Cell<bool>,
+    /// The faults of the scene that ends some runs.
+    pub recovery: Recovery,
     invocations: Cell<u64>,
     randomness: Cell<u64>,
 }
@@ -120,6 +123,7 @@ impl Sim {
             paused_at: Default::default(),
             letters: Default::default(),
             quiet: Cell::new(false),
+            recovery: Recovery::default(),
             invocations: Cell::new(0),
             randomness: Cell::new(0),
         })
@@ -164,7 +168,7 @@ impl Sim {
     /// Some time, short as a rule, in ms.
     pub fn latency(&self) -> i64 {
         let ms = 1 + i64::from(self.choices.below(Subject::Latency, 30));
-        if ms == 30 {
+        if ms == 30 && !self.recovery.is_timed.get() {
             // Once in a while something takes long.
             ms + i64::from(self.choices.below(Subject::Latency, 3_000))
         } else {

@@ -39,6 +39,19 @@ impl Oracle {
         pauses.to_be_lifted.insert(scope.to_owned());
     }
 
+    /// The provider must have accepted the mail of this fact by now.
+    pub fn moved_in_time(&self, fact: &str) {
+        let mut state = self.inner.borrow_mut();
+        state.report.checked(Invariant::P4);
+        let row = state.row_of.get(fact);
+        if !row.is_some_and(|id| state.mail_of.values().any(|accepted| accepted == id)) {
+            let stands = row.and_then(|id| state.rows.get(id));
+            let stands = stands.map(|row| format!("{} ({})", row.status, row.cause));
+            let what = format!("{fact} is still {} after the last fault", stands.unwrap_or_default());
+            state.broken(Invariant::P4, what);
+        }
+    }
+
     /// Whether a probe of some pause is under way.
     pub fn is_probing(&self) -> bool {
         let state = self.inner.borrow();
@@ -102,7 +115,7 @@ impl State {
     }
 
     /// The provider's news said that a claimed mail had gone out with an earlier call: for the probe that it was, that is the
-    /// call. Its pause goes on until the claim's end.
+    /// call. Its pause goes on until the probe's end.
     fn probe_was_proved(&mut self, row: &OutboxRow, token: &str) {
         for (scope, keys) in self.pauses.probes.get_mut(token).into_iter().flatten() {
             if scope == "*" || *scope == row.family {
@@ -113,12 +126,12 @@ impl State {
 
     /// A probe that is nobody's now, of a pause that has run out.
     fn is_given_back(&mut self, before: &PauseRow, now: &PauseRow, local: i64) -> bool {
-        // With another strike, the probe met the fault again, and a late write may find the new pause over already.
+        // With another strike or reason, the probe met a fault, and a late write may find the new pause over already.
         let given_back = before.probe.is_some()
             && now.probe.is_none()
             && now.until <= local
             && before.until > local
-            && now.strikes == before.strikes;
+            && (now.strikes, &now.reason) == (before.strikes, &before.reason);
         if given_back {
             self.report.event("pause: a probe without a call was given back");
         }

@@ -3,7 +3,7 @@
 use super::{BASE, Planted};
 use crate::report::Invariant;
 
-pub const ALL: [&Planted; 11] = [
+pub const ALL: [&Planted; 14] = [
     &PROVIDER_NOT_TAKEN,
     &FAMILY_NOT_TAKEN,
     &DOMAIN_NOT_TAKEN,
@@ -15,6 +15,9 @@ pub const ALL: [&Planted; 11] = [
     &LIFT_WAKES_NOTHING,
     &PROOF_WAKES_NOTHING,
     &PROBE_WITHOUT_A_CALL,
+    &PROBE_REPEATED_LATE,
+    &DEAD_PROBER_KEEPS_THE_PAUSE,
+    &LIFT_LEFT_TO_THE_RELAY,
 ];
 
 /// Each worker keeps the pace, and knows nothing of the others.
@@ -97,10 +100,7 @@ static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     name: "the pause of a family is not looked at",
     breaks: Invariant::P3,
     sql: &[
-        (
-            "SELECT scope, reason, until FROM pauses",
-            "SELECT scope, reason, until FROM pauses WHERE scope = '*'",
-        ),
+        ("AS probing FROM pauses", "AS probing FROM pauses WHERE scope = '*'"),
         (
             "p.scope IN ('*', o.family) AND p.probe_token",
             "p.scope = '*' AND p.probe_token",
@@ -115,8 +115,8 @@ static NO_PROBE: Planted = Planted {
     breaks: Invariant::P3,
     sql: &[
         (
-            "SELECT scope, reason, until FROM pauses",
-            "SELECT scope, reason, until FROM pauses WHERE until > (SELECT max(updated_at) FROM outbox)",
+            "AS probing FROM pauses",
+            "AS probing FROM pauses WHERE until > (SELECT max(updated_at) FROM outbox)",
         ),
         (
             "AND p.probe_token IS NOT :token)",
@@ -134,7 +134,7 @@ static LIFT_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// The probe ends, with an answer or without a call, and whoever waited for it sleeps until its claim would have ended.
+/// The probe ends, with an answer or without a call, and whoever waited for it sleeps on.
 static PROOF_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
     breaks: Invariant::P3,
@@ -145,13 +145,43 @@ static PROOF_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// A mail that is given back without a call keeps the pause until its claim would have ended.
+/// A mail that is given back without a call keeps the pause until its answer would be overdue.
 static PROBE_WITHOUT_A_CALL: Planted = Planted {
     name: "a probe without a call is kept",
     breaks: Invariant::P3,
     sql: &[(
         "WHERE probe_token = :token\n  AND NOT EXISTS",
         "WHERE probe_token = '' AND :token = :token\n  AND NOT EXISTS",
+    )],
+    ..BASE
+};
+
+/// One passing error after a lift stops everything for five minutes.
+static PROBE_REPEATED_LATE: Planted = Planted {
+    name: "a probe without a result is repeated minutes later",
+    breaks: Invariant::P4,
+    sql: &[(":now + min(:step_ms *", ":now + max(:step_ms *")],
+    ..BASE
+};
+
+/// A probe holds its pause for as long as its claim lasts.
+static DEAD_PROBER_KEEPS_THE_PAUSE: Planted = Planted {
+    name: "a probe that died keeps its pause for the lease",
+    breaks: Invariant::P4,
+    sql: &[(
+        "until = :probe_ends",
+        "until = coalesce((SELECT max(claim_expires_at) FROM outbox WHERE claim_token = :token), :probe_ends)",
+    )],
+    ..BASE
+};
+
+/// What is woken is due, and is handed to the queue only when the pause would have ended.
+static LIFT_LEFT_TO_THE_RELAY: Planted = Planted {
+    name: "a lift leaves its mails to a later tick",
+    breaks: Invariant::P4,
+    sql: &[(
+        "relay_at = min(relay_at, :now), updated_at = :now\nWHERE seq IN (SELECT o.seq FROM freed",
+        "updated_at = :now\nWHERE seq IN (SELECT o.seq FROM freed",
     )],
     ..BASE
 };

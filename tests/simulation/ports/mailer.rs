@@ -132,7 +132,10 @@ impl SimMailer {
         let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
         let began = sim.now();
         let scripted = sim.script.next(self.who, Io::Provider);
-        let fault = scripted.provider().or_else(|| self.fault());
+        let fault = scripted
+            .provider()
+            .or_else(|| sim.recovery.fault_of(sim, body))
+            .or_else(|| self.fault());
         let slow = fault.as_ref().is_some_and(|(fault, _)| fault.kind == FaultKind::Slow);
         let (there, back) = (sim.latency(), sim.latency());
         // The request is on its way; who dies here never reaches the provider.
@@ -237,6 +240,9 @@ impl Mailer for SimMailer {
         let (key, body) = (sim.planted.request)(request.idempotency_key, request.body, self.who.invocation);
         let poison = sim.setting.poison.as_ref();
         if poison.is_some_and(|poison| poison.by_call && body.contains(&poison.to)) {
+            sim.die_of_it(self.who).await;
+        }
+        if sim.recovery.kills(sim, &body) {
             sim.die_of_it(self.who).await;
         }
         let mut answer = self.call(&key, &body, &request).await;
