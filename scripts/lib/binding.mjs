@@ -8,7 +8,7 @@ const EVENTS_PATH = '/_/events';
 export function onThisMachine(Worker) {
   return class extends Worker {
     constructor(context, env) {
-      super(context, { ...env, EMAIL: { send: (message) => send(env.PROVIDER_URL, message) }, EVENTS_QUEUE_NAME: EVENTS_PATH });
+      super(context, { ...env, EMAIL: binding(env.PROVIDER_URL), EVENTS_QUEUE_NAME: EVENTS_PATH });
     }
 
     async fetch(request) {
@@ -23,8 +23,20 @@ export function onThisMachine(Worker) {
   };
 }
 
+/** As on an RPC stub, `send` can be called but has no `call`, `apply` or `bind`. */
+function binding(providerUrl) {
+  return { send: Object.setPrototypeOf((message) => send(providerUrl, message), null) };
+}
+
+/** A file for the model, in base64. As in Miniflare's binding, a text is the file's own bytes. */
+async function inBase64(file) {
+  const bytes = new Uint8Array(await new Response(file.content).arrayBuffer());
+  return { ...file, content: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+}
+
 async function send(providerUrl, message) {
-  const response = await fetch(`${providerUrl}/binding`, { method: 'POST', body: JSON.stringify(message) });
+  const attachments = message.attachments && (await Promise.all(message.attachments.map(inBase64)));
+  const response = await fetch(`${providerUrl}/binding`, { method: 'POST', body: JSON.stringify({ ...message, attachments }) });
   const result = await response.json();
   if (result.code) throw Object.assign(new Error(result.code), { code: result.code });
   return result;

@@ -128,8 +128,8 @@ pub enum Call {
         /// Further headers.
         headers: Vec<(&'static str, String)>,
     },
-    /// `send` of a binding of this name, with the frozen bytes as an object. What it gives comes back as the body of a 200, and the
-    /// code of what it throws as `{"code"}` of a 400.
+    /// `send` of a binding of this name, with the frozen bytes as an object, in which the `content` of each of the `attachments`
+    /// is decoded from base64. What it gives comes back as `{"messageId"}` of a 200, what it throws as `{"code", "message"}` of a 400.
     Binding(&'static str),
 }
 

@@ -23,10 +23,27 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     };
     let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
     let text = |name: &str| json.as_ref()?.get(name)?.as_str();
-    match (text("messageId").and_then(id_of), text("code")) {
+    let code = text("code").or_else(|| text("message").and_then(code_of));
+    match (text("messageId").and_then(id_of), code) {
         (Some(message_id), _) => Answer::Accepted { message_id },
         (None, Some(code)) => thrown(code, now),
+        (None, None) if text("message").is_some() => doubt(Code::Disconnected),
         (None, None) => doubt(Code::AnswerWithoutId),
+    }
+}
+
+/// The code for an error that has none, where its sentence proves that nothing was taken. Miniflare refuses so what the binding's
+/// own lists of addresses exclude, and the runtime a service binding that has no `send`.
+fn code_of(message: &str) -> Option<&'static str> {
+    let is_not_allowed = |beginning| message.starts_with(beginning) && message.ends_with(" not allowed");
+    if is_not_allowed("email to ") {
+        Some("E_RECIPIENT_NOT_ALLOWED")
+    } else if is_not_allowed("email from ") {
+        Some("E_SENDER_NOT_VERIFIED")
+    } else {
+        message
+            .contains("does not implement the method \"send\"")
+            .then_some(BINDING_MISSING)
     }
 }
 

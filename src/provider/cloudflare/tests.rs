@@ -128,6 +128,24 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
 }
 
 #[test]
+fn an_error_without_a_code_proves_something_only_by_a_known_sentence() {
+    let thrown = |message: &str| answered(&json!({ "code": null, "message": message }));
+    for (message, code) in [
+        ("email to ada@example.net not allowed", "E_RECIPIENT_NOT_ALLOWED"),
+        ("email from post@example.com not allowed", "E_SENDER_NOT_VERIFIED"),
+        (
+            "The RPC receiver does not implement the method \"send\".",
+            BINDING_MISSING,
+        ),
+    ] {
+        assert_eq!(thrown(message), answered(&json!({ "code": code })), "{message}");
+    }
+    for message in ["Network connection lost.", "not allowed", ""] {
+        assert!(matches!(thrown(message), Answer::Ambiguous { .. }), "{message}");
+    }
+}
+
+#[test]
 fn events_are_read() {
     let event = |kind: &str, more: &Json| {
         let mut payload =
