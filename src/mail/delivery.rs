@@ -28,7 +28,7 @@ pub enum EventKind {
     Complained,
 }
 
-/// From this rank on news is bad and final: no better news undoes it.
+/// From this rank on news is bad.
 const WORSE_FROM: u8 = 4;
 
 impl EventKind {
@@ -95,7 +95,8 @@ impl EventKind {
         }
     }
 
-    /// Whether it is bad and final, so that no better news undoes it, however late that happened.
+    /// Whether it outranks better news, however late that happened. Only a bounce that is not permanent may give way
+    /// (`outcome/delivery.sql`).
     pub const fn is_worse(self) -> bool {
         self.rank() >= WORSE_FROM
     }
@@ -106,7 +107,7 @@ impl EventKind {
 pub enum BounceKind {
     /// The address will not take mail.
     Permanent,
-    /// Another mail may get through.
+    /// Another mail may get through, or this one did and an absence note came back.
     Transient,
     /// The provider does not know.
     Undetermined,

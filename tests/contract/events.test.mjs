@@ -228,11 +228,11 @@ describe('signed events of the provider', () => {
     assert.deepEqual(await bring(event('email.delivered', proved.id, { tags: { sealpost_env: 'local', sealpost_id: ids[0] } })), [200, 'heard']);
     assert.deepEqual(await bring(event('email.delivered', silent.id)), [200, 'waits']);
     const told = ({ status, cause, delivery }) => [status, cause, delivery];
-    assert.deepEqual((await standing(ids)).map(told), [['sent', 'proved_by_receipt', 'delivered'], ['processing', 'claimed', null]]);
+    assert.deepEqual((await standing(ids)).map(told), [['sent', 'accepted', 'delivered'], ['processing', 'claimed', null]]);
     await stack.provider.release();
     await until(async () => (await stack.intent(ids[0])).attempts[0].outcome === 'accepted', { what: 'the late answer is written down' });
     await ended(ids);
-    assert.deepEqual((await standing(ids)).map(told), [['sent', 'proved_by_receipt', 'delivered'], ['sent', 'accepted', 'delivered']]);
+    assert.deepEqual((await standing(ids)).map(told), [['sent', 'accepted', 'delivered'], ['sent', 'accepted', 'delivered']]);
     assert.equal((await stack.requests()).length, 2);
   });
 

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::support::{
-    TestWorld, event, hear, message_ids, notice_with_key, one_sent, order, post_event, refusal, unknown_row,
-    unknown_rows,
+    TestWorld, die_when, event, hear, look, message_ids, notice_with_key, one_sent, order, post_event, refusal,
+    unknown_row, unknown_rows,
 };
 
 const MINUTE: Duration = Duration::from_secs(60);
@@ -59,6 +59,132 @@ async fn an_event_proves_a_mail_whatever_was_thought_of_it_before() {
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
         assert_eq!(world.mailer.accepted(), 1, "{case}");
     }
+}
+
+#[tokio::test]
+async fn an_event_that_comes_before_the_answer_is_the_usual_course() {
+    let world = TestWorld::new().await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.hold_next.set(true);
+    let early = async {
+        while world.mailer.accepted() == 0 {
+            tokio::task::yield_now().await;
+        }
+        hear(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
+        assert_eq!(world.status(&id).await, "sent");
+        world.mailer.let_go.set(true);
+    };
+    tokio::join!(world.deliver(), early);
+    let intent = world.intent(&id).await;
+    assert_eq!(
+        (&intent["cause"], &intent["attemptCount"]),
+        (&json!("accepted"), &json!(1))
+    );
+    assert_eq!(intent["attempts"][0]["outcome"], "accepted");
+    assert_eq!(
+        ["sent_by_receipt", "claim_lost"].map(|code| world.notes.count(code)),
+        [0, 0]
+    );
+}
+
+#[tokio::test]
+async fn an_event_is_proof_where_the_claim_has_ended_or_an_earlier_answer_was_lost() {
+    for is_a_repetition in [false, true] {
+        let world = TestWorld::new().await;
+        let id = world.notices(1).await.remove(0);
+        if is_a_repetition {
+            world.mailer.fault("accept_then_drop", 1);
+            world.deliver().await;
+            world.clock.advance(MINUTE);
+        }
+        let calls = world.mailer.calls();
+        world.mailer.hold_next.set(true);
+        die_when(|| world.mailer.calls() > calls, world.deliver_ids(&[&id])).await;
+        if !is_a_repetition {
+            world.clock.advance(HOUR);
+        }
+        assert_eq!(world.status(&id).await, "processing");
+        hear(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
+        assert_eq!(world.state(&id).await.1, "proved_by_receipt");
+        assert_eq!(world.notes.count("sent_by_receipt"), 1);
+    }
+}
+
+#[tokio::test]
+async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_order() {
+    // Events, and kinds of bounces, in the order in which they happened.
+    for (kinds, wanted) in [
+        (["delivered", "Transient", "opened"], "delivered"),
+        (["sent", "delivered", "Transient"], "delivered"),
+        (["sent", "Transient", "clicked"], "delivered"),
+        (["delivered", "Undetermined", "opened"], "delivered"),
+        (["sent", "delivered", "Undetermined"], "bounced"),
+        (["sent", "Transient", "delivery_delayed"], "bounced"),
+        (["Permanent", "Transient", "opened"], "bounced"),
+        (["failed", "Transient", "delivered"], "failed"),
+    ] {
+        let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
+        let world = TestWorld::new().await;
+        let ids = world.notices(orders.len()).await;
+        world.deliver().await;
+        for (arrival, id) in orders.into_iter().zip(&ids) {
+            let intent = world.intent(id).await;
+            let message_id = intent["providerMessageId"].as_str().expect("an id");
+            let events = kinds.map(|kind| {
+                world.clock.advance(MINUTE);
+                if kind.starts_with(char::is_uppercase) {
+                    event(
+                        &world,
+                        message_id,
+                        "email.bounced",
+                        &json!({ "bounce": { "type": kind } }),
+                    )
+                } else {
+                    event(&world, message_id, &format!("email.{kind}"), &json!({}))
+                }
+            });
+            for at in arrival {
+                post_event(&world, &format!("evt_{id}_{at}"), &events[at]).await;
+            }
+            assert_eq!(world.intent(id).await["delivery"], wanted, "{kinds:?} as {arrival:?}");
+        }
+        let (why, unreached) = if wanted == "delivered" {
+            ("delivered", 0)
+        } else {
+            ("not_delivered", ids.len())
+        };
+        assert_eq!(look(&world, &format!("/v1/explain/{}", ids[0])).await.body["why"], why);
+        let list = look(&world, "/v1/mails?which=unreached").await.body;
+        assert_eq!(list["items"].as_array().expect("a list").len(), unreached, "{kinds:?}");
+    }
+}
+
+#[tokio::test]
+async fn an_event_without_our_id_finds_the_mail_of_a_former_account() {
+    for kind in ["email.complained", "email.bounced"] {
+        let (mut world, _, message_id) = one_sent().await;
+        // One account whose name sorts before that of the mail has sent, too.
+        "another".clone_into(&mut world.config.provider_scope);
+        assert_eq!(writes_again(&world, "between").await, "sent");
+        "third".clone_into(&mut world.config.provider_scope);
+        assert_eq!(hear(&world, "evt_1", &message_id, kind, nameless()).await, "heard");
+        assert_eq!(writes_again(&world, "after it").await, "suppressed", "{kind}");
+    }
+}
+
+#[tokio::test]
+async fn an_event_that_waits_under_a_new_account_finds_its_mail_of_the_former_one() {
+    let mut world = TestWorld::new().await;
+    let id = unknown_row(&world).await;
+    let message_id = message_ids(&world).remove(0);
+    "second".clone_into(&mut world.config.provider_scope);
+    assert_eq!(
+        hear(&world, "evt_1", &message_id, "email.complained", nameless()).await,
+        "waits"
+    );
+    let verdict = json!({ "verdict": "sent", "messageId": message_id, "note": "seen there" });
+    assert_eq!(judge(&world, &id, verdict).await.0, 200);
+    assert_eq!(writes_again(&world, "after it").await, "suppressed");
 }
 
 #[tokio::test]

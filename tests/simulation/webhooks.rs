@@ -89,12 +89,14 @@ fn bounce(kind: &str) -> Item {
 /// What becomes of a mail.
 fn story(sim: &Sim) -> Vec<Item> {
     match sim.choices.below(Subject::EventKind, 11) {
-        0 | 1 => vec![item("sent"), item("delivered")],
-        2 => vec![item("sent"), item("delivered"), item("opened"), item("clicked")],
+        0 => vec![item("sent"), item("delivered")],
+        1 => vec![item("sent"), bounce("Transient")],
+        // An absence note comes back.
+        2 => vec![item("delivered"), bounce("Transient"), item("opened"), item("clicked")],
         3 => vec![item("sent"), item("delivery_delayed"), item("delivered")],
         4 => vec![item("sent"), bounce("Permanent")],
         5 => vec![item("sent"), bounce("Transient"), item("delivered")],
-        6 => vec![item("sent"), bounce("Undetermined")],
+        6 => vec![item("sent"), bounce("Undetermined"), item("delivered")],
         7 => vec![item("sent"), item("delivered"), item("complained")],
         8 => vec![item("sent"), item("suppressed")],
         9 => vec![item("scheduled"), item("sent"), item("failed")],
@@ -173,7 +175,7 @@ fn event(
         tagged,
         suppresses: hash.filter(|_| item.suppresses),
         heard_at: 0,
-        may_be_lost: sim.setting.programs.contains(&Program::OtherAccount),
+        is_transient: item.extra["bounce"]["type"] == "Transient",
     };
     sim.oracle.said(&told);
     Some((body, told))

@@ -17,8 +17,8 @@ pub struct Told {
     pub suppresses: Option<String>,
     /// When the program answered it well.
     pub heard_at: i64,
-    /// Accounts changed in this run: an event without our id may have come to the wrong one.
-    pub may_be_lost: bool,
+    /// It is a transient bounce, which does not count for a mail that was delivered.
+    pub is_transient: bool,
 }
 
 /// How long the program keeps what it has heard: the default of `RETENTION_MS`.
@@ -159,13 +159,35 @@ impl State {
             let id = event.outbox_id.clone();
             let before = self.delivery_of.insert(id, delivery.to_owned());
             let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
-            if undone("bounced") || undone("complained") {
+            let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
+            let is_transient = |told: &Told| told.is_transient && Some(&told.message_id) == message_id;
+            if (undone("bounced") && !self.happened.iter().any(is_transient)) || undone("complained") {
                 let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
                 self.broken(Invariant::I10, what);
             }
             return true;
         }
+        if event.cause == "accepted" {
+            self.was_never_in_doubt(&event.outbox_id);
+        }
         false
+    }
+
+    /// A mail is `accepted` by an answer, or by an event that came before the answer of the only call that may have been accepted.
+    fn was_never_in_doubt(&mut self, id: &str) {
+        let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == id);
+        let outcomes: Vec<Option<&str>> = attempts
+            .map(|attempt| attempt.outcome.as_deref())
+            .filter(|outcome| !matches!(outcome, Some("refused" | "throttled" | "not_sent")))
+            .collect();
+        if outcomes.contains(&Some("accepted")) {
+            return;
+        }
+        self.report.event("news: before the answer");
+        if outcomes != [None] {
+            let what = format!("{id} was in doubt ({outcomes:?}), and its cause does not say so");
+            self.broken(Invariant::I10, what);
+        }
     }
 
     /// In the end, where each mail is said to be is what the events that were taken say, whatever their order; or more,
@@ -180,17 +202,19 @@ impl State {
             let Some(row) = row else { continue };
             // An event without our id waits for its mail, and not for ever.
             let waited = |told: &Told| row.updated_at - told.heard_at > RETENTION_MS;
-            let known = told
-                .iter()
-                .filter(|told| told.tagged || !(told.may_be_lost || waited(told)));
-            let Some(last) = known.max_by_key(|told| weight(told)) else {
+            let known = told.iter().filter(|told| told.tagged || !waited(told));
+            let is_delivery = |told: &Told| word(told.news) == "delivered";
+            let has_arrived = known.clone().any(is_delivery);
+            let counts = |told: &&Told| !(told.is_transient && has_arrived);
+            let Some(last) = known.filter(counts).max_by_key(|told| weight(told)) else {
                 continue;
             };
             self.report.checked(Invariant::I1);
             let mut possible = self
                 .happened
                 .iter()
-                .filter(|told| told.message_id == *message_id && weight(told) >= weight(last));
+                .filter(|told| told.message_id == *message_id && counts(told))
+                .filter(|told| weight(told) >= weight(last) || (last.is_transient && is_delivery(told)));
             if !possible.any(|told| row.delivery.as_deref() == Some(word(told.news))) {
                 broken.push(format!(
                     "{} is {:?} at its recipient, and the provider said {}",

@@ -5,7 +5,7 @@ use sealpost::ports::database::Transaction;
 use super::{BASE, Parts, Planted};
 use crate::report::Invariant;
 
-pub const ALL: [&Planted; 13] = [
+pub const ALL: [&Planted; 16] = [
     &MARKED_FIRST,
     &PROOF_SPARES_UNKNOWN,
     &PROOF_NEEDS_THE_CLAIM,
@@ -19,6 +19,9 @@ pub const ALL: [&Planted; 13] = [
     &SENT_AGAIN_AND_AGAIN,
     &CLICK_TAKES_ALL,
     &OF_ANOTHER_MAIL,
+    &ABSENCE_NOTE,
+    &ONLY_THIS_ACCOUNT,
+    &DOUBT_FORGOTTEN,
 ];
 
 /// The event is recorded and marked as processed before its effects are written. Who dies in between has forgotten them:
@@ -66,10 +69,13 @@ static PROOF_NEEDS_THE_CLAIM: Planted = Planted {
 static LAST_WORD: Planted = Planted {
     name: "the order of arrival decides about the delivery",
     breaks: Invariant::I1,
-    sql: &[(
-        "(outbox.delivery IS NULL\n      OR (news.worse",
-        "(true\n      OR (news.worse",
-    )],
+    sql: &[
+        (
+            "WHERE r.outbox_id IN (SELECT outbox_id FROM receipts",
+            "WHERE r.processed_at IS NULL AND r.outbox_id IN (SELECT outbox_id FROM receipts",
+        ),
+        ("AND delivery IS NOT NULL),\nweighed", "AND false),\nweighed"),
+    ],
     ..BASE
 };
 
@@ -77,13 +83,10 @@ static LAST_WORD: Planted = Planted {
 static BETTER_NEWS: Planted = Planted {
     name: "delivered undoes bounced",
     breaks: Invariant::I10,
-    sql: &[
-        (
-            "(news.worse, news.at, news.rank) > (",
-            "(0, news.at, news.rank) > (0 * ",
-        ),
-        ("ORDER BY k.value ->> 'worse' DESC, r.at DESC", "ORDER BY r.at DESC"),
-    ],
+    sql: &[(
+        "ORDER BY worse DESC, detail IS 'permanent' DESC, at DESC",
+        "ORDER BY at DESC",
+    )],
     ..BASE
 };
 
@@ -170,5 +173,32 @@ static OF_ANOTHER_MAIL: Planted = Planted {
         "known.provider_message_id = :message_id)",
         "known.provider_message_id = :message_id AND 0)",
     )],
+    ..BASE
+};
+
+/// The bounce that an absence note causes outranks the delivery.
+static ABSENCE_NOTE: Planted = Planted {
+    name: "a transient bounce undoes delivered",
+    breaks: Invariant::I1,
+    sql: &[("FROM weighed WHERE NOT is_void", "FROM weighed")],
+    ..BASE
+};
+
+/// An event without our id is looked for among the mails of the present account alone.
+static ONLY_THIS_ACCOUNT: Planted = Planted {
+    name: "an event finds no mail of a former account",
+    breaks: Invariant::I1,
+    sql: &[(
+        "AND o.provider_scope = s.scope",
+        "AND o.provider_scope = s.scope AND false",
+    )],
+    ..BASE
+};
+
+/// An event during a repetition is taken for the usual course, though an earlier answer was lost.
+static DOUBT_FORGOTTEN: Planted = Planted {
+    name: "a mail in doubt ends as accepted by an event",
+    breaks: Invariant::I10,
+    sql: &[(" AND o.doubts = 1) AS is_early", ") AS is_early")],
     ..BASE
 };

@@ -1,7 +1,6 @@
--- Receipts that waited for a message id which this settle has written.
+-- Receipts that waited for a message id which this settle has written, under whichever account they were heard.
 UPDATE receipts
 SET outbox_id = o.id
 FROM json_each(:changes) j JOIN outbox o ON o.id = j.value ->> 'id'
 WHERE receipts.outbox_id IS NULL AND receipts.message_id = j.value ->> 'message_id'
   AND o.provider_message_id = receipts.message_id AND o.provider = receipts.provider
-  AND o.provider_scope = receipts.provider_scope
