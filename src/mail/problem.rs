@@ -46,7 +46,7 @@ pub struct FieldError {
 
 /// Why one value was refused, before anybody says where it stood.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Fault {
+pub struct Fault {
     /// What a program branches on; stable.
     pub(crate) code: &'static str,
     /// A sentence for a person: what to do next.

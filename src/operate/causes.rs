@@ -8,7 +8,9 @@ use super::story::time;
 use crate::db::watch::causes::{Kept, causes};
 use crate::http::message::Response;
 use crate::mail::explain::{May, PRODUCERS};
+use crate::mail::providers::Providers;
 use crate::ports::{Clock as _, World};
+use crate::provider;
 use crate::provider::code::{OF_OUR_ACCOUNT, passes};
 
 /// Whose turn it is. The order is that of the answer: what keeps the most mails back comes first.
@@ -36,6 +38,9 @@ const EVERYTHING: &str = "*";
 /// The classes of dead letters.
 const DEAD: [&str; 2] = ["pipeline", "recipient"];
 
+/// What to do where the provider of the family knows nothing closer, as after a change of `PROVIDER`.
+const MEND_THE_SET_UP: &str = "Mend that at the provider, and then lift the pause.";
+
 /// What a cause means for a person.
 struct Meaning {
     class: Class,
@@ -49,9 +54,8 @@ struct Meaning {
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let world = context.world;
     let kept = causes(world.database(), world.clock().now()).await?;
-    // With two providers, the last answer may be the other one's.
-    let tells = !context.config.providers.are_several();
-    let mut groups: Vec<(Meaning, &Kept)> = kept.iter().map(|kept| (meaning(kept, tells), kept)).collect();
+    let providers = &context.config.providers;
+    let mut groups: Vec<(Meaning, &Kept)> = kept.iter().map(|kept| (meaning(kept, providers), kept)).collect();
     // Those that mean the same stand together; the oldest of them comes first, as the database has them.
     groups.sort_by_key(|(meaning, _)| (meaning.class, meaning.title));
     let items: Vec<Value> = groups.iter().map(|(meaning, kept)| shown(meaning, kept)).collect();
@@ -87,8 +91,13 @@ const fn means(class: Class, title: &'static str, text: &'static str, may: &'sta
     }
 }
 
-fn meaning(kept: &Kept, last_answer_tells: bool) -> Meaning {
+fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
     let cause = kept.cause.as_str();
+    // With two providers, the last answer may be the other one's.
+    let last_answer_tells = !providers.are_several();
+    let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
+    let remedy = provider::named(providers.of_family(family))
+        .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)));
     match kept.standing.as_str() {
         "failing" if last_answer_tells && kept.answers_again == Some(1) => means(
             Class::Recovering,
@@ -105,6 +114,7 @@ fn meaning(kept: &Kept, last_answer_tells: bool) -> Meaning {
         "paused" => paused(
             kept.reason.as_deref().unwrap_or_default(),
             kept.scope.as_deref() == Some(EVERYTHING),
+            remedy,
         ),
         "held" => means(
             Class::OnPurpose,
@@ -125,12 +135,19 @@ fn meaning(kept: &Kept, last_answer_tells: bool) -> Meaning {
             "It did so until their tries were used up, and nothing went out. Look at one: what it says, and to whom. Then retry or cancel them.",
             &[May::RetryDead],
         ),
+        _ if cause == "testing_recipient" => means(
+            Class::Ours,
+            "The provider does not let us write to these recipients",
+            remedy.unwrap_or(MEND_THE_SET_UP),
+            &[May::TryNow],
+        ),
         _ => late(cause),
     }
 }
 
-/// What a pause means, by its reason.
-fn paused(reason: &str, is_of_everything: bool) -> Meaning {
+/// What a pause means, by its reason. `remedy` is what the provider says of that reason.
+fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) -> Meaning {
+    let remedy = remedy.unwrap_or(MEND_THE_SET_UP);
     let mut class = Class::Paused;
     let (title, text) = match reason {
         "provider_day_quota" | "provider_month_quota" => (
@@ -141,22 +158,21 @@ fn paused(reason: &str, is_of_everything: bool) -> Meaning {
             "Sending is paused: the provider asked for a break",
             "It goes on by itself when the break is over. If this comes again and again, lower PACE_PER_SECOND.",
         ),
-        "missing_api_key" | "invalid_api_key" | "restricted_api_key" | "suspended_api_key" | "unauthorized" => (
-            "Sending is paused: the provider refuses our key",
-            "Set one that may send (for Resend: RESEND_API_KEY), and then lift the pause. Until then, one mail tries now and then whether the key works.",
+        "missing_api_key" | "invalid_api_key" | "restricted_api_key" | "suspended_api_key" | "unauthorized" => {
+            ("Sending is paused: the provider refuses our key", remedy)
+        }
+        "domain_not_verified" => ("Sending is paused: the sender's domain is not verified", remedy),
+        "sending_not_ready" => ("Sending is paused: the sender's domain is not ready yet", remedy),
+        "testing_recipient" => (
+            "Sending is paused: the provider lets us write to some recipients only",
+            remedy,
         ),
-        "domain_not_verified" => (
-            "Sending is paused: the sender's domain is not verified",
-            "Verify the domain of MAIL_FROM at the provider, and then lift the pause.",
-        ),
+        "account_suspended" => ("Sending is paused: the provider has suspended our account", remedy),
         "payment_required" => (
             "Sending is paused: the provider asks for payment",
             "Settle the account's bill at the provider, and then lift the pause.",
         ),
-        "forbidden" | "endpoint_wrong" => (
-            "Sending is paused: the provider refuses our requests",
-            "Check your account at the provider and how it is reached (PROVIDER_URL for Resend, the binding EMAIL for Cloudflare), and then lift the pause.",
-        ),
+        "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
         reason if passes(reason) => (
             "Sending is paused: the provider fails",
             "An answer was lost, and this provider takes no repetition. One mail at a time tries whether it works again, and the others wait.",

@@ -42,8 +42,6 @@ codes! {
     InvalidAccess = "invalid_access",
     /// The region asked for does not exist.
     InvalidRegion = "invalid_region",
-    /// The recipient is not the account's own address, and the account may only send tests.
-    TestingRecipient = "testing_recipient",
     /// The provider sends nothing to this recipient: it is on its own list.
     SuppressedByProvider = "suppressed_by_provider",
     /// The request was larger than the provider takes.
@@ -68,6 +66,12 @@ codes! {
     SuspendedApiKey = "suspended_api_key",
     /// The sender's domain is not verified.
     DomainNotVerified = "domain_not_verified",
+    /// The sender's domain is still being set up for sending.
+    SendingNotReady = "sending_not_ready",
+    /// The account may not send any more.
+    AccountSuspended = "account_suspended",
+    /// As it is set up, the account or the binding may write to some addresses only, and not to this one.
+    TestingRecipient = "testing_recipient",
     /// Status 401 for another reason.
     Unauthorized = "unauthorized",
     /// Status 402: the account's bill.
@@ -119,12 +123,15 @@ pub const OUT_OF_ORDER: [&str; 10] = [
 ];
 
 /// What stands in the way of all our requests: a person must act.
-pub const OF_OUR_ACCOUNT: [&str; 9] = [
+pub const OF_OUR_ACCOUNT: [&str; 12] = [
     ProviderCode::MissingApiKey.as_str(),
     ProviderCode::InvalidApiKey.as_str(),
     ProviderCode::RestrictedApiKey.as_str(),
     ProviderCode::SuspendedApiKey.as_str(),
     ProviderCode::DomainNotVerified.as_str(),
+    ProviderCode::SendingNotReady.as_str(),
+    ProviderCode::AccountSuspended.as_str(),
+    ProviderCode::TestingRecipient.as_str(),
     ProviderCode::Unauthorized.as_str(),
     ProviderCode::PaymentRequired.as_str(),
     ProviderCode::Forbidden.as_str(),

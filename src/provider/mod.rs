@@ -12,10 +12,12 @@ pub mod retry_after;
 
 use core::fmt::Debug;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use self::answer::Answer;
 use self::look_up::{Mail, Page, Seen};
 use crate::mail::delivery::Reading;
+use crate::mail::problem::Fault;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::render::message::fits;
@@ -46,10 +48,17 @@ pub trait Provider: Debug + Sync {
         false
     }
 
-    /// Whether a mail may have this header, beside those that no caller may set.
-    fn takes_header(&self, _name: &str) -> bool {
-        true
+    /// The first of a caller's headers that it would refuse, and why. Each has passed the rules that hold for all providers.
+    fn refused_header<'a>(
+        &self,
+        _headers: &'a BTreeMap<String, String>,
+        _has_unsubscribe_link: bool,
+    ) -> Option<(&'a str, Fault)> {
+        None
     }
+
+    /// What a person does about a mistake in the set-up, by the code under which it is recorded.
+    fn remedy(&self, code: &str) -> Option<&'static str>;
 
     /// The body of the request for one message, with all that it has: names of senders, answers, headers, files. The same message
     /// gives the same bytes, always.

@@ -300,7 +300,6 @@ const CODES = [
   ['provider_in_progress', 'in_progress', 'sent'],
   ['security_error', 'security_error', 'sent'],
   ['validation_error', 'refuse', 'failed'],
-  ['testing_recipient', 'testing_address', 'failed'],
   ['payload_conflict', 'conflict', 'unknown'],
 ];
 

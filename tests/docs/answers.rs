@@ -57,7 +57,7 @@ fn every_error_code_of_an_answer_is_in_the_list() {
 #[test]
 fn every_error_code_of_a_field_is_in_the_list() {
     let mut codes: BTreeSet<String> = BTreeSet::from(["key_known_with_other_meaning".to_owned()]);
-    let folders = ["src/mail", "src/pipeline/intake", "src/extras/flows"];
+    let folders = ["src/mail", "src/pipeline/intake", "src/extras/flows", "src/provider"];
     for path in folders.into_iter().flat_map(|folder| files(folder, "rs")) {
         if path.contains("tests") {
             continue;

@@ -64,7 +64,7 @@ async fn an_answer_that_proves_nothing_is_repeated_with_the_same_bytes_and_finds
 async fn a_refusal_ends_its_own_mail_and_no_other() {
     let world = TestWorld::new().await;
     let ids = world.notices(5).await;
-    for (kind, to) in [("refuse", "n0@"), ("testing_address", "n1@"), ("conflict", "n2@")] {
+    for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
     }
     assert_eq!(world.deliver().await, [Decision::Acknowledge; 5]);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{Decision, TestWorld, config_with, hear_from_queue, message_ids, notice_with_key, refusal};
+use crate::support::{Decision, TestWorld, config_with, hear_from_queue, look, message_ids, notice_with_key, refusal};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -149,6 +149,98 @@ async fn a_header_that_the_provider_does_not_take_is_refused_before_anything_is_
         answer.body["errors"][0]["path"],
         "/intents/0/content/headers/Disposition"
     );
+}
+
+#[tokio::test]
+async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
+    let many = |names: &[String], value: &dyn Fn(&str) -> String| -> Json {
+        names.iter().map(|name| (name.clone(), value(name))).collect()
+    };
+    let long = many(
+        &(10..30).map(|number| format!("X-{number}")).collect::<Vec<_>>(),
+        &|_| "a".repeat(990),
+    );
+    let listed = "Archived-At Comments Expires Importance In-Reply-To Keywords List-Archive List-Help List-Id List-Owner List-Post \
+        List-Subscribe Organization Precedence Priority References Reply-By Require-Recipient-Valid-Since Sensitivity";
+    let listed = many(&listed.split(' ').map(str::to_owned).collect::<Vec<_>>(), &|name| {
+        match name {
+            "Precedence" => "bulk",
+            "Sensitivity" => "private",
+            _ => "normal",
+        }
+        .to_owned()
+    });
+    for (headers, name) in [(long, "X-25"), (listed, "Sensitivity")] {
+        let world = world("resend, announcement:cloudflare").await;
+        let mut mail = notice_with_key("a");
+        mail["content"]["headers"] = headers;
+        // Resend has no such limits.
+        world.record(std::slice::from_ref(&mail)).await;
+        mail["family"] = json!("announcement");
+        let answer = world
+            .post("/v1/intents", crate::support::PRODUCER, &json!({ "intents": [mail] }))
+            .await;
+        let error = &answer.body["errors"][0];
+        assert_eq!(error["code"], "header_not_taken");
+        let path = error["path"].as_str().expect("a path");
+        assert_eq!(path, format!("/intents/0/content/headers/{name}"));
+        world.put_letter("letter-headers", &mail.to_string()).await;
+        world.tick().await;
+        assert_eq!(
+            look(&world, "/v1/parking").await.body["items"][0]["reason"],
+            "header_not_taken"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_mistake_in_the_set_up_pauses_keeps_the_mail_and_says_what_to_do() {
+    for (code, reason, advice) in [
+        (
+            "E_SENDER_DOMAIN_NOT_CONFIGURED",
+            "domain_not_verified",
+            "Onboard the domain",
+        ),
+        ("E_EMAIL_SENDING_NOT_READY", "sending_not_ready", "still onboarding"),
+        ("E_ACCOUNT_SUSPENDED", "account_suspended", "Cloudflare's support"),
+        ("E_RECIPIENT_NOT_ALLOWED", "testing_recipient", "is onboarded"),
+        ("E_RECIPIENT_PLAN_RESTRICTED", "testing_recipient", "Workers Free plan"),
+    ] {
+        let world = world("resend, notice:cloudflare").await;
+        let id = world.notices(1).await.remove(0);
+        world.mailer.throws(code);
+        world.deliver().await;
+        assert_eq!(
+            world.state(&id).await,
+            ("retry".to_owned(), "paused".to_owned()),
+            "{code}"
+        );
+        let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
+        assert_eq!(cause["pauseReason"], reason);
+        assert!(cause["text"].as_str().expect("a text").contains(advice), "{cause}");
+        world.lift("notice").await;
+        world.run_for(2 * MINUTE, MINUTE).await;
+        assert_eq!(
+            (world.status(&id).await.as_str(), world.mailer.accepted()),
+            ("sent", 1),
+            "{code}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_complaint_suppresses_after_the_account_has_changed() {
+    let mut world = world("cloudflare").await;
+    let id = world.notices(1).await.remove(0);
+    world.deliver().await;
+    "second".clone_into(&mut world.config.provider_scope);
+    hear_from_queue(&world, &message_ids(&world)[0], "email.complained").await;
+    assert_eq!(delivery(&world, &id).await, "complained");
+    let mut next = notice_with_key("next");
+    next["to"] = json!("n0@example.com");
+    let next = world.record(&[next]).await.remove(0);
+    world.deliver().await;
+    assert_eq!(world.status(&next).await, "suppressed");
 }
 
 #[tokio::test]

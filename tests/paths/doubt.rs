@@ -105,7 +105,7 @@ async fn with_a_provider_that_knows_no_keys_nothing_is_repeated() {
 async fn a_refusal_after_a_doubt_is_no_failure() {
     let world = TestWorld::new().await;
     let ids = in_doubt(&world, 3).await;
-    for (kind, to) in [("refuse", "n0@"), ("testing_address", "n1@"), ("conflict", "n2@")] {
+    for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
     }
     world.run_for(HOUR, 5 * MINUTE).await;

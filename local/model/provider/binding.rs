@@ -7,19 +7,18 @@ use serde_json::{Map, Value, json};
 
 use super::answer::Reply;
 
-/// Headers that the platform sets by itself.
-const HEADERS_REFUSED: [&str; 8] = [
-    "date",
-    "dkim-signature",
-    "feedback-id",
-    "from",
-    "message-id",
-    "mime-version",
-    "received",
-    "return-path",
-];
+/// Headers that it takes beside those that begin with `X-`.
+const HEADERS_ALLOWED: &str = "archived-at auto-submitted comments content-language expires importance in-reply-to keywords \
+    list-archive list-help list-id list-owner list-post list-subscribe list-unsubscribe list-unsubscribe-post organization \
+    precedence priority references reply-by require-recipient-valid-since sensitivity";
+/// Bytes of one header's value.
+const HEADER_VALUE_BYTES_MAX: usize = 2_048;
+/// Bytes of all headers as lines.
+const HEADERS_BYTES_MAX: usize = 16_384;
+/// Headers that do not begin with `X-`.
+const HEADERS_ALLOWED_MAX: usize = 20;
 
-/// The body of `POST /emails` for what the binding is given.
+/// The body of `POST /emails` for what the binding is given, with its files in base64.
 ///
 /// # Errors
 /// The code that it throws.
@@ -27,10 +26,8 @@ pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
     let Ok(Value::Object(mut message)) = serde_json::from_slice(message) else {
         return Err("E_VALIDATION_ERROR");
     };
-    let headers = message.get("headers").and_then(Value::as_object);
-    let is_refused = |name: &String| HEADERS_REFUSED.contains(&name.to_ascii_lowercase().as_str());
-    if headers.is_some_and(|headers| headers.keys().any(is_refused)) {
-        return Err("E_HEADER_NOT_ALLOWED");
+    if let Some(Value::Object(headers)) = message.get("headers") {
+        check_headers(headers)?;
     }
     let mut request = Map::new();
     for (name, resends) in [("from", "from"), ("replyTo", "reply_to"), ("to", "to")] {
@@ -46,6 +43,29 @@ pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
         request.insert("attachments".to_owned(), attachments.into_iter().map(resends).collect());
     }
     Ok(Value::Object(request).to_string().into_bytes())
+}
+
+fn check_headers(headers: &Map<String, Value>) -> Result<(), &'static str> {
+    let (mut bytes, mut allowed) = (0, 0);
+    for (name, value) in headers {
+        let (name, value) = (name.to_ascii_lowercase(), value.as_str().unwrap_or_default());
+        if HEADERS_ALLOWED.split(' ').any(|known| known == name) {
+            allowed += 1;
+        } else if !name.starts_with("x-") {
+            return Err("E_HEADER_NOT_ALLOWED");
+        }
+        if value.len() > HEADER_VALUE_BYTES_MAX {
+            return Err("E_HEADER_VALUE_TOO_LONG");
+        }
+        bytes += format!("{name}: {value}\r\n").len();
+    }
+    if allowed > HEADERS_ALLOWED_MAX {
+        return Err("E_HEADERS_TOO_MANY");
+    }
+    if bytes > HEADERS_BYTES_MAX {
+        return Err("E_HEADERS_TOO_LARGE");
+    }
+    Ok(())
 }
 
 /// What stands at this JSON pointer; null where there is nothing.
@@ -76,7 +96,8 @@ pub fn result_of(reply: &Reply) -> Reply {
         (429, "daily_quota_exceeded" | "monthly_quota_exceeded") => "E_DAILY_LIMIT_EXCEEDED",
         (429, _) => "E_RATE_LIMIT_EXCEEDED",
         (403, _) if says("only send testing emails") => "E_RECIPIENT_NOT_ALLOWED",
-        (401 | 403, _) => "E_SENDER_NOT_VERIFIED",
+        (403, _) if says("is not verified") => "E_SENDER_DOMAIN_NOT_CONFIGURED",
+        (401 | 403, _) => "E_ACCOUNT_SUSPENDED",
         (413, _) => "E_CONTENT_TOO_LARGE",
         (400 | 422 | 451, _) => "E_VALIDATION_ERROR",
         _ => "E_INTERNAL_SERVER_ERROR",

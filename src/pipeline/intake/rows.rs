@@ -96,9 +96,10 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
             Body::Data(data) => data,
             Body::Content(content) => {
                 let provider = provider::named(self.config.providers.of_family(&family.name))?;
-                let name = content.headers.keys().find(|name| !provider.takes_header(name))?;
+                let has_link = self.config.policy.family(&family.name)?.unsubscribe;
+                let (name, fault) = provider.refused_header(&content.headers, has_link)?;
                 let place = Pointer::default().field("content").field("headers").field(name);
-                return Some(HEADER_NOT_TAKEN.at(&place));
+                return Some(fault.at(&place));
             }
         };
         let template = self.config.policy.family(&family.name)?.template?;
@@ -114,10 +115,6 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
     }
 }
 
-const HEADER_NOT_TAKEN: Fault = Fault::new(
-    "header_not_taken",
-    "Remove this header: the provider of this family takes no such one. Names that begin with X- are taken.",
-);
 const DATA_INCOMPLETE: Fault = Fault::new(
     "template_data_incomplete",
     "Send this value: the template of the mail prints it.",

@@ -47,7 +47,8 @@ fn code_of(message: &str) -> Option<&'static str> {
     }
 }
 
-/// What an error means. Source: the page that `super` names, under "Error codes".
+/// What an error means. Source: the page that `super` names, under "Error codes". Five codes that older
+/// copies of the page lack are known from public projects that met them.
 fn thrown(code: &str, now: Millis) -> Answer {
     let refused = |code| Answer::Refused { code };
     let misconfigured = |code| Answer::Misconfigured { code };
@@ -57,9 +58,15 @@ fn thrown(code: &str, now: Millis) -> Answer {
         "E_TOO_MANY_RECIPIENTS" => refused(Code::InvalidParameter),
         "E_CONTENT_TOO_LARGE" => refused(Code::RequestTooLarge),
         "E_RECIPIENT_SUPPRESSED" => refused(Code::SuppressedByProvider),
-        "E_RECIPIENT_NOT_ALLOWED" => refused(Code::TestingRecipient),
+        "E_TOO_MANY_ATTACHMENTS" => refused(Code::InvalidAttachment),
+        // Until a domain is onboarded, and on the free plan, every recipient that is not verified gets one of these.
+        "E_RECIPIENT_NOT_ALLOWED" | "E_RECIPIENT_PLAN_RESTRICTED" => misconfigured(Code::TestingRecipient),
+        "E_EMAIL_SENDING_NOT_READY" => misconfigured(Code::SendingNotReady),
+        "E_ACCOUNT_SUSPENDED" => misconfigured(Code::AccountSuspended),
         BINDING_MISSING => misconfigured(Code::EndpointWrong),
-        "E_SENDER_NOT_VERIFIED" | "E_SENDER_DOMAIN_NOT_AVAILABLE" => misconfigured(Code::DomainNotVerified),
+        "E_SENDER_NOT_VERIFIED" | "E_SENDER_DOMAIN_NOT_AVAILABLE" | "E_SENDER_DOMAIN_NOT_CONFIGURED" => {
+            misconfigured(Code::DomainNotVerified)
+        }
         "E_RATE_LIMIT_EXCEEDED" => Answer::Throttled {
             kind: ThrottleKind::Rate,
             wait: RATE_WAIT,

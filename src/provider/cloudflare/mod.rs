@@ -7,6 +7,7 @@
 
 mod answers;
 mod events;
+mod limits;
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -18,6 +19,7 @@ use super::{Access, Call, Provider, Settings};
 use crate::mail::delivery::Reading;
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
+use crate::mail::problem::Fault;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
 use crate::render::Message;
@@ -26,32 +28,36 @@ use crate::render::Message;
 const BINDING: &str = "EMAIL";
 /// Names the mail and the environment to whoever looks into one.
 const ID_HEADER: &str = "X-Sealpost-Id";
-/// The type of a file that names none.
+/// The type of a file of which neither the caller nor its name tells one.
 const TYPE_DEFAULT: &str = "application/octet-stream";
-
-/// Headers that it takes beside those that begin with `X-`, in lower case.
-/// Source: <https://developers.cloudflare.com/email-service/reference/headers/>.
-const HEADERS_TAKEN: [&str; 20] = [
-    "archived-at",
-    "auto-submitted",
-    "comments",
-    "expires",
-    "importance",
-    "in-reply-to",
-    "keywords",
-    "list-archive",
-    "list-help",
-    "list-id",
-    "list-owner",
-    "list-post",
-    "list-subscribe",
-    "organization",
-    "precedence",
-    "priority",
-    "references",
-    "reply-by",
-    "require-recipient-valid-since",
-    "sensitivity",
+/// The types of common files by their endings. The binding needs a type, and mail programs show a file by it.
+const TYPES: [(&str, &str); 17] = [
+    ("csv", "text/csv"),
+    (
+        "docx",
+        "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+    ),
+    ("gif", "image/gif"),
+    ("html", "text/html"),
+    ("ics", "text/calendar"),
+    ("jpeg", "image/jpeg"),
+    ("jpg", "image/jpeg"),
+    ("json", "application/json"),
+    ("pdf", "application/pdf"),
+    ("png", "image/png"),
+    (
+        "pptx",
+        "application/vnd.openxmlformats-officedocument.presentationml.presentation",
+    ),
+    ("svg", "image/svg+xml"),
+    ("txt", "text/plain"),
+    ("webp", "image/webp"),
+    (
+        "xlsx",
+        "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    ),
+    ("xml", "application/xml"),
+    ("zip", "application/zip"),
 ];
 
 /// The provider.
@@ -124,13 +130,31 @@ impl Provider for Cloudflare {
         Duration::ZERO
     }
 
-    fn takes_header(&self, name: &str) -> bool {
-        let name = name.to_ascii_lowercase();
-        let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-        match name.strip_prefix("x-") {
-            Some(rest) => !rest.is_empty() && rest.bytes().all(legal),
-            None => HEADERS_TAKEN.contains(&name.as_str()),
-        }
+    fn refused_header<'a>(
+        &self,
+        headers: &'a BTreeMap<String, String>,
+        has_unsubscribe_link: bool,
+    ) -> Option<(&'a str, Fault)> {
+        limits::refused_header(headers, has_unsubscribe_link)
+    }
+
+    fn remedy(&self, code: &str) -> Option<&'static str> {
+        Some(match code {
+            "domain_not_verified" => {
+                "Onboard the domain of MAIL_FROM in the Cloudflare dashboard, under Email Service, Email Sending. If the binding EMAIL has allowed_sender_addresses, add MAIL_FROM there. Then lift the pause."
+            }
+            "sending_not_ready" => {
+                "Cloudflare is still onboarding the domain of MAIL_FROM, which takes some minutes. Sending goes on by itself afterwards. If it lasts, check the domain's DNS records in the Cloudflare dashboard, under Email Service."
+            }
+            "testing_recipient" => {
+                "Cloudflare sends only to verified destination addresses until the domain of MAIL_FROM is onboarded (dashboard: Email Service, Email Sending), and always on the Workers Free plan. Onboard the domain on a paid plan, or verify the recipients; check also destination_address and allowed_destination_addresses of the binding EMAIL. Then lift the pause, or try the mails now. Cancel those that shall not go out."
+            }
+            "account_suspended" => "Ask Cloudflare's support why, or change PROVIDER. Then lift the pause.",
+            "endpoint_wrong" => {
+                "EMAIL is not a binding of Cloudflare Email Service. Give wrangler.toml a [[send_email]] with name = \"EMAIL\", remove anything else of that name, deploy, and then lift the pause."
+            }
+            _ => return None,
+        })
     }
 
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
@@ -142,7 +166,10 @@ impl Provider for Cloudflare {
         }
         let attachments = message.attachments.iter().map(|attachment| Attached {
             filename: &attachment.file_name,
-            content_type: attachment.content_type.as_deref().unwrap_or(TYPE_DEFAULT),
+            content_type: attachment
+                .content_type
+                .as_deref()
+                .unwrap_or_else(|| type_of(&attachment.file_name)),
             disposition: "attachment",
             content: &attachment.content,
         });
@@ -169,6 +196,12 @@ impl Provider for Cloudflare {
     fn event(&self, body: &[u8], _environment: &str) -> Reading {
         events::read(body)
     }
+}
+
+fn type_of(file_name: &str) -> &'static str {
+    let (_, ending) = file_name.rsplit_once('.').unwrap_or_default();
+    let known = TYPES.iter().find(|(known, _)| known.eq_ignore_ascii_case(ending));
+    known.map_or(TYPE_DEFAULT, |(_, content_type)| content_type)
 }
 
 /// An id as the database keeps it: without brackets, and `_` for every character that no id of ours has.

@@ -53,16 +53,51 @@ fn a_request_has_the_fields_of_the_binding() {
 }
 
 #[test]
+fn a_file_without_a_type_gets_that_of_its_ending() {
+    assert_eq!(
+        ["Invoice.2026.PDF", "pdf", "a.unknown"].map(type_of),
+        ["application/pdf", TYPE_DEFAULT, TYPE_DEFAULT]
+    );
+}
+
+#[test]
 fn only_headers_that_it_takes_are_taken() {
-    for (name, taken) in [
-        ("X-Any_1", true),
-        ("In-Reply-To", true),
-        ("x-", false),
-        ("X-a.b", false),
-        ("Received-By", false),
+    for (name, value, taken) in [
+        ("X-Any_1", "a", true),
+        ("In-Reply-To", "<1@example.com>", true),
+        ("x-", "a", false),
+        ("X-a.b", "a", false),
+        ("Received-By", "a", false),
+        ("Importance", "High", true),
+        ("Importance", "highest", false),
+        ("precedence", "first-class", false),
+        ("Auto-Submitted", "no", false),
     ] {
-        assert_eq!(Cloudflare.takes_header(name), taken, "{name}");
+        let headers = BTreeMap::from([(name.to_owned(), value.to_owned())]);
+        assert_eq!(
+            Cloudflare.refused_header(&headers, false).is_none(),
+            taken,
+            "{name}: {value}"
+        );
     }
+}
+
+#[test]
+fn headers_leave_room_for_ours() {
+    // Sixteen lines of 1,000 bytes and one of 238: with our 146 they are 16 KB.
+    let mut headers: BTreeMap<_, _> = (10..26)
+        .map(|number| (format!("X-{number}"), "a".repeat(992)))
+        .collect();
+    headers.insert("X-26".to_owned(), "a".repeat(230));
+    let refused = |headers: &_, has_link| {
+        Cloudflare
+            .refused_header(headers, has_link)
+            .map(|(name, _)| name.to_owned())
+    };
+    assert_eq!(refused(&headers, false), None);
+    assert_eq!(refused(&headers, true).as_deref(), Some("X-25"));
+    headers.insert("X-26".to_owned(), "a".repeat(231));
+    assert_eq!(refused(&headers, false).as_deref(), Some("X-26"));
 }
 
 fn answered(body: &Json) -> Answer {
@@ -103,6 +138,7 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
         "E_CONTENT_TOO_LARGE",
         "E_HEADERS_TOO_MANY",
         "E_RECIPIENT_SUPPRESSED",
+        "E_TOO_MANY_ATTACHMENTS",
     ] {
         assert!(matches!(thrown(code), Answer::Refused { .. }), "{code}");
     }
@@ -112,9 +148,18 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
     for code in [
         "E_SENDER_NOT_VERIFIED",
         "E_SENDER_DOMAIN_NOT_AVAILABLE",
+        "E_SENDER_DOMAIN_NOT_CONFIGURED",
+        "E_EMAIL_SENDING_NOT_READY",
+        "E_ACCOUNT_SUSPENDED",
+        "E_RECIPIENT_NOT_ALLOWED",
+        "E_RECIPIENT_PLAN_RESTRICTED",
         BINDING_MISSING,
     ] {
-        assert!(matches!(thrown(code), Answer::Misconfigured { .. }), "{code}");
+        let has_remedy = |ours: Code| Cloudflare.remedy(ours.as_str()).is_some();
+        assert!(
+            matches!(thrown(code), Answer::Misconfigured { code } if has_remedy(code)),
+            "{code}"
+        );
     }
     for (code, wanted) in [
         ("E_RATE_LIMIT_EXCEEDED", ThrottleKind::Rate),

@@ -91,7 +91,8 @@ const TABLE: &[(u16, Body, Want)] = &[
     (401, Lost,                                                  Misconfigured(Code::Unauthorized)),
     (402, Lost,                                                  Misconfigured(Code::PaymentRequired)),
     // 403.
-    (403, Error("validation_error", TESTING),                    Refused(Code::TestingRecipient)),
+    (400, Error("validation_error", "The associated domain with your API key is not verified."), Misconfigured(Code::RestrictedApiKey)),
+    (403, Error("validation_error", TESTING),                    Misconfigured(Code::TestingRecipient)),
     (403, Error("invalid_api_key", ""),                          Misconfigured(Code::InvalidApiKey)),
     (403, Error("validation_error", "API key is invalid"),       Misconfigured(Code::InvalidApiKey)),
     (403, Error("restricted_api_key", ""),                       Misconfigured(Code::RestrictedApiKey)),
@@ -249,7 +250,13 @@ fn every_code_is_used() {
             Accepted | Throttled(_) | InProgress | PayloadConflict => None,
         })
         .collect();
-    used.extend([Code::TimedOut, Code::Disconnected, Code::SuppressedByProvider]);
+    used.extend([Code::TimedOut, Code::Disconnected]);
+    // Only Cloudflare says these.
+    used.extend([
+        Code::SuppressedByProvider,
+        Code::SendingNotReady,
+        Code::AccountSuspended,
+    ]);
     let unused: Vec<&Code> = Code::ALL.iter().filter(|code| !used.contains(code)).collect();
     assert!(unused.is_empty(), "{unused:?}");
 }
@@ -291,7 +298,7 @@ fn messages_are_matched_in_any_case_and_within_reach() {
         Error("validation_error", "ONLY SEND TESTING EMAILS TO YOUR OWN EMAIL ADDRESS"),
         None,
     );
-    assert_eq!(shape(&upper), Refused(Code::TestingRecipient));
+    assert_eq!(shape(&upper), Misconfigured(Code::TestingRecipient));
     let far = format!("{}{TESTING}", "é".repeat(MESSAGE_BYTES_MAX));
     let body = Some(
         serde_json::json!({"name": "validation_error", "message": far})

@@ -80,6 +80,23 @@ impl Provider for Resend {
         true
     }
 
+    fn remedy(&self, code: &str) -> Option<&'static str> {
+        Some(match code {
+            "missing_api_key" | "invalid_api_key" | "suspended_api_key" | "unauthorized" => {
+                "Set RESEND_API_KEY to a key that may send, and then lift the pause. Until then, one mail tries now and then whether the key works."
+            }
+            "restricted_api_key" => {
+                "Set RESEND_API_KEY to a key that may send, and then lift the pause. A key for one domain may send only while that domain is verified."
+            }
+            "domain_not_verified" => "Verify the domain of MAIL_FROM at Resend, and then lift the pause.",
+            "testing_recipient" => {
+                "Resend's testing sender reaches only the account's own address. Verify a domain at Resend and use it in MAIL_FROM. Then lift the pause, or try the mails now."
+            }
+            "forbidden" | "endpoint_wrong" => "Check your account at Resend and PROVIDER_URL, and then lift the pause.",
+            _ => return None,
+        })
+    }
+
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
         let mut headers: BTreeMap<&str, &str> = message
             .headers

@@ -84,7 +84,7 @@ const fn readable(from: u16, to: u16, verdict: Verdict) -> Rule {
 }
 
 /// The words with which the provider refuses a recipient of an account that may only send tests. They come under the
-/// same status and name as an unverified domain, and even mention verifying one, but concern one mail.
+/// same status and name as an unverified domain, and even mention verifying one, but some recipients are taken.
 const TESTING_WORDS: &str = "only send testing emails to your own email address";
 
 use ProviderCode as Code;
@@ -96,6 +96,12 @@ pub(crate) static RULES: &[Rule] = &[
     range(300, 399, Misconfigured(Code::EndpointWrong)),
     // 400: the key by its message, then the mail by its name; unread, it proves nothing about the mail.
     says(400, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
+    // A key for one domain, and that domain is not verified: no sender would do.
+    says(
+        400,
+        "with your api key is not verified",
+        Misconfigured(Code::RestrictedApiKey),
+    ),
     named(400, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
     named(400, "missing_api_key", Misconfigured(Code::MissingApiKey)),
     named(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
@@ -109,8 +115,8 @@ pub(crate) static RULES: &[Rule] = &[
     says(401, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
     any(401, Misconfigured(Code::Unauthorized)),
     any(402, Misconfigured(Code::PaymentRequired)),
-    // 403: one kind concerns one mail, every other one all mails.
-    says(403, TESTING_WORDS, Refuse(Code::TestingRecipient)),
+    // 403: our set-up.
+    says(403, TESTING_WORDS, Misconfigured(Code::TestingRecipient)),
     // A key for one domain, whatever the name: another sender is no more ours than one that is not verified.
     says(
         403,

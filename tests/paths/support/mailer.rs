@@ -86,6 +86,16 @@ impl ModelMailer {
         self.model.borrow_mut().faults().clear();
     }
 
+    /// The binding takes nothing of its next call, and throws this code.
+    pub fn throws(&self, code: &str) {
+        self.fault("refuse", 1);
+        self.answers.borrow_mut().push_back(MailAnswer::Response {
+            status: 400,
+            retry_after: None,
+            body: Some(json!({ "code": code }).to_string().into_bytes()),
+        });
+    }
+
     /// Mails that went out.
     pub fn accepted(&self) -> usize {
         self.model.borrow().ledger().sent().len()

@@ -1,0 +1,114 @@
+// The built Worker with Miniflare's own `send_email` binding instead of our stand-in: what that binding is given, and what a wrong
+// binding does to mails.
+import assert from 'node:assert/strict';
+import { randomBytes, randomUUID } from 'node:crypto';
+import { mkdtempSync, readFileSync, readdirSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { suite, test } from 'node:test';
+import { Miniflare, convertV4MiniflareOptions } from 'miniflare';
+import { unstable_getMiniflareWorkerOptions as readOptions } from 'wrangler';
+import { buildDir, root } from '../../scripts/lib/paths.mjs';
+import { workerVariables } from '../../scripts/lib/settings.mjs';
+import { STEADY, record } from './checks.mjs';
+import { startStack, until } from './harness.mjs';
+
+/** Where Miniflare lists what its binding was given. */
+const SENT_PATH = '/cdn-cgi/local/explorer/api/local/email/sending';
+
+const MODULE_TYPES = { '.js': 'ESModule', '.wasm': 'CompiledWasm' };
+
+/** A Worker that has no `send`. */
+const OTHER = { name: 'other', modules: true, script: 'export default { fetch: () => new Response() };', compatibilityDate: '2026-01-01' };
+
+/** A test with a stack whose Worker has the Miniflare options that `bind` returns. `run` gets the stack and the folder of sent files. */
+function bindingTest(title, bind, run) {
+  test(title, async (context) => {
+    const stack = await startStack();
+    let runtime;
+    context.after(async () => {
+      await runtime?.dispose();
+      await stack.stop();
+    });
+    await stack.killWorker();
+    const { modulesRules, ...options } = readOptions(join(root, 'wrangler.toml'), '').workerOptions;
+    const modules = ['index.js', ...readdirSync(buildDir).filter((name) => name !== 'index.js' && MODULE_TYPES[extname(name)])].map((name) => ({
+      type: MODULE_TYPES[extname(name)],
+      path: join(buildDir, name),
+    }));
+    const bindings = { ...options.bindings, ...workerVariables(stack.settings, stack.secrets), ...STEADY, PROVIDER: 'cloudflare' };
+    const worker = { ...options, name: 'sealpost', modules, modulesRoot: buildDir, bindings };
+    const files = mkdtempSync(join(stack.home, 'sent-'));
+    runtime = new Miniflare(
+      convertV4MiniflareOptions({
+        host: '127.0.0.1',
+        port: stack.settings.workerPort,
+        cf: false,
+        unsafeLocalExplorer: true,
+        resourceTmpPath: files,
+        handleStructuredLogs: () => {},
+        workers: [{ ...worker, ...bind(worker) }, OTHER],
+      }),
+    );
+    await runtime.ready;
+    await run(stack, files);
+  });
+}
+
+const sendEmail = (more) => () => ({ email: { send_email: [{ name: 'EMAIL', ...more }] } });
+const report = (content, more) => ({ family: 'report', idempotencyKey: randomUUID(), to: 'ada@example.org', content, ...more });
+
+/** Records a mail, and resolves with its intent once its call has an answer. */
+async function called(stack, intent) {
+  const [id] = await record(stack, [intent]);
+  await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
+  return stack.intent(id);
+}
+
+/** Sends a mail, and resolves with what Miniflare has kept of it. */
+async function sent(stack, intent) {
+  const { id, status, cause } = await called(stack, intent);
+  assert.deepEqual([status, cause], ['sent', 'accepted']);
+  const { messageId } = (await stack.fetch(SENT_PATH)).body.result.find(({ subject }) => subject === intent.content.subject);
+  return { id, ...(await stack.fetch(`${SENT_PATH}?email_id=${encodeURIComponent(messageId)}`)).body.result };
+}
+
+suite("Miniflare's own binding", { concurrency: 2 }, () => {
+  bindingTest('it gets every member of a mail as the app gave it', sendEmail(), async (stack, files) => {
+    const bytes = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(100_000)]);
+    const content = {
+      subject: 'Grüße, 你好 🎉',
+      html: '<p>Größe</p>',
+      text: 'Größe',
+      from: { email: 'zoe@example.com', name: 'Müller, Zoë "Z"' },
+      replyTo: 'Hilfe für alle <help@example.com>',
+      headers: { 'X-Topic': 'café', 'In-Reply-To': '<1@example.org>' },
+    };
+    const attachments = [{ filename: 'Übersicht.pdf', content: bytes.toString('base64') }];
+    const mail = await sent(stack, report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
+    assert.deepEqual([mail.from, mail.replyTo, mail.to], ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']]);
+    assert.deepEqual([mail.html, mail.text], [content.html, content.text]);
+    assert.deepEqual(mail.headers, { ...content.headers, 'X-Sealpost-Id': `${mail.id}.local` });
+    assert.deepEqual(mail.attachments, [{ filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length }]);
+    // Miniflare writes the file after it has answered.
+    const file = () => readdirSync(files, { recursive: true }).find((name) => name.endsWith('.pdf'));
+    await until(() => readFileSync(join(files, file())).equals(bytes), { what: 'the file has its own bytes' });
+
+    const plain = await sent(stack, report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
+    assert.deepEqual([plain.from, plain.text, plain.html, plain.attachments], ['post@example.com', 'Hi', undefined, []]);
+    const rich = await sent(stack, report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
+    assert.deepEqual([rich.text, rich.html], [undefined, '<p>Hi</p>']);
+  });
+
+  for (const [mistake, bind, code] of [
+    ['a binding that excludes the recipient', sendEmail({ allowed_destination_addresses: ['bob@example.org'] }), 'testing_recipient'],
+    ['a binding that excludes our sender', sendEmail({ allowed_sender_addresses: ['other@example.net'] }), 'domain_not_verified'],
+    ['a variable named EMAIL', ({ bindings }) => ({ bindings: { ...bindings, EMAIL: 'post@example.com' } }), 'endpoint_wrong'],
+    ['a queue named EMAIL', ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }), 'endpoint_wrong'],
+    ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
+  ]) {
+    bindingTest(`${mistake} pauses sending and keeps the mail`, bind, async (stack) => {
+      const { status, cause, attempts } = await called(stack, report({ subject: 'Hello', text: 'Hi' }));
+      assert.deepEqual([status, cause, attempts[0].code], ['retry', 'paused', code]);
+    });
+  }
+});
