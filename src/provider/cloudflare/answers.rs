@@ -23,14 +23,32 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     };
     let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
     let text = |name: &str| json.as_ref()?.get(name)?.as_str();
-    match (text("messageId").and_then(id_of), text("code")) {
+    let code = text("code").or_else(|| text("message").and_then(code_of));
+    match (text("messageId").and_then(id_of), code) {
         (Some(message_id), _) => Answer::Accepted { message_id },
         (None, Some(code)) => thrown(code, now),
+        (None, None) if text("message").is_some() => doubt(Code::Disconnected),
         (None, None) => doubt(Code::AnswerWithoutId),
     }
 }
 
-/// What an error means. Source: the page that `super` names, under "Error codes".
+/// The code for an error that has none, where its sentence proves that nothing was taken. Miniflare refuses so what the binding's
+/// own lists of addresses exclude, and the runtime a service binding that has no `send`.
+fn code_of(message: &str) -> Option<&'static str> {
+    let is_not_allowed = |beginning| message.starts_with(beginning) && message.ends_with(" not allowed");
+    if is_not_allowed("email to ") {
+        Some("E_RECIPIENT_NOT_ALLOWED")
+    } else if is_not_allowed("email from ") {
+        Some("E_SENDER_NOT_VERIFIED")
+    } else {
+        message
+            .contains("does not implement the method \"send\"")
+            .then_some(BINDING_MISSING)
+    }
+}
+
+/// What an error means. Source: the page that `super` names, under "Error codes". Five codes that older
+/// copies of the page lack are known from public projects that met them.
 fn thrown(code: &str, now: Millis) -> Answer {
     let refused = |code| Answer::Refused { code };
     let misconfigured = |code| Answer::Misconfigured { code };
@@ -40,9 +58,15 @@ fn thrown(code: &str, now: Millis) -> Answer {
         "E_TOO_MANY_RECIPIENTS" => refused(Code::InvalidParameter),
         "E_CONTENT_TOO_LARGE" => refused(Code::RequestTooLarge),
         "E_RECIPIENT_SUPPRESSED" => refused(Code::SuppressedByProvider),
-        "E_RECIPIENT_NOT_ALLOWED" => refused(Code::TestingRecipient),
+        "E_TOO_MANY_ATTACHMENTS" => refused(Code::InvalidAttachment),
+        // Until a domain is onboarded, and on the free plan, every recipient that is not verified gets one of these.
+        "E_RECIPIENT_NOT_ALLOWED" | "E_RECIPIENT_PLAN_RESTRICTED" => misconfigured(Code::TestingRecipient),
+        "E_EMAIL_SENDING_NOT_READY" => misconfigured(Code::SendingNotReady),
+        "E_ACCOUNT_SUSPENDED" => misconfigured(Code::AccountSuspended),
         BINDING_MISSING => misconfigured(Code::EndpointWrong),
-        "E_SENDER_NOT_VERIFIED" | "E_SENDER_DOMAIN_NOT_AVAILABLE" => misconfigured(Code::DomainNotVerified),
+        "E_SENDER_NOT_VERIFIED" | "E_SENDER_DOMAIN_NOT_AVAILABLE" | "E_SENDER_DOMAIN_NOT_CONFIGURED" => {
+            misconfigured(Code::DomainNotVerified)
+        }
         "E_RATE_LIMIT_EXCEEDED" => Answer::Throttled {
             kind: ThrottleKind::Rate,
             wait: RATE_WAIT,
