@@ -5,6 +5,7 @@ pub mod attachment;
 pub mod content;
 pub(crate) mod fields;
 pub mod headers;
+pub(crate) mod invisible;
 pub mod letter;
 pub mod tags;
 pub mod unsubscribe;

@@ -8,6 +8,7 @@ use serde::Deserialize;
 
 mod refusal;
 
+use super::invisible::{has_needless, is_hidden};
 pub use refusal::AddressError;
 
 /// Bytes of a local part (RFC 5321, section 4.5.3.1.1).
@@ -234,11 +235,10 @@ fn ascii_domain(domain: &str) -> Result<String, AddressError> {
     Ok(ascii.into_owned())
 }
 
-/// A name may hold the joiners that Persian and Indic scripts and emoji are spelled with, and no other
-/// character that nobody can see.
+/// A name may hold the joiners and marks that scripts and emoji are spelled with, and no other invisible character.
 pub(crate) fn check_name(name: &str) -> Result<(), AddressError> {
     refuse_control(name)?;
-    if name.chars().any(is_invisible) {
+    if has_needless(name) {
         return Err(AddressError::InvisibleCharacter);
     }
     if name.chars().count() > NAME_CHARS_MAX || name.len() > NAME_BYTES_MAX {
@@ -258,38 +258,6 @@ fn refuse_control(text: &str) -> Result<(), AddressError> {
 /// character, and Unicode's line and paragraph separators.
 pub(crate) fn breaks_a_header(character: char) -> bool {
     character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
-}
-
-/// Whether nobody can see a character, or it changes how others are read.
-pub(crate) const fn is_hidden(character: char) -> bool {
-    is_joiner(character) || is_invisible(character)
-}
-
-const fn is_joiner(character: char) -> bool {
-    matches!(character, '\u{200c}' | '\u{200d}')
-}
-
-/// Characters without a glyph that can hide text or turn its direction.
-pub(crate) const fn is_invisible(character: char) -> bool {
-    matches!(
-        character,
-        '\u{ad}'
-            | '\u{34f}'
-            | '\u{61c}'
-            | '\u{115f}'
-            | '\u{1160}'
-            | '\u{180e}'
-            | '\u{200b}'
-            | '\u{200e}'
-            | '\u{200f}'
-            | '\u{202a}'..='\u{202e}'
-            | '\u{2060}'..='\u{206f}'
-            | '\u{3164}'
-            | '\u{feff}'
-            | '\u{ffa0}'
-            | '\u{fff0}'..='\u{fffb}'
-            | '\u{e0000}'..='\u{e007f}'
-    )
 }
 
 #[cfg(test)]

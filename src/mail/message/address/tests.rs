@@ -160,6 +160,10 @@ fn a_name_is_quoted_so_that_one_mailbox_results() {
         (r"A \ B", r#""A \\ B" <a@b.example>"#),
         ("Support (Billing)", r#""Support (Billing)" <a@b.example>"#),
         ("x@y.example", r#""x@y.example" <a@b.example>"#),
+        (
+            "\u{200f}\u{5d3}\u{5df}\u{200e}",
+            "\"\u{200f}\u{5d3}\u{5df}\u{200e}\" <a@b.example>",
+        ),
         ("Bj\u{f6}rn", "\"Bj\u{f6}rn\" <a@b.example>"),
         (
             "\u{639}\u{644}\u{6cc}\u{200c}\u{631}\u{636}\u{627}",

@@ -7,8 +7,9 @@ use serde_json::{Map, Value};
 mod file_types;
 
 use self::file_types::is_refused;
-use super::address::{breaks_a_header, is_hidden};
+use super::address::breaks_a_header;
 use super::fields::{self, Fields};
+use super::invisible::{has_needless, is_hidden, is_right_to_left};
 use crate::mail::json;
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::proof::canonical::canonical;
@@ -40,7 +41,7 @@ const TOO_LARGE: Fault = Fault::new(
 );
 const NAME_INVALID: Fault = Fault::new(
     "file_name_invalid",
-    "Send a name of 1 to 200 characters without slashes, control characters and invisible ones, and no dot or space at its end.",
+    "Send a name of 1 to 200 characters without slashes, control characters and invisible ones that its script does not need, and no dot or space at its end.",
 );
 const TYPE_REFUSED: Fault = Fault::new(
     "file_type_refused",
@@ -169,18 +170,34 @@ pub(crate) fn check(intent: &Fields<'_>, allowed: Option<bool>, problems: &mut P
 
 fn file_name(value: &Value) -> Result<String, Fault> {
     let name = fields::text(value)?;
-    // A name with a turned direction ends in another way than it seems to.
-    let hides = |character: char| breaks_a_header(character) || is_hidden(character) || matches!(character, '/' | '\\');
+    let is_forbidden = |character: char| breaks_a_header(character) || matches!(character, '/' | '\\');
+    let seen = name.replace(is_hidden, "");
     // What some system would cut off a name is not what makes it another file.
-    let bare = name.trim_end_matches(|character: char| character == '.' || character.is_whitespace());
-    if bare.is_empty() || name.chars().count() > FILE_NAME_CHARS_MAX || name.contains(hides) {
+    let bare = seen.trim_end_matches(|character: char| character == '.' || character.is_whitespace());
+    let is_too_long = name.chars().count() > FILE_NAME_CHARS_MAX;
+    if bare.is_empty() || is_too_long || name.contains(is_forbidden) || has_needless(name) || is_reordered(name) {
         return Err(NAME_INVALID);
     }
     match bare.rsplit_once('.') {
         Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
-        Some(_) | None if bare.len() < name.len() => Err(NAME_INVALID),
+        Some(_) | None if bare.len() < seen.len() => Err(NAME_INVALID),
+        // With a joiner or a mark in it, an extension is not the one that it seems to be.
+        Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
         Some(_) | None => Ok(name.to_owned()),
     }
+}
+
+fn is_extension(ending: &str) -> bool {
+    ending.bytes().all(|byte| byte.is_ascii_alphanumeric())
+}
+
+/// Whether marks alone make the parts of a name change places: with a right-to-left mark before and after `pdf`, `pdf.html`
+/// shows as `html.pdf`.
+fn is_reordered(name: &str) -> bool {
+    let mut parts = name.split(['\u{200f}', '\u{61c}']);
+    let has_letters = |part: &str| part.contains(char::is_alphabetic);
+    let starts_right_to_left = !parts.next().is_some_and(has_letters);
+    starts_right_to_left && parts.filter(|part| has_letters(part)).count() > 1 && !name.contains(is_right_to_left)
 }
 
 /// `type/subtype`, each a token (RFC 9110, section 5.6.2), and perhaps parameters in printable ASCII.

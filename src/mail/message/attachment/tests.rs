@@ -116,10 +116,41 @@ fn a_file_name_is_a_name_and_no_path() {
     }
 }
 
+#[test]
+fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
+    for name in [
+        "\u{6af}\u{632}\u{627}\u{631}\u{634}\u{200c}\u{647}\u{627}.pdf",
+        "v1.2 \u{6af}\u{632}\u{627}\u{631}\u{634}\u{200c}\u{647}\u{627}",
+        "\u{200f}\u{200f}\u{5d3}\u{5d5}\u{5d7} Q3\u{200f}.pdf",
+        "\u{200f}\u{200f}report.pdf",
+        "\u{200e}report\u{200e}.pdf",
+        "\u{1f469}\u{200d}\u{1f4bb}.png",
+    ] {
+        assert_eq!(file_name(&json!(name)).as_deref(), Ok(name));
+    }
+    for character in "\u{61c}\u{200c}\u{200d}\u{200e}\u{200f}".chars() {
+        for (name, wanted) in [
+            (format!("{character}"), "file_name_invalid"),
+            (format!("a.p{character}df"), "file_name_invalid"),
+            (format!("a.{character}pdf"), "file_name_invalid"),
+            (format!("a.pdf{character}"), "file_name_invalid"),
+            (format!("a.pdf.{character}"), "file_name_invalid"),
+            (format!("a.e{character}xe"), "file_type_refused"),
+            (format!("a.exe{character}"), "file_type_refused"),
+        ] {
+            assert_eq!(code(&one("filename", json!(name))), wanted, "{name:?}");
+        }
+    }
+    assert_eq!(
+        code(&one("filename", json!("\u{200f}pdf\u{200f}.html"))),
+        "file_name_invalid"
+    );
+}
+
 /// An override makes `exe` look like `pdf`; what nobody sees, or some systems cut off, makes one name of two.
 #[test]
 fn a_file_name_shows_what_it_is() {
-    let hidden = "\u{7}\u{1b}\u{85}\u{ad}\u{34f}\u{61c}\u{180e}\u{200b}\u{200c}\u{200d}\u{200e}\u{200f}\u{2028}\u{2029}\u{202a}\u{202b}\
+    let hidden = "\u{7}\u{1b}\u{85}\u{ad}\u{34f}\u{180e}\u{200b}\u{2028}\u{2029}\u{202a}\u{202b}\
         \u{202c}\u{202d}\u{202e}\u{2060}\u{2066}\u{2067}\u{2068}\u{2069}\u{3164}\u{feff}\u{fff9}\u{e0041}";
     for character in hidden.chars() {
         for name in [

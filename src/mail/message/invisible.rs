@@ -1,0 +1,133 @@
+//! Characters without a glyph: which of them scripts and emoji are spelled with, and which only hide or reorder text.
+
+/// Whether a character has no glyph, whatever it is used for.
+pub(crate) const fn is_hidden(character: char) -> bool {
+    matches!(character, '\u{200c}' | '\u{200d}') || is_invisible(character)
+}
+
+/// The same without the two joiners, which Persian, Indic scripts and emoji have anywhere in a word.
+pub(crate) const fn is_invisible(character: char) -> bool {
+    matches!(
+        character,
+        '\u{ad}'
+            | '\u{34f}'
+            | '\u{61c}'
+            | '\u{115f}'
+            | '\u{1160}'
+            | '\u{180e}'
+            | '\u{200b}'
+            | '\u{200e}'
+            | '\u{200f}'
+            | '\u{202a}'..='\u{202e}'
+            | '\u{2060}'..='\u{206f}'
+            | '\u{3164}'
+            | '\u{feff}'
+            | '\u{ffa0}'
+            | '\u{fff0}'..='\u{fffb}'
+            | '\u{e0000}'..='\u{e007f}'
+    )
+}
+
+/// The marks that count as an unseen letter of one direction. Unlike an override, they turn no word around.
+pub(crate) const fn is_direction_mark(character: char) -> bool {
+    matches!(character, '\u{200e}' | '\u{200f}' | '\u{61c}')
+}
+
+/// Embeddings, overrides and isolates: each holds until it is closed, so it can reach into the text that follows.
+pub(crate) const fn is_direction_control(character: char) -> bool {
+    matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+}
+
+/// Whether a character is in a block that Unicode keeps for scripts that run from right to left.
+pub(crate) const fn is_right_to_left(character: char) -> bool {
+    matches!(
+        character,
+        '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}'
+    ) && !is_direction_mark(character)
+}
+
+/// The text without the invisible characters that no script needs where they stand.
+pub(crate) fn without_needless(text: &str) -> String {
+    let mut kept = String::with_capacity(text.len());
+    let mut rest = text;
+    while let Some(character) = rest.chars().next() {
+        if let Some((flag, after)) = region_flag(rest) {
+            kept.push_str(flag);
+            rest = after;
+            continue;
+        }
+        if !is_invisible(character) || is_needed(kept.chars().next_back(), character) {
+            kept.push(character);
+        }
+        rest = rest.get(character.len_utf8()..).unwrap_or_default();
+    }
+    kept
+}
+
+/// Whether the text has an invisible character that no script needs where it stands.
+pub(crate) fn has_needless(text: &str) -> bool {
+    without_needless(text).len() < text.len()
+}
+
+fn is_needed(before: Option<char>, character: char) -> bool {
+    match (before, character) {
+        // Thai, Lao, Burmese and Khmer have no spaces between words: their keyboards write this one.
+        (Some('\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}'), '\u{200b}')
+        // The Mongolian vowel separator.
+        | (Some('\u{1820}'..='\u{18aa}'), '\u{180e}')
+        // Keeps the order of Hebrew and Arabic vowel points.
+        | (Some('\u{590}'..='\u{6ff}'), '\u{34f}') => true,
+        _ => is_direction_mark(character),
+    }
+}
+
+/// Characters of a region's code in its flag, such as `gbsct` for Scotland (Unicode TS 51, annex C).
+const REGION_CHARS_MAX: usize = 7;
+
+/// The flag of a region at the start of the text, and what follows: a black flag, the code as tags, and the closing tag.
+fn region_flag(text: &str) -> Option<(&str, &str)> {
+    let tags = text.strip_prefix('\u{1f3f4}')?;
+    let closing = tags.trim_start_matches(|tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}'));
+    let code = tags.strip_suffix(closing)?;
+    let after = closing.strip_prefix('\u{e007f}')?;
+    let is_code = (1..=REGION_CHARS_MAX).contains(&code.chars().count());
+    is_code.then_some((text.strip_suffix(after)?, after))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_scripts_and_emoji_are_spelled_with_is_needed() {
+        for text in [
+            "\u{639}\u{644}\u{6cc}\u{200c}\u{631}\u{636}\u{627}",
+            "\u{dc1}\u{dca}\u{200d}\u{dbb}\u{dd3}",
+            "\u{200f}\u{5d3}\u{5d5}\u{5d7} C++\u{200e}",
+            "\u{61c}\u{661}-\u{662}",
+            "\u{1780}\u{17b6}\u{200b}\u{179a}",
+            "\u{182c}\u{1820}\u{1837}\u{180e}\u{1820}",
+            "\u{5dc}\u{5b7}\u{34f}\u{5b4}\u{5dd}",
+            "\u{845b}\u{e0100}",
+            "\u{2764}\u{fe0f}\u{200d}\u{1f525}",
+            "\u{1f3f4}\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f} Scotland",
+        ] {
+            assert_eq!(without_needless(text), text);
+        }
+    }
+
+    #[test]
+    fn what_only_hides_or_reorders_is_needless() {
+        for (text, kept) in [
+            ("a\u{202e}b\u{202c}", "ab"),
+            ("\u{2067}a\u{2069}", "a"),
+            ("a\u{200b}\u{180e}\u{34f}\u{ad}\u{feff}b", "ab"),
+            ("\u{1780}\u{200b}\u{200b}", "\u{1780}\u{200b}"),
+            ("a\u{e0067}\u{e007f}", "a"),
+            ("\u{1f3f4}\u{e0067}\u{e0062}", "\u{1f3f4}"),
+            (&format!("\u{1f3f4}{}\u{e007f}", "\u{e0061}".repeat(8)), "\u{1f3f4}"),
+        ] {
+            assert_eq!(without_needless(text), kept);
+        }
+    }
+}
