@@ -21,6 +21,7 @@ pub(crate) use rows::{Families, as_backlog, new_intents};
 use crate::config::Config;
 use crate::db::accept::intake::{NewIntent, Recorded, RecordedIntent, record};
 use crate::db::accept::known::{conflicting_positions, known_positions};
+use crate::db::accept::revisions::RevisionKey;
 use crate::db::relay::publish::Reservation;
 use crate::mail::intent::{Intent, invalid, parse_intents};
 use crate::mail::problem::{FIELD_ERRORS_MAX, FieldError, Problem};
@@ -74,10 +75,10 @@ pub enum IntakeError {
 pub async fn record_intents<W: World>(world: &W, config: &Config, body: &[u8]) -> Result<Accepted, IntakeError> {
     let families = Families::of(config, world.zones());
     let intents = parse_intents(body, &families).map_err(IntakeError::Request)?;
-    record_read(world, config, &intents).await
+    record_read(world, config, &intents, &[]).await
 }
 
-/// Records intents that are read already.
+/// Records intents that are read already. Of the mails that `revisions` find, the highest revision of each fact replaces the others.
 ///
 /// # Errors
 /// As for [`record_intents`].
@@ -85,6 +86,7 @@ pub(crate) async fn record_read<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
+    revisions: &[RevisionKey],
 ) -> Result<Accepted, IntakeError> {
     let now = world.clock().now();
     let new = new_intents(world, config, intents, now);
@@ -92,7 +94,7 @@ pub(crate) async fn record_read<W: World>(
     refuse_two_meanings(&new).map_err(IntakeError::Request)?;
     let first_of = first_positions(&new);
     let unique = uniques(&new, &first_of);
-    let recorded = match record(world.database(), &unique, now)
+    let recorded = match record(world.database(), &unique, revisions, now)
         .await
         .map_err(IntakeError::Database)?
     {

@@ -191,6 +191,9 @@ impl Tour {
         let accepted = self.produce(decide, json!({ "decision": "accepted" }), 202).await;
         let reversed = json!({ "decision": "declined", "replaces": accepted["mail"]["id"] });
         self.produce(decide, reversed, 202).await;
+        let corrected = crate::flows::renewals::notice(1, 20);
+        self.produce("/v1/flows/renewal-notices", json!({ "notices": [corrected] }), 202)
+            .await;
         let invited = json!({
             "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
             "acceptUrl": "https://www.example.com/i/{invitation}", "colleagues": ["ada@example.com"],

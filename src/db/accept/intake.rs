@@ -6,6 +6,7 @@ use libsql::Value;
 use serde::Serialize;
 
 use super::identities::identities;
+use super::revisions::{self, RevisionKey};
 use super::{send_secrets, tallies};
 use crate::db::extras::replays::Replay;
 use crate::db::guard::{guarded, schema_guard};
@@ -141,15 +142,20 @@ const MEANING_AT: usize = 1;
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn record(database: &impl Database, intents: &[NewIntent], now: Millis) -> Result<Recorded, DatabaseError> {
-    let (recorded, _) = record_with(database, intents, now, Beside::Nothing).await?;
+pub async fn record(
+    database: &impl Database,
+    intents: &[NewIntent],
+    revisions: &[RevisionKey],
+    now: Millis,
+) -> Result<Recorded, DatabaseError> {
+    let (recorded, _) = record_with(database, intents, now, Beside::Revisions(revisions)).await?;
     Ok(recorded)
 }
 
 /// What stands or falls with the intents of a transaction.
 pub(in crate::db) enum Beside<'a> {
-    /// Nothing: a known key with another meaning refuses the whole.
-    Nothing,
+    /// The end of revisions that are replaced, if any; a known key with another meaning refuses the whole.
+    Revisions(&'a [RevisionKey]),
     /// A line in the list of replays; a known key with another meaning keeps back its own intent alone.
     Replay(&'a Replay<'a>),
     /// Business rows.
@@ -205,8 +211,10 @@ pub(in crate::db) async fn record_with(
         })
     });
     let mut statements = vec![schema_guard()];
+    let mut replaced = Vec::new();
     let (replay, business, repeat) = match beside {
-        Beside::Nothing => {
+        Beside::Revisions(keys) => {
+            replaced = revisions::statements(keys, now);
             statements.push(query!("accept/refuse_other_meaning", intents = &list));
             (None, None, Repeat::Safe)
         }
@@ -237,6 +245,8 @@ pub(in crate::db) async fn record_with(
             .into_iter()
             .map(|attached| query!("accept/record_attachments", attachments = attached)),
     );
+    // Before the secrets: a correction need not repeat the link of a mail that never goes out.
+    statements.extend(replaced);
     statements.extend(send_secrets::statements(intents, &list));
     statements.extend(tallies::count(&list, now, replay));
     statements.extend(replay.and_then(|replay| replay.ended_elsewhere(&list, now)));

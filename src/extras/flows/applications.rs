@@ -47,7 +47,13 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
         Some((id?, name?, email?, programme?, message))
     });
     let (id, name, email, programme, message) = checked(read, problems)?;
-    let fields = json!({ "name": name, "email": email.email, "programme": programme, "message": message }).to_string();
+    let fields = json!({
+        "name": text::compared(&name),
+        "email": email.email,
+        "programme": text::compared(&programme),
+        "message": message,
+    })
+    .to_string();
     let submission = Submission {
         id: &id,
         email: &email,

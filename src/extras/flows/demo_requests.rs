@@ -34,20 +34,24 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         Some((id?, name?, email?, organisation, phone, message))
     });
     let (id, name, email, organisation, phone, message) = checked(read, problems)?;
-    let mut said = Map::new();
-    said.insert("name".to_owned(), json!(name));
-    said.insert("email".to_owned(), json!(email.email));
-    for (field, value) in [
-        ("organisation", &organisation),
-        ("phone", &phone),
-        ("message", &message),
-    ] {
-        if let Some(value) = value {
-            said.insert(field.to_owned(), json!(value));
-        }
-    }
-    let fields = Value::Object(said.clone()).to_string();
-    let mut for_team = said;
+    let said = |line: fn(&str) -> String| {
+        let texts = [
+            ("name", Some(line(&name))),
+            ("email", Some(email.email.clone())),
+            ("organisation", organisation.as_deref().map(line)),
+            ("phone", phone.as_deref().map(line)),
+            ("message", message.clone()),
+        ];
+        let mut said = Map::new();
+        said.extend(
+            texts
+                .into_iter()
+                .filter_map(|(field, text)| Some((field.to_owned(), json!(text?)))),
+        );
+        said
+    };
+    let fields = Value::Object(said(text::compared)).to_string();
+    let mut for_team = said(str::to_owned);
     for_team.insert("submittedAt".to_owned(), json!(submitted_at(now)));
     let drafts = [
         json!({

@@ -14,6 +14,8 @@
 pub mod applications;
 pub mod demo_requests;
 pub mod invitations;
+mod links;
+mod money;
 pub mod pledges;
 pub mod renewals;
 mod text;

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Done, checked, intents_of, record_form, text};
+use super::{Done, checked, intents_of, money, record_form, text};
 use crate::config::Config;
 use crate::db::extras::forms::{Fact, Submission};
 use crate::mail::id::request_id;
@@ -64,8 +64,14 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         Some((id?, name?, email?, amount?, currency?, beneficiary?))
     });
     let (id, name, email, amount, currency, beneficiary) = checked(read, problems)?;
-    let fields = json!({ "name": name, "email": email.email, "amount": amount, "currency": currency, "beneficiary": beneficiary })
-        .to_string();
+    let fields = json!({
+        "name": text::compared(&name),
+        "email": email.email,
+        "amount": amount,
+        "currency": currency,
+        "beneficiary": text::compared(&beneficiary),
+    })
+    .to_string();
     let request = request_id(world.random());
     let draft = json!({
         "family": "pledge_receipt",
@@ -73,7 +79,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
         "to": { "email": email.email, "name": name },
         "data": {
             "donorName": name,
-            "amount": format!("{currency} {}", grouped(&amount)),
+            "amount": money::written(&currency, &amount),
             "beneficiary": beneficiary,
             // Not the form's id: its page could write anything into it, and have it mailed to whomever it names.
             "reference": request,
@@ -169,19 +175,6 @@ fn clear(whole: &str, fraction: Option<&str>) -> Option<Amount> {
     })
 }
 
-/// As people write money, and nobody a telephone number: `1,250,000.50`.
-fn grouped(amount: &str) -> String {
-    let whole = amount.split('.').next().map_or(0, str::len);
-    let mut text = String::with_capacity(amount.len().saturating_add(WHOLE_DIGITS_MAX / 3));
-    for (place, digit) in amount.chars().enumerate() {
-        if place > 0 && place < whole && (whole - place).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
-}
-
 fn currency(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?.trim();
     if text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_uppercase()) {
@@ -194,18 +187,6 @@ fn currency(value: &Value) -> Result<String, Fault> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn money_is_written_in_groups() {
-        for (amount, written) in [
-            ("50", "50"),
-            ("950.5", "950.5"),
-            ("1250.50", "1,250.50"),
-            ("123456789", "123,456,789"),
-        ] {
-            assert_eq!(grouped(amount), written);
-        }
-    }
 
     #[test]
     fn an_amount_is_read_as_its_country_writes_it() {

@@ -4,10 +4,12 @@ use serde_json::{Map, Value, json};
 
 use super::{checked, intents_of, text};
 use crate::config::Config;
+use crate::db::accept::revisions::RevisionKey;
 use crate::mail::intent::Intent;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::letter::Body;
 use crate::mail::problem::{Fault, Pointer, Problems};
+use crate::mail::proof::keys::{business_keys, facts_for, keys_for};
 use crate::mail::time::{Millis, written_offset_ms};
 use crate::pipeline::hours::is_zone;
 use crate::pipeline::intake::{Accepted, IntakeError, record_read};
@@ -22,11 +24,15 @@ const KIND: &str = "renewal";
 /// The member of the data that says the day.
 const RENEWS_ON: &str = "renewsOn";
 
+/// How many revisions below its own a correction looks for by their keys, beside revision 0. That finds notices which have no
+/// fact key: those of `/v1/intents` and of earlier versions.
+const REVISIONS_BELOW_MAX: u32 = 16;
+
 const NOTICES_EXPECTED: Fault = Fault::new("notices_expected", "Send a list of 1 to 100 notices.");
 const REVISION_INVALID: Fault = Fault::new("revision_invalid", "Send a whole number from 0 to 4294967295.");
 
 /// Owes renewal notices. One that is known changes nothing; with other words it refuses the whole, since a corrected
-/// notice is a revision.
+/// notice is a revision. Of the revisions of one notice, all but the highest are called off where they still wait.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
@@ -51,9 +57,34 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, order: &Value) ->
         let read = read.map_err(|error| named(error, Some(index)))?;
         intents.extend(read.into_iter().map(|intent| on_day(intent, day)));
     }
-    record_read(world, config, &intents)
+    record_read(world, config, &intents, &revision_keys(config, &intents))
         .await
         .map_err(|error| named(error, None))
+}
+
+/// The keys under which revisions of these notices may be recorded.
+fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
+    let mut keys = Vec::new();
+    let mut seen: Vec<Option<String>> = Vec::with_capacity(intents.len());
+    for intent in intents {
+        let facts = facts_for(&config.keys, &intent.family, &intent.identity);
+        let name = facts.first().cloned();
+        let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
+        seen.push(name);
+        // Both lists have one entry for each secret and spelling, in the same order.
+        for (own, fact_key) in keys_for(&config.keys, intent).into_iter().zip(facts) {
+            keys.push(RevisionKey::of_revision(fact, own.key));
+            keys.push(RevisionKey::of_fact(fact, fact_key, own.secret_id));
+        }
+        let nearest = intent.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..intent.revision;
+        for revision in nearest.chain((intent.revision > 0).then_some(0)) {
+            for secret in config.keys.accepted() {
+                let lower = business_keys(secret, &intent.family, &intent.identity, revision);
+                keys.extend(lower.into_iter().map(|key| RevisionKey::of_revision(fact, key)));
+            }
+        }
+    }
+    keys
 }
 
 /// An intake names the members of an intent, and the app knows its notices: the last name is the same in both. Without
@@ -75,12 +106,17 @@ fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
 }
 
 /// The notice with the day as its reader's calendar has it. It goes on meaning the day in UTC: one instant can be written in
-/// several ways, and is one fact in all of them.
+/// several ways, and is one fact in all of them. So is a text with and without marks.
 fn on_day(mut intent: Intent, day: &str) -> Intent {
     if let Body::Data(data) = &mut intent.letter.body {
-        let meant = Body::Data(data.clone());
+        let mut meant = data.clone();
+        for value in meant.values_mut() {
+            if let Value::String(line) = value {
+                *line = text::compared(line);
+            }
+        }
         data.insert(RENEWS_ON.to_owned(), json!(day));
-        intent.meant = Some(meant);
+        intent.meant = Some(Body::Data(meant));
     }
     intent
 }
@@ -151,12 +187,12 @@ fn draft(zones: &impl Zones, notice: &Value, place: &Pointer, problems: &mut Pro
     let mut draft = json!({
         "family": "renewal_notice",
         "key": {
-            "subscriptionId": subscription?,
-            "periodStart": period?,
-            "kind": kind.as_deref().unwrap_or(KIND),
+            "subscriptionId": text::compared(&subscription?),
+            "periodStart": text::compared(&period?),
+            "kind": text::compared(kind.as_deref().unwrap_or(KIND)),
         },
         "revision": revision.unwrap_or(0),
-        "to": { "email": email.email, "name": name },
+        "to": { "email": email.email, "name": text::compared(&name) },
         "businessAt": charge_at.to_string(),
         "data": data,
     });

@@ -2,8 +2,10 @@
 
 use serde_json::Value;
 
-use crate::mail::message::address::{breaks_a_header, check_name, is_invisible};
+use super::links::has_link;
+use crate::mail::message::address::{breaks_a_header, check_name};
 use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::time::Millis;
 use crate::render::filters::link_to;
@@ -38,7 +40,7 @@ const LINK_INVALID: Fault = Fault::new("link_invalid", "Send an address that beg
 /// A line that may stand in a mail to whomever the form names, in the name of its recipient, too.
 pub(super) fn name(value: &Value) -> Result<String, Fault> {
     let text = person(value)?;
-    if text.contains(['@', '\\']) || text.contains("//") || has_domain(&text) {
+    if has_link(&text) {
         return Err(LINKS);
     }
     // Digits of any script, in circles, raised or as words of one character, with whatever between them: people can read and
@@ -57,26 +59,14 @@ pub(super) fn person(value: &Value) -> Result<String, Fault> {
     Ok(text)
 }
 
-/// Whether a dot stands between a word and two letters: mail programs make a link of `evil.example`, and not of
-/// `J.R.R. Tolkien`. A letter may be written as several characters, and a domain may have pictures in it.
-fn has_domain(text: &str) -> bool {
-    let is_word = |c: char| c.is_alphanumeric() || (!c.is_ascii() && !c.is_whitespace());
-    let is_dot = |c: char| matches!(c, '.' | '\u{3002}' | '\u{ff0e}' | '\u{ff61}');
-    let mut parts = text.split(is_dot);
-    let mut before = parts.next().unwrap_or_default();
-    parts.any(|part| {
-        let joined = before.ends_with(is_word);
-        before = part;
-        joined && part.chars().take_while(|c| is_word(*c)).take(2).count() == 2
-    })
-}
-
-/// One line. What word processors and web pages leave in copied text is taken out: characters that nobody sees, and spaces
-/// that do not break.
+/// One line. What word processors and web pages leave in copied text is taken out: invisible characters that its script does
+/// not need, and spaces that do not break.
 pub(super) fn line(value: &Value) -> Result<String, Fault> {
     let is_space = |c: char| c.is_whitespace() && !breaks_a_header(c);
-    let seen = fields::text(value)?.chars().filter(|c| !is_invisible(*c));
-    let text: String = seen.map(|c| if is_space(c) { ' ' } else { c }).collect();
+    let mut text = without_needless(fields::text(value)?).replace(is_space, " ");
+    if !text.contains(is_right_to_left) {
+        text.retain(|c| !is_direction_mark(c));
+    }
     let text = text.trim();
     if text.is_empty() {
         return Err(EMPTY);
@@ -92,6 +82,12 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
         return Err(NAME_TOO_LONG);
     }
     Ok(text.to_owned())
+}
+
+/// A line as keys and fingerprints have it, and as a repeated form is compared: marks do not make it another text. What is
+/// stored depends on this, so it never changes.
+pub(super) fn compared(line: &str) -> String {
+    line.replace(is_invisible, "").trim().to_owned()
 }
 
 /// Whether more marks stand on one letter than any script has: they are drawn over the lines around them.
@@ -230,6 +226,9 @@ mod tests {
             name(&json!("\u{200f}Ad\u{ad}a\u{a0}Lovelace\u{200e}")).unwrap(),
             "Ada Lovelace"
         );
+        let hebrew = "\u{200f} \u{5d3}\u{5df} C++\u{200e}";
+        assert_eq!(name(&json!(hebrew)).unwrap(), hebrew);
+        assert_eq!(compared(hebrew), "\u{5d3}\u{5df} C++");
         let thai = "\u{e01}".repeat(NAME_CHARS_MAX);
         assert_eq!(name(&json!(thai)).unwrap(), thai);
         assert_eq!(name(&json!("x".repeat(121))).unwrap_err().code, "text_too_long");

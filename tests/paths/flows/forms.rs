@@ -83,3 +83,29 @@ async fn a_renewal_notice_leaves_in_its_window_and_says_the_day_by_its_readers_c
         assert!(mail.contains(&format!("renews on {day}")), "{day}: {mail}");
     }
 }
+
+#[tokio::test]
+async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
+    let world = super::world().await;
+    let pledge = json!({
+        "id": "form-0001", "name": "K.Ramesh", "email": "ramesh@example.com", "amount": "49.9", "currency": "EUR",
+        "beneficiary": "\u{5d3}\u{5df} C++\u{200e}",
+    });
+    let answer = world.post("/v1/flows/pledges", PRODUCER, &pledge).await;
+    assert_eq!(answer.status, 202, "{}", answer.body);
+    world.run_for(10 * MINUTE, 5 * MINUTE).await;
+    let mails = world.mailer.mails();
+    for words in [
+        "pledge of EUR 49.90\n",
+        "Dear K.Ramesh,",
+        "For: \u{2068}\u{5d3}\u{5df} C++\u{200e}\u{2069}\n",
+    ] {
+        assert!(mails[0].contains(words), "{words}: {}", mails[0]);
+    }
+    // A repeated form is compared with this text, also where an earlier version wrote it.
+    let stored = world.sql("SELECT fields FROM form_submissions", vec![]).await;
+    assert_eq!(
+        crate::support::text(&stored[0][0]),
+        "{\"amount\":\"49.9\",\"beneficiary\":\"\u{5d3}\u{5df} C++\",\"currency\":\"EUR\",\"email\":\"ramesh@example.com\",\"name\":\"K.Ramesh\"}"
+    );
+}

@@ -3,6 +3,7 @@
 mod applications;
 mod forms;
 mod letterbox;
+pub mod renewals;
 mod vectors;
 
 use crate::support::{TestWorld, config_with};

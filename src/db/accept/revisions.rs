@@ -1,0 +1,57 @@
+//! Corrections: the highest revision of a fact replaces the lower ones that still wait, in whatever order they arrive.
+//!
+//! A business key is a hash of fact and revision, so it finds no other revision. Facts that can be corrected therefore have one more
+//! row in `intent_keys`: their fact key, which leaves the revision out and names the mail of the highest one.
+
+use serde::Serialize;
+
+use crate::db::query::json;
+use crate::mail::time::Millis;
+use crate::ports::database::Statement;
+
+/// A key under which a revision of a fact may be recorded.
+#[derive(Clone, Debug, Serialize)]
+pub struct RevisionKey {
+    /// The same for all keys of one fact in a request.
+    fact: usize,
+    key: String,
+    /// Only of a fact key, which is stored with it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    secret_id: Option<String>,
+}
+
+impl RevisionKey {
+    /// The business key of one revision.
+    pub const fn of_revision(fact: usize, key: String) -> Self {
+        Self {
+            fact,
+            key,
+            secret_id: None,
+        }
+    }
+
+    /// The fact key that this secret makes.
+    pub const fn of_fact(fact: usize, key: String, secret_id: String) -> Self {
+        Self {
+            fact,
+            key,
+            secret_id: Some(secret_id),
+        }
+    }
+}
+
+/// What an intake's transaction has to do once its mails have their keys. The replaced ones are called off as their producer could.
+///
+/// Repeatable: a second run finds the same highest revision, and the others ended.
+pub(super) fn statements(keys: &[RevisionKey], now: Millis) -> Vec<Statement> {
+    if keys.is_empty() {
+        return Vec::new();
+    }
+    let keys = json(&keys);
+    vec![
+        query!("accept/cancel_replaced", keys = &keys, now = now),
+        query!("accept/call_off_replaced", keys = &keys, now = now),
+        // Last: until here the fact key finds the revision that was the highest before.
+        query!("accept/keep_highest", keys = &keys),
+    ]
+}

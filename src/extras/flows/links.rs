@@ -1,0 +1,160 @@
+//! Whether a mail program would make a link of a name that somebody typed.
+//!
+//! It does where a word, a dot and a top-level domain stand together. So `K.Ramesh` is no link, and `evil.shop` is one. Many
+//! surnames are top-level domains too (`Li`, `Ford`, `Green`): with a capital and behind initials or a title they count as names.
+
+use crate::mail::message::invisible::is_hidden;
+
+/// Endings that are a link behind any word: the best known domains, and those that are reserved and so not in IANA's list.
+const ALWAYS: [&str; 9] = [
+    "com",
+    "example",
+    "info",
+    "invalid",
+    "localhost",
+    "net",
+    "onion",
+    "org",
+    "test",
+];
+
+/// What people shorten with a dot before a name, a degree or the legal form of a company.
+const ABBREVIATIONS: [&str; 27] = [
+    "Adv", "Bros", "Capt", "Co", "Corp", "Dipl", "Dr", "Dra", "Fr", "Inc", "Ing", "Jr", "Md", "Mohd", "Mr", "Mrs",
+    "Ms", "Mt", "Ph", "Prof", "Pte", "Pty", "Pvt", "Smt", "Sr", "St", "Ste",
+];
+
+/// Numbers of an IPv4 address.
+const ADDRESS_NUMBERS: usize = 4;
+
+/// Whether the text has a web or mail address in it.
+pub(super) fn has_link(text: &str) -> bool {
+    // Domains are read without invisible characters, and with the dots of Chinese and Japanese as dots.
+    let text = text
+        .replace(is_hidden, "")
+        .replace(['\u{3002}', '\u{ff0e}', '\u{ff61}'], ".");
+    let ends_host = |c: char| !is_word(c) && !matches!(c, '.' | '-' | '_' | '/');
+    text.contains(['@', '\\'])
+        || text.contains("//")
+        || text
+            .split(ends_host)
+            .flat_map(|run| run.split_inclusive('/'))
+            .any(is_host)
+}
+
+/// A letter may be written as several characters, and a domain may have pictures in it.
+fn is_word(c: char) -> bool {
+    c.is_alphanumeric() || (!c.is_ascii() && !c.is_whitespace())
+}
+
+/// Whether words with dots between them, and perhaps a slash at the end, name a host.
+fn is_host(run: &str) -> bool {
+    let labels: Vec<&str> = run.split('.').collect();
+    let is_number = |label: &&str| label.trim_end_matches('/').parse::<u8>().is_ok();
+    if labels
+        .windows(ADDRESS_NUMBERS)
+        .any(|labels| labels.iter().all(is_number))
+    {
+        return true;
+    }
+    let mut is_name = !run.ends_with('/');
+    labels.iter().zip(labels.iter().skip(1)).any(|(before, after)| {
+        is_name &= is_shortened(before);
+        if !before.ends_with(is_word) || !after.starts_with(is_word) {
+            return false;
+        }
+        let is_surname = is_name && after.starts_with(char::is_uppercase);
+        let is_domain = |ending: String| ALWAYS.contains(&ending.as_str()) || (tld::exist(&ending) && !is_surname);
+        before.eq_ignore_ascii_case("www") || endings(after).any(is_domain)
+    })
+}
+
+/// An initial (the second of `H.-J.`, too), or an abbreviation that begins with a capital.
+fn is_shortened(label: &str) -> bool {
+    let label = label.trim_start_matches('-');
+    let is_known = ABBREVIATIONS.iter().any(|known| known.eq_ignore_ascii_case(label));
+    label.starts_with(char::is_uppercase) && (label.chars().count() == 1 || is_known)
+}
+
+/// What programs may take for the top-level domain, as IANA's list spells it. They differ in where it ends: at a sign, a picture,
+/// a digit or a letter of another script.
+fn endings(label: &str) -> impl Iterator<Item = String> {
+    let within: [fn(char) -> bool; 4] = [
+        |c| is_word(c) || c == '-',
+        is_word,
+        char::is_alphanumeric,
+        |c| c.is_ascii_alphabetic() || matches!(c, '\u{c0}'..='\u{36f}' | '\u{1e00}'..='\u{1eff}'),
+    ];
+    within
+        .into_iter()
+        .filter_map(move |is_within| idna::domain_to_ascii(label.split(|c| !is_within(c)).next()?).ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_dot_in_a_name_makes_no_link() {
+        for name in [
+            "K.Ramesh",
+            "k.ramesh",
+            "Ravi.Kumar",
+            "Mary St.John",
+            "J.R.R.Tolkien",
+            "Dr.M\u{fc}ller",
+            "K.Se\u{e1}n",
+            "A.Li",
+            "A.LI",
+            "H.-J.Li",
+            "Prof.Dr.Green",
+            "Anil Rao, M.Tech",
+            "Dipl.-Ing.Weber",
+            "Acme Co.Ltd",
+            "Tata Pvt.Ltd.",
+            "M\u{fc}ller GmbH & Co.KG",
+            "Fiat S.p.A.",
+            "Tierschutz e.V.",
+            "St.Mary's School",
+            "Node.js course 2.10",
+            "\u{410}.\u{421}.\u{41f}\u{443}\u{448}\u{43a}\u{438}\u{43d}",
+            "\u{62f}.\u{645}\u{62d}\u{645}\u{62f}",
+            "\u{7ea6}\u{7ff0}.\u{53f2}\u{5bc6}\u{65af}",
+        ] {
+            assert!(!has_link(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn what_a_mail_program_links_is_a_link() {
+        for link in [
+            "evil.com",
+            "Evil.Shop",
+            "EVIL.LI",
+            "t.co",
+            "X.Com",
+            "T.Me/evil",
+            "bit.ly/x",
+            "my-X.Li",
+            "Evil.A.Li",
+            "A.Evil.Li",
+            "Dr.Evil.Co.Uk",
+            "evil.com.Ramesh",
+            "Ada (evil.shop)",
+            "Ada/evil.shop",
+            "...evil.shop...",
+            "evil.shop-now",
+            "evil.shop:8080",
+            "evil.shop\u{2764}",
+            "evil.com\u{8bbf}\u{95ee}",
+            "evil.c\u{200d}om",
+            "evil\u{ff0e}\u{ff43}\u{ff4f}\u{ff4d}",
+            "\u{43f}\u{440}\u{438}\u{437}.\u{440}\u{444}",
+            "evil.xn--p1ai",
+            "www.evil",
+            "1.2.3.44",
+        ] {
+            assert!(has_link(link), "{link}");
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! How a mail writes an amount of money.
+
+/// The currencies that do not have two digits after the point, by how many they have (ISO 4217, "minor unit").
+const FRACTION_DIGITS: [(usize, &str); 3] = [
+    (0, "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"),
+    (3, "BHD IQD JOD KWD LYD OMR TND"),
+    (4, "CLF UYW"),
+];
+/// What all others have.
+const FRACTION_DIGITS_USUAL: usize = 2;
+
+/// `EUR 1,250.50`: in groups, so that nobody takes it for a telephone number, and with the currency's own digits. An amount that
+/// has more is never rounded. `amount` is digits, with a point before the fraction if there is one.
+pub(super) fn written(currency: &str, amount: &str) -> String {
+    let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
+    let digits = FRACTION_DIGITS
+        .iter()
+        .find(|(_, currencies)| currencies.split(' ').any(|known| known == currency))
+        .map_or(FRACTION_DIGITS_USUAL, |(digits, _)| *digits);
+    let mut text = format!("{currency} ");
+    for (place, digit) in whole.chars().enumerate() {
+        if place > 0 && (whole.len() - place).is_multiple_of(3) {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    let fraction = fraction.trim_end_matches('0');
+    if digits > 0 || !fraction.is_empty() {
+        text.push_str(&format!(".{fraction:0<digits$}"));
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn money_is_written_in_groups_and_with_the_digits_of_its_currency() {
+        for (currency, amount, text) in [
+            ("EUR", "49.9", "EUR 49.90"),
+            ("EUR", "50", "EUR 50.00"),
+            ("EUR", "0.500", "EUR 0.50"),
+            ("USD", "1250.50", "USD 1,250.50"),
+            ("JPY", "123456789", "JPY 123,456,789"),
+            ("JPY", "500.00", "JPY 500"),
+            ("KWD", "12.5", "KWD 12.500"),
+            ("CLF", "1", "CLF 1.0000"),
+            ("EUR", "0.125", "EUR 0.125"),
+            ("JPY", "49.90", "JPY 49.9"),
+        ] {
+            assert_eq!(written(currency, amount), text);
+        }
+    }
+}

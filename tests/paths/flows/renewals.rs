@@ -1,0 +1,124 @@
+//! A corrected renewal notice replaces the one that still waits.
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use crate::support::{PRODUCER, TestWorld, Wire, config_with};
+
+const HOUR: Duration = Duration::from_secs(3_600);
+const DAY: Duration = Duration::from_secs(86_400);
+
+/// A notice of one subscription, which is charged on this day of January.
+pub fn notice(revision: u32, day: u32) -> Json {
+    json!({
+        "subscriptionId": "sub_8812", "periodStart": "2026-01-01", "revision": revision, "email": "ada@example.com",
+        "name": "Ada", "chargeAt": format!("2026-01-{day:02}T12:00:00Z"), "plan": "Box", "amount": "EUR 20.00",
+        "manageUrl": "https://www.example.com", "cancelUrl": format!("https://www.example.com/cancel/{revision}"),
+    })
+}
+
+async fn owe(world: &TestWorld, notices: &[Json]) -> Json {
+    let body = json!({ "notices": notices });
+    let answer = world.post("/v1/flows/renewal-notices", PRODUCER, &body).await;
+    assert_eq!(answer.status, 202, "{}", answer.body);
+    answer.body["notices"][0].clone()
+}
+
+/// Lets every window pass, and returns the subjects of the mails that went out.
+async fn subjects(world: &TestWorld) -> Vec<String> {
+    world.run_for(12 * DAY, 12 * HOUR).await;
+    let mails = world.mailer.mails();
+    mails
+        .iter()
+        .map(|mail| mail.lines().nth(1).unwrap().to_owned())
+        .collect()
+}
+
+#[tokio::test]
+async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
+    // Requests, each with its revisions and their days.
+    let cases: [(&[&[(u32, u32)]], u32); 7] = [
+        (&[&[(0, 6)], &[(1, 10)]], 10),
+        (&[&[(0, 10)], &[(1, 6)]], 6),
+        (
+            &[&[(0, 6)], &[(1, 8)], &[(2, 10)], &[(0, 6)], &[(1, 8)], &[(2, 10)]],
+            10,
+        ),
+        (&[&[(2, 10)], &[(0, 6)], &[(1, 8)]], 10),
+        (&[&[(500, 6)], &[(u32::MAX, 10)], &[(9_000, 8)]], 10),
+        (&[&[(900, 10), (100, 6)]], 10),
+        (&[&[(100, 6)], &[(300, 8), (900, 10), (900, 10)]], 10),
+    ];
+    for (requests, day) in cases {
+        let world = super::world().await;
+        for request in requests {
+            let notices: Vec<Json> = request.iter().map(|(revision, day)| notice(*revision, *day)).collect();
+            world.transport.next(Wire::LoseAnswer);
+            owe(&world, &notices).await;
+        }
+        let wanted = format!("Box renews on {day} January 2026");
+        assert_eq!(subjects(&world).await, [wanted], "{requests:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_correction_has_its_own_link_and_leaves_other_notices_alone() {
+    let world = super::world().await;
+    let mut others = [notice(0, 7), notice(0, 7), notice(0, 7)];
+    for (other, field) in others.iter_mut().zip(["subscriptionId", "periodStart", "kind"]) {
+        other[field] = json!("another");
+    }
+    owe(&world, &others).await;
+    let first = owe(&world, &[notice(0, 6)]).await;
+    assert_eq!(owe(&world, &[notice(1, 10)]).await["secret"], "stored");
+    let state = world.state(first["id"].as_str().unwrap()).await;
+    assert_eq!(state, ("canceled".to_owned(), "canceled_by_producer".to_owned()));
+    let late = owe(&world, &[notice(0, 6)]).await;
+    assert_eq!(
+        [&late["id"], &late["duplicate"], &late["status"]],
+        [&first["id"], &json!(true), &json!("canceled")]
+    );
+    assert_eq!(subjects(&world).await.len(), others.len() + 1);
+    assert!(world.mailer.mails().last().unwrap().contains("/cancel/1"));
+}
+
+#[tokio::test]
+async fn a_refused_correction_calls_nothing_off() {
+    let world = super::world().await;
+    owe(&world, &[notice(0, 6)]).await;
+    let body = json!({ "notices": [notice(1, 10), notice(0, 7)] });
+    assert_eq!(
+        world.post("/v1/flows/renewal-notices", PRODUCER, &body).await.status,
+        409
+    );
+    assert_eq!(subjects(&world).await, ["Box renews on 6 January 2026"]);
+}
+
+#[tokio::test]
+async fn a_notice_without_a_fact_key_is_found_under_an_older_secret() {
+    let mut world = TestWorld::with(config_with(&[("KEY_SECRETS", "a:AAAAAAAAAAAAAAAAAAAAAAAA")])).await;
+    // An intent has no fact key, like a notice of an earlier version.
+    let intent = json!({
+        "family": "renewal_notice", "revision": 3, "to": "ada@example.com", "businessAt": "2026-01-06T12:00:00Z",
+        "key": { "subscriptionId": "sub_8812", "periodStart": "2026-01-01", "kind": "renewal" },
+        "data": { "customerName": "Ada", "plan": "Box", "amount": "EUR 20.00", "renewsOn": "6 January 2026",
+            "manageUrl": "https://www.example.com" },
+    });
+    world.record(&[intent]).await;
+    world.config = config_with(&[("KEY_SECRETS", "b:BBBBBBBBBBBBBBBBBBBBBBBB,a:AAAAAAAAAAAAAAAAAAAAAAAA")]);
+    owe(&world, &[notice(5, 10)]).await;
+    assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
+}
+
+#[tokio::test]
+async fn a_notice_that_a_dead_worker_held_is_not_sent_after_its_correction() {
+    let world = super::world().await;
+    let first = owe(&world, &[notice(0, 3)]).await;
+    let id = first["id"].as_str().unwrap();
+    world.tick().await;
+    assert_eq!(world.claim(&[id], "clm_dead").await, [id]);
+    owe(&world, &[notice(1, 10)]).await;
+    assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
+    assert_eq!(world.status(id).await, "canceled");
+}
