@@ -25,7 +25,7 @@ fn generate() -> Result<(), String> {
     }
     let root = PathBuf::from(variable("CARGO_MANIFEST_DIR")?);
     let out = PathBuf::from(variable("OUT_DIR")?);
-    let compiled = compile::compile(&|path| fs::read_to_string(root.join(path)).map_err(|error| error.to_string()))?;
+    let compiled = compile::compile(&|path| fs::read(root.join(path)).map_err(|error| error.to_string()))?;
     for (name, text) in [
         ("families.json", compiled.families),
         ("templates.json", compiled.templates),

@@ -4,16 +4,16 @@
 mod command;
 mod provider;
 
-use js_sys::Function;
+use js_sys::{Function, Uint8Array};
 use serde_json::json;
-use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast as _, JsValue};
 
 use crate::compile::compile;
 use crate::render::template::types_of;
 
-/// Compiles a project's `families.toml` and `templates/`. `read(path)` gives the text of a file below its folder, or nothing
-/// where there is none. Returns JSON: `families` and `templates`, which a Worker takes, and `types`, the members of the interface
+/// Compiles a project's `families.toml` and `templates/`. `read(path)` gives the bytes of a file below its folder, or a text
+/// that says why not. Returns JSON: `families` and `templates`, which a Worker takes, and `types`, the members of the interface
 /// `Families`.
 ///
 /// # Errors
@@ -21,12 +21,12 @@ use crate::render::template::types_of;
 #[wasm_bindgen(js_name = compileProject)]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn compile_project(read: &Function) -> Result<String, JsValue> {
-    let text = |path: &str| {
-        let text = read.call1(&JsValue::NULL, &path.into()).ok();
-        text.and_then(|text| text.as_string())
-            .ok_or_else(|| format!("{path}: there is no such file"))
+    let bytes = |path: &str| {
+        let answer = read.call1(&JsValue::NULL, &path.into()).unwrap_or_default();
+        let bytes = answer.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
+        bytes.ok_or_else(|| answer.as_string().unwrap_or_default())
     };
-    let compiled = compile(&text)?;
+    let compiled = compile(&bytes)?;
     let types = types_of(&compiled.families, &compiled.templates)?;
     let part = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap_or_default();
     Ok(json!({

@@ -1,6 +1,7 @@
 //! Turns `families.toml` and `templates/` into what a Worker reads when it starts, so that a mistake in either is told before
 //! anything is deployed. The build script includes this folder; nothing of it is in the Worker.
 
+mod encoding;
 pub(crate) mod families;
 pub(crate) mod templates;
 
@@ -25,12 +26,16 @@ pub(crate) struct Compiled {
     pub(crate) templates: String,
 }
 
-/// Compiles a project. `read` gives a file by its path below the project's folder.
+/// Gives the bytes of a file by its path below the project's folder, or says why not.
+type Read<'a> = &'a dyn Fn(&str) -> Result<Vec<u8>, String>;
+
+/// Compiles a project.
 ///
 /// # Errors
 /// A text for the person who edits the files: which one, where in it, and what is wrong.
-pub(crate) fn compile(read: &dyn Fn(&str) -> Result<String, String>) -> Result<Compiled, String> {
-    let families = families::read(&as_edited(FILE, &read(FILE)?)?)?;
+pub(crate) fn compile(read: Read<'_>) -> Result<Compiled, String> {
+    let saved = read(FILE).map_err(|error| format!("{FILE} {CANNOT_BE_READ}: {error}"))?;
+    let families = families::read(&as_edited(FILE, &encoding::decode(FILE, &saved)?)?)?;
     let used: BTreeSet<&str> = families
         .iter()
         .filter_map(|(_, family)| family.template.as_deref())
@@ -90,26 +95,24 @@ fn family((name, family): &(String, FileFamily)) -> Json {
 /// Words of the message about a file that is not there.
 const CANNOT_BE_READ: &str = "cannot be read";
 
-/// A file of `templates/`, as it is saved.
-fn template_bytes(read: &dyn Fn(&str) -> Result<String, String>, name: &str) -> Result<String, String> {
-    read(&format!("templates/{name}")).map_err(|error| format!("templates/{name} {CANNOT_BE_READ}: {error}"))
+/// A file of `templates/`, as it is saved: with its line ends and the mark of its byte order.
+fn template_saved(read: Read<'_>, name: &str) -> Result<String, String> {
+    let path = format!("templates/{name}");
+    let bytes = read(&path).map_err(|error| format!("{path} {CANNOT_BE_READ}: {error}"))?;
+    encoding::decode(&path, &bytes)
 }
 
 /// The same as its editor shows it.
-fn template_text(read: &dyn Fn(&str) -> Result<String, String>, name: &str) -> Result<String, String> {
-    as_edited(&format!("templates/{name}"), &template_bytes(read, name)?)
+fn template_text(read: Read<'_>, name: &str) -> Result<String, String> {
+    as_edited(&format!("templates/{name}"), &template_saved(read, name)?)
 }
 
 /// One template with its version.
-fn template(
-    read: &dyn Fn(&str) -> Result<String, String>,
-    name: &str,
-    layouts: &[templates::Layout],
-) -> Result<Json, String> {
+fn template(read: Read<'_>, name: &str, layouts: &[templates::Layout]) -> Result<Json, String> {
     let mut hash = Sha256::new();
     let own = TEMPLATE_FILES.iter().map(|file| format!("{name}/{file}"));
     for path in own.chain(LAYOUTS.map(str::to_owned)) {
-        let bytes = template_bytes(read, &path)?;
+        let bytes = template_saved(read, &path)?;
         // Name and length go in too, so that text moved from one file to another is another version.
         hash.update(format!("{path}\n{}\n", bytes.len()));
         hash.update(&bytes);
@@ -176,7 +179,7 @@ mod tests {
         compile(&|path| {
             files
                 .get(path)
-                .map(|text| (*text).to_owned())
+                .map(|text| text.as_bytes().to_vec())
                 .ok_or_else(|| "no such file".to_owned())
         })
     }
@@ -229,7 +232,7 @@ mod tests {
                 Some("a\nb\u{7}"),
                 "templates/tea/body.html: line 2 has a control character, which nobody sees: remove it",
             ),
-            (FILE, None, "no such file"),
+            (FILE, None, "families.toml cannot be read: no such file"),
         ] {
             assert_eq!(project(&[(path, text)]).err().as_deref(), Some(said));
         }

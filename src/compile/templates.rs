@@ -16,7 +16,12 @@ use minijinja::{
 use serde_json::{Value as Json, json};
 
 /// What a template may print a value through, with its name in the nodes.
-const FILTERS: [(&str, &str); 3] = [("link", "Link"), ("paragraph", "Paragraph"), ("refuse", "Refuse")];
+const FILTERS: [(&str, &str); 4] = [
+    ("isolate", "Isolate"),
+    ("link", "Link"),
+    ("paragraph", "Paragraph"),
+    ("refuse", "Refuse"),
+];
 
 /// Names that mean something else in Jinja than a value of the data.
 const RESERVED_NAMES: [&str; 3] = ["self", "super", "loop"];
@@ -250,9 +255,10 @@ impl<'a> Compiler<'a> {
                     ..,
                 ],
             ) => self.refuse(line, "a filter takes nothing in brackets"),
-            (Some(_), None, []) | (None, ..) => {
-                self.refuse(line, "the filters are link, paragraph and refuse, one at a time")
-            }
+            (Some(_), None, []) | (None, ..) => self.refuse(
+                line,
+                "the filters are link, paragraph and refuse, one at a time, or isolate",
+            ),
         }
     }
 

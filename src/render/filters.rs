@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 use url::Url;
 
+use crate::mail::message::invisible::{is_direction_control, is_direction_mark, is_right_to_left};
 use crate::render::template::RenderError;
 
 /// Longest link in a template's data, in bytes: what every browser and mail program takes.
@@ -20,6 +21,8 @@ pub(crate) enum Filter {
     Link,
     /// Text that a person typed, with its line breaks. In HTML it is escaped and each break becomes `<br>`.
     Paragraph,
+    /// As `Plain`, and [`isolated`] from the words around it.
+    Isolate,
     /// A value that the template has no words for.
     Refuse,
 }
@@ -46,10 +49,27 @@ pub(crate) fn print(filter: Filter, value: Option<&Json>, html: bool) -> Result<
             Some(_) | None => number.to_string(),
         }
         .into()),
+        (Filter::Isolate, _) => print(Filter::Plain, Some(value), html),
         (Filter::Link, Json::String(url)) => link(url, html),
         (Filter::Paragraph, Json::String(text)) if html => Ok(paragraph(text).into()),
         (Filter::Paragraph, Json::String(text)) => Ok(text.replace("\r\n", "\n").into()),
         (Filter::Plain | Filter::Link | Filter::Paragraph | Filter::Refuse, _) => Err(RenderError::DataInvalid),
+    }
+}
+
+/// Text that cannot reorder the words around it, and runs in its own direction. Text that runs from left to right stays as it is.
+///
+/// With `markup` it is an element, since not every mail program knows Unicode's isolates; and no `<bdi>`, which fewer know than `dir`.
+pub(crate) fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, str> {
+    if !text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c)) {
+        return text;
+    }
+    // One of its own could close ours.
+    let text = text.replace(is_direction_control, "");
+    if markup() {
+        format!("<span dir=\"auto\">{text}</span>").into()
+    } else {
+        format!("\u{2068}{text}\u{2069}").into()
     }
 }
 

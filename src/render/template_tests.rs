@@ -245,6 +245,42 @@ fn markup_in_data_is_text() {
 }
 
 #[test]
+fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
+    let word = "\u{5d3}\u{5df}!";
+    for (name, needed, optional) in samples() {
+        let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));
+        for (field, value) in data.as_object_mut().unwrap() {
+            if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
+                // With an override, and a control that would close an isolate.
+                *value = json!(format!("\u{2069}\u{202e}{word}"));
+            }
+        }
+        let letter = render(name, &data).unwrap();
+        let (head, body) = letter.html.split_once("</title>").unwrap();
+        let (plain, element) = (
+            format!("\u{2068}{word}\u{2069}"),
+            format!("<span dir=\"auto\">{word}</span>"),
+        );
+        for (part, apart) in [
+            (&*letter.subject, &plain),
+            (&letter.text, &plain),
+            (head, &plain),
+            (body, &element),
+        ] {
+            assert_eq!(
+                part.matches(word).count(),
+                part.matches(apart).count(),
+                "{name}: {part}"
+            );
+        }
+        assert!(body.contains(&element), "{name}");
+    }
+    let letter = invitation(json!({"note": word})).unwrap();
+    let (before, _) = letter.html.split_once(word).unwrap();
+    assert!(before.rsplit('<').next().unwrap().contains("dir=\"auto\""), "{before}");
+}
+
+#[test]
 fn data_is_never_read_as_a_template() {
     let letter = invitation(json!({"programme": "{{ company }}{% if %}"})).unwrap();
     assert_eq!(letter.subject, "Grace Hopper invites you to {{ company }}{% if %}");

@@ -183,7 +183,11 @@ impl<'a> Writer<'a> {
                     if self.form == Form::Subject && text.contains(breaks_line) {
                         return Err(self.misfit(path, RenderError::SubjectInvalid));
                     }
-                    self.write(&text)?;
+                    if *filter == Filter::Isolate {
+                        self.write(&filters::isolated(text, || self.takes_elements()))?;
+                    } else {
+                        self.write(&text)?;
+                    }
                 }
                 Node::If { when, then, otherwise } => {
                     let way = if self.holds(when)? { then } else { otherwise };
@@ -230,6 +234,16 @@ impl<'a> Writer<'a> {
             self.loops.pop();
         }
         Ok(())
+    }
+
+    /// Whether an element may stand here: in HTML, but not within a tag, nor in the title, which a layout may share with a heading.
+    fn takes_elements(&self) -> bool {
+        let is_title = |tag: &str| {
+            tag.get(.."title".len())
+                .is_some_and(|name| name.eq_ignore_ascii_case("title"))
+        };
+        let is_closed = |(_, tag): (&str, &str)| tag.contains('>') && !is_title(tag);
+        self.form == Form::Html && self.text.rsplit_once('<').is_none_or(is_closed)
     }
 
     /// Stops at the limit instead of growing past it.

@@ -87,6 +87,8 @@ fn engine() -> Environment<'static> {
     });
     engine.add_filter("link", filter(Filter::Link));
     engine.add_filter("paragraph", filter(Filter::Paragraph));
+    // No sample runs from right to left.
+    engine.add_filter("isolate", |value: &Value| printable(value).map(|()| value.clone()));
     engine.add_filter("refuse", |_: &Value| -> Result<Value, Error> { Err(refused()) });
     engine.set_syntax(templates::syntax().unwrap());
     for (name, source) in FILES {

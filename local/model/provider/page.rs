@@ -16,6 +16,7 @@ use super::mail::Tag;
 use super::model::Model;
 use super::shared::Shared;
 use crate::mail::time::Millis;
+use crate::render::filters::isolated;
 
 /// Mails on one page.
 const PAGE_MAILS: usize = 50;
@@ -39,7 +40,7 @@ struct Line<'a> {
     at: String,
     day: String,
     time: String,
-    from: &'a str,
+    from: String,
     to: String,
     subject: &'a str,
     tags: &'a [Tag],
@@ -54,13 +55,22 @@ impl<'a> Line<'a> {
             at: sent.accepted_at.to_string(),
             day,
             time,
-            from: &sent.mail.from,
-            to: sent.mail.to.join(", "),
+            from: mailboxes(core::slice::from_ref(&sent.mail.from)),
+            to: mailboxes(&sent.mail.to),
             subject: &sent.mail.subject,
             tags: &sent.mail.tags,
             event: &sent.last_event,
         }
     }
+}
+
+/// A list of mailboxes in which no name reorders the address behind it.
+fn mailboxes(list: &[String]) -> String {
+    let shown = list.iter().map(|mailbox| match mailbox.rsplit_once(" <") {
+        Some((name, address)) => format!("{} <{address}", isolated(name.into(), || false)),
+        None => mailbox.clone(),
+    });
+    shown.collect::<Vec<_>>().join(", ")
 }
 
 #[derive(Deserialize)]
@@ -119,9 +129,9 @@ fn mail_view(sent: &Sent) -> Value {
     let mail = &sent.mail;
     context! {
         line => Serde(Line::of(sent)),
-        cc => mail.cc.join(", "),
-        bcc => mail.bcc.join(", "),
-        reply_to => mail.reply_to.join(", "),
+        cc => mailboxes(&mail.cc),
+        bcc => mailboxes(&mail.bcc),
+        reply_to => mailboxes(&mail.reply_to),
         key => sent.idempotency_key.clone(),
         sha256 => sent.body_sha256.clone(),
         scheduled_at => mail.scheduled_at.clone(),

@@ -1,0 +1,113 @@
+//! The text of a file that a person saved. Where its encoding would be a guess, the file is refused: a wrong guess would go out
+//! in every mail.
+
+const CURE: &str = "save it as UTF-8";
+
+/// Reads UTF-8, and UTF-16 that begins with the mark of its byte order.
+///
+/// # Errors
+/// A text that names the file, its encoding and what to do.
+pub(super) fn decode(path: &str, bytes: &[u8]) -> Result<String, String> {
+    let text = match bytes {
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => Err("this file has the encoding UTF-32".to_owned()),
+        [0xff, 0xfe, ..] => utf16(bytes, u16::from_le_bytes),
+        [0xfe, 0xff, ..] => utf16(bytes, u16::from_be_bytes),
+        _ if looks_like_utf16(bytes) => {
+            Err("this file seems to have the encoding UTF-16, without a byte order mark at its start".to_owned())
+        }
+        _ => utf8(path, bytes),
+    };
+    text.map_err(|cause| format!("{path}: {cause}: {CURE}"))
+}
+
+fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
+    let (pairs, rest) = bytes.as_chunks();
+    let text: Option<String> = char::decode_utf16(pairs.iter().copied().map(unit))
+        .map(Result::ok)
+        .collect();
+    text.filter(|_| rest.is_empty())
+        .ok_or_else(|| "this file begins in the encoding UTF-16, and not all of it is".to_owned())
+}
+
+/// In UTF-16 every second byte of Latin, Greek, Cyrillic, Hebrew or Arabic text is below that of a tab, and no text file has those.
+fn looks_like_utf16(bytes: &[u8]) -> bool {
+    bytes.windows(3).any(|three| matches!(three, [0..=8, 9..=255, 0..=8]))
+}
+
+/// Bytes of another encoding do no harm in a comment, which is in no mail.
+fn utf8(path: &str, bytes: &[u8]) -> Result<String, String> {
+    let mut text = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        text.push_str(chunk.valid());
+        if chunk.invalid().is_empty() {
+            continue;
+        }
+        text.push(char::REPLACEMENT_CHARACTER);
+        let is_comment = if path == super::FILE {
+            text.rfind('#') > text.rfind(['\n', '\r'])
+        } else {
+            text.rfind("{#") > text.rfind("#}")
+        };
+        if !is_comment {
+            return Err(format!(
+                "line {} is not in the encoding UTF-8, but in another such as Windows-1252 (\"ANSI\") or UTF-16",
+                text.lines().count()
+            ));
+        }
+    }
+    Ok(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const TEXT: &str = "Gr\u{fc}\u{df}e \u{20ac} \u{1f375}\r\n";
+
+    fn in_utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+        text.encode_utf16().flat_map(bytes).collect()
+    }
+
+    #[test]
+    fn a_file_that_names_its_encoding_is_read() {
+        let marked = format!("\u{feff}{TEXT}");
+        for bytes in [
+            marked.clone().into_bytes(),
+            in_utf16(&marked, u16::to_le_bytes),
+            in_utf16(&marked, u16::to_be_bytes),
+        ] {
+            assert_eq!(decode("a", &bytes).as_ref(), Ok(&marked));
+        }
+    }
+
+    #[test]
+    fn any_other_is_refused_with_cause_and_cure() {
+        for (bytes, cause) in [
+            (b"Hello\r\nGr\xfc\xdfe".to_vec(), "line 2 is not in the encoding UTF-8"),
+            (b"{# a #}\n\x80 5".to_vec(), "line 2 is not in the encoding UTF-8"),
+            (b"<p style=\"color:#fff\">\x93".to_vec(), "Windows-1252"),
+            (in_utf16(TEXT, u16::to_le_bytes), "UTF-16, without"),
+            (in_utf16("Hi", u16::to_be_bytes), "UTF-16, without"),
+            (in_utf16("\u{41f}\u{440}\u{438}", u16::to_le_bytes), "UTF-16, without"),
+            (
+                [b"Hello\n".to_vec(), in_utf16("more", u16::to_le_bytes)].concat(),
+                "UTF-16, without",
+            ),
+            (b"\xff\xfeH\0i".to_vec(), "not all of it"),
+            (b"\xff\xfe\0\0H\0\0\0".to_vec(), "UTF-32"),
+        ] {
+            let said = decode("a", &bytes).unwrap_err();
+            assert!(
+                said.starts_with("a: ") && said.contains(cause) && said.ends_with(CURE),
+                "{said}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_comment_may_have_another_encoding() {
+        assert_eq!(decode("a", b"{# \xa9 #}Hi").unwrap(), "{# \u{fffd} #}Hi");
+        assert!(decode(super::super::FILE, b"# Gr\xfc\xdfe\na = 1").is_ok());
+        assert!(decode(super::super::FILE, b"# Hi\na = '\xfc'").is_err());
+    }
+}
