@@ -94,7 +94,7 @@ fn reasons(errors: &[Value]) -> String {
     for error in errors {
         let said = |name: &str| error.get(name).and_then(Value::as_str).unwrap_or_default();
         let field = said("path").trim_start_matches('/');
-        list.raw("<li><b>")
+        list.raw("<li><b dir=\"auto\">")
             .text(field)
             .raw("</b>: ")
             .text(said("detail"))

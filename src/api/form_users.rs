@@ -30,30 +30,34 @@ pub(crate) async fn look_at<W: World>(
         return Some(refusal.with_header("retry-after", ROOM_SECONDS));
     }
     let secret = config.forms.turnstile_secret.as_deref()?;
-    let not_shown = || {
-        Response::problem(
+    let passed = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
+        None => Some(false),
+        Some(token) => {
+            // Turnstile takes a token again under the key of its first check. A new token is another check, with a key of its own.
+            let key = uuid_of(&format!("{form} {token}"));
+            let proof = Proof {
+                url: &config.forms.turnstile_url,
+                secret,
+                token: &token,
+                visitor,
+                key: &key,
+            };
+            world.gate().is_person(proof).await
+        }
+    };
+    let passed = match passed {
+        // A token lives for five minutes, and then the widget empties its field. Whoever repeats a form that is recorded, because
+        // the answer was lost, needs none: it records nothing.
+        Some(false) => is_recorded(world.database(), form).await.ok(),
+        Some(true) | None => passed,
+    };
+    match passed {
+        Some(true) => None,
+        Some(false) => Some(Response::problem(
             403,
             "person_not_shown",
             "Let the person pass the check again, then send the form.",
-        )
-    };
-    let Some(token) = token.filter(|token| token.len() <= TOKEN_BYTES_MAX) else {
-        return Some(not_shown());
-    };
-    let key = uuid_of(form);
-    let proof = Proof {
-        url: &config.forms.turnstile_url,
-        secret,
-        token: &token,
-        visitor,
-        key: &key,
-    };
-    match world.gate().is_person(proof).await {
-        Some(true) => None,
-        // A token lives for five minutes. Whoever repeats a form that is recorded, because the answer was lost, needs none:
-        // it records nothing.
-        Some(false) if is_recorded(world.database(), form).await == Ok(true) => None,
-        Some(false) => Some(not_shown()),
+        )),
         None => {
             world.log().note(Level::Warn, "visitor_check_failed", &[]);
             let refusal = Response::problem(503, "check_unavailable", "Nothing was written. Send the form again.");

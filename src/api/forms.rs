@@ -29,6 +29,8 @@ const REDIRECT: &str = "redirectTo";
 const CHARSET: &str = "_charset_";
 /// The widget's token: as the widget names it in a form, and as JSON does.
 const TOKEN_NAMES: [&str; 2] = ["cf-turnstile-response", "turnstileToken"];
+/// What the way back to a page says in its address.
+const ANSWERS: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a page may remember that it may send forms, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
 /// The endpoints that pages of other origins may use.
@@ -267,7 +269,14 @@ impl Form {
 fn back_to(url: &str, said: &[(&str, &str)]) -> Response {
     // A place on the page stays at the end of its address.
     let (page, place) = url.find('#').map_or((url, ""), |at| url.split_at(at));
-    let mut location = page.to_owned();
+    // A page that names its own address still has our answer to the try before in it.
+    let (path, query) = page.split_once('?').unwrap_or((page, ""));
+    let is_answer = |pair: &str| pair.split_once('=').is_some_and(|(name, _)| ANSWERS.contains(&name));
+    let mut location = path.to_owned();
+    for pair in query.split('&').filter(|pair| !pair.is_empty() && !is_answer(pair)) {
+        location.push(if location.contains('?') { '&' } else { '?' });
+        location.push_str(pair);
+    }
     for (name, value) in said.iter().filter(|(_, value)| !value.is_empty()) {
         location.push(if location.contains('?') { '&' } else { '?' });
         location.push_str(name);
@@ -327,6 +336,17 @@ mod tests {
                 &[("problem", "form_invalid"), ("fields", "email a&b")]
             ),
             "https://a.example/?a=b&problem=form_invalid&fields=email+a%26b"
+        );
+        assert_eq!(
+            location(
+                "https://a.example/?problem=form_invalid&a=b&fields=email#c",
+                &[("submitted", "x-1")]
+            ),
+            "https://a.example/?a=b&submitted=x-1#c"
+        );
+        assert_eq!(
+            location("https://a.example/?submitted=x-1", &[("problem", "too_many_forms")]),
+            "https://a.example/?problem=too_many_forms"
         );
     }
 }

@@ -58,6 +58,17 @@ for (const script of [true, false]) {
     await pages.settledWith(`corrected-${who}@demo.example`, 1);
   });
 
+  test(`${how}, a form whose hidden field the browser filled in goes through the second time`, async () => {
+    const page = await pages.visit('/demo', { script });
+    await fillDemo(page, `filled-${who}@demo.example`);
+    await page.locator('input[name=leaveEmpty]').evaluate((field) => (field.value = 'Ada'));
+    await send(page).click();
+    await page.getByRole('alert').filter({ hasText: 'It is empty again' }).waitFor();
+    await send(page).click();
+    await thanks(page);
+    await pages.settledWith(`filled-${who}@demo.example`, 1);
+  });
+
   test(`${how}, a form that was sent is not taken for another one`, async () => {
     const page = await pages.visit('/demo', { script });
     const id = await formId(page);

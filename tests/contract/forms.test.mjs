@@ -150,7 +150,10 @@ describe('public forms', () => {
     const turnstile = createServer(async (question, answer) => {
       asked.push(JSON.parse(Buffer.concat(await question.toArray())));
       if (silent) return answer.destroy();
-      answer.setHeader('content-type', 'application/json').end(JSON.stringify({ success: asked.at(-1).response === 'person' }));
+      // A token is good once, or again under the key of its first check; and a key belongs to one token.
+      const { response, idempotency_key: key } = asked.at(-1);
+      const fits = asked.every((other) => (other.response === response) === (other.idempotency_key === key));
+      answer.setHeader('content-type', 'application/json').end(JSON.stringify({ success: response.startsWith('person') && fits }));
     });
     before(() => new Promise((listening) => turnstile.listen(0, '127.0.0.1', listening).unref()));
     withSettings(() => ({ TURNSTILE_SECRET: 'a secret', TURNSTILE_URL: `http://127.0.0.1:${turnstile.address().port}/siteverify` }));
@@ -171,9 +174,19 @@ describe('public forms', () => {
       const late = await send({ ...fields, turnstileToken: 'expired since' });
       assert.deepEqual([late.status, late.body.duplicate], [202, true], 'what is recorded needs no check');
       assert.deepEqual([first.secret, first.idempotency_key], ['a secret', second.idempotency_key], 'the same form is checked under the same key');
-      const plain = new URLSearchParams({ ...form(), 'cf-turnstile-response': 'person', redirectTo: BACK });
+      const plain = new URLSearchParams({ ...form(), 'cf-turnstile-response': 'person 2', redirectTo: BACK });
       assert.equal((await send(plain)).status, 303);
       assert.equal((await app('/v1/flows/demo-requests', form())).status, 202, 'the app looks at its visitors itself');
+    });
+
+    test('a refused form is corrected and sent again, with its token or a new one', async () => {
+      for (const [first, second] of [['person 3', 'person 3'], ['person 4', 'person 5']]) {
+        const fields = form();
+        assert.deepEqual(refusal(await send({ ...fields, email: 'nobody', turnstileToken: first })), [422, 'form_invalid']);
+        assert.deepEqual((await send({ ...fields, turnstileToken: second })).body, { id: fields.id, duplicate: false });
+        assert.deepEqual((await send({ ...fields, turnstileToken: '' })).body, { id: fields.id, duplicate: true }, 'the widget has emptied its field');
+        assert.deepEqual(refusal(await send(form(undefined, { turnstileToken: second }))), [403, 'person_not_shown'], 'a token serves one form');
+      }
     });
   });
 });

@@ -14,7 +14,7 @@ type MailFormProps = {
   refused?: Refused;
   labels: Labels;
   /** On the button. */
-  send: string;
+  send: ReactNode;
   children: ReactNode;
 };
 
@@ -26,6 +26,11 @@ export function MailForm({ id, refused, labels, send, children }: MailFormProps)
   const name = useId();
   const navigation = useNavigation();
   const underWay = useRef(false);
+  const trap = useRef<HTMLInputElement>(null);
+  // With the script the fields stay as they are after a refusal, and nobody can empty one that they do not see.
+  useEffect(() => {
+    if (refused && trap.current) trap.current.value = '';
+  }, [refused]);
   const [mine, setMine] = useState(false);
   const sending = mine && navigation.state !== 'idle';
   useEffect(() => {
@@ -52,7 +57,7 @@ export function MailForm({ id, refused, labels, send, children }: MailFormProps)
         {id && <input type="hidden" name="id" value={refused?.words.id ?? id} autoComplete="off" />}
         {id && (
           <div hidden>
-            <input name="leaveEmpty" tabIndex={-1} autoComplete="off" />
+            <input name="leaveEmpty" ref={trap} tabIndex={-1} autoComplete="off" />
           </div>
         )}
         {children}
@@ -139,9 +144,9 @@ export function Field({ name, hint, optional, type = 'text', autoComplete, rows,
           ))}
         </select>
       ) : rows ? (
-        <textarea {...field} rows={rows} />
+        <textarea {...field} dir="auto" rows={rows} />
       ) : (
-        <input {...field} type={type} autoComplete={autoComplete} />
+        <input {...field} type={type} dir={type === 'text' ? 'auto' : 'ltr'} autoComplete={autoComplete} />
       )}
     </div>
   );

@@ -89,15 +89,17 @@ export default function Applications({ loaderData, actionData: refused }: Route.
       <div role="status">
         {told && (
           <Notice about={`${told.id} ${told.decision}`}>
-            {told.known
-              ? `This had been decided before, and ${told.name} had been told. No second mail goes out.`
-              : `Decided. ${told.name} is told by mail.`}
+            {told.known ? 'This had been decided before, and ' : 'Decided. '}
+            <bdi>{told.name}</bdi>
+            {told.known ? ' had been told. No second mail goes out.' : ' is told by mail.'}
           </Notice>
         )}
       </div>
       {apart && (
         <section aria-labelledby="apart">
-          <h2 id="apart">{apart.words.name}</h2>
+          <h2 id="apart">
+            <bdi>{apart.words.name}</bdi>
+          </h2>
           <DecisionForm application={apart.words.application ?? ''} name={apart.words.name ?? ''} replaces={apart.words.replaces} refused={apart} />
         </section>
       )}
@@ -129,11 +131,13 @@ function Application({ application: { id, name, email, programme, message, recei
   const untold = mail !== null && reachedNobody(mail);
   return (
     <li>
-      <h2>{name}</h2>
+      <h2>
+        <bdi>{name}</bdi>
+      </h2>
       <p className="aside">
-        {programme}, {receivedAt}, <a href={`mailto:${email.split('@').map(encodeURIComponent).join('@')}`}>{email}</a>
+        <bdi>{programme}</bdi>, {receivedAt}, <a href={`mailto:${email.split('@').map(encodeURIComponent).join('@')}`}>{email}</a>
       </p>
-      {message && <blockquote>{message}</blockquote>}
+      {message && <blockquote dir="auto">{message}</blockquote>}
       {decision && (
         <p>
           <strong>{decisions[decision]}</strong>, {decidedAt}. {mail && <Standing mail={mail} />}
@@ -159,7 +163,7 @@ type DecisionFormProps = {
 
 function DecisionForm({ application, name, stands, replaces, refused }: DecisionFormProps) {
   return (
-    <MailForm labels={labels} refused={refused} send={`Decide and tell ${name}`}>
+    <MailForm labels={labels} refused={refused} send={<>Decide and tell <bdi>{name}</bdi></>}>
       <input type="hidden" name="application" value={application} />
       {/* For the page that shows the form again without its application. */}
       <input type="hidden" name="name" value={name} />

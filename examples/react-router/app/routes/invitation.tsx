@@ -20,9 +20,9 @@ export default function Invitation({ loaderData: { name, programme, inviterName 
   return (
     <>
       <title>{`Invitation to ${programme}`}</title>
-      <h1>{name ? `${name}, you are invited` : 'You are invited'}</h1>
+      <h1>{name ? <><bdi>{name}</bdi>, you are invited</> : 'You are invited'}</h1>
       <p>
-        {inviterName} invites you to <strong>{programme}</strong>.
+        <bdi>{inviterName}</bdi> invites you to <strong dir="auto">{programme}</strong>.
       </p>
       <p>
         <Link className="button" to={`/apply?${new URLSearchParams({ programme })}`}>

@@ -111,11 +111,11 @@ export default function Invitations({ loaderData, actionData: answer }: Route.Co
           {invitations?.map(({ email, name, inviterName, at, mail }) => (
             <li key={mail.id}>
               <span className="who">
-                {name && <strong>{name} </strong>}
+                {name && <strong><bdi>{name}</bdi> </strong>}
                 {email}
               </span>
               <span className="aside">
-                by {inviterName}, {at}
+                by <bdi>{inviterName}</bdi>, {at}
               </span>
               <Standing mail={now(mail)} />
             </li>
@@ -142,7 +142,9 @@ function Results({ results }: { results: Result[] }) {
       <ul className="rows">
         {results.map(({ line, result, problem }, index) => (
           <li key={index}>
-            <span className="who">{line}</span>
+            <span className="who">
+              <bdi>{line}</bdi>
+            </span>
             <span className={problem ? 'problem' : ''}>{problem ?? WORDS[result]}</span>
           </li>
         ))}
