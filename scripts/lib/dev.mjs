@@ -1,12 +1,15 @@
 // The whole of Sealpost on this machine, until Ctrl-C.
 import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { exchange } from './http.mjs';
 import { ensureFreePort } from './part.mjs';
-import { stackHome } from './paths.mjs';
+import { nodeModule, project, stackHome } from './paths.mjs';
 import { watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets } from './secrets.mjs';
-import { readSettings, workerVariables } from './settings.mjs';
+import { projectVariables, readSettings } from './settings.mjs';
 import { connectWebhook, migrate, startDatabase, startProvider, startWorker } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
@@ -17,6 +20,9 @@ import { printWelcome } from './welcome.mjs';
  * each change of a template: what was in a queue then should not wait for the ten minutes that suit a queue that loses nothing.
  */
 const ENQUEUED_PATIENCE_MS = 5_000;
+
+/** How long the Worker may take to say how it is. */
+const HEALTH_MS = 15_000;
 
 /** Runs it. `build` brings the Worker up to date; `example` is an app that runs beside it, as `app.mjs` has it. */
 export async function runStack({ build, example }) {
@@ -42,20 +48,22 @@ export async function runStack({ build, example }) {
     await build();
     const withoutApp = await example?.prepareApp(settings.appPort);
     const secrets = loadSecrets(stackHome);
+    const variables = { ...projectVariables(settings, secrets, await projectVars()), ENQUEUED_PATIENCE_MS };
     const home = stackHome;
     await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
     sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
     sayPart('database', await migrate(settings.databaseUrl));
     await up(() => startProvider({ home, port: settings.providerPort }));
     sayPart('provider', `${settings.providerUrl} (inbox: ${settings.inboxUrl})`);
-    await up(() => startWorker({ home, port: settings.workerPort, variables: { ...workerVariables(settings, secrets), ENQUEUED_PATIENCE_MS } }));
+    await up(() => startWorker({ home, port: settings.workerPort, variables }));
+    await refuseWrongSetting(settings.workerUrl);
     sayPart('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
     await connectWebhook(settings.providerUrl, { url: settings.receiptsUrl, secret: secrets.webhookSecret, auto: true });
     sayPart('provider', 'tells the Worker what became of every mail');
     ticker = startTicker(settings.workerUrl, settings.tickMs);
     sayPart('ticker', `fires the schedule every ${seconds(settings.tickMs)}`);
 
-    unwatch = watchProject();
+    unwatch = await watchProject();
 
     // The app is an example beside the stack. Nobody waits for it, and the others outlive it.
     const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort, workerUrl: settings.workerUrl, producerToken: secrets.producerToken });
@@ -79,12 +87,28 @@ export async function runStack({ build, example }) {
     // Whatever ends from here on was asked to.
     stop.asked = true;
     ticker?.stop();
-    unwatch?.();
+    await unwatch?.();
     // The Worker and the app first: they must not see the database go.
     for (const part of parts.reverse()) await part.stop();
     forgetStack(stackHome);
   }
   say('\nended; nothing is left running');
+}
+
+/** `[vars]` of wrangler.toml, as wrangler reads them. */
+async function projectVars() {
+  const { unstable_readConfig: read } = await import(pathToFileURL(nodeModule('wrangler', 'wrangler-dist', 'cli.js')).href);
+  try {
+    return read({ config: join(project, 'wrangler.toml'), env: '' }, { hideWarnings: true }).vars;
+  } catch (error) {
+    throw new Failure(`wrangler.toml${error.location ? `: line ${error.location.line}` : ''}: ${error.message}`);
+  }
+}
+
+/** With a wrong setting the Worker would answer 503 to everything. */
+async function refuseWrongSetting(workerUrl) {
+  const { code, detail } = JSON.parse((await exchange(`${workerUrl}/health`, { timeoutMs: HEALTH_MS })).text);
+  if (code?.startsWith('setting')) throw new Failure(`wrangler.toml: ${detail}`);
 }
 
 /** Says when the example app is there, and when it is gone before it was asked to go. */

@@ -1,8 +1,8 @@
 // The project of this folder: families.toml and templates/, compiled to the module that the Worker reads when it starts. No Rust
 // is needed for it: the compiler is Wasm.
-import { existsSync, mkdirSync, readFileSync, watch, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { buildDir, installed, programDir, project } from './paths.mjs';
 import { Failure, say } from './say.mjs';
 
@@ -16,8 +16,11 @@ const SOURCES = ['families.toml', 'templates'];
 export function compileProject(folder = project) {
   const { compileProject: compile } = createRequire(import.meta.url)(join(programDir, 'index.js'));
   const read = (path) => {
-    const file = join(folder, path);
-    return existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+    try {
+      return readFileSync(join(folder, path));
+    } catch (error) {
+      return error.code === 'ENOENT' ? 'there is no such file' : error.message;
+    }
   };
   let compiled;
   try {
@@ -59,25 +62,46 @@ ${members}
 `;
 }
 
-/** Compiles whatever is saved from now on, and says so; a mistake leaves the Worker as it is. Returns what ends it. */
-export function watchProject(folder = project) {
+/**
+ * Compiles whatever is saved from now on into `out`, and says so with `tell`; a mistake leaves the Worker as it is. Resolves, once
+ * it watches, with what ends it.
+ */
+export async function watchProject({ folder = project, out = buildDir, tell = say } = {}) {
+  // Not at the top: a clone imports this file before it has installed its packages.
+  const { watch } = await import('chokidar');
+  const isSource = (path) => ['', ...SOURCES].includes(relative(folder, path).split(sep)[0]);
+  let watcher;
   let timer;
+  let mistake;
   const compile = () => {
     try {
-      if (writeProject(compileProject(folder))) say('templates  compiled; the Worker starts with them in a moment');
+      if (writeProject(compileProject(folder), out)) tell('templates  compiled; the Worker starts with them in a moment');
+      else if (mistake) tell('templates  compiled; they are as the Worker has them');
+      mistake = undefined;
     } catch (error) {
-      say(`templates  ${error.message}`);
+      if (error.message !== mistake) tell(`templates  ${error.message}`);
+      mistake = error.message;
     }
   };
-  const watchers = SOURCES.map((source) =>
-    watch(join(folder, source), { recursive: source === 'templates' }, () => {
-      clearTimeout(timer);
-      timer = setTimeout(compile, QUIET_MS);
-    }),
-  );
+  const changed = () => {
+    clearTimeout(timer);
+    timer = setTimeout(start, QUIET_MS);
+  };
+  // A watcher stays with a folder that was moved away or removed, so every change gets a new one. The files are read when that one
+  // is ready: what is saved in between is not missed.
+  const start = () => {
+    watcher?.close();
+    watcher = watch(folder, { ignoreInitial: true, ignored: (path) => !isSource(path) });
+    // The system's own events: chokidar has none for a file that is replaced by one of the same age.
+    watcher.on('raw', (event, name, { watchedPath }) => isSource(resolve(watchedPath, name ?? '')) && changed());
+    watcher.on('all', changed);
+    watcher.on('error', (error) => tell(`templates  a change may go unseen: ${error.message}`));
+    return new Promise((ready) => watcher.once('ready', () => ready(compile())));
+  };
+  await start();
   return () => {
     clearTimeout(timer);
-    for (const watcher of watchers) watcher.close();
+    return watcher.close();
   };
 }
 

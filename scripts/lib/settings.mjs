@@ -5,6 +5,12 @@ import { secretBindings } from './secrets.mjs';
 /** Production's schedule fires every minute. Locally a person waits for the relay, so it is felt sooner. */
 const TICK_MS_DEFAULT = 5_000;
 
+/** What stands in wrangler.toml until somebody has decided. */
+const PLACEHOLDER = 'change-me';
+
+/** Origins that the Worker takes in `FORM_ORIGINS`. */
+const ORIGINS_MAX = 16;
+
 /** Reads and checks the settings. */
 export function readSettings(env = process.env) {
   const workerPort = number(env, 'SEALPOST_PORT', 8787, 1, 65_535);
@@ -44,6 +50,25 @@ export function workerVariables({ workerUrl, databaseUrl, providerUrl, formOrigi
     FORM_ORIGINS: formOrigins,
     ...secretBindings(secrets),
   };
+}
+
+/** The same for a project's own stack; `vars` are those of its wrangler.toml. What is not returned stays as it is there. */
+export function projectVariables(settings, secrets, vars, env = process.env) {
+  const { MAIL_FROM, ...local } = workerVariables(settings, secrets);
+  const hasSender = Boolean(vars.MAIL_FROM) && !String(vars.MAIL_FROM).includes(PLACEHOLDER);
+  const origins = `${local.FORM_ORIGINS},${env.SEALPOST_FORM_ORIGINS ? '' : (vars.FORM_ORIGINS ?? '')}`.split(',').map((origin) => origin.trim());
+  return {
+    ...local,
+    ...(!hasSender && { MAIL_FROM }),
+    FORM_ORIGINS: [...new Set(origins.filter(Boolean))].slice(0, ORIGINS_MAX).join(','),
+    // Nothing on this machine alarms real people, or asks the real Turnstile. An empty value counts as not set.
+    ...(!isOnThisMachine(vars.ALARM_URL) && { ALARM_URL: '' }),
+    ...(!isOnThisMachine(vars.TURNSTILE_URL) && { TURNSTILE_SECRET: '' }),
+  };
+}
+
+function isOnThisMachine(url) {
+  return URL.canParse(url) && ['127.0.0.1', 'localhost', '[::1]'].includes(new URL(url).hostname);
 }
 
 function number(env, name, standard, least, most) {

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { loadSecrets, secretBindings } from '../../scripts/lib/secrets.mjs';
-import { readSettings } from '../../scripts/lib/settings.mjs';
+import { projectVariables, readSettings } from '../../scripts/lib/settings.mjs';
 import { connectWebhook } from '../../scripts/lib/stack.mjs';
 import { writeEnvFile, writeLocalConfig } from '../../scripts/lib/wrangler.mjs';
 
@@ -49,6 +49,19 @@ test('settings: defaults, and a sentence for each that cannot be', () => {
   assert.throws(() => readSettings({ SEALPOST_PORT: '70000' }), /SEALPOST_PORT/);
   assert.throws(() => readSettings({ SEALPOST_PORT: '8080' }), /three different ports/);
   assert.throws(() => readSettings({ SEALPOST_PORT: '5173' }), /SEALPOST_APP_PORT must be a port of its own/);
+});
+
+test("a project's own stack keeps its sender and its pages, and reaches no real service", () => {
+  const laidOver = (vars, env = {}) => ({ ...vars, ...projectVariables(readSettings(env), loadSecrets(folder), vars, env) });
+  for (const MAIL_FROM of [undefined, 'Sealpost <mail@change-me.invalid>']) assert.equal(laidOver({ MAIL_FROM }).MAIL_FROM, 'Sealpost <mail@sealpost.example>');
+  const own = { MAIL_FROM: "O'Neill & Co <post@oneill.example>", COMPANY_NAME: 'Acme', FORM_ORIGINS: 'http://localhost:3000, http://localhost:5173' };
+  const real = Object.fromEntries(['DATABASE_URL', 'PROVIDER_URL', 'PUBLIC_URL', 'ALARM_URL', 'TURNSTILE_SECRET'].map((name) => [name, 'https://real.example']));
+  const local = laidOver({ ...own, ...real });
+  assert.deepEqual([local.MAIL_FROM, local.COMPANY_NAME], [own.MAIL_FROM, 'Acme']);
+  assert.equal(local.FORM_ORIGINS, 'http://127.0.0.1:5173,http://localhost:5173,http://localhost:3000');
+  assert.doesNotMatch(JSON.stringify(local), /real\.example/);
+  assert.equal(laidOver(own, { SEALPOST_FORM_ORIGINS: 'http://localhost:1' }).FORM_ORIGINS, 'http://localhost:1');
+  assert.equal(laidOver({ ALARM_URL: 'http://127.0.0.1:9/hook' }).ALARM_URL, 'http://127.0.0.1:9/hook');
 });
 
 test('the provider is told the endpoint of the Worker that has the secret; a refusal ends the start', async () => {
