@@ -29,6 +29,7 @@ row!(Mail {
     lone_deaths,
     attempt_count,
     idle_claims,
+    claim_count,
     doubts,
     window_anchor_at,
     request_id,

@@ -42,6 +42,8 @@ pub struct Mail {
     pub attempt_count: u32,
     /// Claims before this one that counted no try, since it was last tried anew.
     pub idle_claims: u32,
+    /// How often it was claimed, a running claim included.
+    pub claim_count: u32,
     /// Attempts that may have been accepted.
     pub doubts: u32,
     pub window_anchor_at: Option<i64>,

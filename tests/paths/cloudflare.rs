@@ -327,3 +327,62 @@ async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
     assert_eq!(world.status(&new).await, "sent");
     assert_eq!(world.status(&old).await, "retry");
 }
+
+#[tokio::test]
+async fn mails_to_a_recipient_that_is_not_allowed_are_kept_and_keep_no_other_back() {
+    for provider in ["cloudflare", "resend"] {
+        let world = world(provider).await;
+        world
+            .mailer
+            .rule(&json!({ "kind": "testing_address", "count": -1, "match": { "to": "barred@" } }));
+        let to_barred = |number| {
+            let mut mail = notice_with_key(&format!("barred{number}"));
+            mail["to"] = json!("barred@example.com");
+            mail
+        };
+        let barred = world.record(&(0..12).map(to_barred).collect::<Vec<_>>()).await;
+        world.deliver().await;
+        let other = world.notices(1).await.remove(0);
+        world.deliver().await;
+        assert_eq!(world.state(&other).await.1, "paused");
+        world.run_for(3 * MINUTE, MINUTE).await;
+        assert_eq!(world.status(&other).await, "sent", "{provider}");
+        // Longer than the tries of their family would last.
+        world.run_for(13 * 60 * MINUTE, 60 * MINUTE).await;
+        assert_eq!(world.statuses(&barred).await, ["retry"; 12], "{provider}");
+        assert_eq!(look(&world, "/v1/pauses").await.body["items"], json!([]));
+        let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
+        assert_eq!(
+            (&cause["cause"], &cause["may"]),
+            (&json!("testing_recipient"), &json!(["try_now"]))
+        );
+        world.mailer.clear_faults();
+        world.run_for(70 * MINUTE, 10 * MINUTE).await;
+        assert_eq!(
+            (world.count("sent").await, world.mailer.accepted()),
+            (13, 13),
+            "{provider}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_mail_that_the_testing_sender_could_not_send_goes_out_from_the_next_sender() {
+    let mut world = TestWorld::with(config_with(&[("MAIL_FROM", "onboarding@resend.dev")])).await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.fault("testing_address", -1);
+    world.deliver().await;
+    world.run_for(3 * MINUTE, MINUTE).await;
+    assert_eq!(world.status(&id).await, "retry");
+    world.config = config_with(&[("MAIL_FROM", "post@example.net")]);
+    world.mailer.clear_faults();
+    world.run_for(10 * MINUTE, MINUTE).await;
+    let model = world.mailer.model.borrow();
+    let senders: Vec<&str> = model
+        .ledger()
+        .sent()
+        .iter()
+        .map(|sent| sent.mail.from.as_str())
+        .collect();
+    assert_eq!(senders, ["post@example.net"]);
+}

@@ -5,7 +5,7 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
   -- A claim that ended counts as soon as it has.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
   o.attempt_count, max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
-  o.doubts, o.window_anchor_at,
+  o.claim_count, o.doubts, o.window_anchor_at,
   o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope,
   EXISTS (WITH RECURSIVE earlier (id) AS (SELECT o.resend_of
       UNION ALL SELECT e.resend_of FROM earlier JOIN outbox e ON e.id = earlier.id WHERE e.resend_of IS NOT NULL)

@@ -106,6 +106,7 @@ pub(crate) fn mail() -> Mail {
         lone_deaths: 0,
         attempt_count: 0,
         idle_claims: 0,
+        claim_count: 0,
         doubts: 0,
         window_anchor_at: None,
         request_id: None,

@@ -182,6 +182,7 @@ impl<W: World> Wave<'_, W> {
             .answers(&raw, request.list_of, now)
             .into_iter()
             .map(|answer| of_one_mail(answer, request.body(), usual))
+            .map(|answer| of_one_recipient(answer, request, self.tries_pauses))
             .collect();
         let accepted = |answer: &&Answer| matches!(answer, Answer::Accepted { .. });
         if let (Some(held), Some(answer)) = (
@@ -317,6 +318,18 @@ fn of_one_mail(answer: Answer, body: &str, usual_sender: &str) -> Answer {
         }
     }
     answer
+}
+
+/// A recipient that the provider does not allow may be the only one, or one of nearly all. So that pauses only on a mail's first turn,
+/// and a probe does not renew the pause: after it every mail gets its try, and those that are refused wait by themselves.
+fn of_one_recipient(answer: Answer, request: &Request, tries_pauses: &[String]) -> Answer {
+    let code = ProviderCode::TestingRecipient;
+    let has_waited = request.mails.iter().any(|held| held.mail.claim_count > 1);
+    if answer == (Answer::Misconfigured { code }) && (has_waited || is_probe(request, tries_pauses)) {
+        Answer::Declined { code }
+    } else {
+        answer
+    }
 }
 
 fn domain(mailbox: &str) -> Option<String> {

@@ -177,6 +177,15 @@ pub(super) fn answered(case: &Case<'_>, answer: &Answer, http_status: Option<u16
             status: Status::Failed,
             ..counted(base(Outcome::Refused, code.as_str()))
         },
+        // Our set-up, so no try is used up. It is frozen anew for the next one, since the remedy may be another `MAIL_FROM`.
+        Answer::Declined {
+            code: code @ ProviderCode::TestingRecipient,
+        } => {
+            let gives_up = (case.doubts == 0).then_some(GivesUp::Outdated);
+            let wait = backoff(timing.pause, case.idle_claims.saturating_add(1), case.random);
+            let base = base(Outcome::Refused, code.as_str());
+            retry(Change { gives_up, ..base }, case, wait, timing)
+        }
         Answer::Declined { code } => decline(counted(base(Outcome::Refused, code.as_str())), case, timing),
         Answer::Throttled { kind, wait } => {
             let code = match kind {
