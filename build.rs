@@ -1,14 +1,10 @@
 //! Compiles `families.toml` and `templates/`, so that a mistake in either stops the build.
 
-#[path = "src/compile/mod.rs"]
-mod compile;
-
 use std::{env, fs, path::PathBuf, process::ExitCode};
 
 fn main() -> ExitCode {
     println!("cargo::rerun-if-changed=families.toml");
     println!("cargo::rerun-if-changed=templates");
-    println!("cargo::rerun-if-changed=src/compile");
     match generate() {
         Ok(()) => ExitCode::SUCCESS,
         Err(message) => {
@@ -25,7 +21,7 @@ fn generate() -> Result<(), String> {
     }
     let root = PathBuf::from(variable("CARGO_MANIFEST_DIR")?);
     let out = PathBuf::from(variable("OUT_DIR")?);
-    let compiled = compile::compile(&|path| fs::read(root.join(path)).map_err(|error| error.to_string()))?;
+    let compiled = sealpost_templates::compile(&|path| fs::read(root.join(path)).map_err(|error| error.to_string()))?;
     for (name, text) in [
         ("families.json", compiled.families),
         ("templates.json", compiled.templates),

@@ -1,7 +1,6 @@
 //! What a mail costs with a thousand, a hundred thousand and a million mails in the database, and in a backlog:
 //! `npm run bench -- growth`. Fails where the rows that it reads grow by more than a tenth.
 
-#![cfg(not(target_arch = "wasm32"))]
 #![allow(
     dead_code,
     unused_imports,
@@ -15,13 +14,10 @@
     reason = "the world of the path tests, of which this uses a part, and a native clock"
 )]
 
-#[path = "../tests/paths/support/mod.rs"]
-mod support;
-
 use std::time::{Duration, Instant};
 
+use sealpost_testkit::{ONE_BY_ONE, TestWorld, config_with, copy_rows, notice_with_key, policy_with, release, text};
 use serde_json::{Value as Json, json};
-use support::{ONE_BY_ONE, TestWorld, config_with, copy_rows, notice_with_key, policy_with, release, text};
 
 // The usual one takes longer the more the database holds, and its time would be counted.
 #[global_allocator]

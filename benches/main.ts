@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Failure, main, say, sayPart } from '../scripts/lib/say.mjs';
+import { Failure, main, say, sayPart } from '../npm/lib/say.mjs';
 import { acceptanceTimes, answerTimes, cpuTimes, invocationCpu, load, medianLoads, quantile } from './measures.ts';
 import { Outbox, type Options } from './outbox.ts';
 import { Provider } from './provider.ts';

@@ -1,5 +1,5 @@
 // What the bench measures of one outbox, or of several.
-import { sayPart } from '../scripts/lib/say.mjs';
+import { sayPart } from '../npm/lib/say.mjs';
 import type { Mail, Outbox } from './outbox.ts';
 import type { Provider } from './provider.ts';
 

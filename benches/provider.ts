@@ -1,5 +1,5 @@
 // The provider that all outboxes of the bench share, and the mails that it is to get.
-import { startProvider } from '../scripts/lib/stack.mjs';
+import { startProvider } from '../npm/lib/stack.mjs';
 import { providerControl } from '../tests/e2e/control.mjs';
 import type { Mail } from './outbox.ts';
 

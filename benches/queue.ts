@@ -1,6 +1,6 @@
 // A queue between Workers of the bench. The local runtime's own delivers one batch at a time; Cloudflare delivers as many side by
 // side as `max_concurrency` allows, and so does this one.
-import { bodyOf, serve, type Running } from '../local/serve.ts';
+import { bodyOf, serve, type Running } from '../npm/local/serve.ts';
 
 /** The keys of `[[queues.consumers]]` in wrangler.toml. */
 export interface Consumer {

@@ -1,5 +1,5 @@
 -- Today's schema, as all migrations together make it. Written by a test:
--- SEALPOST_RENEW=1 cargo test --features cli --test paths schema_is_up_to_date
+-- SEALPOST_RENEW=1 cargo test --test paths schema_is_up_to_date
 
 CREATE TABLE schema_migrations (
   version INTEGER NOT NULL PRIMARY KEY,

@@ -3,16 +3,16 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { ensureNodeModules } from './lib/npm.mjs';
-import { pinnedNode, root } from './lib/paths.mjs';
-import { overlay } from './lib/run.mjs';
-import { Failure, main } from './lib/say.mjs';
+import { pinnedNode, root } from '../npm/lib/paths.mjs';
+import { overlay } from '../npm/lib/run.mjs';
+import { Failure, main } from '../npm/lib/say.mjs';
 import { buildWorker } from './lib/worker-build.mjs';
 
 await main(async () => {
   await ensureNodeModules();
   await buildWorker();
   const isGrowth = process.argv.includes('growth');
-  if (isGrowth) await shown('cargo', ['bench', '--locked', '--profile', 'long', '--features', 'cli', '--bench', 'growth']);
+  if (isGrowth) await shown('cargo', ['bench', '--locked', '--profile', 'long', '--bench', 'growth']);
   await shown(pinnedNode, ['--disable-warning=ExperimentalWarning', join(root, 'benches', 'main.ts'), ...process.argv.slice(2)]);
 });
 

@@ -1,5 +1,5 @@
 // `npm run build`: the Worker in release mode, with its sizes.
-import { main, sayPart } from './lib/say.mjs';
+import { main, sayPart } from '../npm/lib/say.mjs';
 import { ensureNodeModules } from './lib/npm.mjs';
 import { buildWorker, checkWorkerSize } from './lib/worker-build.mjs';
 

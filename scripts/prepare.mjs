@@ -1,12 +1,12 @@
-// Makes `dist/`, which is the npm package `sealpost` together with the command's scripts. npm runs this for `npm pack`, for `npm publish`
+// Makes `dist/`, which is the npm package `sealpost` together with `npm/`. npm runs this for `npm pack`, for `npm publish`
 // and where the package is installed from git; and in a clone after each installation, where there is nothing to do.
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildClient } from './lib/client-build.mjs';
 import { ensureNodeModules } from './lib/npm.mjs';
-import { buildDir, dist, nodeModule, programDir, root } from './lib/paths.mjs';
-import { mustRun } from './lib/run.mjs';
-import { main } from './lib/say.mjs';
+import { buildDir, dist, nodeModule, programDir, root } from '../npm/lib/paths.mjs';
+import { mustRun } from '../npm/lib/run.mjs';
+import { main } from '../npm/lib/say.mjs';
 import { buildWorker } from './lib/worker-build.mjs';
 
 /** Only where a package is made does npm say where it comes from. */
@@ -22,13 +22,13 @@ async function makePackage() {
   for (const name of ['index.js', 'worker.js', 'index_bg.wasm']) cpSync(join(buildDir, name), join(dist, 'worker', name));
   cpSync(programDir, join(dist, 'wasm'), { recursive: true });
   cpSync(join(root, 'client', 'dist'), join(dist, 'client'), { recursive: true });
-  cpSync(join(root, 'local', 'starter'), join(dist, 'starter'), { recursive: true });
+  cpSync(join(root, 'npm', 'starter'), join(dist, 'starter'), { recursive: true });
   // What the flows send, for a project that wants them.
   for (const name of ['families.toml', 'templates']) cpSync(join(root, name), join(dist, 'flows', name), { recursive: true });
   for (const name of ['layout.html', 'layout.txt']) cpSync(join(root, 'templates', name), join(dist, 'starter', 'templates', name));
 
-  const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:../scripts/*', '--external:../../scripts/*', '--log-level=warning'];
-  for (const [source, bundle] of [['local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy/index.mjs']]) {
+  const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:./npm/lib/*', '--log-level=warning'];
+  for (const [source, bundle] of [['npm/local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy.mjs']]) {
     await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, source), ...esbuild, `--outfile=${join(dist, bundle)}`]);
   }
 

@@ -1,5 +1,5 @@
 // `npm run setup`: installs every tool ahead of time, for a machine that will be offline later.
-import { main, say } from './lib/say.mjs';
+import { main, say } from '../npm/lib/say.mjs';
 import { ensureChromium } from './lib/chromium.mjs';
 import { ensureAppModules, ensureNodeModules } from './lib/npm.mjs';
 import { ensureRust } from './lib/rust.mjs';

@@ -1,8 +1,8 @@
 // `npm start`: builds what is missing and runs the whole of Sealpost on this machine until Ctrl-C.
 import * as example from './lib/app.mjs';
-import { runStack } from './lib/dev.mjs';
+import { runStack } from '../npm/lib/dev.mjs';
 import { ensureAppModules, ensureNodeModules } from './lib/npm.mjs';
-import { main } from './lib/say.mjs';
+import { main } from '../npm/lib/say.mjs';
 import { buildWorker } from './lib/worker-build.mjs';
 
 const build = async () => {

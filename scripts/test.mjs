@@ -1,10 +1,10 @@
 // `npm test`: the whole gate. `npm run check`: its fast part. `npm run test:deep`: what is slow and finds rare things.
 // `npm test -- --only native,e2e`: some stages of either.
 import { deepStages } from './lib/deep-stages.mjs';
-import { Failure, main } from './lib/say.mjs';
+import { Failure, main } from '../npm/lib/say.mjs';
 import { runGate, withNeeds } from './lib/gate.mjs';
 import { stages } from './lib/stages.mjs';
-import { INTERRUPTED, untilAskedToStop } from './lib/stop.mjs';
+import { INTERRUPTED, untilAskedToStop } from '../npm/lib/stop.mjs';
 
 const all = [...stages, ...deepStages];
 

@@ -4,7 +4,6 @@
 //!
 //! - [`mail`]: what a mail is, and what may become of it. Pure: no IO, no clock, no settings.
 //! - [`ports`]: what the program asks of the world: database, queue, provider, clock, time zones, randomness.
-//! - `compile`: families and templates, from the files of a project. Pure.
 //! - [`render`]: templates, and how they and a letter become a message.
 //! - [`provider`]: the providers: how their requests, answers and events look.
 //! - [`config`]: the settings, read and checked as a whole.
@@ -16,28 +15,30 @@
 //! - [`api`]: the routes, the dashboard, `/mcp`, forms.
 //! - `cloudflare`: the three handlers; the only module that imports `worker`.
 //!
-//! What is not in the Worker stands beside this folder: `cli` (the command `sealpost`), `model` (the provider model of the local
-//! stack, in `local/model/`), and `node`, which hands both to JavaScript (`cli/node/`).
+//! What is not in the Worker is in `crates/`.
+
+// A panic takes the whole instance with it, so no module may allow itself one.
+#![cfg_attr(
+    not(test),
+    forbid(
+        clippy::unwrap_used,
+        clippy::expect_used,
+        clippy::panic,
+        clippy::indexing_slicing,
+        clippy::string_slice,
+        clippy::todo,
+        clippy::wildcard_enum_match_arm
+    )
+)]
 
 pub mod api;
-#[cfg(any(feature = "cli", all(feature = "node", target_arch = "wasm32")))]
-#[path = "../cli/mod.rs"]
-pub mod cli;
-#[cfg(all(target_arch = "wasm32", not(feature = "node")))]
+#[cfg(all(target_arch = "wasm32", feature = "handlers"))]
 mod cloudflare;
-#[cfg(any(test, feature = "node"))]
-mod compile;
 pub mod config;
 pub mod db;
 pub mod extras;
 pub mod http;
 pub mod mail;
-#[cfg(any(feature = "cli", all(feature = "node", target_arch = "wasm32")))]
-#[path = "../local/model/mod.rs"]
-pub mod model;
-#[cfg(all(target_arch = "wasm32", feature = "node"))]
-#[path = "../cli/node/mod.rs"]
-mod node;
 pub mod operate;
 pub mod pipeline;
 pub mod ports;

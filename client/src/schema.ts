@@ -1,4 +1,4 @@
-// Written from the Worker's own tables by `SEALPOST_RENEW=1 cargo test --features cli --test docs client::`; a test compares. Do not edit it by hand.
+// Written from the Worker's own tables by `SEALPOST_RENEW=1 cargo test --test docs client::`; a test compares. Do not edit it by hand.
 
 /** What a template prints. Texts that are links begin with https:// or http://. */
 export type Word = string | number | boolean;

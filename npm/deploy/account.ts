@@ -1,10 +1,10 @@
 // The Cloudflare account, through wrangler.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { project, stackHome } from '../../scripts/lib/paths.mjs';
-import { run } from '../../scripts/lib/run.mjs';
-import { Failure } from '../../scripts/lib/say.mjs';
-import { wranglerProgram } from '../../scripts/lib/wrangler.mjs';
+import { project, stackHome } from '../lib/paths.mjs';
+import { run } from '../lib/run.mjs';
+import { Failure } from '../lib/say.mjs';
+import { wranglerProgram } from '../lib/wrangler.mjs';
 import { configPath, type Environment } from './environment.ts';
 
 /** How much of wrangler's output a failure shows, from its end. */

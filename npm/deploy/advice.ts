@@ -1,6 +1,6 @@
 // What to do about a mail of `sealpost check` that does not get on. The Worker explains; this adds the commands for one environment.
 import { join, relative } from 'node:path';
-import { root } from '../../scripts/lib/paths.mjs';
+import { root } from '../lib/paths.mjs';
 import type { Environment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
 import { ask } from './worker.ts';

@@ -1,8 +1,8 @@
 // `sealpost check`: sends one mail through a deployment and follows it until it is delivered, with a line for each step.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { compileProject } from '../../scripts/lib/project.mjs';
-import { Failure, sayPart, seconds } from '../../scripts/lib/say.mjs';
+import { compileProject } from '../lib/project.mjs';
+import { Failure, sayPart, seconds } from '../lib/say.mjs';
 import { advice, type Deployment, isFinal, type Mail } from './advice.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { keptPath, readKept } from './secrets.ts';

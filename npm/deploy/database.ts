@@ -1,7 +1,7 @@
 // The database of a deployment: brought up to date, and asked whose it is.
-import { exchange } from '../../scripts/lib/http.mjs';
-import { Failure, sayPart } from '../../scripts/lib/say.mjs';
-import { migrate } from '../../scripts/lib/stack.mjs';
+import { exchange } from '../lib/http.mjs';
+import { Failure, sayPart } from '../lib/say.mjs';
+import { migrate } from '../lib/stack.mjs';
 import type { Environment } from './environment.ts';
 import { type Kept, readKept } from './secrets.ts';
 import { sharedDatabase } from './settings.ts';

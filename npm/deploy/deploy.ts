@@ -1,7 +1,7 @@
 // `sealpost deploy`. Every step looks first at what is there, so it can be stopped and run again at any point. Whatever a person
 // must do ends it with a sentence that says what.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Failure, say, sayPart } from '../../scripts/lib/say.mjs';
+import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { nodeModule, project } from '../../scripts/lib/paths.mjs';
-import { Failure } from '../../scripts/lib/say.mjs';
+import { nodeModule, project } from '../lib/paths.mjs';
+import { Failure } from '../lib/say.mjs';
 
 export const configPath: string = join(project, 'wrangler.toml');
 

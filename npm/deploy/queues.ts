@@ -1,6 +1,6 @@
 // The queues of an environment, and what their creation tells about the account's plan.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Failure, sayPart } from '../../scripts/lib/say.mjs';
+import { Failure, sayPart } from '../lib/say.mjs';
 import type { Account } from './account.ts';
 import { configPath, Environment } from './environment.ts';
 

@@ -4,8 +4,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
-import { stackHome } from '../../scripts/lib/paths.mjs';
-import { Failure, say } from '../../scripts/lib/say.mjs';
+import { stackHome } from '../lib/paths.mjs';
+import { Failure, say } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
 /** What this machine keeps of a deployment: its secrets, `workerUrl` and `databaseCreatedAt`. */

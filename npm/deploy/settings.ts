@@ -1,9 +1,9 @@
 // What must be right in wrangler.toml before anything is uploaded.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { programDir } from '../../scripts/lib/paths.mjs';
-import { compileProject } from '../../scripts/lib/project.mjs';
-import { Failure } from '../../scripts/lib/say.mjs';
+import { programDir } from '../lib/paths.mjs';
+import { compileProject } from '../lib/project.mjs';
+import { Failure } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
 /** The settings as the Worker understands them. */

@@ -1,5 +1,5 @@
 // The deployed Worker, asked over HTTP.
-import { exchange } from '../../scripts/lib/http.mjs';
+import { exchange } from '../lib/http.mjs';
 
 /** How long one answer may take. */
 const ANSWER_MS = 15_000;

@@ -4,12 +4,12 @@ import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from '
 import { join } from 'node:path';
 import { buildClient } from './client-build.mjs';
 import { ensureAppModules } from './npm.mjs';
-import { Part, ensureFreePort } from './part.mjs';
-import { exampleApp, pinnedNode } from './paths.mjs';
-import { mustRun } from './run.mjs';
-import { sayPart } from './say.mjs';
-import { listens } from './stack.mjs';
-import { wranglerEnv } from './wrangler.mjs';
+import { Part, ensureFreePort } from '../../npm/lib/part.mjs';
+import { exampleApp, pinnedNode } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { sayPart } from '../../npm/lib/say.mjs';
+import { listens } from '../../npm/lib/stack.mjs';
+import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 
 /** Vite listens after 2 to 4 s on a quiet machine of 2 cores, and after several times that while something compiles. */
 const APP_READY_MS = 90_000;

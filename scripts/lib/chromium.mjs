@@ -1,7 +1,7 @@
 // The browser of the tests: the one that is there, or Debian's.
 import { existsSync } from 'node:fs';
-import { looksOffline, run, which } from './run.mjs';
-import { sayPart, seconds } from './say.mjs';
+import { looksOffline, run, which } from '../../npm/lib/run.mjs';
+import { sayPart, seconds } from '../../npm/lib/say.mjs';
 
 const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 

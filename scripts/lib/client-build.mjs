@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { mustRun } from './run.mjs';
-import { nodeModule, pinnedNode, root } from './paths.mjs';
-import { sayPart, seconds } from './say.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { sayPart, seconds } from '../../npm/lib/say.mjs';
 
 const folder = join(root, 'client');
 

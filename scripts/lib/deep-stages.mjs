@@ -38,7 +38,7 @@ function simulate(name, ...options) {
 }
 
 async function fuzz() {
-  const args = ['test', '--locked', '--features', 'cli', '--test', 'fuzz'];
+  const args = ['test', '--locked', '--test', 'fuzz'];
   const { output } = await piece('fuzz', 'cargo', args, { env: { PROPTEST_CASES: FUZZ_CASES }, count: countCargo });
   return countCargo(output);
 }

@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { piece } from './gate.mjs';
-import { root } from './paths.mjs';
-import { looksOffline, mustRun, run, which } from './run.mjs';
-import { Failure } from './say.mjs';
+import { root } from '../../npm/lib/paths.mjs';
+import { looksOffline, mustRun, run, which } from '../../npm/lib/run.mjs';
+import { Failure } from '../../npm/lib/say.mjs';
 
 /** The longest that the advisory database may take to arrive; without it the check says so and goes on. */
 const ADVISORIES_TIMEOUT_MS = 60_000;

@@ -4,9 +4,9 @@
 // database engine: it compiles in seconds, and each day tries its share of all changes.
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { nativeTargetDir, root } from './paths.mjs';
-import { run, withoutProgress } from './run.mjs';
-import { Failure, say } from './say.mjs';
+import { nativeTargetDir, root } from '../../npm/lib/paths.mjs';
+import { run, withoutProgress } from '../../npm/lib/run.mjs';
+import { Failure, say } from '../../npm/lib/say.mjs';
 import { ensureCargoTool } from './tools.mjs';
 
 const VERSION = '27.1.0';
@@ -18,11 +18,9 @@ const DAYS = 14;
 const FOLDER = join(nativeTargetDir, 'mutants');
 
 /** What the pure modules and their tests read. */
-const INPUTS = ['src', 'build.rs', 'families.toml', 'templates', 'migrations', 'docs', 'wrangler.toml', 'Cargo.lock'];
+const INPUTS = ['src', 'crates/templates', 'build.rs', 'families.toml', 'templates', 'migrations', 'docs', 'wrangler.toml', 'Cargo.lock'];
 
 const MODULES = `#![allow(dead_code, unused_imports, missing_docs)]
-#[cfg(test)]
-mod compile;
 pub mod config;
 pub mod mail;
 pub mod ports;
@@ -69,10 +67,11 @@ export function manifest(whole) {
   const sections = whole.split(/^(?=\[)/m);
   const section = (name) => sections.find((text) => text.startsWith(`[${name}]`)) ?? '';
   return [
-    section('package').replace(/^default-run.*\n/m, ''),
+    section('package'),
     section('dependencies'),
     section('build-dependencies'),
-    section('dev-dependencies').replace(/^libsql-rusqlite.*\n/m, ''),
+    section('dev-dependencies').replace(/^(libsql-rusqlite|mimalloc|sealpost-(?!templates)).*\n/gm, ''),
     '[profile.dev]\ndebug = false\n\n[workspace]\n',
+    ...sections.filter((text) => text.startsWith('[workspace.')),
   ].join('\n');
 }

@@ -1,9 +1,9 @@
 // The tests of the database against the server that Turso runs, where it can be had.
 import { join } from 'node:path';
 import { countNode } from './gate.mjs';
-import { pinnedNode } from './paths.mjs';
-import { run, withoutProgress } from './run.mjs';
-import { Failure } from './say.mjs';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { run, withoutProgress } from '../../npm/lib/run.mjs';
+import { Failure } from '../../npm/lib/say.mjs';
 
 /** How tests/clients/sqld.mjs ends where no real server can be had. */
 const UNAVAILABLE = 75;

@@ -1,9 +1,9 @@
 // What must be on the machine before anything can be compiled, and which versions the project asks for.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { run, which } from './run.mjs';
-import { Failure } from './say.mjs';
-import { root } from './paths.mjs';
+import { run, which } from '../../npm/lib/run.mjs';
+import { Failure } from '../../npm/lib/say.mjs';
+import { root } from '../../npm/lib/paths.mjs';
 
 /** Fails with one sentence unless cargo, rustc and a C compiler are there and rustc is new enough. */
 export async function ensureRust() {

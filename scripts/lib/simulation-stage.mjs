@@ -1,6 +1,6 @@
 // The simulation as a stage of the gate, and its parts as stages of their own.
 import { countCargo, piece } from './gate.mjs';
-import { Failure, say, seconds } from './say.mjs';
+import { Failure, say, seconds } from '../../npm/lib/say.mjs';
 import { buildSimulation } from './simulation.mjs';
 
 /** Seeds of the gate: half a minute on two cores. */

@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { nativeTargetDir, root } from './paths.mjs';
-import { looksOffline, mustRun } from './run.mjs';
+import { nativeTargetDir, root } from '../../npm/lib/paths.mjs';
+import { looksOffline, mustRun } from '../../npm/lib/run.mjs';
 import { ensureRust } from './rust.mjs';
-import { Failure, sayPart } from './say.mjs';
+import { Failure, sayPart } from '../../npm/lib/say.mjs';
 
 /** Output of cargo's build messages: one line of JSON for each crate. */
 const MESSAGES_CHARS_MAX = 50_000_000;
@@ -22,7 +22,7 @@ export async function buildSimulation({ optimised = false } = {}) {
   const libraries = join(nativeTargetDir, optimised ? 'long' : 'debug', 'deps');
   const first = !existsSync(libraries) || !readdirSync(libraries).some((name) => name.startsWith('librusqlite'));
   if (first) sayPart('build', 'compiling the simulation (about 4 min, most of it the embedded database engine)');
-  const args = ['test', '--locked', '--features', 'cli', '--test', 'simulation', '--no-run', '--message-format=json-render-diagnostics'];
+  const args = ['test', '--locked', '--bin', 'simulation', '--no-run', '--message-format=json-render-diagnostics'];
   if (optimised) args.push('--profile', 'long');
   const { stdout, stderr, ms } = await mustRun('cargo test --no-run', 'cargo', args, {
     label: 'cargo build',
@@ -32,7 +32,7 @@ export async function buildSimulation({ optimised = false } = {}) {
       looksOffline(said) ? 'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.' : undefined,
   });
   const program = testProgram(stdout);
-  if (!program) throw new Failure('cargo built no simulation: is [[test]] "simulation" gone from Cargo.toml?');
+  if (!program) throw new Failure('cargo built no simulation: is crates/simulation gone from the workspace?');
   return { program, ms, compiled: /^\s*Compiling /m.test(stderr) };
 }
 

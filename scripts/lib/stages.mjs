@@ -7,14 +7,14 @@ import { ensureChromium } from './chromium.mjs';
 import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
 import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureNodeModules } from './npm.mjs';
-import { exampleApp, nodeModule, pinnedNode, root, wasmTargetDir } from './paths.mjs';
-import { run } from './run.mjs';
+import { exampleApp, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
+import { run } from '../../npm/lib/run.mjs';
 import { ensureRust } from './rust.mjs';
-import { Failure } from './say.mjs';
+import { Failure } from '../../npm/lib/say.mjs';
 import { simulationStage } from './simulation-stage.mjs';
 import { WASM_TARGET, ensureWasmTarget } from './wasm-target.mjs';
 import { buildWorker, checkWorkerSize } from './worker-build.mjs';
-import { wranglerEnv, wranglerProgram } from './wrangler.mjs';
+import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 
 /** What `wrangler deploy` must find in each environment; a binding that is missing there is missing in production. */
 const ENVIRONMENTS = { '': 'sealpost-outbox', staging: 'sealpost-staging-outbox' };
@@ -26,12 +26,12 @@ const ENVIRONMENTS = { '': 'sealpost-outbox', staging: 'sealpost-staging-outbox'
  */
 export const stages = [
   { name: 'tools', fast: true, run: tools },
-  { name: 'format', fast: true, needs: ['tools'], run: () => cargo('format', ['fmt', '--check']) },
+  { name: 'format', fast: true, needs: ['tools'], run: () => cargo('format', ['fmt', '--all', '--check']) },
   { name: 'build', needs: ['tools'], run: build },
   { name: 'native', fast: true, needs: ['tools'], run: nativeTests },
   { name: 'lints', fast: true, needs: ['tools'], run: lints },
   { name: 'lints-wasm', fast: true, needs: ['tools'], run: lintWasm },
-  { name: 'docs', fast: true, needs: ['tools'], run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib', '--features', 'cli'], { RUSTDOCFLAGS: '-D warnings' }) },
+  { name: 'docs', fast: true, needs: ['tools'], run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
   { name: 'types', lane: 'light', fast: true, needs: ['tools'], run: types },
   { name: 'licences', fast: true, needs: ['tools'], run: checkLicences },
   { name: 'simulation', needs: ['tools'], run: simulationStage },
@@ -55,10 +55,7 @@ async function cargo(name, args, env = {}) {
 }
 
 async function lints() {
-  // The simulation has a runner of its own and is none of "all targets".
-  for (const targets of [['--all-targets'], ['--test', 'simulation']]) {
-    await cargo('lints', ['clippy', '--locked', '--features', 'cli', ...targets, '--', '-D', 'warnings']);
-  }
+  await cargo('lints', ['clippy', '--locked', '--all-targets', '--', '-D', 'warnings']);
 }
 
 /** What only the Worker has, and what only the tools on Node take, exist on the Wasm target alone: the native lints never see it. */
@@ -68,8 +65,8 @@ async function lintWasm() {
   const hasClippy = (await run('cargo', ['clippy', '--version'], { env })).code === 0;
   const verb = hasClippy ? ['clippy'] : ['check'];
   const strict = hasClippy ? ['--', '-D', 'warnings'] : [];
-  for (const features of [[], ['--features', 'node']]) {
-    await piece('lints-wasm', 'cargo', [...verb, '--locked', '--lib', '--target', WASM_TARGET, ...features, ...strict], { env });
+  for (const name of ['sealpost', 'sealpost-node']) {
+    await piece('lints-wasm', 'cargo', [...verb, '--locked', '--lib', '--target', WASM_TARGET, '--package', name, ...strict], { env });
   }
   return hasClippy ? undefined : { passed: 1, failed: 0, skipped: 'the compiler for Wasm has no clippy; the Worker was only type-checked' };
 }
@@ -77,7 +74,7 @@ async function lintWasm() {
 async function nativeTests() {
   // Backtraces would fill what is shown of a failure.
   const options = { count: countCargo, env: { RUST_BACKTRACE: '0' } };
-  const { output } = await piece('native', 'cargo', ['test', '--locked', '--features', 'cli', '--no-fail-fast'], options);
+  const { output } = await piece('native', 'cargo', ['test', '--locked', '--no-fail-fast'], options);
   return countCargo(output);
 }
 
@@ -104,7 +101,7 @@ async function nodeTests(folder, options = [], belongs = (name) => name.endsWith
 const NEEDS_NO_BROWSER = 'production.test.mjs';
 
 async function types() {
-  for (const project of ['local', 'benches', 'npm', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
+  for (const project of ['npm', 'benches', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
 }
 
 /** The example app in a real browser. */

@@ -1,10 +1,10 @@
 // Cargo tools that the project installs for itself, once per version, into the tools cache.
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { looksOffline, run, which } from './run.mjs';
+import { looksOffline, run, which } from '../../npm/lib/run.mjs';
 import { lockedVersion } from './rust.mjs';
-import { Failure, sayPart, seconds } from './say.mjs';
-import { toolsCache } from './paths.mjs';
+import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
+import { toolsCache } from '../../npm/lib/paths.mjs';
 
 /** Turns the crate into what wrangler deploys. Raise it together with `worker` in Cargo.toml. */
 export const WORKER_BUILD_VERSION = '0.8.7';

@@ -3,8 +3,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, copyFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { looksOffline, mustRun, run, which } from './run.mjs';
-import { Failure, sayPart, seconds } from './say.mjs';
+import { looksOffline, mustRun, run, which } from '../../npm/lib/run.mjs';
+import { Failure, sayPart, seconds } from '../../npm/lib/say.mjs';
 
 /** The target of every Cloudflare Worker in Rust. */
 export const WASM_TARGET = 'wasm32-unknown-unknown';

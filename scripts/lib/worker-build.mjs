@@ -4,19 +4,19 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { delimiter, join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { mustRun, looksOffline } from './run.mjs';
-import { Failure, kilobytes, sayPart, seconds } from './say.mjs';
+import { mustRun, looksOffline } from '../../npm/lib/run.mjs';
+import { Failure, kilobytes, sayPart, seconds } from '../../npm/lib/say.mjs';
 import { ensureRust } from './rust.mjs';
 import { WORKER_BUILD_VERSION, ensureWorkerTools } from './tools.mjs';
 import { WASM_TARGET, ensureWasmTarget } from './wasm-target.mjs';
-import { buildDir, nodeModule, programDir, root, wasmTargetDir } from './paths.mjs';
-import { compileProject, writeProject } from './project.mjs';
+import { buildDir, nodeModule, programDir, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
+import { compileProject, writeProject } from '../../npm/lib/project.mjs';
 
 /** Wasm and JavaScript together, gzipped: every isolate that starts downloads them. The platform's own limit is far higher. */
 export const SIZE_GZIPPED_BYTES_MAX = 1_000_000;
 
 /** Everything that the compiled Worker depends on. */
-const INPUTS = ['src', 'cli', 'local/model', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'scripts/lib/worker-build.mjs', 'package-lock.json'];
+const INPUTS = ['src', 'crates/command', 'crates/node', 'crates/provider-model', 'crates/templates', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'scripts/lib/worker-build.mjs', 'package-lock.json'];
 
 /** What is deployed, of the build folder. */
 const OUTPUTS = ['index.js', 'project.js', 'worker.js', 'index_bg.wasm'];
@@ -69,7 +69,7 @@ async function compile() {
   const env = { ...compiler, CARGO_TARGET_DIR: wasmTargetDir };
   const explain = (said) =>
     looksOffline(said) ? 'The crates registry cannot be reached, and some crates are not on this machine yet: check the network and try again.' : undefined;
-  const worker = await mustRun(`worker-build ${WORKER_BUILD_VERSION}`, workerBuild, ['--release', '--no-opt'], {
+  const worker = await mustRun(`worker-build ${WORKER_BUILD_VERSION}`, workerBuild, ['--release', '--no-opt', '.', '--package', 'sealpost'], {
     label: 'worker-build',
     about,
     env: {
@@ -80,9 +80,9 @@ async function compile() {
     },
     explain,
   });
-  const build = ['build', '--locked', '--release', '--lib', '--target', WASM_TARGET, '--features', 'node'];
+  const build = ['build', '--locked', '--release', '--lib', '--target', WASM_TARGET, '--package', 'sealpost-node'];
   const tools = await mustRun('cargo build', 'cargo', build, { label: 'tools', about: '1 min', env, explain });
-  const wasm = join(wasmTargetDir, WASM_TARGET, 'release', 'sealpost.wasm');
+  const wasm = join(wasmTargetDir, WASM_TARGET, 'release', 'sealpost_node.wasm');
   mkdirSync(programDir, { recursive: true });
   await mustRun('wasm-bindgen', wasmBindgen, ['--target', 'nodejs', '--out-dir', programDir, '--out-name', 'index', '--no-typescript', wasm]);
   // The folder above may say that its files are modules; this one is none.

@@ -13,7 +13,6 @@ pub mod facts;
 pub mod guard;
 pub mod hrana;
 mod lists;
-#[cfg(any(not(target_arch = "wasm32"), feature = "node"))]
 pub mod migrations;
 pub mod operate;
 pub mod outcome;

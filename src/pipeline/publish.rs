@@ -96,6 +96,7 @@ async fn send<W: World>(world: &W, broker: &impl Broker, chunk: &[Reservation], 
     let mut tried = 0u32;
     loop {
         tried = tried.saturating_add(1);
+        #[allow(clippy::disallowed_methods, reason = "this is the one place that publishes")]
         match broker.send_batch(messages(chunk, world.clock().now())).await {
             Ok(()) => return Ok(()),
             Err(BrokerError::NotConfigured) => return Err(BrokerError::NotConfigured),

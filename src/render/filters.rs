@@ -60,7 +60,7 @@ pub(crate) fn print(filter: Filter, value: Option<&Json>, html: bool) -> Result<
 /// Text that cannot reorder the words around it, and runs in its own direction. Text that runs from left to right stays as it is.
 ///
 /// With `markup` it is an element, since not every mail program knows Unicode's isolates; and no `<bdi>`, which fewer know than `dir`.
-pub(crate) fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, str> {
+pub fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, str> {
     if !text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c)) {
         return text;
     }

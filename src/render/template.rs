@@ -209,8 +209,7 @@ fn find(template: &str) -> Option<&'static Source> {
 ///
 /// # Errors
 /// What is wrong with the texts.
-#[cfg(any(test, feature = "node"))]
-pub(crate) fn types_of(families: &str, templates: &str) -> Result<String, String> {
+pub fn types_of(families: &str, templates: &str) -> Result<String, String> {
     let wrong = |error: serde_json::Error| error.to_string();
     let families: Vec<crate::mail::family::Family> = serde_json::from_str(families.to_owned().leak()).map_err(wrong)?;
     let templates: Vec<Source> = serde_json::from_str(templates.to_owned().leak()).map_err(wrong)?;

@@ -11,9 +11,9 @@ use proptest::{prelude::*, strategy::ValueTree};
 use serde_json::json;
 
 use super::*;
-use crate::compile::templates;
 use crate::render::filters::LINK_BYTES_MAX;
 use crate::render::template;
+use sealpost_templates::templates;
 
 /// The templates' files, as the build script reads them.
 const FILES: [(&str, &str); 20] = {

@@ -201,3 +201,30 @@ fn set(data: &mut Map<String, Json>, path: &[&str]) {
         set(data, members);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_project_has_types_of_its_own() {
+        let read = |path: &str| {
+            let text = match path {
+                "families.toml" => {
+                    "[family.tea]\nprefix = \"tea\"\ntemplate = \"tea\"\nkey = [\"id\"]\nretry_limit = 3\npriority = 1\n"
+                }
+                "templates/tea/body.txt" => {
+                    "{% for leaf in leaves %}{{ leaf }}{% endfor %}{{ pot.size }}{{ url|link }}
+                    {% if kind == 'green' %}!{% endif %}{% if note is defined %}{{ note }}{% endif %}{{ secret.code }}"
+                }
+                "templates/layout.html" | "templates/layout.txt" => "{% block a %}{% endblock %}",
+                _ => "Tea for {{ name }}",
+            };
+            Ok(text.as_bytes().to_vec())
+        };
+        let project = sealpost_templates::compile(&read).unwrap();
+        assert_eq!(
+            crate::render::template::types_of(&project.families, &project.templates).unwrap(),
+            "  tea: {\n    key: { id: KeyPart };\n    data: { kind: 'green'; leaves: readonly unknown[]; name: Word; note?: Word; \
+             pot: Record<string, unknown>; url: string };\n    secret: { code?: string };\n  };\n"
+        );
+    }
+}

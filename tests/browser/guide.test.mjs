@@ -5,10 +5,10 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, s
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
-import { Part } from '../../scripts/lib/part.mjs';
-import { exampleApp, nodeModule, pinnedNode } from '../../scripts/lib/paths.mjs';
-import { mustRun } from '../../scripts/lib/run.mjs';
-import { wranglerEnv } from '../../scripts/lib/wrangler.mjs';
+import { Part } from '../../npm/lib/part.mjs';
+import { exampleApp, nodeModule, pinnedNode } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { pages, ready } from './browser.mjs';

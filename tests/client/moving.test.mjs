@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root } from '../../scripts/lib/paths.mjs';
+import { root } from '../../npm/lib/paths.mjs';
 import { client } from './hand.mjs';
 
 const { isMoving } = client;

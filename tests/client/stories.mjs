@@ -6,7 +6,7 @@
 // SEALPOST_RENEW is set. `"from": "page"` is a call from a browser, without a token.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '../../scripts/lib/paths.mjs';
+import { root } from '../../npm/lib/paths.mjs';
 
 const folder = join(root, 'tests', 'vectors');
 

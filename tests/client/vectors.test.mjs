@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { HandWorld, client } from './hand.mjs';
 import { resultOf, stories, writeStory } from './stories.mjs';
 
-const RENEW = 'If the client means it, write the requests with `SEALPOST_RENEW=1 node --test tests/client/vectors.test.mjs` and then the answers with `SEALPOST_RENEW=1 cargo test --features cli --test paths vectors::`.';
+const RENEW = 'If the client means it, write the requests with `SEALPOST_RENEW=1 node --test tests/client/vectors.test.mjs` and then the answers with `SEALPOST_RENEW=1 cargo test --test paths vectors::`.';
 
 /** What the client sends for a call, and what it makes of the answer: `{ request, result }` or `{ request, error }`. */
 async function perform({ call: [method, ...args], from, answer = { status: 500, body: null } }) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { after, test } from 'node:test';
-import { pinnedNode, sealpostCommand } from '../../scripts/lib/paths.mjs';
+import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 
 const server = spawn(pinnedNode, [sealpostCommand, 'database', '--listen', '127.0.0.1:0', '--auth-token', 'secret'], { stdio: ['ignore', 'pipe', 'inherit'] });
 after(() => server.kill());

@@ -15,7 +15,7 @@ import { after, test } from "node:test";
 
 import { createClient } from "@libsql/client";
 
-import { startDatabase } from "../../scripts/lib/stack.mjs";
+import { startDatabase } from "../../npm/lib/stack.mjs";
 
 const given = process.argv[2];
 const url = given ?? (await start());

@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, beforeEach, test } from "node:test";
 
-import { startProvider } from "../../scripts/lib/stack.mjs";
+import { startProvider } from "../../npm/lib/stack.mjs";
 
 // Svix's published example; it guards nothing.
 const webhookSecret = "whsec_C2FVsBQIhrscChlQIMV+b5sSYspob7oD";

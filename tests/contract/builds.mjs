@@ -2,8 +2,8 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildDir, root } from '../../scripts/lib/paths.mjs';
-import { compileProject, writeProject } from '../../scripts/lib/project.mjs';
+import { buildDir, root } from '../../npm/lib/paths.mjs';
+import { compileProject, writeProject } from '../../npm/lib/project.mjs';
 
 /** The corpus of templates; see templates.test.mjs. */
 export const CORPUS = join(import.meta.dirname, 'templates');

@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { before, describe, test } from 'node:test';
-import { pinnedNode, sealpostCommand } from '../../scripts/lib/paths.mjs';
+import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { until } from '../e2e/harness.mjs';
 import { call, notices, record } from './calls.mjs';
 import { assertReleased } from './released.mjs';

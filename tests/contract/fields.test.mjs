@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
-import { root } from '../../scripts/lib/paths.mjs';
+import { root } from '../../npm/lib/paths.mjs';
 import { call, notices, renewal } from './calls.mjs';
 
 /** `errors` names so many fields at most. */

@@ -10,7 +10,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { compileProject } from '../../scripts/lib/project.mjs';
+import { compileProject } from '../../npm/lib/project.mjs';
 import { until } from '../e2e/harness.mjs';
 import { arrived, call, letter, record, settled } from './calls.mjs';
 import { CORPUS, buildOther } from './builds.mjs';

@@ -5,7 +5,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, statS
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
-import { watchProject } from '../../scripts/lib/project.mjs';
+import { watchProject } from '../../npm/lib/project.mjs';
 
 const family = (template, prefix = 'tea') => `[family.tea]\nprefix = "${prefix}"\ntemplate = "${template}"\nkey = ["id"]\nretry_limit = 5\npriority = 1\n`;
 

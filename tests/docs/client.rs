@@ -13,7 +13,7 @@ use crate::text::{is_code, read, renewed, table, ticked};
 const SCHEMA: &str = "client/src/schema.ts";
 
 /// The command that writes the file anew.
-const RENEW: &str = "SEALPOST_RENEW=1 cargo test --features cli --test docs client::";
+const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs client::";
 
 #[test]
 fn the_client_knows_what_the_worker_knows() {

@@ -82,7 +82,7 @@ fn every_kind_of_fault_is_described_and_no_other() {
 #[test]
 fn every_setting_of_the_local_stack_is_described() {
     let document = read("docs/local-stack.md");
-    let scripts = read("scripts/lib/settings.mjs") + &read("scripts/lib/paths.mjs");
+    let scripts = read("npm/lib/settings.mjs") + &read("npm/lib/paths.mjs");
     let mut wanted: BTreeSet<&str> = between(&scripts, "number(env, '", "'");
     wanted.extend(
         between(&scripts, "process.env.SEALPOST", " ")

@@ -9,7 +9,7 @@ use serde_json::{Map, Value, json};
 use crate::text::{between, renewed, source};
 
 const DOCUMENT: &str = "docs/openapi.json";
-const RENEW: &str = "SEALPOST_RENEW=1 cargo test --features cli --test docs openapi::";
+const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs openapi::";
 
 /// Endpoints that are no operations: method, path, who may enter, what it is for, and the status of a success.
 const OTHERS: [(&str, &str, &str, &str, u16); 24] = [

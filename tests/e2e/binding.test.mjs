@@ -7,8 +7,8 @@ import { extname, join } from 'node:path';
 import { suite, test } from 'node:test';
 import { Miniflare, convertV4MiniflareOptions } from 'miniflare';
 import { unstable_getMiniflareWorkerOptions as readOptions } from 'wrangler';
-import { buildDir, root } from '../../scripts/lib/paths.mjs';
-import { workerVariables } from '../../scripts/lib/settings.mjs';
+import { buildDir, root } from '../../npm/lib/paths.mjs';
+import { workerVariables } from '../../npm/lib/settings.mjs';
 import { STEADY, record } from './checks.mjs';
 import { startStack, until } from './harness.mjs';
 

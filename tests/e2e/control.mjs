@@ -1,5 +1,5 @@
 // The control endpoints of the two local servers, and the values of Hrana's JSON.
-import { exchange } from '../../scripts/lib/http.mjs';
+import { exchange } from '../../npm/lib/http.mjs';
 
 /** The longest that a request of a test may take. Longer than any time limit inside the Worker. */
 const REQUEST_TIMEOUT_MS = 60_000;

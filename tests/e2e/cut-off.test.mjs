@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { mock, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { runInThisContext } from 'node:vm';
-import { buildDir } from '../../scripts/lib/paths.mjs';
+import { buildDir } from '../../npm/lib/paths.mjs';
 
 const ENTRYPOINT = 'export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
 

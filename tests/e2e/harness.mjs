@@ -3,11 +3,11 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { delay } from '../../scripts/lib/part.mjs';
-import { buildDir, root } from '../../scripts/lib/paths.mjs';
-import { loadSecrets } from '../../scripts/lib/secrets.mjs';
-import { readSettings, workerVariables } from '../../scripts/lib/settings.mjs';
-import { connectWebhook, fireSchedule, migrate, startDatabase, startProvider } from '../../scripts/lib/stack.mjs';
+import { delay } from '../../npm/lib/part.mjs';
+import { buildDir, root } from '../../npm/lib/paths.mjs';
+import { loadSecrets } from '../../npm/lib/secrets.mjs';
+import { readSettings, workerVariables } from '../../npm/lib/settings.mjs';
+import { connectWebhook, fireSchedule, migrate, startDatabase, startProvider } from '../../npm/lib/stack.mjs';
 import { databaseControl, fromHrana, providerControl, request, toHrana } from './control.mjs';
 import { freePort } from './ports.mjs';
 import { startRuntime } from './runtime.mjs';

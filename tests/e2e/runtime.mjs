@@ -22,7 +22,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
   const folder = dirname(main);
   const files = readdirSync(folder, { recursive: true }).map((file) => join(folder, file)).filter((file) => MODULE_TYPES[extname(file)]);
   const modules = [main, ...files.filter((file) => file !== main)].map((path) => ({ type: MODULE_TYPES[extname(path)], path, contents: readFileSync(path) }));
-  const binding = join(import.meta.dirname, '..', '..', 'scripts', 'lib', 'binding.mjs');
+  const binding = join(import.meta.dirname, '..', '..', 'npm', 'lib', 'binding.mjs');
   modules.push({ type: 'ESModule', path: join(folder, 'binding.mjs'), contents: readFileSync(binding) });
   if (front) modules.unshift({ type: 'ESModule', path: join(folder, 'front.mjs'), contents: readFileSync(front) });
   const logs = join(home, 'logs');

@@ -9,7 +9,6 @@
 //! - nothing is a success without its proof.
 //!
 //! The number of cases is proptest's own setting, `PROPTEST_CASES`.
-#![cfg(not(target_arch = "wasm32"))]
 #![allow(
     unreachable_pub,
     clippy::unwrap_used,
@@ -21,8 +20,6 @@
 )]
 
 mod document;
-#[path = "../engine/mod.rs"]
-mod engine;
 mod hostile;
 
 mod address;

@@ -10,13 +10,13 @@ use sealpost::mail::delivery::{DeliveryEvent, EventKind, Named, Reading};
 use sealpost::mail::id::{is_message_id, is_outbox_id};
 use sealpost::mail::message::address;
 use sealpost::mail::time::Millis;
-use sealpost::model::provider::model::{Call, Model, Next, Settings};
-use sealpost::model::provider::webhook::sign;
 use sealpost::pipeline::receipts::{
     EVENT_ID_BYTES_MAX, SignatureError, SignatureHeaders, TOLERANCE_S, WebhookSecrets, verify,
 };
 use sealpost::provider::Provider as _;
 use sealpost::provider::resend::Resend;
+use sealpost_provider_model::model::{Call, Model, Next, Settings};
+use sealpost_provider_model::webhook::sign;
 use serde_json::{Map, Value, json};
 
 use crate::document::{changed, changes};

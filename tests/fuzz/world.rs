@@ -8,12 +8,12 @@ use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::MIGRATIONS;
 use sealpost::db::migrations::migrate;
 use sealpost::mail::time::Millis;
-use sealpost::model::gate::OpenGate;
-use sealpost::model::zones::BundledZones;
 use sealpost::ports::database::{Database, DatabaseError, Rows, Transaction};
 use sealpost::ports::{Clock, Field, Level, Log, LookUp, MailAnswer, MailRequest, Mailer, Random, World};
+use sealpost_testkit::BundledZones;
+use sealpost_testkit::OpenGate;
 
-use crate::engine;
+use sealpost_testkit::engine;
 
 /// 2026-01-01T00:00:00Z.
 pub const NOW_MS: i64 = 1_767_225_600_000;

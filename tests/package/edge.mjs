@@ -5,7 +5,7 @@ import { mkdtempSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
-import { exchange } from '../../scripts/lib/http.mjs';
+import { exchange } from '../../npm/lib/http.mjs';
 
 const MODULE_TYPES = { 'application/javascript+module': 'ESModule', 'application/wasm': 'CompiledWasm' };
 

@@ -2,8 +2,8 @@
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { pinnedNode } from '../../scripts/lib/paths.mjs';
-import { mustRun } from '../../scripts/lib/run.mjs';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
 
 export const folder = mkdtempSync(join(tmpdir(), 'sealpost-package-'));
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));

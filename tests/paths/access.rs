@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use sha2::{Digest as _, Sha256};
 
-use crate::support::inside::{Order, body_bytes_max, confirmation};
-use crate::support::{OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
+use sealpost_testkit::inside::{Order, body_bytes_max, confirmation};
+use sealpost_testkit::{OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::support::{TestWorld, bulk, config_with, copy_rows, look, notice_with_key, policy_with};
+use sealpost_testkit::{TestWorld, bulk, config_with, copy_rows, look, notice_with_key, policy_with};
 
 const MINUTE: Duration = Duration::from_secs(60);
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{Decision, TestQueue, TestWorld, config_with, look};
+use sealpost_testkit::{Decision, TestQueue, TestWorld, config_with, look};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
-use crate::support::inside::{ATTACHMENT_BYTES_MAX, INTAKE_BYTES_MAX};
-use crate::support::{TestQueue, TestWorld, file, notice_with_key, report};
+use sealpost_testkit::inside::{ATTACHMENT_BYTES_MAX, INTAKE_BYTES_MAX};
+use sealpost_testkit::{TestQueue, TestWorld, file, notice_with_key, report};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
 fn arrived(world: &TestWorld) -> Vec<Json> {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     Decision, MailAnswer, Millis, TestQueue, TestWorld, click, config_with, hear, notice_with_key, policy_with, refusal,
 };
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable};
+use sealpost_testkit::{TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable};
 
 const MINUTE: Duration = Duration::from_secs(60);
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{TestWorld, look, notice_with_key, order, refusal, unknown_row};
+use sealpost_testkit::{TestWorld, look, notice_with_key, order, refusal, unknown_row};
 
 const MINUTE: Duration = Duration::from_secs(60);
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{
+use sealpost_testkit::{
     Decision, TestQueue, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
 };
 

@@ -4,7 +4,9 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{Decision, TestWorld, config_with, hear_from_queue, look, message_ids, notice_with_key, refusal};
+use sealpost_testkit::{
+    Decision, TestWorld, config_with, hear_from_queue, look, message_ids, notice_with_key, refusal,
+};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -46,7 +48,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     world.mailer.fault("accept_then_drop", 1);
     let lost = world.record(&[notice_with_key("lost")]).await.remove(0);
     world.deliver().await;
-    let answer = crate::support::order(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
+    let answer = sealpost_testkit::order(&world, &format!("/v1/unknown/{lost}/look-up"), &json!({})).await;
     assert_eq!(answer.body["result"], "not_offered");
 }
 
@@ -89,7 +91,7 @@ async fn a_mail_whose_answer_was_lost_is_unknown_at_once_until_an_event_proves_i
 async fn an_event_that_may_be_about_a_running_call_comes_again() {
     let world = world("cloudflare").await;
     let id = world.notices(1).await.remove(0);
-    let dies = crate::support::die_when(|| world.mailer.accepted() == 1, world.deliver());
+    let dies = sealpost_testkit::die_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(dies.await, None);
     let message = message_ids(&world).remove(0);
     let again = Decision::Retry { delay_seconds: 60 };
@@ -107,7 +109,7 @@ async fn an_event_that_may_be_about_a_running_call_comes_again() {
 #[tokio::test]
 async fn a_family_may_have_a_provider_of_its_own_and_the_trouble_of_one_stops_no_other() {
     let world = world("resend, notice:cloudflare").await;
-    let report = crate::support::report("r", json!([crate::support::file("a.csv", 10)]));
+    let report = sealpost_testkit::report("r", json!([sealpost_testkit::file("a.csv", 10)]));
     let (report, notice) = (
         world.record(&[report]).await.remove(0),
         world.notices(1).await.remove(0),
@@ -142,7 +144,7 @@ async fn a_header_that_the_provider_does_not_take_is_refused_before_anything_is_
     let mut mail = notice_with_key("a");
     mail["content"]["headers"] = json!({ "X-Topic": "a", "Disposition": "b" });
     let body = json!({ "intents": [mail] });
-    let answer = world.post("/v1/intents", crate::support::PRODUCER, &body).await;
+    let answer = world.post("/v1/intents", sealpost_testkit::PRODUCER, &body).await;
     assert_eq!(refusal(&answer), (422, "intents_invalid"));
     assert_eq!(answer.body["errors"][0]["code"], "header_not_taken");
     assert_eq!(
@@ -178,7 +180,7 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
         world.record(std::slice::from_ref(&mail)).await;
         mail["family"] = json!("announcement");
         let answer = world
-            .post("/v1/intents", crate::support::PRODUCER, &json!({ "intents": [mail] }))
+            .post("/v1/intents", sealpost_testkit::PRODUCER, &json!({ "intents": [mail] }))
             .await;
         let error = &answer.body["errors"][0];
         assert_eq!(error["code"], "header_not_taken");
@@ -277,7 +279,7 @@ async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_o
     assert_eq!(world.intent(&id).await["cause"], "paused");
     // The old settings are still there.
     world.config = config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]);
-    let lifted = crate::support::order(&world, "/v1/pauses/*/lift", &json!({})).await;
+    let lifted = sealpost_testkit::order(&world, "/v1/pauses/*/lift", &json!({})).await;
     assert_eq!(lifted.status, 200);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));

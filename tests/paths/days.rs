@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{TestWorld, event, look, message_ids, notice_with_key, post_event, unknown_row};
+use sealpost_testkit::{TestWorld, event, look, message_ids, notice_with_key, post_event, unknown_row};
 
 #[tokio::test]
 async fn what_does_not_add_up_is_listed_thing_by_thing() {

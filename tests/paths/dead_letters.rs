@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::support::{Decision, TestWorld, Wire, all_pages, die_when, envelope, notice_with_key, unknown_row};
+use sealpost_testkit::{Decision, TestWorld, Wire, all_pages, die_when, envelope, notice_with_key, unknown_row};
 
 #[tokio::test]
 async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_does_not_wait() {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{TestQueue, TestWorld, config_with, die_when, look, notice_with_key, order};
+use sealpost_testkit::{TestQueue, TestWorld, config_with, die_when, look, notice_with_key, order};
 
 const MINUTE: Duration = Duration::from_secs(60);
 /// Longer than a claim lasts.

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{Decision, TestQueue, TestWorld, config_with, die_when, envelope, notice_with_key};
+use sealpost_testkit::{Decision, TestQueue, TestWorld, config_with, die_when, envelope, notice_with_key};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);

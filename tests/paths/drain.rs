@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use crate::support::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, release};
+use sealpost_testkit::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, release};
 
 #[tokio::test]
 async fn two_thousand_bulk_mails_leave_at_the_pace_and_urgent_ones_overtake_them() {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{Decision, PRODUCER, Request, TestWorld, answer, notice_with_key};
+use sealpost_testkit::{Decision, PRODUCER, Request, TestWorld, answer, notice_with_key};
 
 #[tokio::test]
 async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{TestQueue, TestWorld, Wire, notice_with_key};
+use sealpost_testkit::{TestQueue, TestWorld, Wire, notice_with_key};
 
 const MINUTE: Duration = Duration::from_secs(60);
 

@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use libsql::Value;
 use serde_json::{Value as Json, json};
 
-use crate::support::HandClock;
-use crate::support::inside::{
+use sealpost_testkit::HandClock;
+use sealpost_testkit::inside::{
     Database as _, DatabaseError, Hrana, Reply, Rows, Statement, Transaction, Transport, TransportError,
 };
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
+use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
 
 async fn state(world: &TestWorld, intents: &[Json]) -> Response {
     world

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{Mode, ONE_BY_ONE, TestQueue, TestWorld, config_with, notice_with_key, policy_with};
+use sealpost_testkit::{Mode, ONE_BY_ONE, TestQueue, TestWorld, config_with, notice_with_key, policy_with};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);

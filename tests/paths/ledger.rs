@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     Mode, PRODUCER, TestWorld, Wire, config_with, look, notice_with_key, order, policy_with, unknown_row, without,
 };
 

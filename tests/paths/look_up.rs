@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     MailAnswer, Millis, Response, TestWorld, config_with, look, notice_with_key, order, unknown_row, unknown_rows,
 };
 

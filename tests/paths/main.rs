@@ -1,6 +1,5 @@
 //! The paths against real parts: the Worker's own code, the real engine behind the real wire format, and the provider
 //! model in process. Time stands still unless a test moves it.
-#![cfg(not(target_arch = "wasm32"))]
 #![allow(
     unreachable_pub,
     clippy::unwrap_used,
@@ -45,7 +44,6 @@ mod readme;
 mod receipts;
 mod relay;
 mod retry_dead;
-mod support;
 mod suppressions;
 mod thundering;
 mod time;

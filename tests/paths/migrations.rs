@@ -1,7 +1,7 @@
 //! The schema's history: a failure anywhere leaves nothing, a second run converges, and a program refuses a schema
 //! that does not fit.
 
-use crate::support::{
+use sealpost_testkit::{
     Decision, EngineTransport, HandClock, PRODUCER, TestWorld, Wire, envelope,
     inside::{
         Database as _, Hrana, MIGRATIONS, MigrateError, Migration, SCHEMA_VERSION, Statement, Transaction, migrate,
@@ -134,7 +134,7 @@ async fn the_page_of_the_schema_is_up_to_date() {
     let rows = world.sql(sql, vec![]).await;
     let statements: Vec<String> = rows.iter().map(|row| a_line_for_each_column(&text(&row[0]))).collect();
     let heading = "-- Today's schema, as all migrations together make it. Written by a test:\n\
-                   -- SEALPOST_RENEW=1 cargo test --features cli --test paths schema_is_up_to_date\n\n";
+                   -- SEALPOST_RENEW=1 cargo test --test paths schema_is_up_to_date\n\n";
     let now = format!("{heading}{};\n", statements.join(";\n\n"));
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/migrations/schema.sql");
     if std::env::var_os("SEALPOST_RENEW").is_some() {

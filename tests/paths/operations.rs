@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{TestWorld, Wire, look, notice_with_key, order, refusal, unknown_row, unreadable};
+use sealpost_testkit::{TestWorld, Wire, look, notice_with_key, order, refusal, unknown_row, unreadable};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 const PURGE: &str = "/v1/queues/main/purge";

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{ONE_BY_ONE, TestQueue, TestWorld, calls_by_domain, config_with, notice_with_key};
+use sealpost_testkit::{ONE_BY_ONE, TestQueue, TestWorld, calls_by_domain, config_with, notice_with_key};
 
 const SECOND: Duration = Duration::from_secs(1);
 

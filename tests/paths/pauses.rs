@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::access::send;
-use crate::support::{TestQueue, TestWorld, bulk, config_with, look, notice_with_key, order};
+use sealpost_testkit::{TestQueue, TestWorld, bulk, config_with, look, notice_with_key, order};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);

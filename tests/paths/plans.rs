@@ -8,7 +8,7 @@ use libsql::Value;
 use serde_json::{Value as Json, json};
 
 use crate::flows::PAGE;
-use crate::support::{
+use sealpost_testkit::{
     PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file, hear_from_queue,
     inside::{orders, samples},
     look, message_ids, notice_with_key, order, post_event, report, text,

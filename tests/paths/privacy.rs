@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     PRODUCER, TestWorld, Wire, copy_rows, event, hear, look, message_ids, notice_with_key, order, post_event, refusal,
     text,
 };

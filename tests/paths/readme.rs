@@ -2,7 +2,7 @@
 
 use serde_json::Value as Json;
 
-use crate::support::{PRODUCER, TestWorld};
+use sealpost_testkit::{PRODUCER, TestWorld};
 
 /// The requests in the README and on the page of the API: bodies of commands, and blocks of JSON that are no answers.
 fn requests() -> Vec<Json> {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     TestWorld, die_when, event, hear, look, message_ids, notice_with_key, one_sent, order, post_event, refusal,
     unknown_row, unknown_rows,
 };

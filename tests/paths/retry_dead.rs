@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{Decision, TestQueue, TestWorld, look, notice_with_key, order, refusal, without};
+use sealpost_testkit::{Decision, TestQueue, TestWorld, look, notice_with_key, order, refusal, without};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);

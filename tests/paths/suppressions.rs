@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     PRODUCER, Request, TestQueue, TestWorld, Wire, config_with, hear, notice_with_key, one_sent, order,
 };
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{Millis, ONE_BY_ONE, TestQueue, TestWorld, all_pages, config_with, notice_with_key};
+use sealpost_testkit::{Millis, ONE_BY_ONE, TestQueue, TestWorld, all_pages, config_with, notice_with_key};
 
 const MAILS: usize = 500;
 const PER_SECOND: usize = 5;

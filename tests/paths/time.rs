@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{
+use sealpost_testkit::{
     Config, Decision, Family, Millis, TestQueue, TestWorld, config_with, envelope, notice_with_key, order, policy_with,
     without,
 };

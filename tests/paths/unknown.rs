@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{Response, TestWorld, Wire, notice_with_key, order, refusal, unknown_row};
+use sealpost_testkit::{Response, TestWorld, Wire, notice_with_key, order, refusal, unknown_row};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::pauses::{dashboard, sign_in};
-use crate::support::{TestQueue, TestWorld, config_with, hear, look, notice_with_key, one_sent, order, unknown_row};
+use sealpost_testkit::{TestQueue, TestWorld, config_with, hear, look, notice_with_key, one_sent, order, unknown_row};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);

@@ -1,8 +1,8 @@
 // What the scripts make of the files that people edit.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { checkTimeZones } from '../../scripts/lib/project.mjs';
-import { localConfig } from '../../scripts/lib/wrangler.mjs';
+import { checkTimeZones } from '../../npm/lib/project.mjs';
+import { localConfig } from '../../npm/lib/wrangler.mjs';
 
 test('a misspelt time zone is named with its family', () => {
   checkTimeZones([{ name: 'a', time_zone: 'Europe/Kyiv' }]);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { countCargo, countNode, runGate, shown, withNeeds } from '../../scripts/lib/gate.mjs';
-import { Failure } from '../../scripts/lib/say.mjs';
+import { Failure } from '../../npm/lib/say.mjs';
 
 test('the closing lines of cargo and of Node are added up', () => {
   const cargo = 'test result: ok. 12 passed; 0 failed; 1 ignored\nx\ntest result: FAILED. 3 passed; 2 failed; 0 ignored\n';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
-import { exchange } from '../../scripts/lib/http.mjs';
+import { exchange } from '../../npm/lib/http.mjs';
 
 let server;
 let url;

@@ -7,10 +7,10 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { loadSecrets, secretBindings } from '../../scripts/lib/secrets.mjs';
-import { projectVariables, readSettings } from '../../scripts/lib/settings.mjs';
-import { connectWebhook } from '../../scripts/lib/stack.mjs';
-import { writeEnvFile, writeLocalConfig } from '../../scripts/lib/wrangler.mjs';
+import { loadSecrets, secretBindings } from '../../npm/lib/secrets.mjs';
+import { projectVariables, readSettings } from '../../npm/lib/settings.mjs';
+import { connectWebhook } from '../../npm/lib/stack.mjs';
+import { writeEnvFile, writeLocalConfig } from '../../npm/lib/wrangler.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-files-'));
 after(() => rmSync(folder, { recursive: true }));

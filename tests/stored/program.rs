@@ -7,11 +7,11 @@ use sealpost::db::migrations::MIGRATIONS;
 use sealpost::db::migrations::migrate;
 use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
-use sealpost::model::provider::list::Validation;
-use sealpost::model::provider::model::{Call, Next};
+use sealpost_provider_model::list::Validation;
+use sealpost_provider_model::model::{Call, Next};
 use serde_json::{Value as Json, json};
 
-use crate::support::{OPERATOR, PRODUCER, TestQueue, TestWorld, config_with, look};
+use sealpost_testkit::{OPERATOR, PRODUCER, TestQueue, TestWorld, config_with, look};
 
 /// A mail that the provider took.
 #[derive(Debug)]
@@ -83,7 +83,7 @@ impl Program {
     /// Runs a statement of an app that shares the database; each row comes as the JSON text of its first column.
     pub async fn app(&self, sql: String) -> Vec<Json> {
         let rows = self.world.sql(sql.leak(), Vec::new()).await;
-        let texts = rows.iter().map(|row| crate::support::text(&row[0]));
+        let texts = rows.iter().map(|row| sealpost_testkit::text(&row[0]));
         texts.map(|text| serde_json::from_str(&text).expect("JSON")).collect()
     }
 

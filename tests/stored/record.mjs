@@ -71,7 +71,7 @@ async function record(folder) {
   const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: folder, encoding: 'utf8' }).trim();
   const from = (path) => import(pathToFileURL(join(folder, path)).href);
   const { startStack, until } = await from('tests/e2e/harness.mjs');
-  const { compileProject, writeProject } = await from('scripts/lib/project.mjs');
+  const { compileProject, writeProject } = await from('npm/lib/project.mjs');
   const stack = await startStack();
   /** A copy of the build in which families have another mode, as an app would set it. */
   const buildWith = (modes) => {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{PRODUCER, Response, TestWorld, Wire, refusal};
+use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, refusal};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const ROUTE: &str = "/v1/flows/applications";

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{PRODUCER, Wire};
+use sealpost_testkit::{PRODUCER, Wire};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -105,7 +105,7 @@ async fn a_receipt_has_the_name_as_typed_and_the_digits_of_its_currency() {
     // A repeated form is compared with this text, also where an earlier version wrote it.
     let stored = world.sql("SELECT fields FROM form_submissions", vec![]).await;
     assert_eq!(
-        crate::support::text(&stored[0][0]),
+        sealpost_testkit::text(&stored[0][0]),
         "{\"amount\":\"49.9\",\"beneficiary\":\"\u{5d3}\u{5df} C++\",\"currency\":\"EUR\",\"email\":\"ramesh@example.com\",\"name\":\"K.Ramesh\"}"
     );
 }

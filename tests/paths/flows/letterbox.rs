@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::support::{TestWorld, look, notice_with_key, order, without};
+use sealpost_testkit::{TestWorld, look, notice_with_key, order, without};
 
 const MINUTE: Duration = Duration::from_secs(60);
 

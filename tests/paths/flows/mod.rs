@@ -6,7 +6,7 @@ mod letterbox;
 pub mod renewals;
 mod vectors;
 
-use crate::support::{TestWorld, config_with};
+use sealpost_testkit::{TestWorld, config_with};
 
 pub const PAGE: &str = "https://www.example.com";
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use crate::support::{PRODUCER, TestWorld, Wire, config_with};
+use sealpost_testkit::{PRODUCER, TestWorld, Wire, config_with};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(86_400);

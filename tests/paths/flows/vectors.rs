@@ -6,9 +6,9 @@ use std::path::Path;
 use serde_json::{Value as Json, json};
 
 use super::{PAGE, world};
-use crate::support::{Request, TestWorld};
+use sealpost_testkit::{Request, TestWorld};
 
-const RENEW: &str = "If the new answers are right, write the answers anew with `SEALPOST_RENEW=1 cargo test --features cli --test paths vectors::`, then run the client's tests.";
+const RENEW: &str = "If the new answers are right, write the answers anew with `SEALPOST_RENEW=1 cargo test --test paths vectors::`, then run the client's tests.";
 
 #[tokio::test]
 async fn the_routes_answer_the_client_as_recorded() {

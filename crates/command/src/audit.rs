@@ -1,0 +1,101 @@
+//! `sealpost audit verify`: follows the chain of the operators' log on this machine, which trusts no server for it.
+
+use anyhow::Context as _;
+use serde_json::{Map, Value};
+
+use super::DONE;
+use super::client::Client;
+use super::host::{Host, Stream};
+use sealpost::mail::proof::chain::{BEGINNING, Line, link};
+use sealpost::mail::time::Millis;
+use sealpost::operate::catalogue::Operation;
+
+/// The chain is broken.
+const BROKEN: u8 = 5;
+/// Lines of a page: the most that the endpoint gives.
+const PAGE_LINES: u32 = 100;
+
+/// Walks through the whole log. Its numbers have no gaps: an order that was taken back gives its own back. `noted`: a link
+/// that somebody kept elsewhere, which the log must still have.
+pub(super) async fn verify(
+    client: &Client<'_, impl Host>,
+    operation: &Operation,
+    noted: Option<&str>,
+) -> anyhow::Result<u8> {
+    let say = |text: &str| client.host.write(Stream::Output, &format!("{text}\n"));
+    let mut chain = BEGINNING.to_owned();
+    let mut last_seq = 0;
+    let mut is_there = noted.is_none();
+    let (mut linked, mut waiting) = (0_u64, 0_u64);
+    let mut after = Value::Null;
+    loop {
+        let mut arguments = Map::new();
+        arguments.insert("first".to_owned(), "oldest".into());
+        arguments.insert("limit".to_owned(), PAGE_LINES.into());
+        arguments.insert("after".to_owned(), after);
+        let said = client.ask(&operation.call(&arguments)?).await?;
+        let items = said.body.get("items").and_then(Value::as_array);
+        for item in items.context("the Worker refused to show its log: is this an operator's token?")? {
+            let line =
+                read(item).context("a line of the log has another shape: is this command as new as the Worker?")?;
+            if line.seq != last_seq + 1 {
+                say(&format!(
+                    "broken before line {} of {}: {} before it were taken out",
+                    line.seq,
+                    Millis::new(line.at),
+                    line.seq - last_seq - 1
+                ));
+                return Ok(BROKEN);
+            }
+            last_seq = line.seq;
+            match item.get("chain").and_then(Value::as_str) {
+                Some(_) if waiting > 0 => anyhow::bail!("the log was linked while it was read; ask again"),
+                Some(given) => {
+                    chain = link(&chain, &line);
+                    if chain != given {
+                        say(&format!(
+                            "broken at line {} of {}: it, or one before it, was changed or taken out",
+                            line.seq,
+                            Millis::new(line.at)
+                        ));
+                        return Ok(BROKEN);
+                    }
+                    is_there |= noted.is_some_and(|noted| noted.eq_ignore_ascii_case(given));
+                    linked += 1;
+                }
+                None => waiting += 1,
+            }
+        }
+        after = said.body.get("next").cloned().unwrap_or_default();
+        if after.is_null() && !is_there {
+            say("broken: no line has the link that you noted, so lines were taken out or written anew");
+            return Ok(BROKEN);
+        }
+        if after.is_null() {
+            say(&format!(
+                "{linked} lines follow each other; {waiting} wait for the relay's next tick"
+            ));
+            if linked > 0 {
+                say(&format!(
+                    "the last link is {chain}: keep it elsewhere, and say it next time with --since"
+                ));
+            }
+            return Ok(DONE);
+        }
+    }
+}
+
+fn read(item: &Value) -> Option<Line> {
+    let text = |name: &str| item.get(name).and_then(Value::as_str).map(str::to_owned);
+    Some(Line {
+        seq: item.get("seq")?.as_i64()?,
+        at: Millis::parse_rfc3339(&text("at")?).ok()?.get(),
+        operator: text("operator")?,
+        action: text("action")?,
+        subject: text("subject")?,
+        was: text("was"),
+        result: text("result")?,
+        selection: text("selection"),
+        note: text("note"),
+    })
+}

@@ -1,0 +1,70 @@
+//! One request to the Worker.
+
+use core::time::Duration;
+
+use anyhow::Context as _;
+use serde_json::Value;
+
+use super::host::{Host, Request};
+use super::settings::Settings;
+use sealpost::operate::catalogue::{Call, Method};
+
+/// One request, its body included. A look-up at the provider waits for its turn there for a minute and a half.
+const TIMEOUT: Duration = Duration::from_secs(120);
+/// Bytes of an answer that are read: a page of a hundred entries has far fewer.
+const ANSWER_BYTES_MAX: u32 = 4 * 1024 * 1024;
+
+pub(super) struct Client<'a, H> {
+    pub(super) host: &'a H,
+    pub(super) settings: Settings,
+}
+
+/// What the Worker answered.
+pub(super) struct Said {
+    status: u16,
+    pub(super) body: Value,
+}
+
+impl Said {
+    /// Whether the Worker refuses with this code.
+    pub(super) fn says(&self, code: &str) -> bool {
+        self.is_refused() && self.body.get("code").and_then(Value::as_str) == Some(code)
+    }
+
+    /// Whether the Worker says that the order is wrong, and nothing was changed.
+    pub(super) fn is_refused(&self) -> bool {
+        (400..500).contains(&self.status)
+    }
+}
+
+impl<H: Host> Client<'_, H> {
+    /// Makes one call.
+    pub(super) async fn ask(&self, call: &Call) -> anyhow::Result<Said> {
+        let url = &self.settings.url;
+        let mark = if call.query.is_empty() { "" } else { "?" };
+        let (method, body) = match call.method {
+            Method::Get => ("GET", None),
+            Method::Post => ("POST", Some(call.body.clone().unwrap_or_else(|| "{}".to_owned()))),
+        };
+        let request = Request {
+            method,
+            url: format!("{url}{}{mark}{}", call.path, call.query),
+            token: Some(self.settings.token.clone()),
+            body,
+            timeout: TIMEOUT,
+            answer_bytes_max: ANSWER_BYTES_MAX,
+        };
+        let sent = self.host.exchange(request).await;
+        let reply = sent.with_context(|| format!("the Worker at {url} did not answer"))?;
+        let status = reply.status;
+        let body = serde_json::from_slice::<Value>(&reply.body)
+            .ok()
+            .filter(Value::is_object)
+            .with_context(|| format!("{url} answered {status}, and not as Sealpost does"))?;
+        if status >= 500 {
+            let code = body.get("code").and_then(Value::as_str).unwrap_or("unknown");
+            anyhow::bail!("the Worker failed with {status} ({code})");
+        }
+        Ok(Said { status, body })
+    }
+}

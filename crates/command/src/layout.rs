@@ -1,0 +1,146 @@
+//! Where names and values stand on the screen. No value is broken, so that each can be copied.
+
+use std::collections::HashSet;
+
+use comfy_table::presets::NOTHING;
+use comfy_table::{ContentArrangement, Table};
+
+use sealpost::operate::catalogue::place;
+
+/// A name and its value as text.
+pub(super) type Fact = (String, String);
+
+/// Members that are sentences: they are read, not copied, and may go on in the next line.
+const SENTENCES: [&str; 1] = ["text"];
+/// A sentence in fewer columns would be a column of words.
+const SENTENCE_COLUMNS_MIN: usize = 20;
+/// Spaces around a name that stands before its value.
+const AROUND_NAME: usize = 3;
+
+/// Things with the same members: a table where it fits, and a block for each where it does not.
+pub(super) fn entries(entries: &[Vec<Fact>], width: Option<usize>) -> String {
+    let table = table(entries);
+    // Each column has a space on both sides, of which the last is not printed.
+    let columns = table.column_max_content_widths().into_iter();
+    let needed = columns.map(|column| usize::from(column) + 2).sum::<usize>();
+    if width.is_none_or(|width| needed <= width + 1) {
+        return lines(table.lines());
+    }
+    let names = longest_name(entries.iter().flatten());
+    let blocks: Vec<String> = entries.iter().map(|facts| block(facts, names, width)).collect();
+    blocks.join("\n\n")
+}
+
+/// Names and values, one below the other.
+pub(super) fn facts(facts: &[Fact], width: Option<usize>) -> String {
+    block(facts, longest_name(facts.iter()), width)
+}
+
+fn table(entries: &[Vec<Fact>]) -> Table {
+    let mut seen = HashSet::new();
+    let all = entries.iter().flatten().map(|(name, _)| name.as_str());
+    let mut names: Vec<&str> = all.filter(|name| seen.insert(*name)).collect();
+    names.sort_unstable_by_key(|name| place(name));
+    let mut table = Table::new();
+    table
+        .load_style(NOTHING)
+        .set_content_arrangement(ContentArrangement::Disabled)
+        .set_header(&names);
+    for facts in entries {
+        let value = |wanted: &&str| facts.iter().find(|(name, _)| name == wanted);
+        table.add_row(names.iter().map(|name| value(name).map_or("", |(_, value)| value)));
+    }
+    table
+}
+
+fn block(facts: &[Fact], names: usize, width: Option<usize>) -> String {
+    let next_line = format!("\n{}", " ".repeat(names + AROUND_NAME));
+    let room = width.map(|width| width.saturating_sub(names + AROUND_NAME));
+    lines(facts.iter().map(|(name, value)| {
+        let value = match room {
+            Some(room) if SENTENCES.contains(&name.as_str()) => wrapped(value, room.max(SENTENCE_COLUMNS_MIN)),
+            Some(_) | None => value.clone(),
+        };
+        format!(" {name:<names$}  {}", value.replace('\n', &next_line))
+    }))
+}
+
+fn longest_name<'a>(facts: impl Iterator<Item = &'a Fact>) -> usize {
+    facts.map(|(name, _)| name.chars().count()).max().unwrap_or_default()
+}
+
+/// Without the spaces at their ends.
+fn lines(lines: impl Iterator<Item = String>) -> String {
+    let trimmed: Vec<String> = lines.map(|line| line.trim_end().to_owned()).collect();
+    trimmed.join("\n")
+}
+
+/// A sentence with line breaks between its words.
+fn wrapped(sentence: &str, room: usize) -> String {
+    let (mut text, mut used) = (String::new(), 0);
+    for word in sentence.split_whitespace() {
+        let long = word.chars().count();
+        if used > 0 && used + 1 + long > room {
+            text.push('\n');
+            used = 0;
+        } else if used > 0 {
+            text.push(' ');
+            used += 1;
+        }
+        text.push_str(word);
+        used += long;
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn fact(name: &str, value: &str) -> Fact {
+        (name.to_owned(), value.to_owned())
+    }
+
+    #[test]
+    fn a_table_that_does_not_fit_is_a_block_for_each_entry() {
+        let two = [
+            vec![fact("id", "ntc_1"), fact("lastError", "none")],
+            vec![fact("id", "ntc_2")],
+        ];
+        let table = " id     lastError\n ntc_1  none\n ntc_2";
+        assert_eq!(entries(&two, None), table);
+        assert_eq!(entries(&two, Some(17)), table);
+        let blocks = " id         ntc_1\n lastError  none\n\n id         ntc_2";
+        assert_eq!(entries(&two, Some(16)), blocks);
+    }
+
+    #[test]
+    fn columns_keep_their_places_where_the_first_entry_lacks_some() {
+        let two = [
+            vec![fact("to", "pending")],
+            vec![fact("from", "pending"), fact("to", "sent")],
+        ];
+        assert_eq!(entries(&two, None), " from     to\n          pending\n pending  sent");
+    }
+
+    #[test]
+    fn sentences_are_wrapped_between_words_and_nothing_else_is() {
+        let hash = "0123456789abcdef".repeat(4);
+        let all = [
+            fact("hash", &hash),
+            fact("note", "two words, and three more"),
+            fact("text", "Look each up at the provider, and decide."),
+        ];
+        let shown = facts(&all, Some(30));
+        let wanted = format!(
+            " hash  {hash}\n note  two words, and three more\n text  Look each up at the\n       provider, and decide."
+        );
+        assert_eq!(shown, wanted);
+        assert_eq!(facts(&all, None).lines().count(), 3);
+    }
+
+    #[test]
+    fn the_lines_of_a_value_stand_below_each_other() {
+        assert_eq!(facts(&[fact("note", "a\nb")], None), " note  a\n       b");
+    }
+}

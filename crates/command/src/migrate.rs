@@ -1,0 +1,132 @@
+//! `sealpost migrate`: brings a database up to date.
+
+use core::time::Duration;
+
+use clap::ArgMatches;
+
+use super::host::{Host, NoReply, Request, Stream};
+use super::tools::{STATUS, VERB};
+use super::words::{TOKEN, URL};
+use super::{DONE, FAILED};
+use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
+use sealpost::db::migrations::{Applied, MIGRATIONS, MigrateError, applied, migrate};
+use sealpost::mail::time::Millis;
+use sealpost::ports::database::DatabaseError;
+
+/// One request to the database, its body included. A migration may take a while.
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Bytes of an answer that are read.
+const ANSWER_BYTES_MAX: u32 = 16 * 1024 * 1024;
+
+/// Hrana over HTTP.
+struct Server<H> {
+    host: H,
+    url: String,
+    token: Option<String>,
+}
+
+impl<H: Host> Transport for Server<H> {
+    async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
+        let request = Request {
+            method: "POST",
+            url: format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/')),
+            token: self.token.clone(),
+            body: Some(body),
+            timeout: TIMEOUT,
+            answer_bytes_max: ANSWER_BYTES_MAX,
+        };
+        match self.host.exchange(request).await {
+            Ok(reply) => Ok(Reply {
+                status: reply.status,
+                body: reply.body,
+            }),
+            Err(NoReply::TimedOut) => Err(TransportError::TimedOut),
+            Err(NoReply::Disconnected(_)) => Err(TransportError::Disconnected),
+        }
+    }
+}
+
+pub(super) async fn run(host: &impl Host, words: &ArgMatches) -> anyhow::Result<u8> {
+    let said = |name: &str| words.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
+    let server = Server {
+        host: host.clone(),
+        url: address(&said(URL).unwrap_or_default()),
+        token: said(TOKEN),
+    };
+    let database = Hrana::new(server, host.clone());
+    if said(VERB).as_deref() == Some(STATUS) {
+        let had = applied(&database).await;
+        let had = had.map_err(|error| explained(error.into(), "the database could not be asked"))?;
+        return Ok(status(host, &had));
+    }
+    let migrated = migrate(&database, MIGRATIONS, host.now()).await.map_err(|error| {
+        explained(
+            error,
+            "the database is not up to date; running the command again is safe",
+        )
+    })?;
+    host.write(Stream::Output, &format!("{migrated}\n"));
+    Ok(DONE)
+}
+
+/// An error with what to do about it; `usual` stands before those that speak for themselves.
+fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
+    let cause = match &error {
+        MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
+        MigrateError::OtherEngine => return error.into(),
+        MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => {
+            return anyhow::Error::from(error).context(usual);
+        }
+    };
+    let DatabaseError::Refused { status } = cause else {
+        let is_silent = *cause == DatabaseError::Ambiguous;
+        let silent =
+            "the database does not answer: check DATABASE_URL and the network; running the command again is safe";
+        return anyhow::anyhow!("{}: {error}", if is_silent { silent } else { usual });
+    };
+    let advice = match status {
+        // A token that is no JWT is a bad request to Turso.
+        400 | 401 => {
+            "the database refuses the token: DATABASE_TOKEN is wrong, has expired, or belongs to another database"
+        }
+        403 => "the database refuses the token: DATABASE_TOKEN may only read, or belongs to another database",
+        200 => "the database takes no writes: look at the usage of your Turso plan",
+        _ => "there is no database at this address: check DATABASE_URL",
+    };
+    anyhow::anyhow!("{advice} ({error}, HTTP {status})")
+}
+
+/// The address as HTTP has it. It may begin with `libsql://` or `wss://`, which mean HTTPS, or with `ws://`, and stand in
+/// quotation marks, as it does where a shell or a file leaves them.
+fn address(url: &str) -> String {
+    let url = url.trim().trim_matches(['"', '\'']);
+    let schemes = [("libsql://", "https://"), ("wss://", "https://"), ("ws://", "http://")];
+    let known = schemes
+        .iter()
+        .find_map(|(from, to)| Some(format!("{to}{}", url.strip_prefix(from)?)));
+    known.unwrap_or_else(|| url.to_owned())
+}
+
+/// Says of each migration whether the database has had it. A database that lacks one, or is newer, is a failure, so that a
+/// deployment can ask first.
+fn status(host: &impl Host, had: &[Applied]) -> u8 {
+    let mut lines = Vec::new();
+    for migration in MIGRATIONS {
+        lines.push(match had.iter().find(|applied| applied.version == migration.version) {
+            Some(applied) => format!("{}  applied {}", migration.name, Millis::new(applied.applied_at)),
+            None => format!("{}  missing", migration.name),
+        });
+    }
+    for applied in had {
+        if MIGRATIONS.iter().all(|migration| migration.version != applied.version) {
+            lines.push(format!("{}  unknown to this program, which is older", applied.name));
+        }
+    }
+    host.write(Stream::Output, &format!("{}\n", lines.join("\n")));
+    let known = MIGRATIONS.iter().map(|migration| migration.version);
+    if known.eq(had.iter().map(|applied| applied.version)) {
+        return DONE;
+    }
+    host.write(Stream::Errors, "sealpost: the schema is not the one of this program\n");
+    FAILED
+}

@@ -1,0 +1,100 @@
+//! Values that may be typed in a shorter way than the Worker reads them, and what the help says of them.
+
+use jiff::tz::TimeZone;
+use jiff::{Span, Timestamp};
+
+use sealpost::operate::catalogue::{Argument, Kind};
+
+/// The moment at which something ends, and the only one that may be a length of time. Counted from now, "3d" for
+/// "recorded until" could be meant forwards or backwards, and mails would be called off by the wrong reading.
+const UNTIL: &str = "until";
+
+/// What the help says of an argument.
+pub(super) fn help(argument: &Argument) -> String {
+    let form = match argument.kind {
+        Kind::Time if argument.name == UNTIL => " [as 2026-12-24T16:00:00Z, or from now on: 90m, 2h, 3d]",
+        Kind::Time => " [as 2026-12-24T16:00:00Z]",
+        Kind::Texts(_) => " [with commas or spaces between]",
+        Kind::Text | Kind::Number(_, _) | Kind::Flag | Kind::Word(_) => "",
+    };
+    format!("{}{form}", argument.about)
+}
+
+/// A time as the Worker reads it. What is no length of time goes as it was typed: the Worker says what is wrong with it.
+pub(super) fn time(argument: &Argument, typed: &str, now: Timestamp) -> String {
+    let ends = (argument.name == UNTIL).then(|| after(typed, now)).flatten();
+    ends.unwrap_or_else(|| typed.to_owned())
+}
+
+fn after(typed: &str, now: Timestamp) -> Option<String> {
+    // 16:00:00 is a time of day to whoever types it, and sixteen hours to the parser.
+    if typed.contains(':') {
+        return None;
+    }
+    let length = typed.parse::<Span>().ok().filter(|length| length.is_positive())?;
+    let end = now.to_zoned_datetime(TimeZone::UTC).checked_add(length).ok()?;
+    Some(format!("{:.0}", end.timestamp()))
+}
+
+/// Texts that were typed with commas, with spaces or with both between them.
+pub(super) fn texts<'a>(typed: impl Iterator<Item = &'a String>) -> Vec<String> {
+    typed
+        .flat_map(|text| text.split(|c: char| c == ',' || c.is_whitespace()))
+        .filter(|text| !text.is_empty())
+        .map(str::to_owned)
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use sealpost::operate::catalogue::Operation;
+
+    fn argument(operation: &str, name: &str) -> &'static Argument {
+        let mut all = Operation::named(operation).unwrap().arguments.iter();
+        all.find(|argument| argument.name == name).unwrap()
+    }
+
+    #[test]
+    fn an_end_may_be_so_long_from_now() {
+        let now: Timestamp = "2026-12-17T14:30:00.5Z".parse().unwrap();
+        let until = argument("pause", "until");
+        for (typed, wanted) in [
+            ("90m", "2026-12-17T16:00:00Z"),
+            ("2h", "2026-12-17T16:30:00Z"),
+            ("1h30m", "2026-12-17T16:00:00Z"),
+            ("3d", "2026-12-20T14:30:00Z"),
+        ] {
+            assert_eq!(time(until, typed, now), wanted);
+        }
+        for typed in [
+            "2026-12-24T16:00:00Z",
+            "2026-12-17T16:00",
+            "2026-12-17",
+            "16:00:00",
+            "2h ago",
+            "0m",
+            "3",
+            "9999999d",
+            "soon",
+            "",
+        ] {
+            assert_eq!(time(until, typed, now), typed);
+        }
+        // Which way it would count is not plain here.
+        assert_eq!(time(argument("purge", "recordedUntil"), "3d", now), "3d");
+    }
+
+    #[test]
+    fn the_help_names_the_form_of_a_value() {
+        assert!(help(argument("purge", "recordedUntil")).ends_with(" [as 2026-12-24T16:00:00Z]"));
+        assert!(help(argument("suppress", "until")).contains("90m, 2h, 3d"));
+        assert!(help(argument("retry_dead", "ids")).contains("commas or spaces"));
+    }
+
+    #[test]
+    fn texts_are_told_apart_by_commas_and_spaces() {
+        let typed = ["a,b".to_owned(), "c, d".to_owned(), "e,".to_owned(), String::new()];
+        assert_eq!(texts(typed.iter()), ["a", "b", "c", "d", "e"]);
+    }
+}

@@ -1,0 +1,107 @@
+//! The command under Node.js.
+
+use core::time::Duration;
+
+use js_sys::{Array, Error, JsString, Uint8Array};
+use serde_json::{Map, Value};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+
+use sealpost::mail::time::Millis;
+use sealpost::ports::Clock;
+use sealpost_command::{self as cli, Host, NoReply, Reply, Request, Stream};
+use sealpost_provider_model::{sleep, wall_ms};
+
+#[wasm_bindgen]
+extern "C" {
+    /// `npm/lib/machine.mjs` says what each method does.
+    #[derive(Clone)]
+    #[allow(unreachable_pub, reason = "JavaScript hands it over")]
+    pub type Machine;
+
+    #[wasm_bindgen(method)]
+    fn variable(this: &Machine, name: &str) -> Option<String>;
+    #[wasm_bindgen(method, catch)]
+    fn read(this: &Machine, path: &str) -> Result<Option<String>, Error>;
+    #[wasm_bindgen(method)]
+    fn write(this: &Machine, errors: bool, text: &str) -> bool;
+    #[wasm_bindgen(method)]
+    fn columns(this: &Machine, errors: bool) -> Option<u16>;
+    #[wasm_bindgen(method)]
+    async fn ask(this: &Machine, question: &str) -> JsValue;
+    #[wasm_bindgen(method, catch)]
+    async fn exchange(this: &Machine, request: &str) -> Result<JsValue, JsValue>;
+    #[wasm_bindgen(method)]
+    async fn run(this: &Machine, verb: &str, options: &str) -> JsValue;
+}
+
+impl Clock for Machine {
+    fn now(&self) -> Millis {
+        Millis::new(wall_ms())
+    }
+
+    async fn sleep(&self, duration: Duration) {
+        sleep(duration).await;
+    }
+}
+
+impl Host for Machine {
+    fn variable(&self, name: &str) -> Option<String> {
+        self.variable(name)
+    }
+
+    fn read(&self, path: &str) -> Result<Option<String>, String> {
+        self.read(path).map_err(|error| error.message().into())
+    }
+
+    fn write(&self, stream: Stream, text: &str) -> bool {
+        self.write(stream == Stream::Errors, text)
+    }
+
+    fn columns(&self, stream: Stream) -> Option<u16> {
+        self.columns(stream == Stream::Errors)
+    }
+
+    async fn ask(&self, question: &str) -> Option<String> {
+        self.ask(question).await.as_string()
+    }
+
+    async fn exchange(&self, request: Request) -> Result<Reply, NoReply> {
+        let asked = serde_json::json!({
+            "method": request.method,
+            "url": request.url,
+            "token": request.token,
+            "body": request.body,
+            "timeoutMs": u64::try_from(request.timeout.as_millis()).unwrap_or(u64::MAX),
+            "answerBytesMax": request.answer_bytes_max,
+        });
+        // Status and body, or the code of the error.
+        match self.exchange(&asked.to_string()).await {
+            Ok(answer) => {
+                let answer = Array::from(&answer);
+                Ok(Reply {
+                    status: answer.get(0).as_f64().unwrap_or_default() as u16,
+                    body: Uint8Array::new(&answer.get(1)).to_vec(),
+                })
+            }
+            Err(code) if code == "TIMED_OUT" => Err(NoReply::TimedOut),
+            Err(code) => {
+                let code = code.dyn_into::<JsString>().map(String::from);
+                Err(NoReply::Disconnected(code.unwrap_or_default()))
+            }
+        }
+    }
+
+    async fn run(&self, verb: &str, options: Map<String, Value>) -> u8 {
+        let code = self.run(verb, &Value::Object(options).to_string()).await;
+        code.as_f64().unwrap_or_default() as u8
+    }
+}
+
+/// Runs the command with its words; returns the exit code.
+#[wasm_bindgen]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+pub async fn sealpost(machine: Machine, words: Vec<String>) -> u8 {
+    let words = std::iter::once("sealpost".to_owned()).chain(words).collect();
+    cli::run(&machine, words).await
+}

@@ -1,0 +1,116 @@
+//! The provider model behind a server of Node.
+
+use axum::Router;
+use axum::body::{Body, BodyDataStream};
+use axum::http::{HeaderName, HeaderValue, Method, Request};
+use futures_util::StreamExt as _;
+use tower_service::Service as _;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::spawn_local;
+
+use sealpost_provider_model::cut::Cut;
+use sealpost_provider_model::model::Settings;
+use sealpost_provider_model::{Options, server};
+
+/// The provider model: answers like Resend, and brings its news to the Worker.
+#[wasm_bindgen]
+#[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
+pub struct Provider(Router);
+
+#[wasm_bindgen]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+impl Provider {
+    /// Takes so many requests a second, 0 for no limit, and answers each after so long at least.
+    #[wasm_bindgen(constructor)]
+    pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
+        let (app, rounds) = server(Options {
+            settings: Settings {
+                per_second,
+                example_domains_allowed,
+            },
+            latency_ms: latency_ms.into(),
+            webhook: None,
+        });
+        spawn_local(async move { match rounds.await {} });
+        Self(app)
+    }
+
+    /// Answers one request. `headers`: names and values in turn.
+    ///
+    /// # Errors
+    /// A text, where the request is none of HTTP.
+    pub async fn answer(
+        &self,
+        method: String,
+        url: String,
+        headers: Vec<String>,
+        body: Vec<u8>,
+    ) -> Result<Answer, JsValue> {
+        let wrong = || JsValue::from_str("this is no request of HTTP");
+        let cut = Cut::default();
+        let mut request = Request::new(Body::from(body));
+        *request.method_mut() = Method::from_bytes(method.as_bytes()).map_err(|_| wrong())?;
+        *request.uri_mut() = url.parse().map_err(|_| wrong())?;
+        request.extensions_mut().insert(cut.clone());
+        for pair in headers.chunks_exact(2) {
+            if let [name, value] = pair
+                && let (Ok(name), Ok(value)) = (name.parse::<HeaderName>(), HeaderValue::from_str(value))
+            {
+                request.headers_mut().append(name, value);
+            }
+        }
+        let response = match self.0.clone().call(request).await {
+            Ok(response) => response,
+            Err(never) => match never {},
+        };
+        let (head, body) = response.into_parts();
+        let text = |value: &HeaderValue| String::from_utf8_lossy(value.as_bytes()).into_owned();
+        Ok(Answer {
+            status: (!cut.is_thrown()).then_some(head.status.as_u16()),
+            headers: head
+                .headers
+                .iter()
+                .flat_map(|(name, value)| [name.to_string(), text(value)])
+                .collect(),
+            body: body.into_data_stream(),
+        })
+    }
+}
+
+/// An answer.
+#[wasm_bindgen]
+#[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
+pub struct Answer {
+    status: Option<u16>,
+    headers: Vec<String>,
+    body: BodyDataStream,
+}
+
+#[wasm_bindgen]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+impl Answer {
+    /// Its status; nothing where the connection is to be closed without an answer.
+    #[wasm_bindgen(getter)]
+    pub fn status(&self) -> Option<u16> {
+        self.status
+    }
+
+    /// Names and values in turn.
+    #[wasm_bindgen(getter)]
+    pub fn headers(&self) -> Vec<String> {
+        self.headers.clone()
+    }
+
+    /// The next piece of the body; nothing at its end.
+    ///
+    /// # Errors
+    /// A text, where the connection is to be closed in the middle of it.
+    pub async fn piece(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
+        match self.body.next().await {
+            None => Ok(None),
+            Some(Ok(piece)) => Ok(Some(piece.to_vec())),
+            Some(Err(_)) => Err(JsValue::from_str("the connection ends here")),
+        }
+    }
+}

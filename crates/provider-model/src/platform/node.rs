@@ -1,0 +1,87 @@
+//! On Node. What JavaScript promises is awaited in a task of its own: the server's own futures could move between threads.
+
+use js_sys::{Function, Object, Promise, Reflect};
+use tokio::sync::oneshot;
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+
+use super::{Duration, News, WEBHOOK_MS_MAX};
+
+/// The machine's time in Unix milliseconds.
+#[allow(
+    clippy::cast_possible_truncation,
+    reason = "a time in ms is a whole number far below 2^53"
+)]
+pub fn wall_ms() -> i64 {
+    js_sys::Date::now() as i64
+}
+
+/// Waits on a timer of Node.
+pub async fn sleep(duration: Duration) {
+    let ms = u32::try_from(duration.as_millis()).unwrap_or(u32::MAX);
+    let (done, woken) = oneshot::channel();
+    spawn_local(async move {
+        let promise = Promise::new(&mut |resolve, _| {
+            let _ = global("setTimeout").call2(&JsValue::NULL, &resolve, &ms.into());
+        });
+        let _ = JsFuture::from(promise).await;
+        let _ = done.send(());
+    });
+    let _ = woken.await;
+}
+
+/// Runs a task that goes on when nobody waits for it any more; `None` where it ended without a result.
+pub(in super::super) async fn apart<T: Send + 'static>(task: impl Future<Output = T> + Send + 'static) -> Option<T> {
+    let (done, result) = oneshot::channel();
+    spawn_local(async move {
+        let _ = done.send(task.await);
+    });
+    result.await.ok()
+}
+
+/// Posts an event once and gives the receiver's status.
+pub(in super::super) async fn post(news: News) -> Result<u16, String> {
+    apart(async move {
+        let (done, status) = oneshot::channel();
+        spawn_local(async move {
+            let _ = done.send(fetch(&news).await.ok_or("the receiver did not answer"));
+        });
+        status.await.unwrap_or(Err("the receiver did not answer"))
+    })
+    .await
+    .unwrap_or(Err("the receiver did not answer"))
+    .map_err(str::to_owned)
+}
+
+async fn fetch(news: &News) -> Option<u16> {
+    let headers = Object::new();
+    for (name, value) in news.headers() {
+        Reflect::set(&headers, &name.into(), &value.into()).ok()?;
+    }
+    let limit = Reflect::get(&js_sys::global(), &"AbortSignal".into()).ok()?;
+    let timeout: Function = Reflect::get(&limit, &"timeout".into()).ok()?.dyn_into().ok()?;
+    let signal = timeout
+        .call1(&limit, &u32::try_from(WEBHOOK_MS_MAX).unwrap_or(u32::MAX).into())
+        .ok()?;
+    let init = Object::new();
+    for (name, value) in [
+        ("method", "POST".into()),
+        ("redirect", "manual".into()),
+        ("body", news.body.as_str().into()),
+        ("headers", headers.into()),
+        ("signal", signal),
+    ] {
+        Reflect::set(&init, &name.into(), &value).ok()?;
+    }
+    let answer = global("fetch")
+        .call2(&JsValue::NULL, &news.url.as_str().into(), &init)
+        .ok()?;
+    let response = JsFuture::from(answer.dyn_into::<Promise>().ok()?).await.ok()?;
+    let status = Reflect::get(&response, &"status".into()).ok()?.as_f64()?;
+    u16::try_from(status.to_string().parse::<u32>().ok()?).ok()
+}
+
+fn global(name: &str) -> Function {
+    let found = Reflect::get(&js_sys::global(), &name.into()).ok();
+    found.and_then(|found| found.dyn_into().ok()).unwrap_or_default()
+}

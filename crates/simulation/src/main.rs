@@ -1,0 +1,58 @@
+//! The simulation. See docs/testing.md.
+#![allow(
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    clippy::string_slice,
+    reason = "a test stops where something is not as expected, in its helpers too"
+)]
+#![allow(unreachable_pub, reason = "a test binary exports nothing")]
+
+mod callers;
+mod checks;
+mod choices;
+mod command;
+mod endpoints;
+mod exhaustive;
+mod faults;
+mod finds;
+mod interleave;
+mod kernel;
+mod lane;
+mod ledger;
+mod letters;
+mod oracle;
+mod paced;
+mod pausing;
+mod people;
+mod planted;
+mod ports;
+mod progress;
+mod queue;
+mod recovery;
+mod report;
+mod run;
+mod runner;
+mod same;
+mod schedule;
+mod script;
+mod seeds;
+mod setting;
+mod settings;
+mod shrink;
+mod sim;
+mod stage;
+mod stop;
+mod store;
+mod times;
+mod together;
+mod trace;
+mod webhooks;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+fn main() -> std::process::ExitCode {
+    command::main()
+}

@@ -1,0 +1,116 @@
+//! The hunt: for each planted bug the first seed that shows it, by the promise that it breaks and no other.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use super::{NOTHING, Planted, all};
+use crate::choices::Choices;
+use crate::oracle::Violation;
+use crate::report::Invariant;
+use crate::run;
+use crate::runner::side_by_side;
+use crate::store::Store;
+
+/// What became of one bug.
+#[derive(Clone, Debug)]
+pub struct Line {
+    pub name: &'static str,
+    /// The promise that it breaks.
+    pub invariant: Invariant,
+    /// The first seed that showed it, as far as they were tried.
+    pub seed: u64,
+    pub caught: bool,
+    /// The first violation of that promise, or why the bug does not count.
+    pub what: String,
+}
+
+impl std::fmt::Display for Line {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let invariant = format!("{:?}", self.invariant);
+        let found = if self.caught {
+            format!("by seed {}", self.seed)
+        } else {
+            "NOT CAUGHT".to_owned()
+        };
+        write!(out, "{invariant:<4} {:<56} {found:<16} {}", self.name, self.what)
+    }
+}
+
+/// Seeds that showed a bug before, each with the bug's name. `planted --remember` writes them.
+const SEEN: &str = include_str!("seen.txt");
+
+/// Where they are written.
+pub const SEEN_FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/planted/seen.txt");
+
+/// The seed that showed a bug before.
+fn seen(bug: &Planted) -> Option<u64> {
+    let mut lines = SEEN.lines().filter_map(|line| line.split_once(' '));
+    lines
+        .find(|(_, name)| *name == bug.name)
+        .and_then(|(seed, _)| seed.parse().ok())
+}
+
+/// Hunts every bug whose name contains `named`: with the seed that showed it before, and where that does not show it any
+/// more, from seed 0 on and at most `seeds_max` seeds long. The lines come in the order of the list, and are the same for
+/// the same program.
+pub fn run_all(seeds_max: u64, named: &str) -> Vec<Line> {
+    let bugs: Vec<&'static Planted> = all().into_iter().filter(|bug| bug.name.contains(named)).collect();
+    let mut lines = side_by_side(bugs.len(), || (), |(), at| hunt(bugs[at], seeds_max));
+    // A seed that the program itself fails proves nothing about a bug.
+    let seeds: BTreeSet<u64> = lines.iter().filter(|line| line.caught).map(|line| line.seed).collect();
+    let seeds: Vec<u64> = seeds.into_iter().collect();
+    let passes = side_by_side(
+        seeds.len(),
+        || Rc::new(Store::open(&[], &[])),
+        |store, at| violations(seeds[at], store, &NOTHING).is_empty(),
+    );
+    for line in lines.iter_mut().filter(|line| line.caught) {
+        if !seeds
+            .iter()
+            .zip(&passes)
+            .any(|(seed, passes)| *passes && *seed == line.seed)
+        {
+            line.caught = false;
+            line.what = format!("the program itself fails seed {}", line.seed);
+        }
+    }
+    lines
+}
+
+fn violations(seed: u64, store: &Rc<Store>, planted: &'static Planted) -> Vec<Violation> {
+    run::run(Choices::from_seed(seed), store, planted, false).violations
+}
+
+fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
+    let store = Rc::new(Store::open(bug.schema, bug.sql));
+    let mut others = BTreeSet::new();
+    let mut line = Line {
+        name: bug.name,
+        invariant: bug.breaks,
+        seed: 0,
+        caught: false,
+        what: String::new(),
+    };
+    for seed in seen(bug).into_iter().chain(0..seeds_max) {
+        let violations = violations(seed, &store, bug);
+        // A run that never ends breaks a promise as well, and says nothing about this bug.
+        let own = violations
+            .iter()
+            .find(|violation| violation.invariant == bug.breaks && violation.what != run::NEVER_ENDS);
+        if let Some(own) = own {
+            line.caught = true;
+            line.seed = seed;
+            line.what.clone_from(&own.what);
+            break;
+        }
+        others.extend(violations.into_iter().map(|violation| violation.invariant));
+    }
+    let hits = store.hits.borrow();
+    if let Some(missing) = bug.sql.iter().zip(hits.iter()).find(|(_, hit)| !**hit) {
+        line.caught = false;
+        line.what = format!("no statement has the text {:?}", missing.0.0);
+    } else if !line.caught {
+        line.what = format!("broken instead: {others:?}");
+    }
+    line
+}

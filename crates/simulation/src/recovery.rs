@@ -1,0 +1,181 @@
+//! The scene that ends some runs, in whatever state they have left: a wrong key pauses some new mails, it is mended, an operator
+//! lifts the pause, and the next probes meet the last faults. What is promised (P4): every mail that met no fault itself is sent
+//! within seconds of the last one. No tick runs meanwhile, as in production none may for a minute.
+
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use sealpost_provider_model::fault::{Fault, FaultKind};
+
+use super::choices::Subject;
+use super::faults::PROVIDER;
+use super::oracle::Truth;
+use super::paced::Pace;
+use super::report::Invariant;
+use super::run::run_until;
+use super::setting::{Fact, Program, fact_of};
+use super::sim::Sim;
+use super::{callers, pausing};
+
+/// How many of a thousand runs end so.
+const RECOVERY_PERMILLE: u32 = 400;
+/// The numbers of its facts: more mails than faults, and none that a run has.
+const FACTS: std::ops::Range<u32> = 900..904;
+/// How long the key is wrong, in ms: the queue still has messages of the mails, or it has none.
+const WRONG_KEY_MS: [i64; 2] = [90_000, 15_000];
+
+/// From the end of the last fault until the last mail is sent, in ms:
+///
+/// - 10 s until the next probe: the second pause of a provider without keys, whose first is 5 s. Others wait 4 s.
+/// - Twice 3 s: a mail asks every 2 s whether the probe before it is over, and the queue counts whole seconds. It may wait behind
+///   the probe that fails, and behind the one that succeeds.
+/// - 2 s by which two clocks differ.
+/// - 2 s for the calls at the slowest pace, and the round trips.
+const SOON_MS: i64 = 20_000;
+/// A dead worker's messages come again after this long at most, in ms: the mails that shared its batch have no others.
+const REDELIVERY_MS: i64 = 70_000;
+
+/// What a probe meets.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Mishap {
+    Provider(FaultKind),
+    /// Its worker dies with the attempt open.
+    Death,
+}
+
+/// What leaves a probe without a result.
+const NO_RESULT: [Mishap; 6] = [
+    Mishap::Provider(FaultKind::ServiceUnavailable),
+    Mishap::Provider(FaultKind::RateLimit),
+    Mishap::Provider(FaultKind::Stall),
+    Mishap::Provider(FaultKind::RefuseConnection),
+    Mishap::Provider(FaultKind::AcceptThenDrop),
+    Mishap::Death,
+];
+
+/// The faults of the scene.
+#[derive(Default)]
+pub struct Recovery {
+    /// While the bound is measured, no round trip is slow: that would be one more fault.
+    pub is_timed: Cell<bool>,
+    key_is_wrong: Cell<bool>,
+    /// What the next calls meet.
+    to_come: RefCell<VecDeque<Mishap>>,
+    /// The bodies of the calls that met one.
+    hit: RefCell<Vec<String>>,
+    /// When all other mails must be sent.
+    deadline: Cell<i64>,
+}
+
+impl Recovery {
+    /// Whether the worker that is about to send this body dies.
+    pub fn kills(&self, sim: &Sim, body: &str) -> bool {
+        let dies = self.to_come.borrow().front() == Some(&Mishap::Death);
+        dies && self.next(sim, body).is_some()
+    }
+
+    /// What the provider does to the call with this body.
+    pub fn fault_of(&self, sim: &Sim, body: &str) -> Option<(Fault, &'static str)> {
+        let kind = if self.key_is_wrong.get() {
+            FaultKind::InvalidKey
+        } else if let Mishap::Provider(kind) = self.next(sim, body)? {
+            kind
+        } else {
+            unreachable!("a worker that dies makes no call")
+        };
+        let (_, name) = PROVIDER
+            .iter()
+            .find(|(known, _)| *known == kind)
+            .expect("a known fault");
+        Some((Fault::once(kind), name))
+    }
+
+    fn next(&self, sim: &Sim, body: &str) -> Option<Mishap> {
+        let mishap = self.to_come.borrow_mut().pop_front()?;
+        let timeout = sim.config(Program::Last).timing.provider_timeout;
+        let (lasts, event) = match mishap {
+            Mishap::Death => (REDELIVERY_MS, "recovery: a prober died"),
+            Mishap::Provider(FaultKind::Refuse) => (0, "recovery: a probe was refused"),
+            Mishap::Provider(kind) => (
+                i64::try_from(timeout.as_millis()).expect("short") * i64::from(kind == FaultKind::Stall),
+                "recovery: a probe had no result",
+            ),
+        };
+        sim.oracle.report().event(event);
+        self.hit.borrow_mut().push(body.to_owned());
+        self.deadline.set(self.deadline.get().max(sim.now() + lasts + SOON_MS));
+        Some(mishap)
+    }
+}
+
+/// Plays the scene, in some runs; whether it did.
+pub fn play(sim: &Rc<Sim>) -> bool {
+    let about = Subject::Pace;
+    if !sim.choices.chance(about, RECOVERY_PERMILLE) || has_other_delays(sim) {
+        return false;
+    }
+    let scene = &sim.recovery;
+    sim.note(|| "the key is wrong".to_owned());
+    scene.is_timed.set(true);
+    scene.key_is_wrong.set(true);
+    let facts = new_mails(sim);
+    run_until(sim, sim.now() + sim.choices.one(about, &WRONG_KEY_MS));
+
+    sim.note(|| "the key is mended".to_owned());
+    scene.key_is_wrong.set(false);
+    for _ in 0..sim.choices.below(about, 3) {
+        scene.to_come.borrow_mut().push_back(sim.choices.one(about, &NO_RESULT));
+    }
+    // A refusal for the mail's own sake ends the pause, so it comes last.
+    if sim.choices.chance(about, 200) {
+        scene
+            .to_come
+            .borrow_mut()
+            .push_back(Mishap::Provider(FaultKind::Refuse));
+    }
+    let operator = Rc::clone(sim);
+    sim.kernel.spawn(0, async move { pausing::lift(&operator, "*").await });
+    scene.deadline.set(sim.now() + SOON_MS);
+    while sim.now() < scene.deadline.get() {
+        run_until(sim, scene.deadline.get());
+    }
+
+    let hit = scene.hit.take();
+    for fact in facts
+        .iter()
+        .filter(|fact| !hit.iter().any(|body| body.contains(&fact.to)))
+    {
+        sim.oracle.moved_in_time(&fact.name);
+    }
+    scene.to_come.take();
+    scene.is_timed.set(false);
+    true
+}
+
+/// Whether mails would wait for something else, rightly: a pace of minutes, a version with the other account, another pause.
+fn has_other_delays(sim: &Sim) -> bool {
+    let pauses = sim.store.pauses();
+    sim.setting.pace != Pace::default()
+        || sim.setting.programs.contains(&Program::OtherAccount)
+        || pauses.values().any(|pause| pause.until + SOON_MS > sim.now())
+        || sim.oracle.has_broken(Invariant::I1)
+}
+
+fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {
+    let facts: Vec<Fact> = FACTS
+        .map(|number| fact_of(number, "notice", (None, None), true))
+        .collect();
+    for fact in &facts {
+        let truth = Truth {
+            to: fact.to.clone(),
+            shadow: false,
+            times: fact.times.clone(),
+            name: None,
+            files: Vec::new(),
+        };
+        sim.oracle.fact(&fact.name, truth);
+    }
+    callers::state(sim, facts.clone());
+    facts
+}

@@ -1,0 +1,334 @@
+//! The database of a run: the embedded engine in memory, with the real schema and the real statements.
+
+use std::borrow::Cow;
+use std::cell::RefCell;
+use std::collections::hash_map::Entry;
+use std::collections::{BTreeSet, HashMap};
+
+use rusqlite::types::{ToSqlOutput, ValueRef};
+use rusqlite::{Connection, ErrorCode};
+use sealpost::db::hrana::{WireError, read_answer, transaction_request};
+use sealpost::db::migrations::MIGRATIONS;
+use sealpost::ports::database::{DatabaseError, Mode, Rows, Statement, Transaction};
+
+use cache::{Cache, Targets};
+use sealpost_testkit::engine;
+
+mod cache;
+mod reads;
+
+/// Replaces pieces of SQL: how a planted bug takes a guard out of a statement or of the schema.
+pub type Rewrites = &'static [(&'static str, &'static str)];
+
+/// What the oracle looks at in a row of the outbox.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OutboxRow {
+    pub id: String,
+    pub key: String,
+    pub family: String,
+    pub status: String,
+    pub cause: String,
+    pub token: Option<String>,
+    pub expires_at: Option<i64>,
+    pub relay_at: Option<i64>,
+    pub next_attempt_at: Option<i64>,
+    pub not_before: Option<i64>,
+    pub not_after: Option<i64>,
+    pub sha256: Option<String>,
+    /// The account that it is frozen for.
+    pub scope: Option<String>,
+    /// The provider that it is frozen for.
+    pub provider: Option<String>,
+    /// The request that it is frozen in with others.
+    pub batch: Option<String>,
+    pub message_id: Option<String>,
+    pub recipient_hash: String,
+    pub updated_at: i64,
+    pub delivery: Option<String>,
+    pub resend_of: Option<String>,
+    pub resolved_at: Option<i64>,
+    pub seq: i64,
+    pub publish_count: i64,
+    pub doubts: i64,
+    pub revision: i64,
+    /// Whether the relay admits it.
+    pub bulk: bool,
+}
+
+/// A pause as it stands.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PauseRow {
+    pub reason: String,
+    pub until: i64,
+    pub probe: Option<String>,
+    pub strikes: i64,
+}
+
+/// What the oracle looks at in an attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AttemptRow {
+    pub outbox_id: String,
+    pub token: String,
+    pub outcome: Option<String>,
+}
+
+/// One event, as the triggers wrote it.
+pub struct EventRow {
+    pub seq: i64,
+    pub outbox_id: String,
+    pub from: Option<String>,
+    pub to: String,
+    pub cause: String,
+    pub at: i64,
+}
+
+/// A statement of the program, ready to run.
+struct Prepared {
+    statement: rusqlite::Statement<'static>,
+    columns: Vec<String>,
+    /// The names of its arguments, and where each is bound.
+    names: Vec<&'static str>,
+    places: Vec<usize>,
+    /// The tables that it may write.
+    targets: BTreeSet<String>,
+}
+
+pub struct Store {
+    /// It lives as long as the process, so that its statements can be kept beside it.
+    connection: &'static Connection,
+    /// Whether transactions go through the protocol's bytes and not straight to the engine.
+    protocol: bool,
+    /// Empties every table.
+    clearing: String,
+    rewrites: Rewrites,
+    /// By the place of their text, which is a constant of the program: most are thousands of characters long.
+    prepared: RefCell<HashMap<(usize, usize), Prepared>>,
+    /// Which rewrites found their text at least once.
+    pub hits: RefCell<Vec<bool>>,
+    cache: Cache,
+    targets: Targets,
+}
+
+/// What a letter says that loses it on its way into the database: as if its template needed more than when it was recorded.
+pub const SOON_GONE: &str = "soon gone";
+
+fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
+    let member = format!(r#",\"programme\":\"{SOON_GONE}\""#);
+    let is_letters = |statement: &Statement| statement.sql.starts_with("INSERT INTO letters ");
+    let has = |arg: &libsql::Value| matches!(arg, libsql::Value::Text(text) if text.contains(&member));
+    let mut transaction = Cow::Borrowed(transaction);
+    if transaction
+        .statements
+        .iter()
+        .any(|one| is_letters(one) && one.args.iter().any(has))
+    {
+        for statement in transaction.to_mut().statements.iter_mut().filter(|one| is_letters(one)) {
+            for arg in &mut statement.args {
+                if let libsql::Value::Text(text) = arg {
+                    *text = text.replace(&member, "");
+                }
+            }
+        }
+    }
+    transaction
+}
+
+impl Store {
+    /// A fresh database with all migrations, some of their text replaced.
+    pub fn open(schema: Rewrites, rewrites: Rewrites) -> Self {
+        let connection = engine::open();
+        // Each page that a statement writes is copied twice, for a rollback: small ones cost less.
+        connection
+            .execute_batch("PRAGMA page_size = 1024; PRAGMA foreign_keys = OFF; PRAGMA temp_store = MEMORY")
+            .expect("a setting of the engine");
+        Self::with(connection, false, schema, rewrites)
+    }
+
+    /// The same with every transaction written and read as the protocol has it, and with foreign keys checked.
+    pub fn open_with_protocol() -> Self {
+        Self::with(engine::open(), true, &[], &[])
+    }
+
+    fn with(connection: Connection, protocol: bool, schema: Rewrites, rewrites: Rewrites) -> Self {
+        // The ledger of migrations is the migrator's own; the guard reads it.
+        connection
+            .execute_batch(
+                "CREATE TABLE schema_migrations (version INTEGER NOT NULL PRIMARY KEY, serves_from INTEGER NOT NULL)",
+            )
+            .expect("the ledger of migrations");
+        for (find, _) in schema {
+            let known = MIGRATIONS.iter().any(|migration| migration.script.contains(find));
+            assert!(known, "the schema has no {find}");
+        }
+        for migration in MIGRATIONS {
+            let mut sql = migration.script.to_owned();
+            for (find, replace) in schema {
+                sql = sql.replace(find, replace);
+            }
+            connection.execute_batch(&sql).expect("the migrations apply");
+            let applied = (migration.version, migration.serves_from);
+            connection
+                .execute("INSERT INTO schema_migrations VALUES (?1, ?2)", applied)
+                .expect("the ledger of migrations");
+        }
+        // A table that refers to another is younger, and emptied first.
+        let tables = "SELECT group_concat('DELETE FROM ' || name, ';' ORDER BY rowid DESC) FROM sqlite_schema
+            WHERE type = 'table' AND name <> 'schema_migrations'";
+        let deletes: String = connection
+            .query_row(tables, [], |row| row.get(0))
+            .expect("the schema has tables");
+        Self {
+            targets: Targets::of(&connection),
+            connection: Box::leak(Box::new(connection)),
+            protocol,
+            clearing: format!("BEGIN; {deletes}; COMMIT"),
+            rewrites,
+            prepared: RefCell::default(),
+            hits: RefCell::new(vec![false; rewrites.len()]),
+            cache: Cache::default(),
+        }
+    }
+
+    /// Empties every table, so that one schema serves many runs. One that panicked may have left a transaction open.
+    pub fn clear(&self) {
+        if !self.connection.is_autocommit() {
+            self.run("ROLLBACK");
+        }
+        self.connection
+            .execute_batch(&self.clearing)
+            .expect("the tables are emptied");
+        self.cache.forget(|_| true);
+    }
+
+    /// Makes a plan for a statement of the program, with what a planted bug makes of its text.
+    fn prepare(&self, Statement { sql, names, args }: &Statement) -> rusqlite::Result<Prepared> {
+        let mut text = (*sql).to_owned();
+        for ((find, replace), hit) in self.rewrites.iter().zip(self.hits.borrow_mut().iter_mut()) {
+            if text.contains(find) {
+                *hit = true;
+                text = text.replace(find, replace);
+            }
+        }
+        self.targets.take();
+        let statement = self.connection.prepare(&text)?;
+        let columns = statement.column_names().into_iter().map(str::to_owned).collect();
+        let mut places: Vec<usize> = (1..=args.len()).collect();
+        for (place, name) in places.iter_mut().zip(names) {
+            let named = statement.parameter_index(&format!(":{name}"))?;
+            *place = named.unwrap_or_else(|| panic!("no parameter {name}: {sql}"));
+        }
+        Ok(Prepared {
+            statement,
+            columns,
+            names: names.clone(),
+            places,
+            targets: self.targets.take(),
+        })
+    }
+
+    /// Runs one transaction as the server does: every statement or none.
+    pub fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
+        let transaction = &outdated(transaction);
+        if self.protocol {
+            // Runs with the protocol must equal those without, which so shows a cache that is wrong.
+            self.cache.forget(|_| true);
+            let (answer, _) = engine::answer(self.connection, &transaction_request(transaction));
+            return read_answer(answer.as_bytes(), transaction.statements.len()).outcome;
+        }
+        let (begin, end) = match transaction.mode {
+            Mode::Write => ("BEGIN IMMEDIATE", "COMMIT"),
+            Mode::Read => ("BEGIN DEFERRED", "COMMIT"),
+            Mode::Rehearsal => ("BEGIN IMMEDIATE", "ROLLBACK"),
+        };
+        self.run(begin);
+        let mut results = Vec::with_capacity(transaction.statements.len());
+        for (number, statement) in transaction.statements.iter().enumerate() {
+            match self.statement(statement) {
+                Ok(rows) => results.push(rows),
+                Err(error) => {
+                    self.run("ROLLBACK");
+                    let constraint = error.sqlite_error_code() == Some(ErrorCode::ConstraintViolation);
+                    return Err(WireError::Database(if constraint {
+                        DatabaseError::Constraint { statement: number }
+                    } else {
+                        println!("database: {error}");
+                        DatabaseError::Failed { statement: number }
+                    }));
+                }
+            }
+        }
+        self.run(end);
+        Ok(results)
+    }
+
+    fn run(&self, sql: &str) {
+        self.connection
+            .prepare_cached(sql)
+            .and_then(|mut statement| statement.execute([]))
+            .expect("a transaction begins and ends");
+    }
+
+    fn statement(&self, asked: &Statement) -> rusqlite::Result<Rows> {
+        let Statement { sql, names, args } = asked;
+        let mut prepared = self.prepared.borrow_mut();
+        let known = match prepared.entry((sql.as_ptr() as usize, sql.len())) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(free) => free.insert(self.prepare(asked)?),
+        };
+        assert_eq!(
+            known.names, *names,
+            "a statement has the same arguments each time: {sql}"
+        );
+        let Prepared {
+            statement,
+            columns,
+            places,
+            targets,
+            ..
+        } = known;
+        assert_eq!(
+            args.len(),
+            statement.parameter_count(),
+            "every parameter has a value: {sql}"
+        );
+        for (place, value) in places.iter().zip(args) {
+            statement.raw_bind_parameter(*place, cell(value))?;
+        }
+        let mut found = statement.raw_query();
+        let mut rows = Vec::new();
+        while let Some(row) = found.next()? {
+            let values: rusqlite::Result<Vec<_>> = (0..columns.len()).map(|at| row.get_ref(at).map(value)).collect();
+            rows.push(values?);
+        }
+        drop(found);
+        let affected = self.connection.changes();
+        if affected > 0 {
+            self.cache.forget(|table| targets.contains(table));
+        }
+        Ok(Rows {
+            columns: if rows.is_empty() { Vec::new() } else { columns.clone() },
+            rows,
+            affected,
+        })
+    }
+}
+
+fn cell(value: &libsql::Value) -> ToSqlOutput<'_> {
+    ToSqlOutput::Borrowed(match value {
+        libsql::Value::Null => ValueRef::Null,
+        libsql::Value::Integer(number) => ValueRef::Integer(*number),
+        libsql::Value::Real(number) => ValueRef::Real(*number),
+        libsql::Value::Text(text) => ValueRef::Text(text.as_bytes()),
+        libsql::Value::Blob(bytes) => ValueRef::Blob(bytes),
+    })
+}
+
+fn value(cell: ValueRef<'_>) -> libsql::Value {
+    match cell {
+        ValueRef::Null => libsql::Value::Null,
+        ValueRef::Integer(number) => libsql::Value::Integer(number),
+        ValueRef::Real(number) => libsql::Value::Real(number),
+        ValueRef::Text(bytes) => libsql::Value::Text(String::from_utf8_lossy(bytes).into_owned()),
+        ValueRef::Blob(bytes) => libsql::Value::Blob(bytes.to_vec()),
+    }
+}

@@ -1,0 +1,62 @@
+//! What the native tests share: the Worker's own code in one process, with the real database engine, the provider model, a clock
+//! that the test moves, and a way to make each of them fail.
+#![allow(
+    missing_docs,
+    unreachable_pub,
+    clippy::unwrap_used,
+    clippy::expect_used,
+    clippy::panic,
+    clippy::indexing_slicing,
+    clippy::string_slice,
+    clippy::new_without_default,
+    clippy::len_without_is_empty,
+    reason = "only tests use this crate, and a test stops where something is not as expected"
+)]
+
+mod broker;
+mod by_hand;
+mod clock;
+mod copies;
+mod death;
+pub mod engine;
+mod gate;
+mod hands;
+pub mod inside;
+mod log;
+mod mailer;
+mod open_gate;
+mod policy;
+mod provider_events;
+mod queue;
+mod random;
+mod release;
+mod requests;
+mod settings;
+mod situations;
+mod transport;
+mod world;
+mod zones;
+
+pub use clock::HandClock;
+pub use copies::copy_rows;
+pub use death::die_when;
+pub use hands::click;
+pub use open_gate::OpenGate;
+pub use policy::{ONE_BY_ONE, policy_with};
+pub use provider_events::{event, hear, hear_from_queue, message_ids, post_event};
+pub use queue::{TestQueue, envelope};
+pub use release::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, release};
+pub use requests::{OPERATOR, PRODUCER, all_pages, look, one_intent, order, refusal};
+pub use sealpost::api::answer;
+pub use sealpost::config::Config;
+pub use sealpost::http::Request;
+pub use sealpost::http::Response;
+pub use sealpost::mail::family::{Family, Mode};
+pub use sealpost::mail::time::Millis;
+pub use sealpost::pipeline::consume::Decision;
+pub use sealpost::ports::MailAnswer;
+pub use settings::config_with;
+pub use situations::{bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, without};
+pub use transport::{EngineTransport, Wire};
+pub use world::{TestWorld, notice_with_key, text};
+pub use zones::BundledZones;

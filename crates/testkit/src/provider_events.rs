@@ -1,0 +1,67 @@
+//! Signed events of the provider about mails that it accepted.
+
+use sealpost::http::Request;
+use sealpost::http::Response;
+use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::receipts::consume_events;
+use sealpost::provider::cloudflare::Cloudflare;
+use sealpost_provider_model::binding::event_of;
+use sealpost_provider_model::webhook::sign;
+use serde_json::{Map, Value as Json};
+
+use super::settings::WEBHOOK_SECRET;
+use super::world::TestWorld;
+
+/// Posts an event with a right signature.
+pub async fn post_event(world: &TestWorld, event_id: &str, body: &str) -> Response {
+    let now_s = world.clock.now().get().div_euclid(1_000);
+    let signature = sign(WEBHOOK_SECRET, event_id, now_s, body).expect("it signs");
+    let timestamp = now_s.to_string();
+    let request = Request {
+        method: "POST",
+        path: "/v1/receipts/resend",
+        content_type: Some("application/json"),
+        headers: &[
+            ("svix-id", event_id),
+            ("svix-timestamp", &timestamp),
+            ("svix-signature", &signature),
+        ],
+        body: Some(body.as_bytes()),
+        ..Request::default()
+    };
+    world.ask(&request).await
+}
+
+/// The event that the provider model sends about a mail that it accepted; `extra` is laid over its data.
+pub fn event(world: &TestWorld, message_id: &str, kind: &str, extra: &Json) -> String {
+    let extra: Map<String, Json> = extra.as_object().cloned().unwrap_or_default();
+    let mut model = world.mailer.model.borrow_mut();
+    model
+        .event(world.clock.now(), message_id, kind, extra)
+        .expect("the model knows the mail")
+}
+
+/// Posts the provider model's event, expects that it is taken, and returns the answer's `result`.
+pub async fn hear(world: &TestWorld, event_id: &str, message_id: &str, kind: &str, extra: Json) -> String {
+    let body = event(world, message_id, kind, &extra);
+    let answer = post_event(world, event_id, &body).await;
+    assert_eq!(answer.status, 200, "{}", answer.body);
+    answer.body["result"].as_str().expect("a result").to_owned()
+}
+
+/// Delivers an event of Cloudflare Email Service about a mail that it accepted; `kind` is Resend's word for it.
+pub async fn hear_from_queue(world: &TestWorld, message_id: &str, kind: &str) -> Decision {
+    let id = format!("{message_id}-{kind}");
+    let event = event_of(&event(world, message_id, kind, &Json::Null), &id).expect("it tells that");
+    let delivery = Delivery {
+        body: Some(event),
+        attempts: 1,
+    };
+    consume_events(world, &world.config, &Cloudflare, &[delivery]).await[0]
+}
+
+/// The ids of the mails that the provider accepted, oldest first.
+pub fn message_ids(world: &TestWorld) -> Vec<String> {
+    let model = world.mailer.model.borrow();
+    model.ledger().sent().iter().map(|sent| sent.id.clone()).collect()
+}

@@ -1,0 +1,236 @@
+//! The whole world of one test.
+
+use std::time::Duration;
+
+use crate::zones::BundledZones;
+use libsql::Value;
+use sealpost::config::Config;
+use sealpost::db::hrana::Hrana;
+use sealpost::pipeline::consume::consume;
+use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::dead_letter::consume_dead_letters;
+use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
+use sealpost::pipeline::publish::publish_after_intake;
+use sealpost::pipeline::relay::Tick;
+use sealpost::pipeline::relay::tick;
+use sealpost::ports::World;
+use sealpost::ports::database::{Database as _, Statement, Transaction};
+use serde_json::json;
+
+use super::broker::TestBroker;
+use super::clock::HandClock;
+use super::gate::TestGate;
+use super::log::Notes;
+use super::mailer::ModelMailer;
+use super::queue::envelope;
+use super::random::Seeded;
+use super::settings::config;
+use super::transport::EngineTransport;
+
+pub struct TestWorld {
+    database: Hrana<EngineTransport, HandClock>,
+    pub transport: EngineTransport,
+    pub mailer: ModelMailer,
+    pub clock: HandClock,
+    random: Seeded,
+    pub notes: Notes,
+    pub broker: TestBroker,
+    pub config: Config,
+    pub gate: TestGate,
+}
+
+impl World for TestWorld {
+    type Database = Hrana<EngineTransport, HandClock>;
+    type Mailer = ModelMailer;
+    type Clock = HandClock;
+    type Random = Seeded;
+    type Log = Notes;
+    type Zones = BundledZones;
+    type Gate = TestGate;
+
+    fn database(&self) -> &Self::Database {
+        &self.database
+    }
+    fn mailer(&self) -> &Self::Mailer {
+        &self.mailer
+    }
+    fn clock(&self) -> &Self::Clock {
+        &self.clock
+    }
+    fn random(&self) -> &Self::Random {
+        &self.random
+    }
+    fn log(&self) -> &Self::Log {
+        &self.notes
+    }
+    fn zones(&self) -> &Self::Zones {
+        &BundledZones
+    }
+    fn gate(&self) -> &Self::Gate {
+        &self.gate
+    }
+}
+
+impl TestWorld {
+    /// A migrated database, an empty queue and a provider that accepts everything.
+    pub async fn new() -> Self {
+        Self::with(config()).await
+    }
+
+    pub async fn with(config: Config) -> Self {
+        let clock = HandClock::new();
+        let transport = EngineTransport::migrated().await;
+        Self {
+            database: Hrana::new(transport.clone(), clock.clone()),
+            transport,
+            mailer: ModelMailer::new(clock.clone()),
+            clock,
+            random: Seeded::new(7),
+            notes: Notes::default(),
+            broker: TestBroker::default(),
+            gate: TestGate,
+            config,
+        }
+    }
+
+    /// Records and publishes, as a request does. Returns what the producer was told.
+    pub async fn intake(&self, intents: &[serde_json::Value]) -> Result<Accepted, IntakeError> {
+        let body = json!({ "intents": intents }).to_string();
+        let accepted = record_intents(self, &self.config, body.as_bytes()).await?;
+        publish_after_intake(self, &self.broker, &self.config, &accepted.to_publish).await;
+        Ok(accepted)
+    }
+
+    /// Records `count` notices and returns their ids. Their keys are always the same: a second call finds the same mails.
+    pub async fn notices(&self, count: usize) -> Vec<String> {
+        let intents: Vec<_> = (0..count)
+            .map(|number| notice_with_key(&format!("n{number}")))
+            .collect();
+        self.record(&intents).await
+    }
+
+    /// Delivers everything that is in the queue as one batch (first delivery).
+    pub async fn deliver(&self) -> Vec<Decision> {
+        let bodies: Vec<String> = self.broker.take().into_iter().map(|message| message.body).collect();
+        self.deliver_bodies(&bodies).await
+    }
+
+    /// Delivers these bodies as one batch (first delivery).
+    pub async fn deliver_bodies(&self, bodies: &[String]) -> Vec<Decision> {
+        let deliveries: Vec<Delivery> = bodies
+            .iter()
+            .map(|body| Delivery {
+                body: Some(body.clone()),
+                attempts: 1,
+            })
+            .collect();
+        consume(self, &self.config, &deliveries).await
+    }
+
+    /// Delivers the envelopes of these rows as one batch.
+    pub async fn deliver_ids(&self, ids: &[&str]) -> Vec<Decision> {
+        let bodies: Vec<String> = ids.iter().map(|id| envelope(id)).collect();
+        self.deliver_bodies(&bodies).await
+    }
+
+    /// Delivers bodies from the dead-letter queue.
+    pub async fn deliver_dead(&self, bodies: &[String]) -> Vec<Decision> {
+        let deliveries: Vec<Delivery> = bodies
+            .iter()
+            .map(|body| Delivery {
+                body: Some(body.clone()),
+                attempts: 1,
+            })
+            .collect();
+        consume_dead_letters(self, &self.config, &deliveries).await
+    }
+
+    /// One tick of the schedule.
+    pub async fn tick(&self) -> Tick {
+        tick(self, &self.broker, &self.config).await
+    }
+
+    /// Lets time run in steps, with a tick and a delivery after each.
+    pub async fn run_for(&self, time: Duration, step: Duration) {
+        let end = self.clock.now().plus(time);
+        while self.clock.now() < end {
+            self.clock.advance(step);
+            self.tick().await;
+            while self.broker.len() > 0 {
+                self.deliver().await;
+            }
+        }
+    }
+
+    /// The database, for a test that asks it as a part of the program does.
+    pub fn database(&self) -> &Hrana<EngineTransport, HandClock> {
+        &self.database
+    }
+
+    /// Runs a statement as a test's own look into (or hand on) the database; the count of requests starts again after it.
+    pub async fn sql(&self, sql: &'static str, args: Vec<Value>) -> Vec<Vec<Value>> {
+        let results = self
+            .database
+            .run(Transaction::write(vec![Statement::new(sql, args)]))
+            .await
+            .expect("a test's own statement runs");
+        self.transport.take_requests();
+        results.into_iter().next().expect("one result").rows
+    }
+
+    /// The state and cause of a row.
+    pub async fn state(&self, id: &str) -> (String, String) {
+        let rows = self
+            .sql("SELECT status, cause FROM outbox WHERE id = ?1", vec![id.into()])
+            .await;
+        let row = rows.first().unwrap_or_else(|| panic!("no row {id}"));
+        (text(&row[0]), text(&row[1]))
+    }
+
+    pub async fn status(&self, id: &str) -> String {
+        self.state(id).await.0
+    }
+
+    /// The states of these mails, in their order.
+    pub async fn statuses(&self, ids: &[String]) -> Vec<String> {
+        let list = serde_json::to_string(ids).expect("ids are texts");
+        let rows = self
+            .sql(
+                "SELECT o.status FROM json_each(?1) j JOIN outbox o ON o.id = j.value ORDER BY j.key",
+                vec![list.into()],
+            )
+            .await;
+        rows.iter().map(|row| text(&row[0])).collect()
+    }
+
+    /// How many rows are in each state.
+    pub async fn count(&self, status: &str) -> i64 {
+        let rows = self
+            .sql("SELECT count(*) FROM outbox WHERE status = ?1", vec![status.into()])
+            .await;
+        integer(&rows[0][0])
+    }
+}
+
+pub fn text(value: &Value) -> String {
+    match value {
+        Value::Text(text) => text.clone(),
+        Value::Null | Value::Integer(_) | Value::Real(_) | Value::Blob(_) => format!("{value:?}"),
+    }
+}
+
+pub fn integer(value: &Value) -> i64 {
+    match value {
+        Value::Integer(number) => *number,
+        Value::Null | Value::Text(_) | Value::Real(_) | Value::Blob(_) => panic!("no integer: {value:?}"),
+    }
+}
+
+pub fn notice_with_key(key: &str) -> serde_json::Value {
+    json!({
+        "family": "notice",
+        "idempotencyKey": key,
+        "to": { "email": format!("{key}@example.com"), "name": "Ada" },
+        "content": { "subject": format!("Subject of {key}"), "text": "Good news." },
+    })
+}

@@ -1,0 +1,72 @@
+// What the command asks of this machine; `crates/command/src/host.rs` says what each method means.
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { exchange } from './http.mjs';
+import { programDir } from './paths.mjs';
+
+/** This process: its environment, its terminal, its network. */
+export class Machine {
+  /** @param {(verb: string, options: Record<string, string>) => Promise<number>} run carries out a verb that is not the program's own */
+  constructor(run) {
+    this.run = (verb, options) => run(verb, JSON.parse(options));
+  }
+
+  /** @param {string} name */
+  variable(name) {
+    return process.env[name];
+  }
+
+  /** @param {string} path */
+  read(path) {
+    try {
+      return readFileSync(path, 'utf8');
+    } catch (error) {
+      if (error.code === 'ENOENT') return undefined;
+      throw new Error(error.code);
+    }
+  }
+
+  /** @param {boolean} errors whether it goes to standard error @param {string} text */
+  write(errors, text) {
+    const stream = errors ? process.stderr : process.stdout;
+    stream.write(text);
+    return !stream.errored;
+  }
+
+  /** @param {boolean} errors whether standard error is meant */
+  columns(errors) {
+    const stream = errors ? process.stderr : process.stdout;
+    return (stream.isTTY && stream.columns) || undefined;
+  }
+
+  /** @param {string} question */
+  async ask(question) {
+    if (!process.stdin.isTTY) return undefined;
+    process.stderr.write(question);
+    for await (const line of createInterface({ input: process.stdin })) return line;
+    return '';
+  }
+
+  /** @param {string} request @returns {Promise<[number, Uint8Array]>} */
+  async exchange(request) {
+    const { method, url, token, body, timeoutMs, answerBytesMax } = JSON.parse(request);
+    const headers = { ...(token && { authorization: `Bearer ${token}` }), ...(body && { 'content-type': 'application/json' }) };
+    try {
+      const { status, bytes } = await exchange(url, { method, headers, body, timeoutMs, bytesMax: answerBytesMax });
+      return [status, bytes];
+    } catch (error) {
+      // Whatever else an error says may hold the address, and the address a password.
+      throw error.code ?? error.name;
+    }
+  }
+}
+
+/**
+ * Runs the command with its words; resolves with the exit code.
+ * @param {Machine} machine @param {string[]} words @returns {Promise<number>}
+ */
+export function sealpost(machine, words) {
+  return createRequire(import.meta.url)(join(programDir, 'index.js')).sealpost(machine, words);
+}

@@ -1,0 +1,57 @@
+// Where things are. Nothing outside these places is written, save by rustup, cargo, npm and apt themselves.
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** The root of the repository. */
+export const root = resolve(dirname(fileURLToPath(import.meta.url)), '..', '..');
+
+/** Whether this is the npm package `sealpost` in somebody's project, and no checkout: nothing can be compiled then. */
+export const installed = !existsSync(join(root, 'Cargo.toml'));
+
+/** The folder with `wrangler.toml`, `families.toml` and `templates/`. */
+export const project = installed ? process.cwd() : root;
+
+/** Tools that the project installs for itself, one folder per tool and version, shared by all clones. */
+export const toolsCache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'sealpost', 'tools');
+
+/** What the Worker build leaves for wrangler. */
+export const buildDir = join(project, 'build');
+
+/** The Wasm build may use another compiler than the native one; sharing a folder, each would rebuild the other's work. */
+export const wasmTargetDir = join(root, 'target-wasm');
+
+/** What `npm pack` puts into the package, besides `npm/`. */
+export const dist = join(root, 'dist');
+
+/** The program for Node: the command, the compiler of families and templates, the provider model. */
+export const programDir = installed ? join(dist, 'wasm') : join(root, 'npm', 'wasm');
+
+/** The servers of the local stack. Node strips no types below node_modules. */
+export const localServers = installed ? join(dist, 'local.mjs') : join(root, 'npm', 'local', 'main.ts');
+
+/** The verbs `deploy` and `check`. */
+export const deployVerbs = installed ? join(dist, 'deploy.mjs') : join(root, 'npm', 'deploy', 'index.ts');
+
+/** Where the native build goes. */
+export const nativeTargetDir = process.env.CARGO_TARGET_DIR ? resolve(root, process.env.CARGO_TARGET_DIR) : join(root, 'target');
+
+/** The command `sealpost`, for Node. */
+export const sealpostCommand = join(root, 'npm', 'sealpost.mjs');
+
+/** The Node that the package `node` brings: wrangler needs 22.12, and a contributor's own may be older. */
+export const pinnedNode = installed ? process.execPath : join(root, 'node_modules', 'node', 'bin', 'node');
+
+/** State of the local stack: database file, logs, secrets. */
+export const stackHome = resolve(project, process.env.SEALPOST_HOME || '.sealpost');
+
+/** The example app. It has packages of its own. */
+export const exampleApp = join(root, 'examples', 'react-router');
+
+/** A file of an npm package. Those of an installed `sealpost` may lie beside it. */
+export function nodeModule(name, ...parts) {
+  const places = installed ? createRequire(join(root, 'package.json')).resolve.paths(name) : [];
+  return join(places.find((place) => existsSync(join(place, name))) ?? join(root, 'node_modules'), name, ...parts);
+}

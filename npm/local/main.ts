@@ -1,0 +1,43 @@
+// The servers of the local stack as verbs of the command: each runs until a signal ends it.
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Failure, say } from '../lib/say.mjs';
+import { startDatabase } from './database.ts';
+import { startProvider } from './provider.ts';
+import type { Running } from './serve.ts';
+
+/** What was said with the verb, and the defaults. */
+type Options = Record<string, string>;
+
+export async function runDatabase({ listen = '', file, 'latency-ms': latencyMs, 'auth-token': token }: Options): Promise<void> {
+  const folder = file ? undefined : mkdtempSync(join(tmpdir(), 'sealpost-'));
+  if (folder) process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const path = file ?? join(folder ?? '', 'outbox.db');
+  const server = await listening(listen, startDatabase({ listen, file: path, latencyMs: Number(latencyMs), token }));
+  say(`database listening on ${server.url} (${file ?? 'a temporary file'})`);
+  await untilEnded(server);
+}
+
+export async function runProvider({ listen = '', 'rate-per-second': rate, 'latency-ms': latencyMs, 'allow-example-domains': domains }: Options): Promise<void> {
+  const options = { listen, ratePerSecond: Number(rate), latencyMs: Number(latencyMs), exampleDomains: domains === 'true' };
+  const server = await listening(listen, startProvider(options));
+  say(`provider model: ${server.url} (inbox page, API and faults under /_/)`);
+  await untilEnded(server);
+}
+
+async function listening(address: string, starting: Promise<Running>): Promise<Running> {
+  try {
+    return await starting;
+  } catch (error) {
+    if ((error as { code?: string }).code !== 'EADDRINUSE') throw error;
+    throw new Failure(`${address} is in use by another program: end it, or give another address with --listen`);
+  }
+}
+
+async function untilEnded(server: Running): Promise<void> {
+  await new Promise((ended) => {
+    for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, ended);
+  });
+  await server.close();
+}

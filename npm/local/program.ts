@@ -1,0 +1,25 @@
+// What the tools on Node take from the program, compiled to Wasm.
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { programDir } from '../lib/paths.mjs';
+
+interface Answer {
+  /** Nothing where the connection is to be closed without an answer. */
+  status: number | undefined;
+  /** Names and values in turn. */
+  headers: string[];
+  /** The next piece of the body; nothing at its end. */
+  piece(): Promise<Uint8Array | undefined>;
+  free(): void;
+}
+
+interface Program {
+  Provider: new (ratePerSecond: number, latencyMs: number, exampleDomains: boolean) => {
+    answer(method: string, url: string, headers: string[], body: Uint8Array): Promise<Answer>;
+  };
+}
+
+/** Loads it; `npm run build` puts it there. */
+export function program(): Program {
+  return createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
+}

@@ -1,0 +1,94 @@
+#!/usr/bin/env node
+// The command `sealpost`, in a project that has the npm package and in a clone. Its words and the operators' verbs are in
+// `crates/command`; what concerns this machine is here.
+import { spawn, spawnSync } from 'node:child_process';
+import { appendFileSync, copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Machine, sealpost } from './lib/machine.mjs';
+import { buildDir, deployVerbs, dist, installed, localServers, pinnedNode, programDir, project, root } from './lib/paths.mjs';
+import { compileProject, writeProject } from './lib/project.mjs';
+import { Failure, main, say } from './lib/say.mjs';
+import { withCloudflare } from './lib/with-cloudflare.mjs';
+
+/** What no repository needs. */
+const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules'];
+
+const verbs = {
+  init,
+  build,
+  dev: async () => (await import('./lib/dev.mjs')).runStack({ build }),
+  deploy: async (options) => {
+    await build();
+    await (await import(pathToFileURL(deployVerbs).href)).deploy(options);
+  },
+  check: async (options) => (await import(pathToFileURL(deployVerbs).href)).check(options),
+  database: async (options) => (await servers()).runDatabase(options),
+  provider: async (options) => (await servers()).runProvider(options),
+};
+
+await main(() => {
+  // Every Node.js that runs TypeScript by itself has all that wrangler and the local servers need.
+  const tooOld = !process.features.typescript;
+  if (tooOld && installed) {
+    const { engines } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    throw new Failure(`Node.js ${engines.node.replace('>=', '')} or later is needed, and this is ${process.version}: install a newer one (https://nodejs.org).`);
+  }
+  const words = process.argv.slice(2);
+  // A clone has never been built, and brings the Node that it needs.
+  if (!existsSync(programDir)) buildClone(2);
+  return tooOld ? onPinnedNode(words) : sealpost(new Machine(carryOut), words);
+});
+
+// The provider model has timers that never end.
+process.stdout.write('', () => process.exit());
+
+function servers() {
+  return import(pathToFileURL(localServers).href);
+}
+
+async function carryOut(verb, options) {
+  await main(() => verbs[verb](options));
+  return process.exitCode;
+}
+
+function onPinnedNode(words) {
+  const child = spawn(pinnedNode, [process.argv[1], ...words], { stdio: 'inherit' });
+  // The terminal sends Ctrl-C to both.
+  process.on('SIGINT', () => {});
+  process.on('SIGTERM', () => child.kill());
+  return new Promise((resolve) => child.on('exit', (code) => resolve(code ?? 1)));
+}
+
+function init({ provider }) {
+  const other = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(project, name)));
+  if (other) {
+    throw new Failure(`${other} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. Use a folder of its own: mkdir mail && cd mail && npx sealpost init`);
+  }
+  const taken = ['wrangler.toml', 'families.toml', 'templates'].filter((name) => existsSync(join(project, name)));
+  if (taken.length > 0) throw new Failure(`${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there.`);
+  cpSync(join(dist, 'starter'), project, { recursive: true });
+  const config = join(project, 'wrangler.toml');
+  if (provider === 'cloudflare') writeFileSync(config, withCloudflare(readFileSync(config, 'utf8')));
+  const ignore = join(project, '.gitignore');
+  const known = existsSync(ignore) ? readFileSync(ignore, 'utf8') : '';
+  const lines = IGNORED.filter((line) => !known.split(/\r?\n/).some((each) => each.replaceAll('/', '') === line.slice(1)));
+  if (lines.length > 0) appendFileSync(ignore, `${known && !known.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
+  say('wrote wrangler.toml, families.toml and templates/. Next: npx sealpost dev');
+}
+
+/** Compiles what has changed in a clone; what that says goes to this file descriptor. */
+function buildClone(output) {
+  const { status } = spawnSync(process.execPath, [join(root, 'scripts', 'build.mjs')], { stdio: ['ignore', output, 2] });
+  if (status !== 0) throw new Failure('The build failed; the reason is above.');
+}
+
+async function build() {
+  if (!installed) return buildClone(1);
+  if (!existsSync(join(project, 'families.toml'))) throw new Failure('There is no families.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
+  const compiled = compileProject();
+  mkdirSync(buildDir, { recursive: true });
+  for (const name of ['index.js', 'worker.js', 'index_bg.wasm']) copyFileSync(join(dist, 'worker', name), join(buildDir, name));
+  writeProject(compiled);
+  return say(`build      ${compiled.families.length} families, and their types in sealpost.d.ts`);
+}

@@ -1,0 +1,101 @@
+//! The rules about files that neither the compiler nor clippy can hold: the order of the Worker's modules, and sizes.
+#![allow(
+    clippy::unwrap_used,
+    reason = "a test stops where something is not as expected, in its helpers too"
+)]
+
+use std::fs;
+use std::path::Path;
+
+/// The Worker's modules: each may use those before it.
+const ORDER: [&str; 12] = [
+    "mail",
+    "ports",
+    "render",
+    "provider",
+    "config",
+    "db",
+    "pipeline",
+    "extras",
+    "http",
+    "operate",
+    "api",
+    "cloudflare",
+];
+/// Longest file: beyond it a file has two jobs.
+const FILE_LINES_MAX: usize = 400;
+/// Longest statement.
+const STATEMENT_LINES_MAX: usize = 40;
+/// Its widest line, in characters.
+const STATEMENT_WIDTH_MAX: usize = 120;
+
+/// Path and text of every file below a folder of the repository that has this extension.
+fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)).unwrap() {
+        let entry = entry.unwrap();
+        let path = format!("{folder}/{}", entry.file_name().display());
+        if entry.path().is_dir() {
+            found.extend(files(&path, extension));
+        } else if path.ends_with(extension) {
+            found.push((path, fs::read_to_string(entry.path()).unwrap()));
+        }
+    }
+    found
+}
+
+#[test]
+fn no_module_uses_one_below_it() {
+    let mut found = Vec::new();
+    for (path, text) in files("src", ".rs") {
+        let module = path.split(['/', '.']).nth(1).unwrap();
+        if module == "lib" || path.contains("tests") {
+            continue;
+        }
+        let place = ORDER.iter().position(|name| *name == module).unwrap();
+        let code = text.lines().take_while(|line| *line != "#[cfg(test)]");
+        for line in code.filter(|line| !line.trim_start().starts_with("//")) {
+            let mut below = ORDER.iter().skip(place + 1);
+            if below.any(|name| line.contains(&format!("crate::{name}::"))) {
+                found.push(format!("{path}: {line}"));
+            }
+        }
+    }
+    assert!(
+        found.is_empty(),
+        "{found:#?}: pass the value as an argument, or move it to the upper module"
+    );
+}
+
+#[test]
+fn a_file_has_one_job() {
+    let folders = [
+        "src",
+        "crates/command/src",
+        "crates/node/src",
+        "crates/provider-model/src",
+        "crates/templates/src",
+    ];
+    let all = folders.into_iter().flat_map(|folder| files(folder, ".rs"));
+    let long: Vec<_> = all
+        .filter(|(_, text)| text.lines().count() > FILE_LINES_MAX)
+        .map(|(path, _)| path)
+        .collect();
+    assert!(
+        long.is_empty(),
+        "{long:?}: move one job of the file into a file of its own"
+    );
+}
+
+#[test]
+fn a_statement_says_what_it_does_and_fits_on_a_screen() {
+    for (path, text) in files("src/db/queries", ".sql") {
+        assert!(text.starts_with("-- "), "{path} does not say what it does");
+        let lines = text.lines().filter(|line| !line.starts_with("--")).count();
+        let widest = text.lines().map(str::len).max().unwrap_or_default();
+        assert!(
+            lines <= STATEMENT_LINES_MAX && widest <= STATEMENT_WIDTH_MAX,
+            "{path} has {lines} lines, {widest} characters wide: ask less at once, or decide it in Rust"
+        );
+    }
+}
