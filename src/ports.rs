@@ -11,6 +11,7 @@ use core::time::Duration;
 
 use serde_json::{Map, Value};
 
+use crate::mail::codes::LogCode;
 pub use crate::mail::id::Random;
 use crate::mail::time::Millis;
 
@@ -172,7 +173,7 @@ pub const LINE_MEMBERS: [&str; 2] = ["code", "level"];
 
 /// A note as one line of JSON. What every line has is written last: whatever a field is called, the line says what
 /// happened.
-pub fn line(level: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]) -> String {
+pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -> String {
     let mut line = Map::new();
     line.extend(fields.iter().map(|(name, field)| {
         let value = match field {
@@ -182,7 +183,7 @@ pub fn line(level: Level, code: &'static str, fields: &[(&'static str, Field<'_>
         };
         ((*name).to_owned(), value)
     }));
-    let members = LINE_MEMBERS.into_iter().zip([code, level.as_str()]);
+    let members = LINE_MEMBERS.into_iter().zip([code.as_str(), level.as_str()]);
     line.extend(members.map(|(name, value)| (name.to_owned(), Value::from(value))));
     Value::Object(line).to_string()
 }
@@ -190,7 +191,7 @@ pub fn line(level: Level, code: &'static str, fields: &[(&'static str, Field<'_>
 /// Where notes go. Structured, without personal data.
 pub trait Log {
     /// Writes one note under a stable code.
-    fn note(&self, level: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]);
+    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
 
     /// Carries alarms to another system, as JSON: one request, bounded in time. Whether it was taken.
     async fn carry(&self, _url: &str, _alarms: &str) -> bool {
@@ -259,7 +260,7 @@ pub trait World {
     fn gate(&self) -> &Self::Gate;
 
     /// Whether nothing of what is written here is kept: then nobody outside is asked either.
-    fn rehearses(&self) -> bool {
+    fn is_dry_run(&self) -> bool {
         false
     }
 }
@@ -283,7 +284,7 @@ mod tests {
             ("outboxId", Field::Id("ntc_1")),
         ];
         assert_eq!(
-            line(Level::Alarm, "row_unreadable", &fields),
+            line(Level::Alarm, LogCode::RowUnreadable, &fields),
             r#"{"code":"row_unreadable","level":"alarm","outboxId":"ntc_1"}"#
         );
     }

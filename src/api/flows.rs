@@ -14,6 +14,7 @@ use crate::extras::flows::renewals::owe_notices;
 use crate::http::auth;
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response, is_json};
+use crate::mail::codes::RefusalCode;
 use crate::operate::failure::database_failed;
 use crate::operate::story::time;
 use crate::pipeline::intake::IntakeError;
@@ -120,15 +121,14 @@ async fn order<W: World>(
     endpoint: Endpoint<'_>,
 ) -> Result<Response, IntakeError> {
     if !is_json(request.content_type) {
-        return Ok(Response::problem(415, "json_expected", "Send application/json."));
+        return Ok(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
     }
     let Some(body) = request.body else {
-        return Ok(Response::problem(413, "body_too_large", "Send at most 4 MiB."));
+        return Ok(Response::problem(RefusalCode::BodyTooLarge, "Send at most 4 MiB."));
     };
     let Ok(body) = crate::mail::json::read(body) else {
         return Ok(Response::problem(
-            400,
-            "json_invalid",
+            RefusalCode::JsonInvalid,
             "Send one JSON object, each name once.",
         ));
     };
@@ -160,8 +160,7 @@ async fn order<W: World>(
         | Endpoint::Applications
         | Endpoint::Application(_)
         | Endpoint::Invitation(_) => Ok(Response::problem(
-            404,
-            "no_such_door",
+            RefusalCode::NoSuchDoor,
             "See docs/api.md for the endpoints there are.",
         )),
     }
@@ -180,8 +179,7 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, order: &Value) -
         Outcome::Unknown => no_such_application(),
         Outcome::Otherwise(before, mail) => {
             let mut answer = Response::problem(
-                409,
-                "decided_otherwise",
+                RefusalCode::DecidedOtherwise,
                 "Another decision stands; see decision. Nothing was written. To take it back, name its mail, as mailId says it, in replaces.",
             );
             if let Value::Object(members) = &mut answer.body {
@@ -220,7 +218,7 @@ async fn list_applications<W: World>(world: &W, request: &Request<'_>) -> Result
 }
 
 fn no_such_application() -> Response {
-    Response::problem(404, "no_such_application", "There is no application with this id.")
+    Response::problem(RefusalCode::NoSuchApplication, "There is no application with this id.")
 }
 
 async fn show_application<W: World>(world: &W, id: &str) -> Result<Response, IntakeError> {
@@ -274,6 +272,6 @@ async fn show_invitation<W: World>(world: &W, id: &str) -> Result<Response, Inta
     let found: Result<_, DatabaseError> = invitations::invitation(world.database(), id).await;
     Ok(match found.map_err(IntakeError::Database)? {
         Some(row) => Response::json(200, invitation(&row)),
-        None => Response::problem(404, "no_such_invitation", "There is no invitation with this id."),
+        None => Response::problem(RefusalCode::NoSuchInvitation, "There is no invitation with this id."),
     })
 }

@@ -7,6 +7,7 @@ use sha2::{Digest as _, Sha256};
 use crate::config::Config;
 use crate::db::extras::forms::is_recorded;
 use crate::http::message::Response;
+use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::{Gate as _, Level, Log as _, Proof, World};
 
 /// Bytes of a widget's token at most, as its documentation says.
@@ -26,7 +27,7 @@ pub(crate) async fn look_at<W: World>(
     if let Some(visitor) = visitor
         && !world.gate().has_room(&counted_as(visitor)).await
     {
-        let refusal = Response::problem(429, "too_many_forms", "Wait a minute, then send the form again.");
+        let refusal = Response::problem(RefusalCode::TooManyForms, "Wait a minute, then send the form again.");
         return Some(refusal.with_header("retry-after", ROOM_SECONDS));
     }
     let secret = config.forms.turnstile_secret.as_deref()?;
@@ -54,13 +55,15 @@ pub(crate) async fn look_at<W: World>(
     match passed {
         Some(true) => None,
         Some(false) => Some(Response::problem(
-            403,
-            "person_not_shown",
+            RefusalCode::PersonNotShown,
             "Let the person pass the check again, then send the form.",
         )),
         None => {
-            world.log().note(Level::Warn, "visitor_check_failed", &[]);
-            let refusal = Response::problem(503, "check_unavailable", "Nothing was written. Send the form again.");
+            world.log().note(Level::Warn, LogCode::VisitorCheckFailed, &[]);
+            let refusal = Response::problem(
+                RefusalCode::CheckUnavailable,
+                "Nothing was written. Send the form again.",
+            );
             Some(refusal.with_header("retry-after", "5"))
         }
     }

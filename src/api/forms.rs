@@ -15,6 +15,7 @@ use crate::config::Config;
 use crate::extras::flows::Done;
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
+use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::failure::database_failed;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Field, Level, Log as _, World};
@@ -89,8 +90,7 @@ pub(crate) fn preflight(config: &Config, request: &Request<'_>) -> Response {
 
 fn origin_refused() -> Response {
     Response::problem(
-        403,
-        "origin_not_allowed",
+        RefusalCode::OriginNotAllowed,
         "This page may not send forms. Name its origin in FORM_ORIGINS, or send the form from your own server with a producer token.",
     )
 }
@@ -104,8 +104,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     if !trusted {
         if config.forms.origins.is_empty() {
             return Err(Response::problem(
-                403,
-                "door_closed",
+                RefusalCode::DoorClosed,
                 "No page may send forms yet. Set FORM_ORIGINS, or send a producer token.",
             ));
         }
@@ -114,7 +113,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         }
     }
     let Some(body) = request.body.filter(|body| body.len() <= FORM_BYTES_MAX) else {
-        return Err(Response::problem(413, "body_too_large", "A form holds 64 KiB."));
+        return Err(Response::problem(RefusalCode::BodyTooLarge, "A form holds 64 KiB."));
     };
     let data = is_json(request.content_type);
     let mut fields = if data {
@@ -136,8 +135,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         Some(url) if leads_home(&config.forms.origins, &url) => Reply::Redirect(url),
         Some(_) => {
             return Err(Response::problem(
-                422,
-                "redirect_not_allowed",
+                RefusalCode::RedirectNotAllowed,
                 "Let redirectTo lead to a page of an origin in FORM_ORIGINS.",
             ));
         }
@@ -149,8 +147,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     let refused = match trap {
         // Said aloud, because a browser may have filled it in for somebody who means it.
         Some(_) => Some(Response::problem(
-            422,
-            "hidden_field_filled",
+            RefusalCode::HiddenFieldFilled,
             "Leave the hidden field empty: only programs fill it in.",
         )),
         None if trusted => None,
@@ -169,8 +166,7 @@ fn read_json(body: &[u8]) -> Result<Map<String, Value>, Response> {
     match crate::mail::json::read(body) {
         Ok(Value::Object(fields)) => Ok(fields),
         Ok(_) | Err(_) => Err(Response::problem(
-            400,
-            "json_invalid",
+            RefusalCode::JsonInvalid,
             "Send one JSON object, each name once.",
         )),
     }
@@ -181,8 +177,7 @@ fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Map<String, Value>, R
     let media = request.content_type.and_then(|text| text.split(';').next());
     if !media.is_some_and(|media| media.trim().eq_ignore_ascii_case("application/x-www-form-urlencoded")) {
         return Err(Response::problem(
-            415,
-            "form_expected",
+            RefusalCode::FormExpected,
             "Send the form as application/json or application/x-www-form-urlencoded.",
         ));
     }
@@ -212,14 +207,12 @@ impl Form {
             Ok(done) => done,
             Err(IntakeError::Request(problem)) => {
                 let fields: Vec<&str> = problem.errors.iter().map(|error| error.path.as_str()).collect();
-                let answer = match problem.status {
+                let answer = match problem.code.status() {
                     409 => Response::problem(
-                        409,
                         problem.code,
                         "This form was sent before with other words. Nothing was written. Load the page again for a new one.",
                     ),
                     429 => Response::problem(
-                        429,
                         problem.code,
                         "Many forms have named this address lately. Nothing was written. Send the form again in an hour.",
                     )
@@ -237,7 +230,7 @@ impl Form {
             ),
             ("duplicate", Field::Number(i64::from(done.duplicate))),
         ];
-        world.log().note(Level::Info, "form_recorded", &fields);
+        world.log().note(Level::Info, LogCode::FormRecorded, &fields);
         let answer = match self.reply {
             Reply::Data { whole: true } => Response::json(202, &done),
             // Whether an address is known to us is nobody's business; neither is where its mail stands.

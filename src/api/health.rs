@@ -8,10 +8,12 @@ use crate::db::operate::inspect;
 use crate::db::operate::pauses::Pause;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
-use crate::mail::alarm::{LATE_MAX, UNHEARD};
+use crate::mail::alarm::LATE_MAX;
+use crate::mail::codes::Trouble;
 use crate::mail::time::Millis;
 use crate::operate::pauses::listed;
 use crate::pipeline::receipts::WebhookSecrets;
+use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 use crate::provider::code::passes;
 
@@ -25,10 +27,22 @@ fn stops_sending(pause: &Pause, now: Millis) -> bool {
     is_wide && pause.strikes > 0 && pause.until > now.get() && !passes(&pause.reason)
 }
 
+const fn trouble_of(error: &DatabaseError) -> Trouble {
+    match error {
+        DatabaseError::Busy => Trouble::DatabaseBusy,
+        DatabaseError::Refused { .. } => Trouble::DatabaseRefused,
+        DatabaseError::SchemaMismatch => Trouble::SchemaMismatch,
+        DatabaseError::Constraint { .. } => Trouble::DatabaseConstraint,
+        DatabaseError::Failed { .. } => Trouble::DatabaseStatementFailed,
+        DatabaseError::Ambiguous => Trouble::DatabaseAmbiguous,
+        DatabaseError::Shape => Trouble::DatabaseRowShape,
+    }
+}
+
 /// 200 where intake and pipeline work, 503 otherwise; details for operators only.
 pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let now = world.clock().now();
-    let mut troubles: Vec<&'static str> = Vec::new();
+    let mut troubles: Vec<Trouble> = Vec::new();
     let mut pauses = Vec::new();
     let health = match inspect::health(world.database(), now).await {
         Ok((health, list)) => {
@@ -36,7 +50,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
             Some(health)
         }
         Err(error) => {
-            troubles.push(error.code());
+            troubles.push(trouble_of(&error));
             None
         }
     };
@@ -44,43 +58,43 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         let too_old = health.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
         let too_new = health.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
         if too_old || too_new {
-            troubles.push("schema_mismatch");
+            troubles.push(Trouble::SchemaMismatch);
         }
         let silence = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);
         match health.last_tick_at {
             Some(at) if now.since(Millis::new(at)) <= silence => {}
-            Some(_) => troubles.push("relay_stopped"),
-            None => troubles.push("relay_never_ran"),
+            Some(_) => troubles.push(Trouble::RelayStopped),
+            None => troubles.push(Trouble::RelayNeverRan),
         }
         if health
             .oldest_due_at
             .is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX)
         {
-            troubles.push("rows_late");
+            troubles.push(Trouble::RowsLate);
         }
         if health.letter_at.is_some_and(|at| now.since(Millis::new(at)) > LATE_MAX) {
-            troubles.push("letters_late");
+            troubles.push(Trouble::LettersLate);
         }
         if health.broker_error.is_some() {
-            troubles.push("queue_refuses");
+            troubles.push(Trouble::QueueRefuses);
         }
         if pauses.iter().any(|pause| stops_sending(pause, now)) {
-            troubles.push("sending_paused");
+            troubles.push(Trouble::SendingPaused);
         }
         if config.parked_alarm_at > 0 && health.parked >= i64::from(config.parked_alarm_at) {
-            troubles.push("input_parked");
+            troubles.push(Trouble::InputParked);
         }
         // Without `ALARM_URL` the log is where alarms are told, and it has them.
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
-            troubles.push(UNHEARD);
+            troubles.push(Trouble::AlarmsUnheard);
         }
         if config.producers.is_closed() {
-            troubles.push("producer_door_closed");
+            troubles.push(Trouble::ProducerDoorClosed);
         }
         match &config.webhooks {
-            WebhookSecrets::Malformed => troubles.push("receipt_secret_invalid"),
-            WebhookSecrets::Closed | WebhookSecrets::Open(_) if config.hears_of_mails() => {}
-            WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push("receipt_door_closed"),
+            WebhookSecrets::Malformed => troubles.push(Trouble::ReceiptSecretInvalid),
+            WebhookSecrets::Closed | WebhookSecrets::Open(_) if config.gets_events() => {}
+            WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ReceiptDoorClosed),
         }
     }
     let status = if troubles.is_empty() { "ok" } else { "troubled" };

@@ -8,8 +8,9 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::config::Config;
-use crate::db::accept::statuses::{KnownStatus, standings};
+use crate::db::intake::statuses::{KnownStatus, standings};
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::operate::story::time;
 use crate::pipeline::letterbox::{LETTERS_MAX, Which, adopt_letters};
@@ -77,7 +78,7 @@ fn are_ids(ids: &[&str]) -> bool {
 }
 
 fn ids_invalid() -> Response {
-    Response::problem(422, "ids_invalid", "Send 1 to 100 ids of intents or letters.")
+    Response::problem(RefusalCode::IdsInvalid, "Send 1 to 100 ids of intents or letters.")
 }
 
 fn shown(rows: &[KnownStatus]) -> Response {

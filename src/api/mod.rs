@@ -1,7 +1,7 @@
 //! The HTTP API: which route leads where, and everything that is no operation of an operator.
 
-pub(crate) mod agreed;
 pub(crate) mod bodies;
+pub(crate) mod confirm;
 pub(crate) mod dashboard;
 mod endpoints;
 pub(crate) mod flows;
@@ -18,6 +18,6 @@ pub(crate) mod resubscribe;
 pub(crate) mod routes;
 pub(crate) mod unsubscribe;
 
-pub use agreed::what_counts;
 pub use bodies::body_bytes_max;
+pub use confirm::what_counts;
 pub use routes::{BODY_BYTES_MAX, answer, not_configured};

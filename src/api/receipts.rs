@@ -4,6 +4,7 @@ use serde_json::json;
 
 use crate::config::Config;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::failure::database_failed;
 use crate::pipeline::receipts::{HEADER_NAMES, SignatureError, SignatureHeaders, receive, verify};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -20,7 +21,7 @@ pub(crate) async fn answer<W: World>(
     request: &Request<'_>,
 ) -> Response {
     let Some(body) = request.body.filter(|body| body.len() <= EVENT_BYTES_MAX) else {
-        return Response::problem(413, "body_too_large", "An event holds 256 KiB.");
+        return Response::problem(RefusalCode::BodyTooLarge, "An event holds 256 KiB.");
     };
     let event = match verify(&config.webhooks, signature(request), body, world.clock().now()) {
         Ok(event) => event,
@@ -46,20 +47,18 @@ fn signature<'a>(request: &Request<'a>) -> SignatureHeaders<'a> {
 
 /// Who cannot show that they are the provider learns why, and nothing is written.
 fn refused<W: World>(world: &W, error: SignatureError) -> Response {
-    let code = error.code();
-    world
-        .log()
-        .note(Level::Warn, "receipt_refused", &[("error", Field::Code(code))]);
+    let code = error.refusal();
+    world.log().note(
+        Level::Warn,
+        LogCode::ReceiptRefused,
+        &[("error", Field::Code(code.as_str()))],
+    );
     match error {
-        SignatureError::DoorClosed => Response::problem(403, code, "No secret is configured for this endpoint."),
-        SignatureError::SecretInvalid => Response::problem(403, code, "The secret of this endpoint cannot be read."),
-        SignatureError::Missing => {
-            Response::problem(400, code, "Send the id, the timestamp and the signature as headers.")
-        }
-        SignatureError::Malformed => Response::problem(400, code, "The headers of the signature cannot be read."),
-        SignatureError::Expired => {
-            Response::problem(401, code, "The event was signed more than five minutes from now.")
-        }
-        SignatureError::Invalid => Response::problem(401, code, "No signature fits this body."),
+        SignatureError::DoorClosed => Response::problem(code, "No secret is configured for this endpoint."),
+        SignatureError::SecretInvalid => Response::problem(code, "The secret of this endpoint cannot be read."),
+        SignatureError::Missing => Response::problem(code, "Send the id, the timestamp and the signature as headers."),
+        SignatureError::Malformed => Response::problem(code, "The headers of the signature cannot be read."),
+        SignatureError::Expired => Response::problem(code, "The event was signed more than five minutes from now."),
+        SignatureError::Invalid => Response::problem(code, "No signature fits this body."),
     }
 }

@@ -5,6 +5,7 @@ use serde_json::json;
 use crate::config::Config;
 use crate::extras::replay::{Answered, Outcome, replay};
 use crate::http::message::{Request, Response, is_json};
+use crate::mail::codes::RefusalCode;
 use crate::mail::intent::ReplayMode;
 use crate::operate::failure::database_failed;
 use crate::pipeline::intake::IntakeError;
@@ -13,12 +14,11 @@ use crate::ports::World;
 /// Answers a producer.
 pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     if !is_json(request.content_type) {
-        return Response::problem(415, "json_expected", "Send the replay as application/json.");
+        return Response::problem(RefusalCode::JsonExpected, "Send the replay as application/json.");
     }
     let Some(body) = request.body else {
         return Response::problem(
-            413,
-            "body_too_large",
+            RefusalCode::BodyTooLarge,
             "Send fewer or smaller intents: a request holds 4 MiB.",
         );
     };

@@ -7,6 +7,7 @@ use crate::config::Config;
 use crate::db::extras::resubscribe::{Subscriber, resubscribe};
 use crate::db::operate::suppressions::Subject;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::ports::database::DatabaseError;
@@ -14,7 +15,7 @@ use crate::ports::{Clock as _, World};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Order {
+struct ResubscribeRequest {
     to: String,
     family: String,
 }
@@ -28,21 +29,19 @@ pub(crate) async fn answer<W: World>(
     config: &Config,
     request: &Request<'_>,
 ) -> Result<Response, DatabaseError> {
-    let order: Order = match request.order() {
+    let order: ResubscribeRequest = match request.order() {
         Ok(order) => order,
         Err(refusal) => return Ok(refusal),
     };
     let Ok(address) = address::parse(&order.to) else {
         return Ok(Response::problem(
-            422,
-            "address_invalid",
+            RefusalCode::AddressInvalid,
             "Send one address in to, as an intent has it.",
         ));
     };
     if config.policy.family(&order.family).is_none() {
         return Ok(Response::problem(
-            422,
-            "family_unknown",
+            RefusalCode::FamilyUnknown,
             "Send a family of this version.",
         ));
     }

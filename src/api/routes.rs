@@ -9,12 +9,13 @@ use super::{dashboard, flows, forms, letters, mcp, receipts, replays, resubscrib
 use crate::config::{Config, Forms, Lookup, SettingError};
 use crate::http::auth::{self, Operator};
 use crate::http::message::{Request, Response, is_json};
+use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::json;
 use crate::operate::catalogue::{Call, Effect, Method, Operation, handle};
-use crate::operate::failure::{database_failed, order_failed};
+use crate::operate::dry_run::{OperationWorld, dry_run_answer, options};
+use crate::operate::failure::{database_failed, operation_failed};
 use crate::operate::handler::{Context, Failure};
-use crate::operate::rehearsal::{Ordered, options, tried};
 use crate::operate::story::{no_such_intent, story};
 use crate::operate::{cancel, metrics};
 use crate::pipeline::intake::{IntakeError, record_intents};
@@ -46,7 +47,10 @@ async fn enter<W: World>(world: &W, config: &Config, request: &Request<'_>) -> R
         if allowed.is_empty() {
             return Ok(Response::no_such_endpoint());
         }
-        let refusal = Response::problem(405, "method_not_allowed", "Use the method that the Allow header names.");
+        let refusal = Response::problem(
+            RefusalCode::MethodNotAllowed,
+            "Use the method that the Allow header names.",
+        );
         return Ok(refusal.with_header("allow", allowed));
     };
     let producer = || auth::require(&config.producers, request);
@@ -126,16 +130,15 @@ async fn call_off<W: World>(world: &W, request: &Request<'_>, id: &str) -> Resul
         // What was said twice in one body was not understood above.
         if rest.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
-                422,
-                "order_invalid",
+                RefusalCode::OrderInvalid,
                 "Send nothing, or an object with dryRun alone.",
             ));
         }
     }
-    let ordered = Ordered::new(world, &options, true);
+    let ordered = OperationWorld::new(world, &options, true);
     let done = cancel::cancel(&ordered, id, None).await;
-    let answer = done.unwrap_or_else(|error| order_failed(&ordered, &options, &error));
-    Ok(if options.dry { tried(answer) } else { answer })
+    let answer = done.unwrap_or_else(|error| operation_failed(&ordered, &options, &error));
+    Ok(if options.dry { dry_run_answer(answer) } else { answer })
 }
 
 /// An operation that was asked for by another way than its own endpoint.
@@ -169,9 +172,9 @@ async fn operate<W: World>(
     };
     if options.dry && operation.effect == Effect::Reveals {
         // What was shown cannot be taken back, and neither can its line in the log.
-        return Response::problem(422, "order_invalid", "To reveal has no dry run.");
+        return Response::problem(RefusalCode::OrderInvalid, "To reveal has no dry run.");
     }
-    let ordered = Ordered::new(world, &options, operation.is_one_write);
+    let ordered = OperationWorld::new(world, &options, operation.is_one_write);
     let context = Context {
         world: &ordered,
         config,
@@ -184,17 +187,18 @@ async fn operate<W: World>(
     };
     let answer = match handle(operation, context).await {
         Ok(answer) | Err(Failure::Refused(answer)) => answer.with_header("cache-control", "no-store"),
-        Err(Failure::Database(error)) if operation.method == Method::Post => order_failed(&ordered, &options, &error),
+        Err(Failure::Database(error)) if operation.method == Method::Post => {
+            operation_failed(&ordered, &options, &error)
+        }
         Err(Failure::Database(error)) => database_failed(world, &error),
     };
-    if options.dry { tried(answer) } else { answer }
+    if options.dry { dry_run_answer(answer) } else { answer }
 }
 
 /// The answer where the configuration cannot be read: every endpoint is closed, and says so, to pages as well.
 pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Request<'_>) -> Response {
     let mut answer = Response::problem(
-        503,
-        error.code(),
+        error.refusal(),
         "The configuration is incomplete. See /health for the setting.",
     )
     .with_header("retry-after", "60");
@@ -212,12 +216,11 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
 
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     if !is_json(request.content_type) {
-        return Response::problem(415, "json_expected", "Send the intents as application/json.");
+        return Response::problem(RefusalCode::JsonExpected, "Send the intents as application/json.");
     }
     let Some(body) = request.body else {
         return Response::problem(
-            413,
-            "body_too_large",
+            RefusalCode::BodyTooLarge,
             "Send fewer or smaller intents: a request holds 4 MiB.",
         );
     };

@@ -9,6 +9,7 @@ use crate::config::Config;
 use crate::db::extras::resubscribe::{Subscriber, resubscribe};
 use crate::db::extras::unsubscribe::unsubscribe;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::LogCode;
 use crate::mail::message::unsubscribe::verify;
 use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -37,13 +38,13 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             let ended = Field::Number(i64::try_from(done.ended).unwrap_or(i64::MAX));
             world.log().note(
                 Level::Info,
-                "recipient_unsubscribed",
+                LogCode::RecipientUnsubscribed,
                 &[("outboxId", Field::Id(outbox_id)), ("rows", ended)],
             );
             for id in &done.unknown {
                 world
                     .log()
-                    .note(Level::Alarm, "outcome_unknown", &[("outboxId", Field::Id(id))]);
+                    .note(Level::Alarm, LogCode::OutcomeUnknown, &[("outboxId", Field::Id(id))]);
             }
             Response::page(200, DONE)
         }

@@ -5,6 +5,7 @@ use core::time::Duration;
 use worker::Headers;
 
 use super::net::{post, time_limit};
+use crate::mail::codes::LogCode;
 use crate::ports::{Field, Level, Log, line};
 
 /// How long another system may take to accept alarms: the tick has other things to do.
@@ -15,7 +16,7 @@ const CARRY_TIME_MAX: Duration = Duration::from_secs(5);
 pub(super) struct EdgeLog;
 
 impl Log for EdgeLog {
-    fn note(&self, level: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]) {
+    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let line = line(level, code, fields);
         match level {
             Level::Info => worker::console_log!("{line}"),

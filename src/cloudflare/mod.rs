@@ -17,6 +17,7 @@ mod zones;
 use worker::{Context, Env, ScheduleContext, ScheduledEvent, event};
 
 use crate::config::Config;
+use crate::mail::codes::LogCode;
 use crate::pipeline::relay;
 use crate::ports::{Field, Level, Log as _};
 
@@ -45,7 +46,7 @@ async fn scheduled(_event: ScheduledEvent, env: Env, _context: ScheduleContext) 
         Err(error) => {
             log::EdgeLog.note(
                 Level::Alarm,
-                "configuration_invalid",
+                LogCode::ConfigurationInvalid,
                 &[("error", Field::Code(error.code()))],
             );
         }

@@ -10,8 +10,9 @@ use super::log::EdgeLog;
 use super::settings;
 use super::world::EdgeWorld;
 use crate::config::Config;
+use crate::mail::codes::LogCode;
 use crate::mail::envelope::NOT_TEXT_MARK;
-use crate::pipeline::consume::{Decision, Delivery, consume, redelivery_delay};
+use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, consume, redelivery_delay};
 use crate::pipeline::dead_letter::consume_dead_letters;
 use crate::pipeline::receipts::consume_events;
 use crate::ports::{Field, Level, Log as _};
@@ -27,7 +28,7 @@ pub async fn queue(batch: MessageBatch, env: Env, _context: Context) -> Result<J
         .iter()
         .map(|message| message.unchecked_into::<Message>())
         .collect();
-    let deliveries: Vec<Delivery> = messages.iter().map(delivery).collect();
+    let deliveries: Vec<ReceivedMessage> = messages.iter().map(delivery).collect();
     let name = batch.queue().map(String::from).unwrap_or_default();
     let decisions = decide(&name, &env, &deliveries).await;
     for (message, decision) in messages.iter().zip(decisions) {
@@ -36,13 +37,13 @@ pub async fn queue(batch: MessageBatch, env: Env, _context: Context) -> Result<J
     Ok(JsValue::UNDEFINED)
 }
 
-async fn decide(name: &str, env: &Env, deliveries: &[Delivery]) -> Vec<Decision> {
+async fn decide(name: &str, env: &Env, deliveries: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let config = match Config::read(&settings::of(env)) {
         Ok(config) => config,
         Err(error) => {
             EdgeLog.note(
                 Level::Alarm,
-                "configuration_invalid",
+                LogCode::ConfigurationInvalid,
                 &[
                     ("error", Field::Code(error.code())),
                     (
@@ -63,24 +64,24 @@ async fn decide(name: &str, env: &Env, deliveries: &[Delivery]) -> Vec<Decision>
         consume_events(&world, &config, &Cloudflare, deliveries).await
     } else {
         // Wired to a queue that nobody named: neither branch may guess.
-        EdgeLog.note(Level::Alarm, "queue_unknown", &[]);
+        EdgeLog.note(Level::Alarm, LogCode::QueueUnknown, &[]);
         retry_all(deliveries)
     }
 }
 
-fn retry_all(deliveries: &[Delivery]) -> Vec<Decision> {
+fn retry_all(deliveries: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     deliveries
         .iter()
         .map(|delivery| redelivery_delay(delivery.attempts))
         .collect()
 }
 
-fn delivery(message: &Message) -> Delivery {
+fn delivery(message: &Message) -> ReceivedMessage {
     let attempts = Reflect::get(message, &"attempts".into())
         .ok()
         .and_then(|value| value.as_f64())
         .unwrap_or(1.0);
-    Delivery {
+    ReceivedMessage {
         body: message.body().ok().map(|body| text_of(&body)),
         attempts: attempts as u32,
     }
@@ -110,15 +111,15 @@ fn text_of(body: &JsValue) -> String {
 
 /// A call that throws leaves the message without a decision, which the platform takes for an ack; so it is tried as a
 /// retry once more, and said.
-fn apply(message: &Message, decision: Decision) {
+fn apply(message: &Message, decision: AckOrRetry) {
     let done = match decision {
-        Decision::Acknowledge => message.ack(),
-        Decision::Retry { delay_seconds } => message.retry(delayed(delay_seconds)),
+        AckOrRetry::Acknowledge => message.ack(),
+        AckOrRetry::Retry { delay_seconds } => message.retry(delayed(delay_seconds)),
     };
     if done.is_err() {
-        EdgeLog.note(Level::Alarm, "decision_not_taken", &[]);
+        EdgeLog.note(Level::Alarm, LogCode::DecisionNotTaken, &[]);
         if message.retry(JsValue::UNDEFINED).is_err() {
-            EdgeLog.note(Level::Alarm, "message_without_decision", &[]);
+            EdgeLog.note(Level::Alarm, LogCode::MessageWithoutDecision, &[]);
         }
     }
 }

@@ -187,7 +187,7 @@ impl Config {
     }
 
     /// Whether each provider that sends can tell what became of its mails.
-    pub fn hears_of_mails(&self) -> bool {
+    pub fn gets_events(&self) -> bool {
         let by_webhook = |name: &str| provider::named(name).is_some_and(|provider| provider.settings().url.is_some());
         let is_heard = |name: &str| {
             if by_webhook(name) {

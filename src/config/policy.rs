@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use serde_json::json;
 
 use crate::config::timing::interval_ms;
-pub use crate::mail::family::Kind;
+pub use crate::mail::family::FamilyVersion;
 use crate::mail::family::{Family, Mode, families};
 use crate::render::template;
 
@@ -13,7 +13,7 @@ use crate::render::template;
 /// once differ in it.
 #[derive(Clone, Debug)]
 pub struct Policy {
-    kinds: Vec<Kind>,
+    kinds: Vec<FamilyVersion>,
     known_templates: String,
     held_families: String,
 }
@@ -26,10 +26,10 @@ impl Policy {
     }
 
     /// The kinds that were built in.
-    pub fn built_in_kinds() -> Vec<Kind> {
+    pub fn built_in_kinds() -> Vec<FamilyVersion> {
         families()
             .iter()
-            .map(|family| Kind {
+            .map(|family| FamilyVersion {
                 family: *family,
                 version: family.template.and_then(template::version_of),
             })
@@ -37,7 +37,7 @@ impl Policy {
     }
 
     /// A version of the program that has these kinds and no others.
-    pub fn of(kinds: Vec<Kind>) -> Self {
+    pub fn of(kinds: Vec<FamilyVersion>) -> Self {
         let known: Vec<_> = kinds
             .iter()
             .filter(|kind| kind.can_be_written())
@@ -68,7 +68,7 @@ impl Policy {
     }
 
     /// Every family with its template.
-    pub fn kinds(&self) -> &[Kind] {
+    pub fn kinds(&self) -> &[FamilyVersion] {
         &self.kinds
     }
 

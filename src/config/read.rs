@@ -1,5 +1,6 @@
 //! Reading single settings.
 
+use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 
 /// Where settings come from: the Worker's bindings, a process's environment, a test's table.
@@ -49,14 +50,19 @@ impl SettingError {
         Self::Invalid { name, rule }
     }
 
-    /// A stable code for answers and logs.
-    pub const fn code(&self) -> &'static str {
+    /// The code of the answer.
+    pub const fn refusal(&self) -> RefusalCode {
         match self {
-            Self::Missing(_) => "setting_missing",
-            Self::Invalid { .. } => "setting_invalid",
-            Self::OutOfBounds { .. } => "setting_out_of_bounds",
-            Self::Timing(_) => "settings_contradict",
+            Self::Missing(_) => RefusalCode::SettingMissing,
+            Self::Invalid { .. } => RefusalCode::SettingInvalid,
+            Self::OutOfBounds { .. } => RefusalCode::SettingOutOfBounds,
+            Self::Timing(_) => RefusalCode::SettingsContradict,
         }
+    }
+
+    /// The same code as a text, for the log.
+    pub const fn code(&self) -> &'static str {
+        self.refusal().as_str()
     }
 }
 

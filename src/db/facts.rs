@@ -95,7 +95,7 @@ pub fn read<'a>(
         pauses: rows_at(results, at.saturating_add(1))?,
         suppressions: rows_at(results, at.saturating_add(2))?,
         program,
-        is_delivered: false,
+        is_dequeued: false,
     };
     Ok((rows_at(results, at)?, surroundings))
 }

@@ -6,16 +6,17 @@
 #[macro_use]
 mod query;
 
-pub mod accept;
-pub mod deliver;
+pub mod consume;
 pub mod extras;
 pub mod facts;
 pub mod guard;
 pub mod hrana;
+pub mod intake;
 mod lists;
 pub mod migrations;
 pub mod operate;
-pub mod outcome;
+pub mod publish;
+pub mod receipts;
 pub mod relay;
 pub mod row;
 pub mod watch;

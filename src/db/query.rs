@@ -1,6 +1,6 @@
 //! The statements that stand as files under `queries/`, one for each question, with named parameters.
 
-/// The statement of this file, with its arguments: `query!("deliver/claim", ids = ids, now = now)`. A name that the file does not
+/// The statement of this file, with its arguments: `query!("consume/claim", ids = ids, now = now)`. A name that the file does not
 /// have, or that is missing here, stops every test that runs the statement.
 macro_rules! query {
     ($file:literal $(, $name:ident = $value:expr)* $(,)?) => {{

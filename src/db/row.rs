@@ -144,6 +144,12 @@ impl Column for i64 {
     }
 }
 
+impl Column for bool {
+    fn read(value: &Value) -> Option<Self> {
+        i64::read(value).map(|number| number != 0)
+    }
+}
+
 /// Whole numbers of a narrower type; one that is too large does not fit.
 macro_rules! narrower {
     ($($number:ty),*) => {

@@ -12,16 +12,17 @@
 use serde::Serialize;
 
 use crate::config::Config;
-use crate::db::accept::intake::{NewIntent, NewKey, RecordedIntent};
 use crate::db::extras::replays::{Foreseen, Replay, foresee, record_replay};
-use crate::db::relay::publish::Reservation;
+use crate::db::intake::record::{NewIntent, NewKey, RecordedIntent};
+use crate::db::publish::Reservation;
+use crate::mail::codes::LogCode;
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{Fact, ReplayMode, ReplayRequest, Replayed, parse_replay};
 use crate::mail::proof::keys::{business_keys, domain_hash, recipient_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{
-    Accepted, Families, IntakeError, accepted, as_backlog, first_positions, new_intents, refuse_misfits, uniques,
+    Accepted, Families, IntakeError, accepted, as_backlog, first_positions, new_intents, refuse_invalid_data, uniques,
 };
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -100,7 +101,7 @@ pub struct Sample {
 
 /// How many intents are of one kind, and the first of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Kind {
+pub struct OutcomeGroup {
     /// How many.
     pub count: usize,
     /// The first [`SAMPLES_MAX`] of them.
@@ -112,15 +113,15 @@ pub struct Kind {
 #[serde(rename_all = "camelCase")]
 pub struct Forecast {
     /// Would be recorded.
-    pub new: Kind,
+    pub new: OutcomeGroup,
     /// Are recorded already, or stand in the request before.
-    pub known: Kind,
+    pub known: OutcomeGroup,
     /// Are recorded already with another meaning, or stand so in the request before.
-    pub changed: Kind,
+    pub changed: OutcomeGroup,
     /// Would be recorded outside their window.
     pub outside_window: OutsideWindow,
     /// Would be recorded and suppressed: their recipient must not be written to.
-    pub suppressed: Kind,
+    pub suppressed: OutcomeGroup,
 }
 
 /// On which side of its window an intent is.
@@ -128,9 +129,9 @@ pub struct Forecast {
 #[serde(rename_all = "camelCase")]
 pub struct OutsideWindow {
     /// Would expire.
-    pub closed: Kind,
+    pub closed: OutcomeGroup,
     /// Would wait.
-    pub not_yet_open: Kind,
+    pub not_yet_open: OutcomeGroup,
 }
 
 /// What a request is answered with.
@@ -160,7 +161,7 @@ pub async fn replay<W: World>(
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);
-            refuse_misfits(world, intents, &new).await?;
+            refuse_invalid_data(world, intents, &new).await?;
             (ReplayMode::Send, as_backlog(new, now))
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, new_facts(world, config, facts)),
@@ -199,7 +200,7 @@ async fn record<W: World>(
         ("known", count(Outcome::Known)),
         ("changed", count(Outcome::Changed)),
     ];
-    world.log().note(Level::Info, "replay_recorded", &fields);
+    world.log().note(Level::Info, LogCode::ReplayRecorded, &fields);
     Ok(done)
 }
 
@@ -229,7 +230,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 recipient_hash: recipient_hash(&config.recipient_secret, &fact.to),
                 domain_hash: domain_hash(&config.recipient_secret, &fact.to),
                 priority: PRIORITY_LAST,
-                bulk: 0,
+                bulk: false,
                 idempotency_key: format!("sealpost-{key}-0"),
                 status: Status::External,
                 cause: "backfilled",
@@ -245,8 +246,8 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 facts: Vec::new(),
                 secret: None,
                 copies: 0,
-                again: 0,
-                contradicts: 0,
+                again: false,
+                contradicts: false,
             }
         })
         .collect()
@@ -286,9 +287,7 @@ impl Work {
             accepted(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
         let items = receipts.into_iter().enumerate().map(|(position, receipt)| {
             let place = self.place(position);
-            let is_changed = recorded
-                .iter()
-                .any(|row| row.changed != 0 && Some(row.position) == place);
+            let is_changed = recorded.iter().any(|row| row.changed && Some(row.position) == place);
             let outcome = match (is_changed, receipt.duplicate) {
                 (true, _) => Outcome::Changed,
                 (false, true) => Outcome::Known,
@@ -322,11 +321,9 @@ impl Work {
                 status: row.and_then(|row| row.status),
             };
             let is_first = self.first_of.get(position) == Some(&position)
-                && place
-                    .and_then(|at| self.unique.get(at))
-                    .is_some_and(|own| own.again == 0);
+                && place.and_then(|at| self.unique.get(at)).is_some_and(|own| !own.again);
             let name = intent.send_id.as_deref().map(|name| (name, intent.relay_at.is_none()));
-            if row.is_some_and(|row| row.changed != 0) {
+            if row.is_some_and(|row| row.changed) {
                 forecast.changed.add(sample);
             } else if sample.id.is_some() || !is_first || name.is_some_and(|name| named.contains(&name)) {
                 forecast.known.add(sample);
@@ -339,7 +336,7 @@ impl Work {
                     } else if intent.not_before.is_some_and(|at| at > self.now.get()) {
                         forecast.outside_window.not_yet_open.add(sample.clone());
                     }
-                    if row.is_some_and(|row| row.suppressed != 0) {
+                    if row.is_some_and(|row| row.suppressed) {
                         forecast.suppressed.add(sample.clone());
                     }
                 }
@@ -350,7 +347,7 @@ impl Work {
     }
 }
 
-impl Kind {
+impl OutcomeGroup {
     fn add(&mut self, sample: Sample) {
         self.count = self.count.saturating_add(1);
         if self.samples.len() < SAMPLES_MAX {

@@ -1,8 +1,9 @@
 //! Who is at the endpoint.
 
 use crate::config::TokenList;
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
 /// Lets a bearer token of the role pass (RFC 6750, section 2.1).
@@ -12,8 +13,7 @@ use crate::mail::time::Millis;
 pub(crate) fn require(role: &TokenList, request: &Request<'_>) -> Result<(), Response> {
     if role.is_closed() {
         return Err(Response::problem(
-            403,
-            "door_closed",
+            RefusalCode::DoorClosed,
             "No token is configured for this role. Set its hash and deploy again.",
         ));
     }
@@ -21,8 +21,7 @@ pub(crate) fn require(role: &TokenList, request: &Request<'_>) -> Result<(), Res
         return Ok(());
     }
     Err(Response::problem(
-        401,
-        "token_required",
+        RefusalCode::TokenRequired,
         "Send a valid token as Authorization: Bearer <token>.",
     )
     .with_header("www-authenticate", "Bearer"))
@@ -36,8 +35,8 @@ pub(crate) struct Operator {
 
 impl Operator {
     /// An order of theirs that is given now.
-    pub(crate) fn order<'a>(&'a self, note: Option<&'a str>, now: Millis) -> Order<'a> {
-        Order {
+    pub(crate) fn order<'a>(&'a self, note: Option<&'a str>, now: Millis) -> Attribution<'a> {
+        Attribution {
             operator: &self.name,
             note,
             selection: None,

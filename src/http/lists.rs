@@ -6,6 +6,7 @@ use sha2::{Digest as _, Sha256};
 use crate::config::Config;
 use crate::db::operate::operator_log::NOTE_CHARS_MAX;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
 
 /// Entries of a page where the request names no number.
 const LIMIT_DEFAULT: usize = 50;
@@ -82,8 +83,7 @@ impl Page {
 /// The answer to a query that this list does not take.
 pub(crate) fn query_invalid() -> Response {
     Response::problem(
-        422,
-        "query_invalid",
+        RefusalCode::QueryInvalid,
         "Send limit as 1 to 100, after as the list gave it in next, and the other parameters as the API names them.",
     )
 }
@@ -94,8 +94,7 @@ pub(crate) fn misspelt(config: &Config, family: Option<&str>, found: bool) -> Op
     let unknown = family.is_some_and(|family| config.policy.family(family).is_none());
     (unknown && !found).then(|| {
         Response::problem(
-            422,
-            "family_unknown",
+            RefusalCode::FamilyUnknown,
             "Nothing of this family was found, and this version has none of that name: GET /v1/queues lists them.",
         )
     })
@@ -114,13 +113,11 @@ pub(crate) fn is_sha256(text: &str) -> bool {
 pub(crate) fn note(text: Option<String>) -> Result<Option<String>, Response> {
     match text.filter(|note| !note.trim().is_empty()) {
         Some(note) if note.chars().count() > NOTE_CHARS_MAX => Err(Response::problem(
-            422,
-            "note_too_long",
+            RefusalCode::NoteTooLong,
             "Send a note of at most 1000 characters.",
         )),
         Some(note) if note.contains('@') => Err(Response::problem(
-            422,
-            "note_names_somebody",
+            RefusalCode::NoteNamesSomebody,
             "Name nobody: a note is kept for good.",
         )),
         other => Ok(other),
@@ -132,7 +129,12 @@ pub(crate) fn note(text: Option<String>) -> Result<Option<String>, Response> {
 /// # Errors
 /// As [`note`], and where there is none.
 pub(crate) fn reason_why(text: Option<String>) -> Result<String, Response> {
-    note(text)?.ok_or_else(|| Response::problem(422, "note_required", "Say in note why this is not needed any more."))
+    note(text)?.ok_or_else(|| {
+        Response::problem(
+            RefusalCode::NoteRequired,
+            "Say in note why this is not needed any more.",
+        )
+    })
 }
 
 /// How an order chose its rows, for the operator log: what it did not ask for is left out.

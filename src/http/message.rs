@@ -4,7 +4,8 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::db::relay::publish::Reservation;
+use crate::db::publish::Reservation;
+use crate::mail::codes::RefusalCode;
 use crate::mail::problem::Problem;
 
 /// The longest body that an operator's order has.
@@ -66,16 +67,15 @@ impl<'a> Request<'a> {
     /// The answer to give: 413, 415, or 422 with what the reader says of the field (names and types, never values).
     pub(crate) fn order<T: DeserializeOwned>(&self) -> Result<T, Response> {
         if !is_json(self.content_type) {
-            return Err(Response::problem(415, "json_expected", "Send application/json."));
+            return Err(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
         }
         let body = self.body.filter(|body| body.len() <= ORDER_BYTES_MAX);
         let Some(body) = body else {
-            return Err(Response::problem(413, "body_too_large", "Send at most 64 KiB."));
+            return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
         };
         serde_json::from_slice(body).map_err(|_| {
             Response::problem(
-                422,
-                "order_invalid",
+                RefusalCode::OrderInvalid,
                 "Send the members that this endpoint names, each with its type, and no others.",
             )
         })
@@ -155,7 +155,8 @@ impl Response {
     }
 
     /// A failure: problem details (RFC 9457) with a stable code and nothing of what the request carried.
-    pub(crate) fn problem(status: u16, code: &'static str, detail: &'static str) -> Self {
+    pub(crate) fn problem(code: RefusalCode, detail: &'static str) -> Self {
+        let status = code.status();
         Self {
             content_type: "application/problem+json",
             ..Self::json(
@@ -173,17 +174,17 @@ impl Response {
 
     /// The answer where nothing is at a path.
     pub(crate) fn no_such_endpoint() -> Self {
-        Self::problem(404, "no_such_door", "See docs/api.md for the endpoints there are.")
+        Self::problem(RefusalCode::NoSuchDoor, "See docs/api.md for the endpoints there are.")
     }
 
     /// A refused request, with the fields that are wrong.
     pub(crate) fn refused(problem: &Problem) -> Self {
-        let detail = match problem.status {
+        let detail = match problem.code.status() {
             409 => "Nothing was written. The list names the intents whose key is known with another meaning.",
             413 => "Send a smaller body.",
             _ => "Nothing was written. The list names every field that has to change.",
         };
-        let mut answer = Self::problem(problem.status, problem.code, detail);
+        let mut answer = Self::problem(problem.code, detail);
         if let Value::Object(members) = &mut answer.body {
             members.insert(
                 "errors".to_owned(),

@@ -1,5 +1,6 @@
 //! What a person must do something about. Everything else mends itself, and is no alarm.
 
+use crate::mail::codes::Trouble;
 use core::time::Duration;
 
 use serde::Serialize;
@@ -8,7 +9,7 @@ use serde::Serialize;
 pub const LATE_MAX: Duration = Duration::from_secs(600);
 
 /// The trouble that `ALARM_URL` does not take alarms. It is no alarm itself: nobody would hear it.
-pub const UNHEARD: &str = "alarms_unheard";
+pub const UNHEARD: &str = Trouble::AlarmsUnheard.as_str();
 /// What to do about it.
 pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not answer within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
 

@@ -96,7 +96,7 @@ impl EventKind {
     }
 
     /// Whether it outranks better news, however late that happened. Only a bounce that is not permanent may give way
-    /// (`outcome/delivery.sql`).
+    /// (`receipts/delivery.sql`).
     pub const fn is_worse(self) -> bool {
         self.rank() >= WORSE_FROM
     }

@@ -73,14 +73,14 @@ pub struct Family {
 
 /// One kind of mail with the version of the template that a program has for it.
 #[derive(Clone, Copy, Debug)]
-pub struct Kind {
+pub struct FamilyVersion {
     /// The family.
     pub family: Family,
     /// The version of its template; `None` where the family has no template, or the program does not have it.
     pub version: Option<&'static str>,
 }
 
-impl Kind {
+impl FamilyVersion {
     /// Whether the program can make a request of such a mail.
     pub fn can_be_written(&self) -> bool {
         self.family.template.is_none() || self.version.is_some()

@@ -8,6 +8,7 @@ use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visi
 use serde_json::{Map, Number, Value};
 
 use super::problem::{Fault, FieldError, Pointer};
+use crate::mail::codes::FieldCode;
 
 /// Nesting that template data may have; deeper data is a mistake, and every later reader walks it by recursion.
 pub const DATA_DEPTH_MAX: usize = 32;
@@ -25,14 +26,14 @@ const PATH_LEVELS_MAX: usize = LEVELS_AROUND_DATA;
 /// 2^53: from here on a floating-point number cannot hold every integer.
 const EXACT_BELOW: f64 = 9_007_199_254_740_992.0;
 
-const NAME_TWICE: Fault = Fault::new("name_twice", "Send each name of this object once.");
-const TOO_DEEP: Fault = Fault::new("too_deep", "Nest this value at most 32 levels deep.");
+const NAME_TWICE: Fault = Fault::new(FieldCode::NameTwice, "Send each name of this object once.");
+const TOO_DEEP: Fault = Fault::new(FieldCode::TooDeep, "Nest this value at most 32 levels deep.");
 const TOO_MANY_VALUES: Fault = Fault::new(
-    "too_many_values",
+    FieldCode::TooManyValues,
     "Send fewer values in one request: at most 50000 members and elements.",
 );
 const NUMBER_INEXACT: Fault = Fault::new(
-    "number_inexact",
+    FieldCode::NumberInexact,
     "Send a number that needs more than 64 bits as a string.",
 );
 
@@ -273,7 +274,7 @@ mod tests {
 
     fn refused(text: &str) -> (String, &'static str) {
         match read(text.as_bytes()) {
-            Err(ReadError::Refused(error)) => (error.path, error.code),
+            Err(ReadError::Refused(error)) => (error.path, error.code.as_str()),
             other => panic!("not refused: {other:?}"),
         }
     }

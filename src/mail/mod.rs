@@ -2,6 +2,7 @@
 
 pub mod alarm;
 pub mod attempt;
+pub mod codes;
 pub(crate) mod constants;
 pub mod delivery;
 pub mod envelope;

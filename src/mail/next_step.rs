@@ -4,7 +4,7 @@
 //! together is up to the consumer (`pipeline::consume::judge`).
 
 use super::delivery::EventKind;
-use super::family::{Kind, Mode};
+use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
 use super::status::{Standing, Status};
 use super::time::Millis;
@@ -34,9 +34,9 @@ pub struct Mail {
     pub not_after: Option<i64>,
     pub called_off_at: Option<i64>,
     pub resolved_at: Option<i64>,
-    pub bulk: u8,
-    /// 1 where it goes out by itself, since a list with it was refused.
-    pub goes_alone: u8,
+    pub bulk: bool,
+    /// True where it goes out by itself, since a list with it was refused.
+    pub goes_alone: bool,
     /// How often it ended a worker that had no other mail.
     pub lone_deaths: u32,
     pub attempt_count: u32,
@@ -54,8 +54,8 @@ pub struct Mail {
     pub provider: Option<String>,
     /// The account that its frozen request is for.
     pub provider_scope: Option<String>,
-    /// 1 where it repeats another mail on purpose, and that one or one before it was sent after all.
-    pub earlier_was_sent: u8,
+    /// True where it repeats another mail on purpose, and that one or one before it was sent after all.
+    pub earlier_was_sent: bool,
 }
 
 /// Nothing of its scope is sent until it ends.
@@ -67,8 +67,8 @@ pub struct Pause {
     pub reason: String,
     /// When it ends (Unix ms).
     pub until: i64,
-    /// 1 while a single mail tries whether it is over: it may end at any moment.
-    pub probing: u8,
+    /// True while a single mail tries whether it is over: it may end at any moment.
+    pub probing: bool,
 }
 
 /// A recipient who must not be written to.
@@ -88,7 +88,7 @@ pub struct Suppression {
 #[derive(Clone, Copy, Debug)]
 pub struct Program<'a> {
     /// The families and templates of this version.
-    pub kinds: &'a [Kind],
+    pub kinds: &'a [FamilyVersion],
     /// The providers that it sends through.
     pub providers: &'a Providers,
     /// Its account there.
@@ -107,7 +107,7 @@ pub struct Surroundings<'a> {
     /// The program that asks.
     pub program: Program<'a>,
     /// Whether the queue has delivered a message for the mail. Bulk mail gets one when the pace admits it.
-    pub is_delivered: bool,
+    pub is_dequeued: bool,
 }
 
 /// What happens to a mail next.
@@ -227,7 +227,7 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
     if let Some((reason, until)) = kept_back(mail, around, now) {
         return NextStep::Wait(reason, until);
     }
-    if mail.needs_admission() && !around.is_delivered {
+    if mail.needs_admission() && !around.is_dequeued {
         return NextStep::Wait(Reason::Admission, None);
     }
     NextStep::Send(if keeps_its_request(mail, &around.program) {
@@ -246,7 +246,7 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
 
     if program.repeated_until(mail).is_some_and(|end| end <= now) {
         Some(StopCause::ProviderWindowClosed)
-    } else if mail.earlier_was_sent == 1 && !mail.may_have_been_accepted() {
+    } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         Some(StopCause::FirstWasSent)
     } else if mail.called_off_at.is_some() {
         Some(StopCause::CanceledByProducer)
@@ -313,7 +313,7 @@ impl Mail {
 
     /// Whether the pace has to admit it before it gets a message.
     fn needs_admission(&self) -> bool {
-        self.bulk == 1 && !self.may_have_been_accepted() && matches!(self.status, Status::Pending | Status::Retry)
+        self.bulk && !self.may_have_been_accepted() && matches!(self.status, Status::Pending | Status::Retry)
     }
 }
 

@@ -1,5 +1,6 @@
 //! What was wrong with a request, told field by field, without a word of what the request said.
 
+use crate::mail::codes::{FieldCode, RefusalCode};
 use std::borrow::Cow;
 
 use serde::Serialize;
@@ -14,19 +15,16 @@ const PATH_NAME_CHARS_MAX: usize = 64;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{code}")]
 pub struct Problem {
-    /// HTTP status.
-    pub status: u16,
-    /// What a program branches on; stable.
-    pub code: &'static str,
+    /// What a program branches on.
+    pub code: RefusalCode,
     /// At most [`FIELD_ERRORS_MAX`] errors, in the order in which they were found.
     pub errors: Vec<FieldError>,
 }
 
 impl Problem {
     /// A problem with the request as a whole, with no field to point at.
-    pub const fn new(status: u16, code: &'static str) -> Self {
+    pub const fn new(code: RefusalCode) -> Self {
         Self {
-            status,
             code,
             errors: Vec::new(),
         }
@@ -38,8 +36,8 @@ impl Problem {
 pub struct FieldError {
     /// JSON pointer (RFC 6901) to the field; the names in it are cut to 64 printable ASCII characters.
     pub path: String,
-    /// What a program branches on; stable.
-    pub code: &'static str,
+    /// What a program branches on.
+    pub code: FieldCode,
     /// A sentence for a person: what to do next.
     pub detail: Cow<'static, str>,
 }
@@ -47,14 +45,14 @@ pub struct FieldError {
 /// Why one value was refused, before anybody says where it stood.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What a program branches on; stable.
-    pub(crate) code: &'static str,
+    /// What a program branches on.
+    pub(crate) code: FieldCode,
     /// A sentence for a person: what to do next.
     pub(crate) detail: &'static str,
 }
 
 impl Fault {
-    pub(crate) const fn new(code: &'static str, detail: &'static str) -> Self {
+    pub(crate) const fn new(code: FieldCode, detail: &'static str) -> Self {
         Self { code, detail }
     }
 
@@ -142,12 +140,11 @@ impl Problems {
     }
 
     /// The problem that these errors make, if there are any.
-    pub(crate) fn into_result(self, status: u16, code: &'static str) -> Result<(), Problem> {
+    pub(crate) fn into_result(self, code: RefusalCode) -> Result<(), Problem> {
         if self.found == 0 {
             return Ok(());
         }
         Err(Problem {
-            status,
             code,
             errors: self.errors,
         })
@@ -158,7 +155,7 @@ impl Problems {
 mod tests {
     use super::*;
 
-    const FAULT: Fault = Fault::new("wrong", "Mend it.");
+    const FAULT: Fault = Fault::new(FieldCode::Required, "Mend it.");
 
     #[test]
     fn a_path_escapes_and_cuts_names_from_outside() {
@@ -176,13 +173,13 @@ mod tests {
             problems.refuse(&Pointer::default().index(index), FAULT);
         }
         assert_eq!(problems.found(), 25);
-        let problem = problems.into_result(422, "wrong").unwrap_err();
+        let problem = problems.into_result(RefusalCode::IntentsInvalid).unwrap_err();
         assert_eq!(problem.errors.len(), FIELD_ERRORS_MAX);
         assert_eq!(problem.errors[19].path, "/19");
     }
 
     #[test]
     fn nothing_refused_is_no_problem() {
-        assert_eq!(Problems::default().into_result(422, "wrong"), Ok(()));
+        assert_eq!(Problems::default().into_result(RefusalCode::IntentsInvalid), Ok(()));
     }
 }

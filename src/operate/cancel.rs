@@ -12,9 +12,10 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
 use crate::db::operate::cancel::{cancel as cancel_rows, is_called_off};
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::http::lists::note;
 use crate::http::message::Response;
+use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::status::{Standing, Status};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -41,19 +42,19 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
 pub(crate) async fn cancel<W: World>(
     world: &W,
     id: &str,
-    order: Option<&Order<'_>>,
+    order: Option<&Attribution<'_>>,
 ) -> Result<Response, DatabaseError> {
     let now = order.map_or_else(|| world.clock().now(), |order| order.now);
     let rows = cancel_rows(world.database(), id, now, order).await?;
     let Some(newest) = rows.last() else {
         return Ok(no_such_intent());
     };
-    for row in rows.iter().filter(|row| row.moved == 1) {
+    for row in rows.iter().filter(|row| row.moved) {
         let fields = [("outboxId", Field::Id(&row.id))];
         if row.status == Status::Unknown {
-            world.log().note(Level::Alarm, "outcome_unknown", &fields);
+            world.log().note(Level::Alarm, LogCode::OutcomeUnknown, &fields);
         } else {
-            world.log().note(Level::Info, "intent_canceled", &fields);
+            world.log().note(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
     // A mail that may have been accepted is not sent again by itself either. Whether it, or the one before it, went
@@ -72,14 +73,12 @@ pub(crate) async fn cancel<W: World>(
         ));
     }
     let mut answer = match newest.status.standing() {
-        Standing::Open if newest.together == 0 => Response::problem(
-            409,
-            "being_sent",
+        Standing::Open if !newest.together => Response::problem(
+            RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
         Standing::Open | Standing::Settled | Standing::AsksForAPerson => Response::problem(
-            409,
-            "too_late",
+            RefusalCode::TooLate,
             "The mail has come to its end, or is frozen in one request with others; see its status. Nothing was written.",
         ),
     };

@@ -99,7 +99,7 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
     let remedy = provider::named(providers.of_family(family))
         .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)));
     match kept.standing.as_str() {
-        "failing" if last_answer_tells && kept.answers_again == Some(1) => means(
+        "failing" if last_answer_tells && kept.answers_again == Some(true) => means(
             Class::Recovering,
             "The provider answers again",
             "It has answered to another mail since these failed. They go out with their next try, which may be an hour away: to spare them the wait, try them now.",

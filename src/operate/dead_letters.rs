@@ -2,7 +2,7 @@
 
 use crate::config::Config;
 use crate::db::facts;
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{Retried, retry_dead};
 use crate::mail::next_step::{Mail, NextStep, Surroundings, next_step};
 use crate::mail::status::Status;
@@ -22,7 +22,7 @@ pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
     ids: &[&str],
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Vec<Retried>, DatabaseError> {
     let mut retried: Vec<Retried> = Vec::new();
     let mut ids = ids.to_vec();
@@ -53,7 +53,7 @@ pub(crate) async fn retry<W: World>(
 /// What becomes of a mail, by what would happen to it if it were delivered now.
 fn decide(mail: &Mail, mut around: Surroundings<'_>, now: Millis) -> Retried {
     let (result, why, status) = if mail.status == Status::DeadLetter {
-        around.is_delivered = true;
+        around.is_dequeued = true;
         // How often it ended its worker is forgotten, as its tries are.
         let anew = Mail {
             status: Status::Retry,

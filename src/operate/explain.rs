@@ -26,10 +26,10 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     };
     let (mail, around) = (known.mail, known.surroundings);
     // Said of the version that runs now: the one that gave up may have been another.
-    let misfit = known.letter.and_then(|text| {
+    let invalid_data = known.letter.and_then(|text| {
         let families = Families::of(config, world.zones());
         let letter = Letter::from_json(&text).ok()?;
-        families.misfit(families.shape(&mail.family)?, &letter)
+        families.invalid_data(families.shape(&mail.family)?, &letter)
     });
     let explanation = explain(&mail, &around, now);
     let attempts: Vec<Value> = known
@@ -66,7 +66,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             "suppressedFor": around.suppression_of(&mail, now).map(|suppression| &suppression.family),
             "may": explanation.may,
             "attempts": attempts,
-            "errors": misfit.into_iter().collect::<Vec<_>>(),
+            "errors": invalid_data.into_iter().collect::<Vec<_>>(),
         }),
     ))
 }

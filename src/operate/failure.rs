@@ -1,34 +1,34 @@
 //! What an endpoint answers where the database could not do its part.
 
-use super::rehearsal::{Options, Ordered};
+use super::dry_run::{OperationWorld, Options};
 use crate::http::message::Response;
+use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
 
 /// A failure of ours. The code says which; the advice is the same for all that may pass: repeat the very same request.
 pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Response {
-    world
-        .log()
-        .note(Level::Warn, "database_failed", &[("error", Field::Code(error.code()))]);
-    let code = error.code();
+    world.log().note(
+        Level::Warn,
+        LogCode::DatabaseFailed,
+        &[("error", Field::Code(error.code()))],
+    );
+    let code = error.refusal();
     match error {
         DatabaseError::Busy => {
-            Response::problem(503, code, "Nothing was written. Repeat the request.").with_header("retry-after", "1")
+            Response::problem(code, "Nothing was written. Repeat the request.").with_header("retry-after", "1")
         }
         DatabaseError::Ambiguous => Response::problem(
-            503,
             code,
             "The request may have been recorded. Repeat the very same request: it is recorded once.",
         )
         .with_header("retry-after", "2"),
         DatabaseError::Refused { .. } | DatabaseError::SchemaMismatch => Response::problem(
-            503,
             code,
             "Nothing was written. The service cannot use its database; its operators have to act.",
         )
         .with_header("retry-after", "60"),
         DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape => Response::problem(
-            500,
             code,
             "This is an error of the service. Nothing needs to change in the request.",
         ),
@@ -36,18 +36,21 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
 }
 
 /// The answer to an order that is given again after it was carried out.
-pub(crate) fn order_known() -> Response {
+pub(crate) fn operation_known() -> Response {
     Response::problem(
-        409,
-        "order_known",
+        RefusalCode::OrderKnown,
         "An operation with this orderId or confirmation was carried out before. Nothing was changed now; the operator log has what it did.",
     )
 }
 
 /// The same for an order, whose repetition may do more of the same.
-pub(crate) fn order_failed<W: World>(world: &Ordered<'_, W>, options: &Options, error: &DatabaseError) -> Response {
+pub(crate) fn operation_failed<W: World>(
+    world: &OperationWorld<'_, W>,
+    options: &Options,
+    error: &DatabaseError,
+) -> Response {
     if world.was_known() {
-        return order_known();
+        return operation_known();
     }
     let detail = match error {
         DatabaseError::Ambiguous if options.dry => "It was only tried: nothing was changed. Try it again.",

@@ -7,6 +7,7 @@ use super::handler::{Context, Failure};
 use crate::db::operate::forget::{Person, forget};
 use crate::http::lists::note;
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::ports::{Clock as _, World};
@@ -30,8 +31,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let asked: ForgetOrder = context.request.order()?;
     let Ok(address) = address::parse(&asked.address) else {
         return Ok(Response::problem(
-            422,
-            "address_invalid",
+            RefusalCode::AddressInvalid,
             "Send one address, as an intent has it in to.",
         ));
     };

@@ -4,9 +4,10 @@ use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
 use super::story::time;
-use crate::db::operate::mails::{Mail, Of, Which, beginning, mails};
+use crate::db::operate::mails::{ListedMail, Of, Which, beginning, mails};
 use crate::http::lists::{Page, misspelt, query_invalid};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
@@ -41,8 +42,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         (Ok(from), Ok(until)) if which != Which::Waiting => (from, until),
         _ => {
             return Ok(Response::problem(
-                422,
-                "query_invalid",
+                RefusalCode::QueryInvalid,
                 "Send settledFrom and settledUntil as RFC 3339 times with an offset, with which=sent or which=unreached.",
             ));
         }
@@ -51,8 +51,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let cause = request.parameter("cause").filter(|cause| !cause.is_empty());
     if cause.is_some() && which != Which::Waiting {
         return Ok(Response::problem(
-            422,
-            "query_invalid",
+            RefusalCode::QueryInvalid,
             "Send cause with which=waiting alone.",
         ));
     }
@@ -70,7 +69,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
 }
 
 /// One mail, as lists have it.
-pub(crate) fn shown(mail: &Mail) -> Value {
+pub(crate) fn shown(mail: &ListedMail) -> Value {
     json!({
         "id": mail.id,
         "seq": mail.seq,

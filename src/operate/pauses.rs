@@ -5,10 +5,11 @@ use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
 use super::story::time;
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::pauses::{self, Pause};
 use crate::http::lists::{note, selection};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
@@ -71,8 +72,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
     let order: PauseOrder = context.request.order()?;
     if order.scope != EVERYTHING && config.policy.family(&order.scope).is_none() {
         return Ok(Response::problem(
-            422,
-            "family_unknown",
+            RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
     }
@@ -81,15 +81,14 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
         Ok(until) if until > now && until.get() <= latest => until,
         Ok(_) | Err(_) => {
             return Ok(Response::problem(
-                422,
-                "until_invalid",
+                RefusalCode::UntilInvalid,
                 "Send an RFC 3339 time with an offset that is still to come, at most 90 days from now.",
             ));
         }
     };
     let note = note(order.note)?;
     let selection = selection(json!({ "until": time(until.get()) }));
-    let line = Order {
+    let line = Attribution {
         selection: Some(&selection),
         ..context.operator.order(note.as_deref(), now)
     };
@@ -116,8 +115,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
     };
     let none = || {
         Response::problem(
-            404,
-            "no_such_pause",
+            RefusalCode::NoSuchPause,
             "Nothing is paused under this scope, and nothing waits for it.",
         )
     };
@@ -146,16 +144,16 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
 pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<Value> {
     pauses
         .iter()
-        .filter(|pause| pause.behind == 0 || pause.until > now.get())
+        .filter(|pause| !pause.behind || pause.until > now.get())
         .map(|pause| shown(pause, now))
         .collect()
 }
 
 /// One pause, as lists and answers have it. It names nobody.
 fn shown(pause: &Pause, now: Millis) -> Value {
-    let state = if pause.behind == 1 {
+    let state = if pause.behind {
         "behind"
-    } else if pause.probing == 1 && pause.until > now.get() {
+    } else if pause.probing && pause.until > now.get() {
         "probing"
     } else if pause.until > now.get() {
         "in_force"

@@ -13,11 +13,12 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use super::queues::is_main;
 use super::story::time;
-use crate::db::operate::operator_log::Order;
-use crate::db::operate::purge::{Kind, Purge, Scope, purge};
+use crate::db::operate::operator_log::Attribution;
+use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
 use crate::http::lists::{mark, misspelt, reason_why, selection};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
@@ -54,8 +55,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         (1..=PURGES_MAX).contains(&rows_max) && (class.is_none() || scope == Scope::Dead),
     ) else {
         return Ok(Response::problem(
-            422,
-            "selection_invalid",
+            RefusalCode::SelectionInvalid,
             "Send limit as 1 to 1000, recordedFrom and recordedUntil as RFC 3339 times with an offset, and class with scope dead alone.",
         ));
     };
@@ -76,7 +76,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         "recordedUntil": recorded_until.map(|until| time(until.get())),
         "limit": rows_max,
     }));
-    let order = Order {
+    let order = Attribution {
         selection: Some(&selection),
         ..context.operator.order(Some(&note), world.clock().now())
     };
@@ -98,6 +98,6 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     ))
 }
 
-fn kind(kind: &Kind) -> Value {
+fn kind(kind: &PurgedGroup) -> Value {
     json!({ "family": kind.family, "was": kind.was, "count": kind.count })
 }

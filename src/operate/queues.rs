@@ -8,11 +8,12 @@ use serde_json::{Value, json};
 use super::dead_letters::retry;
 use super::handler::{Context, Failure};
 use crate::config::Config;
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{self, Chosen, DeadClass, DeadLetter, Filter, Retried};
 use crate::db::watch::figures::{self, COUNT_MAX};
 use crate::http::lists::{self, Page, note, query_invalid};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -31,8 +32,7 @@ pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
         return Ok(());
     }
     Err(Response::problem(
-        404,
-        "no_such_queue",
+        RefusalCode::NoSuchQueue,
         "Name the main queue: main, or as QUEUE_NAME has it.",
     ))
 }
@@ -208,8 +208,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
     let note = note(order.note.take())?;
     let Some(selection) = order.selection() else {
         return Ok(Response::problem(
-            422,
-            "selection_invalid",
+            RefusalCode::SelectionInvalid,
             "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
         ));
     };
@@ -243,7 +242,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
             (None, ids, Some(next), Some(chosen_by))
         }
     };
-    let order = Order {
+    let order = Attribution {
         selection: chosen_by.as_deref(),
         ..order
     };

@@ -6,6 +6,7 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::extras::replays::{Totals, latest, totals};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
 pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Response, Failure> {
@@ -48,8 +49,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, 
         .collect();
     if modes.is_empty() {
         return Ok(Response::problem(
-            404,
-            "no_such_replay",
+            RefusalCode::NoSuchReplay,
             "No replay of this name was recorded.",
         ));
     }

@@ -8,6 +8,7 @@ use super::handler::{Context, Failure};
 use crate::db::operate::reveal::reveal;
 use crate::http::lists::note;
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::message::letter::Letter;
 use crate::ports::{Clock as _, World};
 
@@ -26,10 +27,12 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let letter = reveal(world.database(), id, &order).await?;
     Ok(match letter.as_deref().map(Letter::from_json) {
         Some(Ok(letter)) => Response::json(200, json!({ "id": id, "to": letter.to.mailbox() })),
-        Some(Err(_)) => Response::problem(409, "letter_unreadable", "The stored letter is not what it should be."),
+        Some(Err(_)) => Response::problem(
+            RefusalCode::LetterUnreadable,
+            "The stored letter is not what it should be.",
+        ),
         None => Response::problem(
-            404,
-            "no_such_letter",
+            RefusalCode::NoSuchLetter,
             "There is no letter of such an intent, or it was removed after the retention.",
         ),
     })

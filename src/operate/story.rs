@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use crate::db::operate::inspect;
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
 use crate::ports::World;
@@ -24,7 +25,7 @@ pub(crate) fn intent_id(text: &str) -> Result<&str, Response> {
 
 /// The answer where no intent has the id that was asked for.
 pub(crate) fn no_such_intent() -> Response {
-    Response::problem(404, "no_such_intent", "There is no intent with this id.")
+    Response::problem(RefusalCode::NoSuchIntent, "There is no intent with this id.")
 }
 
 /// Tells the story to an operator.

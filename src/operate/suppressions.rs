@@ -11,6 +11,7 @@ use crate::db::operate::mails::Latest;
 use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::time::Millis;
@@ -98,15 +99,13 @@ fn whom(config: &Config, address: Option<&str>, hash: Option<&str>) -> Result<St
         (Some(text), None) => match address::parse(text) {
             Ok(address) => Ok(recipient_hash(&config.recipient_secret, &address)),
             Err(_) => Err(Response::problem(
-                422,
-                "address_invalid",
+                RefusalCode::AddressInvalid,
                 "Send one address, as an intent has it in to.",
             )),
         },
         (None, Some(hash)) if is_sha256(hash) => Ok(hash.to_ascii_lowercase()),
         (None, Some(_)) | (None, None) | (Some(_), Some(_)) => Err(Response::problem(
-            422,
-            "recipient_required",
+            RefusalCode::RecipientRequired,
             "Send exactly one of address and recipientHash; a hash has 64 hexadecimal digits.",
         )),
     }
@@ -120,16 +119,14 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Respon
     let family = order.family.as_deref().unwrap_or(ALL_FAMILIES);
     if family != ALL_FAMILIES && config.policy.family(family).is_none() {
         return Ok(Response::problem(
-            422,
-            "family_unknown",
+            RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
     }
     let until = order.until.as_deref().map(Millis::parse_rfc3339).transpose();
     let Some(until) = until.ok().filter(|until| until.is_none_or(|at| at > now)) else {
         return Ok(Response::problem(
-            422,
-            "until_invalid",
+            RefusalCode::UntilInvalid,
             "Send an RFC 3339 time with an offset that is still to come, or leave until out.",
         ));
     };
@@ -150,8 +147,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
     let recipient_hash = whom(config, order.address.as_deref(), order.recipient_hash.as_deref())?;
     let Ok(created_at) = order.created_at.as_deref().map(Millis::parse_rfc3339).transpose() else {
         return Ok(Response::problem(
-            422,
-            "created_at_invalid",
+            RefusalCode::CreatedAtInvalid,
             "Send createdAt as the list or the look-up shows it, or leave it out.",
         ));
     };
@@ -166,13 +162,11 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
         match suppressions::lift(world.database(), subject, created_at, &line).await? {
             Lifted::Done(entry) => Response::json(200, shown(&entry, now)),
             Lifted::Changed => Response::problem(
-                409,
-                "suppression_changed",
+                RefusalCode::SuppressionChanged,
                 "The suppression is another one than createdAt names. Nothing was lifted; look it up and decide anew.",
             ),
             Lifted::NotThere => Response::problem(
-                404,
-                "no_such_suppression",
+                RefusalCode::NoSuchSuppression,
                 "No suppression of this recipient and family is in force.",
             ),
         },

@@ -6,10 +6,11 @@ use serde_json::json;
 
 use super::handler::{Context, Failure};
 use super::queues::is_main;
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::try_now::try_now;
 use crate::http::lists::{misspelt, note, selection};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::ports::{Clock as _, World};
 
@@ -36,14 +37,13 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let legal = |ids: &Vec<String>| (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
     if !ids.as_ref().is_none_or(legal) {
         return Ok(Response::problem(
-            422,
-            "selection_invalid",
+            RefusalCode::SelectionInvalid,
             "Send 1 to 100 ids, or a family, or neither for everything that waits for its next try.",
         ));
     }
     let note = note(text)?;
     let chosen_by = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
-    let order = Order {
+    let order = Attribution {
         selection: Some(&chosen_by),
         ..context.operator.order(note.as_deref(), world.clock().now())
     };

@@ -9,11 +9,12 @@ use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
 use crate::config::Config;
 use crate::config::timing::DATABASE_SUBREQUESTS;
-use crate::db::operate::operator_log::Order;
-use crate::db::outcome::unknown::{self, Account, Judged, Resend, UnknownRow};
-use crate::db::relay::publish::Reservation;
+use crate::db::operate::operator_log::Attribution;
+use crate::db::publish::Reservation;
+use crate::db::receipts::unknown::{self, Account, Judged, Resend, UnknownRow};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
 use crate::mail::id::{is_message_id, outbox_id};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -82,14 +83,14 @@ struct LookUpOrder {}
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct Verdict {
-    verdict: Kind,
+    verdict: VerdictWord,
     message_id: Option<String>,
     note: String,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Kind {
+enum VerdictWord {
     Sent,
     NotSent,
     SendAgain,
@@ -101,28 +102,26 @@ impl Verdict {
         let verdict: Self = request.order()?;
         if note(Some(verdict.note.clone()))?.is_none() {
             return Err(Response::problem(
-                422,
-                "note_required",
+                RefusalCode::NoteRequired,
                 "Say in note why you think so. Name nobody.",
             ));
         }
         let fits = match (verdict.kind(), &verdict.message_id) {
-            (Kind::Sent, Some(id)) => is_message_id(id),
-            (Kind::NotSent | Kind::SendAgain, None) => true,
-            (Kind::Sent, None) | (Kind::NotSent | Kind::SendAgain, Some(_)) => false,
+            (VerdictWord::Sent, Some(id)) => is_message_id(id),
+            (VerdictWord::NotSent | VerdictWord::SendAgain, None) => true,
+            (VerdictWord::Sent, None) | (VerdictWord::NotSent | VerdictWord::SendAgain, Some(_)) => false,
         };
         if fits {
             Ok(verdict)
         } else {
             Err(Response::problem(
-                422,
-                "message_id_invalid",
+                RefusalCode::MessageIdInvalid,
                 "The verdict `sent` needs the provider's id of the mail as `messageId`; the others take none.",
             ))
         }
     }
 
-    const fn kind(&self) -> Kind {
+    const fn kind(&self) -> VerdictWord {
         self.verdict
     }
 }
@@ -132,16 +131,16 @@ async fn resolve<W: World>(
     config: &Config,
     id: &str,
     verdict: &Verdict,
-    order: Order<'_>,
+    order: Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let database = world.database();
-    let order = Order {
+    let order = Attribution {
         note: Some(&verdict.note),
         ..order
     };
     let message_id = verdict.message_id.as_deref().unwrap_or_default();
     let (judged, resend) = match verdict.kind() {
-        Kind::Sent => {
+        VerdictWord::Sent => {
             let account = Account {
                 provider: config.providers.usual,
                 scope: &config.provider_scope,
@@ -149,8 +148,8 @@ async fn resolve<W: World>(
             let judged = unknown::judge_sent(database, id, message_id, &account, &order).await?;
             (judged, None)
         }
-        Kind::NotSent => (unknown::judge_not_sent(database, id, &order).await?, None),
-        Kind::SendAgain => {
+        VerdictWord::NotSent => (unknown::judge_not_sent(database, id, &order).await?, None),
+        VerdictWord::SendAgain => {
             // The family's prefix as it was when the first row got its id.
             let Some((prefix, _)) = id.rsplit_once('_') else {
                 return Ok(no_such_intent());
@@ -163,8 +162,8 @@ async fn resolve<W: World>(
     match judged {
         Judged::Done => {
             let mut answer = done(id, verdict, resend, false);
-            if let (true, Kind::SendAgain, Value::Object(members)) =
-                (world.rehearses(), verdict.kind(), &mut answer.body)
+            if let (true, VerdictWord::SendAgain, Value::Object(members)) =
+                (world.is_dry_run(), verdict.kind(), &mut answer.body)
             {
                 // The mail that would be made has no name yet.
                 members.extend(["id", "seq"].map(|name| (name.to_owned(), Value::Null)));
@@ -173,23 +172,19 @@ async fn resolve<W: World>(
         }
         Judged::NotUnknown => settled_before(world, id, verdict).await,
         Judged::MessageIdConflict => Ok(Response::problem(
-            409,
-            "message_id_conflict",
+            RefusalCode::MessageIdConflict,
             "Another row has this message id. Nothing was written.",
         )),
         Judged::ProofExists => Ok(Response::problem(
-            409,
-            "proof_exists",
+            RefusalCode::ProofExists,
             "The provider has taken a mail of this intent. Nothing was written. Look it up, or judge it sent.",
         )),
         Judged::CalledOff => Ok(Response::problem(
-            409,
-            "called_off",
+            RefusalCode::CalledOff,
             "This mail was called off while it was in doubt. Nothing was written. Where it must go out after all, its producer sends it with a higher revision.",
         )),
         Judged::LetterGone => Ok(Response::problem(
-            409,
-            "letter_gone",
+            RefusalCode::LetterGone,
             "The letter was removed after the retention. Nothing was written; its producer has to record it anew.",
         )),
     }
@@ -198,7 +193,7 @@ async fn resolve<W: World>(
 /// The answer to a verdict that was carried out, now or (`duplicate`) before.
 fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) -> Response {
     match (verdict.kind(), resend) {
-        (Kind::SendAgain, Some(resend)) => Response {
+        (VerdictWord::SendAgain, Some(resend)) => Response {
             to_publish: if duplicate || resend.publish_count == 0 {
                 Vec::new()
             } else {
@@ -207,7 +202,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) ->
                     publish_count: 1,
                     claim_count: 0,
                     due_at: 0,
-                    admitted: 0,
+                    admitted: false,
                 }]
             },
             ..Response::json(
@@ -222,11 +217,11 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) ->
                 }),
             )
         },
-        (Kind::Sent, _) => Response::json(
+        (VerdictWord::Sent, _) => Response::json(
             200,
             json!({ "id": id, "status": Status::Sent, "messageId": verdict.message_id, "duplicate": duplicate }),
         ),
-        (Kind::NotSent | Kind::SendAgain, _) => Response::json(
+        (VerdictWord::NotSent | VerdictWord::SendAgain, _) => Response::json(
             200,
             json!({ "id": id, "status": Status::Failed, "duplicate": duplicate }),
         ),
@@ -239,9 +234,9 @@ async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Res
         return Ok(no_such_intent());
     };
     let same = match verdict.kind() {
-        Kind::Sent => row.status == Status::Sent && row.provider_message_id == verdict.message_id,
-        Kind::NotSent => row.status == Status::Failed && row.cause == "verdict_not_sent",
-        Kind::SendAgain => resend.is_some(),
+        VerdictWord::Sent => row.status == Status::Sent && row.provider_message_id == verdict.message_id,
+        VerdictWord::NotSent => row.status == Status::Failed && row.cause == "verdict_not_sent",
+        VerdictWord::SendAgain => resend.is_some(),
     };
     Ok(if same {
         done(id, verdict, resend, true)
@@ -252,8 +247,7 @@ async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Res
 
 fn not_unknown(status: Status, cause: &str) -> Response {
     let mut answer = Response::problem(
-        409,
-        "not_unknown",
+        RefusalCode::NotUnknown,
         "This intent is not in the quarantine. Nothing was written.",
     );
     if let Value::Object(members) = &mut answer.body {
@@ -263,12 +257,17 @@ fn not_unknown(status: Status, cause: &str) -> Response {
     answer
 }
 
-async fn look_up<W: World>(world: &W, config: &Config, id: &str, order: &Order<'_>) -> Result<Response, DatabaseError> {
+async fn look_up<W: World>(
+    world: &W,
+    config: &Config,
+    id: &str,
+    order: &Attribution<'_>,
+) -> Result<Response, DatabaseError> {
     let calls = config.timing.subrequest_budget.saturating_sub(DATABASE_SUBREQUESTS);
     let asked = Asked {
         order: Some(order),
         // The provider's answers and the slots of the pace are no rehearsal.
-        calls_max: if world.rehearses() {
+        calls_max: if world.is_dry_run() {
             0
         } else {
             reconcile::CALLS_MAX.min(calls)
@@ -277,7 +276,7 @@ async fn look_up<W: World>(world: &W, config: &Config, id: &str, order: &Order<'
     };
     let reports = reconcile::look_up(world, config, &[id], &asked).await?;
     if let Some(report) = reports.into_iter().next() {
-        if world.rehearses() {
+        if world.is_dry_run() {
             let why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
             let mut answer = looked_up(&report);
             if let Value::Object(members) = &mut answer.body {

@@ -8,11 +8,12 @@ use super::dead_letters::retry;
 use super::handler::{Context, Failure};
 use super::queues;
 use crate::config::Config;
-use crate::db::operate::discard::{self, Kind};
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::discard::{self, EntryFilter};
+use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::unreadable::{self, Entry, State, Whole};
 use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, reason_why, selection};
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
@@ -118,18 +119,17 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Re
     // All of them by accident is not what an empty order means.
     if (asked.source.is_none() && asked.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
         return Ok(Response::problem(
-            422,
-            "selection_invalid",
+            RefusalCode::SelectionInvalid,
             "Send at least one of source and reason; limit is 1 to 100.",
         ));
     }
-    let kind = Kind {
+    let kind = EntryFilter {
         source: asked.source.as_deref(),
         reason: asked.reason.as_deref(),
     };
     let rows_max = i64::try_from(limit).unwrap_or(i64::MAX);
     let selection = selection(json!({ "source": asked.source, "reason": asked.reason, "limit": limit }));
-    let order = Order {
+    let order = Attribution {
         selection: Some(&selection),
         ..context.operator.order(Some(&note), world.clock().now())
     };
@@ -152,17 +152,15 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Response
     if whole.entry.state != State::Parked {
         return Ok(entry_closed());
     }
-    if whole.entry.body_gone == 1 {
+    if whole.entry.body_gone {
         return Ok(Response::problem(
-            409,
-            "body_gone",
+            RefusalCode::BodyGone,
             "The body was removed after the retention, so it cannot be read again. Let its sender send it again, or discard it.",
         ));
     }
     if whole.entry.body_bytes > whole.body.len() {
         return Ok(Response::problem(
-            409,
-            "body_was_cut",
+            RefusalCode::BodyWasCut,
             "The input was too long to be kept whole, so it cannot be read again. Discard it.",
         ));
     }
@@ -180,7 +178,7 @@ async fn replay_envelope<W: World>(
     world: &W,
     hash: &str,
     body: &str,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let Ok(envelope) = Envelope::read(Some(body)) else {
         return Ok(still_not_understood());
@@ -198,7 +196,7 @@ async fn replay_event<W: World>(
     world: &W,
     config: &Config,
     whole: &Whole,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
     let body = whole.body.as_bytes();
@@ -222,7 +220,7 @@ async fn replay_row<W: World>(
     world: &W,
     config: &Config,
     entry: &Entry,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let id = entry.origin.as_deref().unwrap_or_default();
     let retried = retry(world, config, &[id], order).await?;
@@ -242,7 +240,7 @@ async fn replay_letter<W: World>(
     world: &W,
     config: &Config,
     entry: &Entry,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let id = entry.origin.as_deref().unwrap_or_default();
     // First, so that nothing is recorded without its line.
@@ -263,29 +261,26 @@ async fn replay_letter<W: World>(
 }
 
 fn no_such_entry() -> Response {
-    Response::problem(404, "no_such_entry", "No unreadable input has this hash.")
+    Response::problem(RefusalCode::NoSuchEntry, "No unreadable input has this hash.")
 }
 
 fn call_runs() -> Response {
     Response::problem(
-        409,
-        "being_sent",
+        RefusalCode::BeingSent,
         "The mail that it may be about is being sent at this moment. Replay it again in a few minutes.",
     )
 }
 
 fn entry_closed() -> Response {
     Response::problem(
-        409,
-        "entry_closed",
+        RefusalCode::EntryClosed,
         "It was replayed or discarded before. If the same input arrives again, it is kept again.",
     )
 }
 
 fn still_not_understood() -> Response {
     Response::problem(
-        409,
-        "still_not_understood",
+        RefusalCode::StillNotUnderstood,
         "This version does not understand it either, or the row that it names is not there. It stays.",
     )
 }
@@ -298,7 +293,7 @@ fn shown(entry: &Entry) -> serde_json::Map<String, Value> {
         ("reason", json!(entry.reason)),
         ("origin", json!(entry.origin)),
         ("bodyBytes", json!(entry.body_bytes)),
-        ("bodyGone", json!(entry.body_gone == 1)),
+        ("bodyGone", json!(entry.body_gone)),
         ("times", json!(entry.times)),
         ("firstSeenAt", time(entry.first_seen_at)),
         ("lastSeenAt", time(entry.last_seen_at)),

@@ -8,14 +8,15 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use super::story::time;
 use super::{causes, mails};
-use crate::db::operate::mails::Mail;
+use crate::db::operate::mails::ListedMail;
 use crate::db::operate::operator_log::{Linked, lines};
-use crate::db::outcome::differences::{self, Gap, Stray};
-use crate::db::outcome::reconciliations::{self, days};
+use crate::db::receipts::differences::{self, Gap, Stray};
+use crate::db::receipts::reconciliations::{self, days};
 use crate::db::watch::alarms;
 use crate::http::lists::{Page, query_invalid, reason_why};
 use crate::http::message::Response;
 use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
@@ -101,12 +102,11 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Res
     };
     let Some(found) = found else {
         return Ok(Response::problem(
-            404,
-            "no_such_day",
+            RefusalCode::NoSuchDay,
             "That day is not reckoned. GET /v1/reconciliation lists those that are.",
         ));
     };
-    let listed = |list: &[Mail]| -> Vec<Value> { list.iter().take(page.limit).map(mails::shown).collect() };
+    let listed = |list: &[ListedMail]| -> Vec<Value> { list.iter().take(page.limit).map(mails::shown).collect() };
     let more = [
         found.missing.len(),
         found.owed.len(),
@@ -150,8 +150,7 @@ pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<Response
     Ok(match accepted {
         Some(rows) => Response::json(200, json!({ "day": day, "accepted": rows })),
         None => Response::problem(
-            409,
-            "nothing_missing",
+            RefusalCode::NothingMissing,
             "That day is not reckoned, or has no missing rows that nobody has accepted yet.",
         ),
     })
@@ -164,7 +163,7 @@ pub(crate) async fn undelivered<W: World>(Context { world, request, .. }: Contex
         Some(hours) => hours.ok().filter(|hours| (1..=HOURS_MAX).contains(hours)),
     };
     let Some(hours) = hours else {
-        return Ok(Response::problem(422, "query_invalid", "Send hours as 1 to 168."));
+        return Ok(Response::problem(RefusalCode::QueryInvalid, "Send hours as 1 to 168."));
     };
     let Some(after) = page.after_place((0, 0)) else {
         return Ok(query_invalid());

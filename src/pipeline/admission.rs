@@ -4,7 +4,7 @@
 use core::time::Duration;
 
 use crate::config::{Config, Timing};
-use crate::db::relay::publish::{Page, Reservation, Waiting};
+use crate::db::publish::{Page, Reservation, Waiting};
 use crate::mail::family::Mode;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::{Buckets, Takes};
@@ -42,8 +42,8 @@ pub(super) struct Admission {
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing;
     let family_of = |name: &str| config.policy.family(name);
-    let calls = |family: &str, goes_alone: u8| {
-        let is_list = goes_alone == 0
+    let calls = |family: &str, goes_alone: bool| {
+        let is_list = !goes_alone
             && family_of(family).is_some_and(|family| family.batch)
             && config.providers.takes_lists_of(family);
         if is_list { 1 } else { LIST_MAILS }
@@ -131,7 +131,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             publish_count: mail.publish_count,
             claim_count: mail.claim_count,
             due_at: comes_at.max(mail.due_at),
-            admitted: 1,
+            admitted: true,
         }
     });
     Admission {

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::config::Config;
 use crate::db::watch::alarms::{Raised, record_post};
 use crate::mail::alarm::Alarm;
+use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -18,7 +19,7 @@ const MESSAGE_CHARS_MAX: usize = 2_000;
 
 /// Writes the alarms to the log that it does not have yet.
 pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
-    for alarm in alarms.iter().filter(|alarm| alarm.is_new == 1) {
+    for alarm in alarms.iter().filter(|alarm| alarm.is_new) {
         let fields = [
             ("alarm", Field::Code(alarm.code.as_str())),
             ("figure", Field::Number(alarm.figure)),
@@ -29,7 +30,7 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
         } else {
             Level::Alarm
         };
-        world.log().note(level, "alarm_raised", &fields);
+        world.log().note(level, LogCode::AlarmRaised, &fields);
     }
 }
 
@@ -42,11 +43,11 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, alarms: &[Raised]
     let is_taken = world.log().carry(url, &body.to_string()).await;
     if !is_taken {
         let fields = [("saidAgain", Field::Number(1))];
-        world.log().note(Level::Warn, "alarms_not_carried", &fields);
+        world.log().note(Level::Warn, LogCode::AlarmsNotCarried, &fields);
     }
     if let Err(error) = record_post(world.database(), alarms, is_taken, world.clock().now()).await {
         let fields = [("error", Field::Code(error.code()))];
-        world.log().note(Level::Warn, "database_failed", &fields);
+        world.log().note(Level::Warn, LogCode::DatabaseFailed, &fields);
     }
 }
 
@@ -126,7 +127,7 @@ mod tests {
             figure: i64::MAX,
             since: 0,
             told_at: None,
-            is_new: 1,
+            is_new: true,
             unheard: 1,
             reason: Some("x".repeat(40)),
         });

@@ -12,15 +12,20 @@
 use std::collections::BTreeMap;
 
 use crate::config::Config;
-use crate::db::deliver::dead_letters::return_to_retry;
+use crate::db::consume::dead_letters::return_to_retry;
+use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::time::backoff::backoff;
-use crate::pipeline::consume::{Decision, Delivery, redelivery_delay};
+use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::pipeline::unreadable::{park_all, park_orphans};
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 
 /// Handles a batch of the dead-letter queue; one decision for each delivery, in their order.
-pub async fn consume_dead_letters<W: World>(world: &W, config: &Config, deliveries: &[Delivery]) -> Vec<Decision> {
+pub async fn consume_dead_letters<W: World>(
+    world: &W,
+    config: &Config,
+    deliveries: &[ReceivedMessage],
+) -> Vec<AckOrRetry> {
     let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     let mut unreadable = Vec::new();
     for (index, delivery) in deliveries.iter().enumerate() {
@@ -29,7 +34,7 @@ pub async fn consume_dead_letters<W: World>(world: &W, config: &Config, deliveri
             Err(error) => unreadable.push((index, error)),
         }
     }
-    let mut decided: BTreeMap<usize, Decision> = BTreeMap::new();
+    let mut decided: BTreeMap<usize, AckOrRetry> = BTreeMap::new();
     decided.extend(park_all(world, "dead_letter_queue", deliveries, &unreadable).await);
 
     if !by_id.is_empty() {
@@ -39,11 +44,13 @@ pub async fn consume_dead_letters<W: World>(world: &W, config: &Config, deliveri
         match return_to_retry(world.database(), &ids, now, at).await {
             Ok(known) => {
                 let number = Field::Number(i64::try_from(known.len()).unwrap_or(i64::MAX));
-                world.log().note(Level::Warn, "deliveries_used_up", &[("rows", number)]);
+                world
+                    .log()
+                    .note(Level::Warn, LogCode::DeliveriesUsedUp, &[("rows", number)]);
                 let (rows, orphans): (Vec<_>, Vec<_>) =
                     by_id.into_iter().partition(|(id, _)| known.iter().any(|row| row == id));
                 for index in rows.into_iter().flat_map(|(_, indexes)| indexes) {
-                    decided.insert(index, Decision::Acknowledge);
+                    decided.insert(index, AckOrRetry::Acknowledge);
                 }
                 let orphans: Vec<usize> = orphans.into_iter().flat_map(|(_, indexes)| indexes).collect();
                 decided.extend(park_orphans(world, "dead_letter_queue", deliveries, &orphans).await);
@@ -51,7 +58,7 @@ pub async fn consume_dead_letters<W: World>(world: &W, config: &Config, deliveri
             Err(error) => {
                 world.log().note(
                     Level::Warn,
-                    "dead_letters_failed",
+                    LogCode::DeadLettersFailed,
                     &[("error", Field::Code(error.code()))],
                 );
             }

@@ -19,10 +19,11 @@ pub(crate) use repeats::{first_positions, says_the_same, uniques};
 pub(crate) use rows::{Families, as_backlog, new_intents};
 
 use crate::config::Config;
-use crate::db::accept::intake::{NewIntent, Recorded, RecordedIntent, record};
-use crate::db::accept::known::{conflicting_positions, known_positions};
-use crate::db::accept::revisions::RevisionKey;
-use crate::db::relay::publish::Reservation;
+use crate::db::intake::known::{conflicting_positions, known_positions};
+use crate::db::intake::record::{NewIntent, Recorded, RecordedIntent, record};
+use crate::db::intake::revisions::RevisionKey;
+use crate::db::publish::Reservation;
+use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{Intent, invalid, parse_intents};
 use crate::mail::problem::{FIELD_ERRORS_MAX, FieldError, Problem};
 use crate::mail::status::Status;
@@ -90,7 +91,7 @@ pub(crate) async fn record_read<W: World>(
 ) -> Result<Accepted, IntakeError> {
     let now = world.clock().now();
     let new = new_intents(world, config, intents, now);
-    refuse_misfits(world, intents, &new).await?;
+    refuse_invalid_data(world, intents, &new).await?;
     refuse_two_meanings(&new).map_err(IntakeError::Request)?;
     let first_of = first_positions(&new);
     let unique = uniques(&new, &first_of);
@@ -113,18 +114,18 @@ pub(crate) async fn record_read<W: World>(
         ("duplicates", count(duplicates)),
         ("closedBefore", count(expired)),
     ];
-    world.log().note(Level::Info, "intents_recorded", &fields);
+    world.log().note(Level::Info, LogCode::IntentsRecorded, &fields);
     Ok(accepted)
 }
 
 /// Refuses mails that their templates cannot write. One that was recorded before is answered as ever: its template may have
 /// changed since, and nobody should think that the mail is lost.
-pub(crate) async fn refuse_misfits<W: World>(
+pub(crate) async fn refuse_invalid_data<W: World>(
     world: &W,
     intents: &[Intent],
     new: &[NewIntent],
 ) -> Result<(), IntakeError> {
-    if intents.iter().all(|intent| intent.misfit.is_none()) {
+    if intents.iter().all(|intent| intent.invalid_data.is_none()) {
         return Ok(());
     }
     let known = known_positions(world.database(), new)
@@ -132,7 +133,7 @@ pub(crate) async fn refuse_misfits<W: World>(
         .map_err(IntakeError::Database)?;
     let unknown = intents.iter().enumerate().filter(|(at, _)| !known.contains(at));
     let errors: Vec<FieldError> = unknown
-        .filter_map(|(_, intent)| intent.misfit.clone())
+        .filter_map(|(_, intent)| intent.invalid_data.clone())
         .take(FIELD_ERRORS_MAX)
         .collect();
     if errors.is_empty() {
@@ -181,14 +182,14 @@ async fn conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) 
 fn conflict_problem(errors: Vec<FieldError>) -> Problem {
     Problem {
         errors,
-        ..Problem::new(409, "key_known_with_other_meaning")
+        ..Problem::new(RefusalCode::KeyKnownWithOtherMeaning)
     }
 }
 
 fn other_meaning(position: usize) -> FieldError {
     FieldError {
         path: format!("/intents/{position}"),
-        code: "key_known_with_other_meaning",
+        code: FieldCode::KeyKnownWithOtherMeaning,
         detail: "This key was recorded with another recipient, content, attachments or window. Raise the revision to send a second mail on purpose.".into(),
     }
 }
@@ -212,7 +213,7 @@ pub(crate) fn accepted(
             id: row.id.clone(),
             seq: row.seq,
             duplicate,
-            duplicate_of: duplicate.then_some(if row.by_key == 0 { "id" } else { "key" }),
+            duplicate_of: duplicate.then_some(if !row.by_key { "id" } else { "key" }),
             status: row.status,
             secret: whose_secret(row),
         });
@@ -223,7 +224,7 @@ pub(crate) fn accepted(
                 publish_count: 1,
                 claim_count: 0,
                 due_at,
-                admitted: 0,
+                admitted: false,
             });
         }
     }

@@ -13,9 +13,11 @@
 use serde_json::Value;
 
 use crate::config::Config;
-use crate::db::accept::intake::NewIntent;
 use crate::db::extras::letterbox::{Letter, Refused, Understood, adopt, named, waiting};
-use crate::db::relay::publish::Reservation;
+use crate::db::intake::record::NewIntent;
+use crate::db::publish::Reservation;
+use crate::mail::codes::FieldCode;
+use crate::mail::codes::LogCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::json;
 use crate::pipeline::intake::{Families, accepted, new_intents, says_the_same};
@@ -113,7 +115,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
         .map(str::to_owned)
         .collect();
     let level = if refused.is_empty() { Level::Info } else { Level::Alarm };
-    world.log().note(level, "letters_adopted", &fields);
+    world.log().note(level, LogCode::LettersAdopted, &fields);
     Ok(Adopted {
         letters: letters.len(),
         refused: refused.len(),
@@ -126,14 +128,17 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
 /// The letter as an intent, or the code of the first thing that is wrong with it. One that names no fact is a fact of its
 /// own: the letter's id is its key.
 fn read(letter: &Letter, families: &dyn crate::mail::intent::FamilyLookup) -> Result<Intent, &'static str> {
-    let mut value = json::read(&letter.intent).map_err(|_| "json_invalid")?;
+    let mut value = json::read(&letter.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
     if let Value::Object(members) = &mut value
         && !members.contains_key("key")
         && !members.contains_key("idempotencyKey")
     {
         members.insert("idempotencyKey".to_owned(), letter.id.as_str().into());
     }
-    IntentRequest::new(&value)
-        .into_intent(families)
-        .map_err(|problem| problem.errors.first().map_or(problem.code, |error| error.code))
+    IntentRequest::new(&value).into_intent(families).map_err(|problem| {
+        problem
+            .errors
+            .first()
+            .map_or(problem.code.as_str(), |error| error.code.as_str())
+    })
 }

@@ -16,7 +16,8 @@ use core::time::Duration;
 
 use crate::config::timing::BATCH_MAX;
 use crate::config::{Config, Timing};
-use crate::db::relay::publish::{Reservation, mark_published};
+use crate::db::publish::{Reservation, mark_published};
+use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::time::Millis;
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, QueueMessage, World};
@@ -67,9 +68,11 @@ async fn publish<W: World>(
     let mut published = Published::default();
     for chunk in reservations.chunks(BATCH_MAX) {
         if let Err(error) = send(world, broker, chunk, tries).await {
-            world
-                .log()
-                .note(Level::Warn, "publish_refused", &[("error", Field::Code(error.code()))]);
+            world.log().note(
+                Level::Warn,
+                LogCode::PublishRefused,
+                &[("error", Field::Code(error.code()))],
+            );
             published.refused = Some(error);
             // A queue that refuses one chunk refuses the next as well.
             break;
@@ -84,7 +87,7 @@ async fn publish<W: World>(
         published.unmarked = Some(error.code());
         world.log().note(
             Level::Warn,
-            "mark_published_failed",
+            LogCode::MarkPublishedFailed,
             &[("error", Field::Code(error.code()))],
         );
     }

@@ -33,12 +33,13 @@ use serde_json::json;
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::operate::operator_log::link_lines;
-use crate::db::outcome::reconciliations::reckon;
+use crate::db::publish::{PageRequest, reserve_page};
+use crate::db::receipts::reconciliations::reckon;
 use crate::db::relay::kept_back::Sender;
-use crate::db::relay::publish::{PageRequest, reserve_page};
 use crate::db::relay::tick::{TickRecord, TickSeen, record_tick};
 use crate::db::watch::alarms::Watch;
 use crate::mail::alarm::LATE_MAX;
+use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, looked_at};
 use crate::pipeline::alarms;
@@ -208,7 +209,7 @@ async fn adopt<W: World>(world: &W, broker: &impl Broker, config: &Config, tick:
         }
         Err(error) => {
             let fields = [("error", Field::Code(error.code()))];
-            world.log().note(Level::Warn, "letters_not_adopted", &fields);
+            world.log().note(Level::Warn, LogCode::LettersNotAdopted, &fields);
             false
         }
     }
@@ -255,7 +256,7 @@ async fn finish<W: World>(
             alarms::log(world, &seen.alarms);
             for alarm in &seen.over {
                 let fields = [("alarm", Field::Code(alarm.as_str()))];
-                world.log().note(Level::Info, "alarm_over", &fields);
+                world.log().note(Level::Info, LogCode::AlarmOver, &fields);
             }
             alarms::post(world, config, &seen.alarms).await;
             let mut reckoned = false;
@@ -264,14 +265,14 @@ async fn finish<W: World>(
                     Ok(()) => reckoned = true,
                     Err(error) => {
                         let fields = [("error", Field::Code(error.code()))];
-                        world.log().note(Level::Warn, "day_not_reckoned", &fields);
+                        world.log().note(Level::Warn, LogCode::DayNotReckoned, &fields);
                     }
                 }
             }
             // A day that cannot be reckoned comes again at each tick, and must not keep the log from being linked.
             if !reckoned && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
                 let fields = [("error", Field::Code(error.code()))];
-                world.log().note(Level::Warn, "log_not_linked", &fields);
+                world.log().note(Level::Warn, LogCode::LogNotLinked, &fields);
             }
         }
         Err(error) => tick.stopped_by = Some(error.code()),
@@ -290,7 +291,7 @@ fn note_tick<W: World>(world: &W, tick: &Tick) {
     };
     world.log().note(
         level,
-        "relay_tick",
+        LogCode::RelayTick,
         &[
             ("published", number(tick.published)),
             ("moved", number(tick.moved)),

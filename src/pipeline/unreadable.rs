@@ -3,8 +3,9 @@
 use sha2::{Digest, Sha256};
 
 use crate::db::operate::unreadable::{UnreadableInput, park};
+use crate::mail::codes::LogCode;
 use crate::mail::envelope::{Envelope, EnvelopeError};
-use crate::pipeline::consume::{Decision, Delivery, redelivery_delay};
+use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -29,9 +30,9 @@ const STATEMENT_BYTES_MAX: usize = 4 * 1024 * 1024;
 pub(crate) async fn park_all<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[Delivery],
+    deliveries: &[ReceivedMessage],
     unreadable: &[(usize, EnvelopeError)],
-) -> Vec<(usize, Decision)> {
+) -> Vec<(usize, AckOrRetry)> {
     let list: Vec<(usize, &'static str)> = unreadable
         .iter()
         .map(|(index, error)| (*index, envelope_code(*error)))
@@ -43,9 +44,9 @@ pub(crate) async fn park_all<W: World>(
 pub(crate) async fn park_orphans<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[Delivery],
+    deliveries: &[ReceivedMessage],
     indexes: &[usize],
-) -> Vec<(usize, Decision)> {
+) -> Vec<(usize, AckOrRetry)> {
     let list: Vec<(usize, &'static str)> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
     park_as(world, source, deliveries, &list).await
 }
@@ -53,9 +54,9 @@ pub(crate) async fn park_orphans<W: World>(
 async fn park_as<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[Delivery],
+    deliveries: &[ReceivedMessage],
     list: &[(usize, &'static str)],
-) -> Vec<(usize, Decision)> {
+) -> Vec<(usize, AckOrRetry)> {
     let mut decided = Vec::with_capacity(list.len());
     for part in parts(deliveries, list) {
         decided.extend(park_part(world, source, deliveries, &part).await);
@@ -64,7 +65,7 @@ async fn park_as<W: World>(
 }
 
 /// The list in pieces that one statement can carry; usually it is one.
-fn parts(deliveries: &[Delivery], list: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
+fn parts(deliveries: &[ReceivedMessage], list: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
     let mut parts: Vec<Vec<(usize, &'static str)>> = Vec::new();
     let mut room = 0usize;
     for (index, reason) in list {
@@ -88,9 +89,9 @@ fn parts(deliveries: &[Delivery], list: &[(usize, &'static str)]) -> Vec<Vec<(us
 async fn park_part<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[Delivery],
+    deliveries: &[ReceivedMessage],
     list: &[(usize, &'static str)],
-) -> Vec<(usize, Decision)> {
+) -> Vec<(usize, AckOrRetry)> {
     let mut parked: Vec<UnreadableInput> = Vec::new();
     for (index, reason) in list {
         let body = deliveries
@@ -115,7 +116,7 @@ async fn park_part<W: World>(
             (
                 *index,
                 if kept.is_ok() {
-                    Decision::Acknowledge
+                    AckOrRetry::Acknowledge
                 } else {
                     redelivery_delay(attempts)
                 },
@@ -149,13 +150,15 @@ pub(crate) async fn park_receipt<W: World>(
 fn note_parked<W: World>(world: &W, reason: &'static str) {
     world
         .log()
-        .note(Level::Alarm, "input_parked", &[("reason", Field::Code(reason))]);
+        .note(Level::Alarm, LogCode::InputParked, &[("reason", Field::Code(reason))]);
 }
 
 fn note_failed<W: World>(world: &W, error: &DatabaseError) {
-    world
-        .log()
-        .note(Level::Warn, "parking_failed", &[("error", Field::Code(error.code()))]);
+    world.log().note(
+        Level::Warn,
+        LogCode::ParkingFailed,
+        &[("error", Field::Code(error.code()))],
+    );
 }
 
 fn parked_body(source: &'static str, reason: &'static str, origin: Option<String>, body: &str) -> UnreadableInput {

@@ -2,6 +2,7 @@
 
 use libsql::Value;
 
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
 /// One SQL statement with its arguments.
@@ -110,7 +111,7 @@ pub enum Mode {
     /// `BEGIN DEFERRED`: reads only. Always safe to repeat.
     Read,
     /// As [`Mode::Write`], and taken back at its end: it says what would become of it. Always safe to repeat.
-    Rehearsal,
+    DryRun,
 }
 
 /// Statements that take effect together or not at all.
@@ -172,17 +173,22 @@ pub enum DatabaseError {
 }
 
 impl DatabaseError {
-    /// The stable code, for logs and answers.
-    pub const fn code(&self) -> &'static str {
+    /// The code of the answer.
+    pub const fn refusal(&self) -> RefusalCode {
         match self {
-            Self::Busy => "database_busy",
-            Self::Refused { .. } => "database_refused",
-            Self::SchemaMismatch => "schema_mismatch",
-            Self::Constraint { .. } => "database_constraint",
-            Self::Failed { .. } => "database_statement_failed",
-            Self::Ambiguous => "database_ambiguous",
-            Self::Shape => "database_row_shape",
+            Self::Busy => RefusalCode::DatabaseBusy,
+            Self::Refused { .. } => RefusalCode::DatabaseRefused,
+            Self::SchemaMismatch => RefusalCode::SchemaMismatch,
+            Self::Constraint { .. } => RefusalCode::DatabaseConstraint,
+            Self::Failed { .. } => RefusalCode::DatabaseStatementFailed,
+            Self::Ambiguous => RefusalCode::DatabaseAmbiguous,
+            Self::Shape => RefusalCode::DatabaseRowShape,
         }
+    }
+
+    /// The same code as a text, for the log.
+    pub const fn code(&self) -> &'static str {
+        self.refusal().as_str()
     }
 }
 
@@ -241,9 +247,9 @@ impl Transaction {
     }
 
     /// The same statements with the same guards, of which nothing is kept.
-    pub fn rehearsed(self) -> Self {
+    pub fn as_dry_run(self) -> Self {
         let mode = match self.mode {
-            Mode::Write | Mode::Rehearsal => Mode::Rehearsal,
+            Mode::Write | Mode::DryRun => Mode::DryRun,
             Mode::Read => Mode::Read,
         };
         Self { mode, ..self }

@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::tags;
-use crate::render::template::{self, LETTER_BYTES_MAX, Misfit, RenderError, breaks_line};
+use crate::render::template::{self, InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
 
 /// Longest request body, in bytes: JSON may spell one byte of a letter with two, and headers and tags come on top.
 pub const REQUEST_BYTES_MAX: usize = 1_200_000;
@@ -161,8 +161,8 @@ pub fn fits(body: &str, attachments: &[Attachment]) -> bool {
 /// Whether a template can write a mail with these data, from a sender that calls itself so.
 ///
 /// # Errors
-/// [`Misfit`].
-pub fn check_data(template: &str, data: &Json, company: &str) -> Result<(), Misfit> {
+/// [`InvalidData`].
+pub fn check_data(template: &str, data: &Json, company: &str) -> Result<(), InvalidData> {
     template::fill(template, &with_company(data, company)).map(drop)
 }
 

@@ -70,7 +70,7 @@ impl RenderError {
 
 /// Why a template cannot be filled, and with which value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Misfit {
+pub struct InvalidData {
     /// What is wrong.
     pub error: RenderError,
     /// Where the value stands, or should stand, in the data: one name for each level. Empty where it is no single value's
@@ -78,7 +78,7 @@ pub struct Misfit {
     pub place: Vec<String>,
 }
 
-impl From<RenderError> for Misfit {
+impl From<RenderError> for InvalidData {
     fn from(error: RenderError) -> Self {
         Self {
             error,
@@ -111,12 +111,12 @@ pub(crate) struct Source {
 }
 
 impl Source {
-    pub(crate) fn fill(&self, data: &Json) -> Result<Rendered, Misfit> {
+    pub(crate) fn fill(&self, data: &Json) -> Result<Rendered, InvalidData> {
         let mut room = LETTER_BYTES_MAX;
         let mut part = |part: &Part, form| {
             let text = tree::render(part, data, form, room)?;
             room = room.saturating_sub(text.len());
-            Ok::<_, Misfit>(text)
+            Ok::<_, InvalidData>(text)
         };
         let subject = part(&self.subject, Form::Subject)?;
         check_subject(&subject)?;
@@ -166,14 +166,14 @@ pub fn prints_secret(template: &str, name: &str) -> bool {
 /// # Errors
 /// [`RenderError`] says who has to act: the template's author, or whoever brought the data.
 pub fn render(template: &str, data: &Json) -> Result<Rendered, RenderError> {
-    fill(template, data).map_err(|misfit| misfit.error)
+    fill(template, data).map_err(|invalid_data| invalid_data.error)
 }
 
 /// The same for those who tell the caller which value does not fit.
 ///
 /// # Errors
-/// [`Misfit`].
-pub fn fill(template: &str, data: &Json) -> Result<Rendered, Misfit> {
+/// [`InvalidData`].
+pub fn fill(template: &str, data: &Json) -> Result<Rendered, InvalidData> {
     let source = find(template).ok_or(RenderError::TemplateMissing)?;
     source.fill(data)
 }

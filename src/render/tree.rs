@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 use crate::mail::constants;
 
 use crate::render::filters::{self, Filter};
-use crate::render::template::{LETTER_BYTES_MAX, Misfit, RenderError, breaks_line};
+use crate::render::template::{InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
 
 /// A value's place in the data: a name, and names of members below it.
 pub(crate) type Path = &'static [&'static str];
@@ -117,7 +117,7 @@ const NODES_MAX: u32 = 200_000;
 ///
 /// # Errors
 /// [`RenderError::LetterTooLarge`] past `room` bytes or [`NODES_MAX`]; otherwise what the data lacks or has wrong.
-pub(crate) fn render(part: &Part, data: &Json, form: Form, room: usize) -> Result<String, Misfit> {
+pub(crate) fn render(part: &Part, data: &Json, form: Form, room: usize) -> Result<String, InvalidData> {
     let mut writer = Writer {
         part,
         data,
@@ -171,7 +171,7 @@ fn place(loops: &[Loop<'_>], path: Path) -> Vec<String> {
 
 impl<'a> Writer<'a> {
     /// The depth is that of the template's own tags: no data makes it deeper, and no block holds another.
-    fn nodes(&mut self, nodes: &'static [Node]) -> Result<(), Misfit> {
+    fn nodes(&mut self, nodes: &'static [Node]) -> Result<(), InvalidData> {
         for node in nodes {
             self.nodes_left = self.nodes_left.checked_sub(1).ok_or(RenderError::LetterTooLarge)?;
             match node {
@@ -179,9 +179,9 @@ impl<'a> Writer<'a> {
                 Node::Print(path, filter) => {
                     let value = self.find(path)?;
                     let text = filters::print(*filter, value, self.form == Form::Html);
-                    let text = text.map_err(|error| self.misfit(path, error))?;
+                    let text = text.map_err(|error| self.invalid_data(path, error))?;
                     if self.form == Form::Subject && text.contains(breaks_line) {
-                        return Err(self.misfit(path, RenderError::SubjectInvalid));
+                        return Err(self.invalid_data(path, RenderError::SubjectInvalid));
                     }
                     if *filter == Filter::Isolate {
                         self.write(&filters::isolated(text, || self.takes_elements()))?;
@@ -210,12 +210,12 @@ impl<'a> Writer<'a> {
         list: Path,
         each: &'static [Node],
         none: &'static [Node],
-    ) -> Result<(), Misfit> {
+    ) -> Result<(), InvalidData> {
         let elements = match self.find(list)? {
             Some(Json::Array(elements)) => elements,
-            Some(Json::Null) | None => return Err(self.misfit(list, RenderError::DataIncomplete)),
+            Some(Json::Null) | None => return Err(self.invalid_data(list, RenderError::DataIncomplete)),
             Some(Json::Bool(_) | Json::Number(_) | Json::String(_) | Json::Object(_)) => {
-                return Err(self.misfit(list, RenderError::DataInvalid));
+                return Err(self.invalid_data(list, RenderError::DataInvalid));
             }
         };
         if elements.is_empty() {
@@ -247,14 +247,14 @@ impl<'a> Writer<'a> {
     }
 
     /// Stops at the limit instead of growing past it.
-    fn write(&mut self, text: &str) -> Result<(), Misfit> {
+    fn write(&mut self, text: &str) -> Result<(), InvalidData> {
         self.room = self.room.checked_sub(text.len()).ok_or(RenderError::LetterTooLarge)?;
         self.text.push_str(text);
         Ok(())
     }
 
     /// The value at a path; `None` where only the last name is missing. A member of what is not there is an error.
-    fn find(&self, path: Path) -> Result<Option<&'a Json>, Misfit> {
+    fn find(&self, path: Path) -> Result<Option<&'a Json>, InvalidData> {
         let Some((first, members)) = path.split_first() else {
             return Err(RenderError::TemplateFailed.into());
         };
@@ -262,26 +262,26 @@ impl<'a> Writer<'a> {
         let mut value = open.map(|open| open.element).or_else(|| self.data.get(first));
         for member in members {
             value = value
-                .ok_or_else(|| self.misfit(path, RenderError::DataIncomplete))?
+                .ok_or_else(|| self.invalid_data(path, RenderError::DataIncomplete))?
                 .get(member);
         }
         Ok(value)
     }
 
     /// A value that has to be there.
-    fn need(&self, path: Path) -> Result<&'a Json, Misfit> {
+    fn need(&self, path: Path) -> Result<&'a Json, InvalidData> {
         self.find(path)?
-            .ok_or_else(|| self.misfit(path, RenderError::DataIncomplete))
+            .ok_or_else(|| self.invalid_data(path, RenderError::DataIncomplete))
     }
 
-    fn misfit(&self, path: Path, error: RenderError) -> Misfit {
-        Misfit {
+    fn invalid_data(&self, path: Path, error: RenderError) -> InvalidData {
+        InvalidData {
             error,
             place: place(&self.loops, path),
         }
     }
 
-    fn holds(&self, condition: &Condition) -> Result<bool, Misfit> {
+    fn holds(&self, condition: &Condition) -> Result<bool, InvalidData> {
         Ok(match condition {
             Condition::Defined(path) => self.find(path)?.is_some(),
             Condition::Filled(path) => is_filled(self.need(path)?),

@@ -34,7 +34,7 @@ const FILES: [(&str, &str); 20] = {
 /// The letter or what is wrong with it, as the engine says it too.
 fn render(part: &Part, data: &Json, html: bool, room: usize) -> Result<String, RenderError> {
     let form = if html { Form::Html } else { Form::Text };
-    super::render(part, data, form, room).map_err(|misfit| misfit.error)
+    super::render(part, data, form, room).map_err(|invalid_data| invalid_data.error)
 }
 
 #[derive(Debug, thiserror::Error)]

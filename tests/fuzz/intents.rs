@@ -215,11 +215,11 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
 
 /// Codes and sentences are ours; of the request only names are repeated, cut and in ASCII, in the path.
 fn says_nothing(problem: &Problem) -> Result<(), TestCaseError> {
-    prop_assert!([400, 413, 422].contains(&problem.status));
+    prop_assert!([400, 413, 422].contains(&problem.code.status()));
     prop_assert!(problem.errors.len() <= FIELD_ERRORS_MAX);
-    prop_assert!(problem.status == 413 || !problem.errors.is_empty());
+    prop_assert!(problem.code.status() == 413 || !problem.errors.is_empty());
     for error in &problem.errors {
-        prop_assert!(!error.code.contains(MARK) && !error.detail.contains(MARK));
+        prop_assert!(!error.code.as_str().contains(MARK) && !error.detail.contains(MARK));
         prop_assert!(error.path.len() <= PATH_BYTES_MAX, "{}", error.path.len());
         prop_assert!(error.path.is_empty() || error.path.starts_with('/'));
         prop_assert!(
@@ -329,7 +329,7 @@ proptest! {
         let at = at.min(body.len());
         body.splice(at..at, text.bytes().chain(bytes));
         if std::str::from_utf8(&body).is_err() {
-            prop_assert_eq!(parse_intents(&body, &families()).unwrap_err().status / 100, 4);
+            prop_assert_eq!(parse_intents(&body, &families()).unwrap_err().code.status() / 100, 4);
         }
     }
 }

@@ -4,7 +4,7 @@ use libsql::Value as Sql;
 use proptest::prelude::*;
 use sealpost::mail::envelope::{Envelope, KIND};
 use sealpost::pipeline::consume::consume;
-use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
 use sealpost::ports::database::{Database, DatabaseError, Statement, Transaction};
 use serde_json::json;
@@ -30,9 +30,9 @@ fn body() -> impl Strategy<Value = Option<String>> {
     ]
 }
 
-fn deliveries() -> impl Strategy<Value = Vec<Delivery>> {
+fn deliveries() -> impl Strategy<Value = Vec<ReceivedMessage>> {
     let delivery =
-        (body(), prop_oneof![1_u32..5, any::<u32>()]).prop_map(|(body, attempts)| Delivery { body, attempts });
+        (body(), prop_oneof![1_u32..5, any::<u32>()]).prop_map(|(body, attempts)| ReceivedMessage { body, attempts });
     prop::collection::vec(delivery, 0..6)
 }
 
@@ -69,7 +69,7 @@ fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
             now(consume(&world, &config, &deliveries))
         };
         // No row exists, so all are parked, and only then acknowledged.
-        prop_assert_eq!(decisions, vec![Decision::Acknowledge; deliveries.len()]);
+        prop_assert_eq!(decisions, vec![AckOrRetry::Acknowledge; deliveries.len()]);
         prop_assert!(!world.notes.take().contains(MARK));
         let kept = kept(&world.database);
         for (body, bytes) in &kept {
@@ -86,14 +86,14 @@ fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
 fn a_full_batch_of_the_longest_bodies_is_kept() {
     let world = FuzzWorld::new(engine());
     for (round, piece) in ["\u{1}", "\"", "\u{1f600}", "a"].into_iter().enumerate() {
-        let deliveries: Vec<Delivery> = (0..100)
-            .map(|number| Delivery {
+        let deliveries: Vec<ReceivedMessage> = (0..100)
+            .map(|number| ReceivedMessage {
                 body: Some(format!("{round} {number} {}", piece.repeat(128_000 / piece.len()))),
                 attempts: 1,
             })
             .collect();
         let decisions = now(consume(&world, &config(), &deliveries));
-        assert_eq!(decisions, vec![Decision::Acknowledge; 100], "{piece:?}");
+        assert_eq!(decisions, vec![AckOrRetry::Acknowledge; 100], "{piece:?}");
         assert_eq!(kept(&world.database).len(), 100 * (round + 1));
     }
 }
@@ -111,8 +111,8 @@ proptest! {
         prop_assert_eq!(decisions.len(), deliveries.len());
         for decision in decisions {
             match decision {
-                Decision::Retry { delay_seconds } => prop_assert!((1..=86_400).contains(&delay_seconds)),
-                Decision::Acknowledge => prop_assert!(false, "acknowledged and forgotten"),
+                AckOrRetry::Retry { delay_seconds } => prop_assert!((1..=86_400).contains(&delay_seconds)),
+                AckOrRetry::Acknowledge => prop_assert!(false, "acknowledged and forgotten"),
             }
         }
     }
@@ -122,10 +122,10 @@ proptest! {
 fn an_envelope_is_parked_only_where_its_row_is_nowhere() {
     let world = FuzzWorld::new(engine());
     let body = Envelope::to_row("inv_0123456789").to_body();
-    let deliveries = [Delivery {
+    let deliveries = [ReceivedMessage {
         body: Some(body.clone()),
         attempts: 1,
     }];
-    assert_eq!(now(consume(&world, &config(), &deliveries)), [Decision::Acknowledge]);
+    assert_eq!(now(consume(&world, &config(), &deliveries)), [AckOrRetry::Acknowledge]);
     assert_eq!(kept(&world.database), [(body.clone(), body.len())]);
 }

@@ -77,8 +77,8 @@ proptest! {
                 }
             }
             Err(problem) => {
-                prop_assert!([400, 422].contains(&problem.status) && problem.errors.len() <= FIELD_ERRORS_MAX);
-                prop_assert!(problem.errors.iter().all(|error| !error.detail.contains(MARK) && !error.code.contains(MARK)));
+                prop_assert!([400, 422].contains(&problem.code.status()) && problem.errors.len() <= FIELD_ERRORS_MAX);
+                prop_assert!(problem.errors.iter().all(|error| !error.detail.contains(MARK) && !error.code.as_str().contains(MARK)));
             }
         }
     }

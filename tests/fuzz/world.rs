@@ -7,6 +7,7 @@ use rusqlite::Connection;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::MIGRATIONS;
 use sealpost::db::migrations::migrate;
+use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
 use sealpost::ports::database::{Database, DatabaseError, Rows, Transaction};
 use sealpost::ports::{Clock, Field, Level, Log, LookUp, MailAnswer, MailRequest, Mailer, Random, World};
@@ -105,7 +106,7 @@ impl Notes {
 }
 
 impl Log for Notes {
-    fn note(&self, _: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]) {
+    fn note(&self, _: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         self.0.borrow_mut().push_str(&format!("{code} {fields:?}\n"));
     }
 }

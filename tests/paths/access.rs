@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use sha2::{Digest as _, Sha256};
 
-use sealpost_testkit::inside::{Order, body_bytes_max, confirmation};
+use sealpost_testkit::inside::{ConfirmedRequest, body_bytes_max, confirmation};
 use sealpost_testkit::{OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -44,7 +44,7 @@ async fn a_session_lasts_as_long_as_its_token_and_no_other_secret_makes_one() {
 
     // Made with the secret of the recipients' hashes, and with the name that the operators' log shows.
     let name = &hash("operator")[..8];
-    let session = Order {
+    let session = ConfirmedRequest {
         operator: name,
         path: "/dashboard",
         body: "",

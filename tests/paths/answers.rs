@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{Decision, TestQueue, TestWorld, config_with, look};
+use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, config_with, look};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -67,7 +67,7 @@ async fn a_refusal_ends_its_own_mail_and_no_other() {
     for (kind, to) in [("refuse", "n0@"), ("refuse", "n1@"), ("conflict", "n2@")] {
         world.mailer.rule(&json!({ "kind": kind, "match": { "to": to } }));
     }
-    assert_eq!(world.deliver().await, [Decision::Acknowledge; 5]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 5]);
     world.run_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(
         world.statuses(&ids).await,

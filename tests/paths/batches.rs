@@ -5,7 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    Decision, MailAnswer, Millis, TestQueue, TestWorld, click, config_with, hear, notice_with_key, policy_with, refusal,
+    AckOrRetry, MailAnswer, Millis, TestQueue, TestWorld, click, config_with, hear, notice_with_key, policy_with,
+    refusal,
 };
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -43,7 +44,7 @@ pub async fn campaign(world: &TestWorld, count: usize) -> Vec<String> {
 }
 
 /// Delivers the messages of these mails.
-async fn deliver(world: &TestWorld, ids: &[String]) -> Vec<Decision> {
+async fn deliver(world: &TestWorld, ids: &[String]) -> Vec<AckOrRetry> {
     let list: Vec<&str> = ids.iter().map(String::as_str).collect();
     world.deliver_ids(&list).await
 }
@@ -89,7 +90,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
     let ids = admitted(&world, &mails).await;
     world.transport.take_requests();
-    assert_eq!(world.deliver().await, [Decision::Acknowledge; 100]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 100]);
     let mut paths = paths(&world);

@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    Decision, TestQueue, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
+    AckOrRetry, TestQueue, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
 };
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -19,7 +19,7 @@ async fn a_mail_of_a_dead_worker_waits_for_the_claims_end_and_is_called_again_as
     assert_eq!(die_when(|| world.mailer.accepted() == 1, world.deliver()).await, None);
     world.clock.advance(30 * SECOND);
     let decisions = world.deliver_ids(&[&id]).await;
-    let Decision::Retry { delay_seconds } = decisions[0] else {
+    let AckOrRetry::Retry { delay_seconds } = decisions[0] else {
         panic!("acknowledged a mail that another worker holds");
     };
     assert!((270..=280).contains(&delay_seconds), "{delay_seconds} s");
@@ -28,7 +28,7 @@ async fn a_mail_of_a_dead_worker_waits_for_the_claims_end_and_is_called_again_as
         ("processing", 1)
     );
     world.clock.advance(Duration::from_secs(delay_seconds.into()));
-    assert_eq!(world.deliver_ids(&[&id]).await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&id).await, "sent");
     assert_eq!((world.mailer.calls(), world.mailer.accepted()), (2, 1));
     let seen = world.mailer.hashes_by_key();
@@ -48,7 +48,7 @@ async fn a_lost_answer_of_the_database_makes_no_second_call() {
                 world.transport.next(Wire::Pass);
             }
             world.transport.next(wire.clone());
-            assert_eq!(world.deliver().await, [Decision::Acknowledge], "{name}, {wire:?}");
+            assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge], "{name}, {wire:?}");
             let intent = world.intent(&id).await;
             assert_eq!((&intent["status"], &intent["claimCount"]), (&json!("sent"), &json!(1)));
             assert_eq!(world.mailer.calls(), 1, "{name}, {wire:?}");
@@ -63,11 +63,11 @@ async fn a_lost_answer_of_the_database_makes_no_second_call() {
         }
         let decisions = world.deliver().await;
         assert!(
-            matches!(decisions[0], Decision::Retry { .. }),
+            matches!(decisions[0], AckOrRetry::Retry { .. }),
             "{wire:?}: {decisions:?}"
         );
         world.clock.advance(LEASE + 2 * SECOND);
-        assert_eq!(world.deliver_ids(&[&id]).await, [Decision::Acknowledge]);
+        assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge]);
         let first = json!("00000000-0000-4000-8000-000000000001");
         assert_eq!(world.intent(&id).await["providerMessageId"], first, "{wire:?}");
         assert_eq!(world.mailer.accepted(), 1);
@@ -86,7 +86,7 @@ async fn a_message_that_cannot_be_read_is_kept_for_a_person_and_holds_nobody_bac
     for _ in 0..3 {
         world.transport.next(Wire::Refuse);
     }
-    let (ready, again) = (Decision::Acknowledge, Decision::Retry { delay_seconds: 5 });
+    let (ready, again) = (AckOrRetry::Acknowledge, AckOrRetry::Retry { delay_seconds: 5 });
     let decisions = world.deliver_bodies(&bodies).await;
     assert_eq!(decisions, [ready, again, again, again, ready, ready]);
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
@@ -109,7 +109,7 @@ async fn a_full_batch_takes_three_round_trips_whatever_is_in_it() {
     // Ten of them come twice, and ten not at all.
     let mut list: Vec<&str> = ids.iter().map(String::as_str).collect();
     list.splice(90.., ids[10..20].iter().map(String::as_str));
-    assert_eq!(world.deliver_ids(&list).await, [Decision::Acknowledge; 100]);
+    assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!((world.count("sent").await, world.mailer.calls()), (88, 88));
     let state = |status: &str, cause: &str| (status.to_owned(), cause.to_owned());

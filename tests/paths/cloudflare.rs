@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    Decision, TestWorld, config_with, hear_from_queue, look, message_ids, notice_with_key, refusal,
+    AckOrRetry, TestWorld, config_with, hear_from_queue, look, message_ids, notice_with_key, refusal,
 };
 
 const SECOND: Duration = Duration::from_secs(1);
@@ -33,7 +33,7 @@ async fn delivery(world: &TestWorld, id: &str) -> Json {
 async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_queue() {
     let world = world("cloudflare").await;
     let id = world.notices(1).await.remove(0);
-    assert_eq!(world.deliver().await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(
         (world.status(&id).await.as_str(), paths(&world)),
         ("sent", vec!["/binding".to_owned()])
@@ -41,7 +41,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
     let message = message_ids(&world).remove(0);
     assert_eq!(
         hear_from_queue(&world, &message, "email.delivered").await,
-        Decision::Acknowledge
+        AckOrRetry::Acknowledge
     );
     assert_eq!(delivery(&world, &id).await, "delivered");
     // It is never asked about a mail, and says so.
@@ -94,13 +94,13 @@ async fn an_event_that_may_be_about_a_running_call_comes_again() {
     let dies = sealpost_testkit::die_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(dies.await, None);
     let message = message_ids(&world).remove(0);
-    let again = Decision::Retry { delay_seconds: 60 };
+    let again = AckOrRetry::Retry { delay_seconds: 60 };
     assert_eq!(hear_from_queue(&world, &message, "email.delivered").await, again);
     world.run_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
     assert_eq!(
         hear_from_queue(&world, &message, "email.delivered").await,
-        Decision::Acknowledge
+        AckOrRetry::Acknowledge
     );
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
 }

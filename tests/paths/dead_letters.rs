@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{Decision, TestWorld, Wire, all_pages, die_when, envelope, notice_with_key, unknown_row};
+use sealpost_testkit::{AckOrRetry, TestWorld, Wire, all_pages, die_when, envelope, notice_with_key, unknown_row};
 
 #[tokio::test]
 async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_does_not_wait() {
@@ -27,10 +27,10 @@ async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_doe
     world.transport.always(Some(Wire::Refuse));
     let decisions = world.deliver_dead(&messages).await;
     world.transport.always(None);
-    let comes_again = |decision: &Decision| matches!(decision, Decision::Retry { .. });
+    let comes_again = |decision: &AckOrRetry| matches!(decision, AckOrRetry::Retry { .. });
     assert!(decisions.iter().all(comes_again), "without the database: {decisions:?}");
     for _ in 0..2 {
-        assert_eq!(world.deliver_dead(&messages).await, [Decision::Acknowledge; 7]);
+        assert_eq!(world.deliver_dead(&messages).await, [AckOrRetry::Acknowledge; 7]);
     }
     let ids = [unknown, sent, held, later, waits];
     assert_eq!(

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{Decision, TestQueue, TestWorld, config_with, die_when, envelope, notice_with_key};
+use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, config_with, die_when, envelope, notice_with_key};
 
 const SECOND: Duration = Duration::from_secs(1);
 const MINUTE: Duration = Duration::from_secs(60);
@@ -30,8 +30,11 @@ async fn after_the_providers_window_nothing_repeats_a_mail_by_itself() {
     let ids = in_doubt(&world, 3).await;
     world.clock.advance(25 * HOUR);
     // One by the queue, one by the dead-letter queue, one by the relay.
-    assert_eq!(world.deliver_ids(&[&ids[0]]).await, [Decision::Acknowledge]);
-    assert_eq!(world.deliver_dead(&[envelope(&ids[1])]).await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);
+    assert_eq!(
+        world.deliver_dead(&[envelope(&ids[1])]).await,
+        [AckOrRetry::Acknowledge]
+    );
     world.run_for(48 * HOUR, 8 * HOUR).await;
     for id in &ids {
         assert_eq!(world.state(id).await, window_closed());
@@ -74,9 +77,9 @@ async fn the_window_counts_from_the_first_attempt_and_is_looked_at_just_before_t
     // This claim comes in time, and its place in the pace does not.
     world.clock.advance(HOUR - 20 * SECOND);
     world.pace_is_taken_for(25 * SECOND).await;
-    assert_eq!(world.deliver_ids(&[&ids[1]]).await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver_ids(&[&ids[1]]).await, [AckOrRetry::Acknowledge]);
     world.clock.advance(HOUR);
-    assert_eq!(world.deliver_ids(&[&ids[0]]).await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver_ids(&[&ids[0]]).await, [AckOrRetry::Acknowledge]);
     for id in &ids {
         assert_eq!(world.state(id).await, window_closed());
     }
@@ -89,7 +92,7 @@ async fn with_a_provider_that_knows_no_keys_nothing_is_repeated() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
     let lost = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
-    assert_eq!(world.deliver().await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(world.status(&lost).await, "unknown");
     assert_eq!(world.notes.count("outcome_unknown"), 1);
     // The others wait until a single mail has tried whether the provider answers again.
@@ -131,7 +134,7 @@ async fn whatever_stops_a_mail_in_doubt_makes_it_unknown() {
             world.deliver().await;
         } else {
             let list: Vec<&str> = ids.iter().map(String::as_str).collect();
-            assert_eq!(world.deliver_ids(&list).await, [Decision::Acknowledge; 4]);
+            assert_eq!(world.deliver_ids(&list).await, [AckOrRetry::Acknowledge; 4]);
         }
         for (id, cause) in ids
             .iter()

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{Decision, TestQueue, TestWorld, config_with, notice_with_key};
+use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, config_with, notice_with_key};
 
 const SECOND: Duration = Duration::from_secs(1);
 
@@ -65,7 +65,7 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     let world = TestWorld::with(config_with(&[("PACE_PER_SECOND", "1")])).await;
     let id = world.record(&[late("2026-01-01T00:00:10Z")]).await.remove(0);
     world.pace_is_taken_for(15 * SECOND).await;
-    assert_eq!(world.deliver().await, [Decision::Acknowledge]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!((world.state(&id).await, world.mailer.calls()), (expired.clone(), 0));
     // It passes between two attempts.
     let world = TestWorld::new().await;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{Decision, PRODUCER, Request, TestWorld, answer, notice_with_key};
+use sealpost_testkit::{AckOrRetry, PRODUCER, Request, TestWorld, answer, notice_with_key};
 
 #[tokio::test]
 async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
@@ -24,7 +24,7 @@ async fn one_intent_and_a_hundred_become_mails_in_the_same_round_trips() {
         assert_eq!((answer.status, world.transport.take_requests()), (202, 1), "{count}");
         world.finish(&answer).await;
         assert_eq!(world.transport.take_requests(), 1, "after the answer, for {count}");
-        assert_eq!(world.deliver().await, vec![Decision::Acknowledge; count]);
+        assert_eq!(world.deliver().await, vec![AckOrRetry::Acknowledge; count]);
         assert_eq!(world.transport.take_requests(), 3, "for a batch of {count}");
         assert_eq!(world.mailer.accepted(), count);
         assert_eq!(world.count("sent").await, count as i64, "{}", world.notes.text());

@@ -2,7 +2,7 @@
 //! that does not fit.
 
 use sealpost_testkit::{
-    Decision, EngineTransport, HandClock, PRODUCER, TestWorld, Wire, envelope,
+    AckOrRetry, EngineTransport, HandClock, PRODUCER, TestWorld, Wire, envelope,
     inside::{
         Database as _, Hrana, MIGRATIONS, MigrateError, Migration, SCHEMA_VERSION, Statement, Transaction, migrate,
     },
@@ -177,7 +177,7 @@ async fn a_program_does_no_work_on_a_schema_that_does_not_fit_and_acknowledges_n
         );
         let batch = [envelope(&id), envelope("ntc_nobody123"), "what?".to_owned()];
         for decisions in [world.deliver_bodies(&batch).await, world.deliver_dead(&batch).await] {
-            assert!(!decisions.contains(&Decision::Acknowledge), "{why}: {decisions:?}");
+            assert!(!decisions.contains(&AckOrRetry::Acknowledge), "{why}: {decisions:?}");
         }
         let tick = world.tick().await;
         assert_eq!((tick.published, tick.stopped_by), (0, Some("schema_mismatch")), "{why}");

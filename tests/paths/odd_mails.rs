@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{Decision, TestWorld, notice_with_key};
+use sealpost_testkit::{AckOrRetry, TestWorld, notice_with_key};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -19,7 +19,7 @@ async fn a_mail_whose_end_the_database_refuses_keeps_no_other_one_from_its_end()
     let decisions = world.deliver().await;
     for (number, decision) in decisions.iter().enumerate() {
         assert_eq!(
-            *decision == Decision::Acknowledge,
+            *decision == AckOrRetry::Acknowledge,
             number != 16,
             "{number}: {decision:?}"
         );

@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 use crate::flows::PAGE;
 use sealpost_testkit::{
     PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file, hear_from_queue,
-    inside::{orders, samples},
+    inside::{once, samples},
     look, message_ids, notice_with_key, order, post_event, report, text,
 };
 
@@ -279,9 +279,10 @@ impl Tour {
         self.order("/v1/pauses", pause).await;
         self.order("/v1/pauses/announcement/lift", json!({})).await;
         // Mails that cannot be written: one is refused, and one is recorded and loses its letter.
-        let misfit =
+        let invalid_data =
             json!({ "family": "pledge_receipt", "key": { "pledgeId": "p" }, "to": "p@example.com", "data": {} });
-        self.produce("/v1/intents", json!({ "intents": [misfit] }), 422).await;
+        self.produce("/v1/intents", json!({ "intents": [invalid_data] }), 422)
+            .await;
         let dead = self.world.record(&[notice_with_key("dead")]).await.remove(0);
         self.world.spoil_letter(&dead, None).await;
         self.world.deliver_ids(&[&dead]).await;
@@ -341,8 +342,8 @@ impl Tour {
         // The figures of the dashboard, and its sessions.
         let (database, now) = (self.world.database(), self.world.clock.now());
         samples::since(database, now).await.expect("read");
-        orders::end(database, "over", now).await.expect("written");
-        assert_eq!(orders::is_over(database, "over").await, Ok(true));
+        once::end(database, "over", now).await.expect("written");
+        assert_eq!(once::is_over(database, "over").await, Ok(true));
         self.keep();
     }
 }

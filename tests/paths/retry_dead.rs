@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{Decision, TestQueue, TestWorld, look, notice_with_key, order, refusal, without};
+use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, look, notice_with_key, order, refusal, without};
 
 const MINUTE: Duration = Duration::from_secs(60);
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -38,7 +38,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
         .record(&[notice_with_key("a"), report("b"), notice_with_key("c")])
         .await;
     world.config = without("report", &newer);
-    assert_eq!(world.deliver().await, [Decision::Acknowledge; 3]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 3]);
     let stopped = ("dead_letter".to_owned(), "outbox_id_unclaimed".to_owned());
     assert_eq!(
         (world.state(&ids[1]).await, world.count("sent").await),
@@ -72,7 +72,7 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
     // As after a change of its template.
     let without_data = r#"{"v":1,"data":{},"to":{"email":"p@example.com"}}"#;
     world.spoil_letter(&ids[2], Some(without_data)).await;
-    assert_eq!(world.deliver().await, [Decision::Acknowledge; 4]);
+    assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 4]);
     for (id, cause) in ids
         .iter()
         .zip(["letter_missing", "letter_unreadable", "template_data_incomplete"])

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    Config, Decision, Family, Millis, TestQueue, TestWorld, config_with, envelope, notice_with_key, order, policy_with,
-    without,
+    AckOrRetry, Config, Family, Millis, TestQueue, TestWorld, config_with, envelope, notice_with_key, order,
+    policy_with, without,
 };
 
 /// From nine in the evening to seven in the morning.
@@ -141,7 +141,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         let id = record(&world, "n1", members.clone()).await;
         assert_eq!(world.broker.len(), 0, "{members}: nothing is handed to the queue");
         // A message that comes too early is not called, and asks for no delay either.
-        assert_eq!(world.deliver_ids(&[&id]).await, [Decision::Acknowledge], "{members}");
+        assert_eq!(world.deliver_ids(&[&id]).await, [AckOrRetry::Acknowledge], "{members}");
         world.clock.advance(wait - SECOND);
         assert_eq!(world.tick().await.published, 0, "{members}");
         world.clock.advance(SECOND);
@@ -162,9 +162,9 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         .mailer
         .rule(&json!({ "kind": "rate_limit", "retryAfter": "200000" }));
     let decisions = world.deliver_ids(&[&id]).await;
-    let is_short = |decision: &Decision| match decision {
-        Decision::Acknowledge => true,
-        Decision::Retry { delay_seconds } => *delay_seconds <= 3_600,
+    let is_short = |decision: &AckOrRetry| match decision {
+        AckOrRetry::Acknowledge => true,
+        AckOrRetry::Retry { delay_seconds } => *delay_seconds <= 3_600,
     };
     assert!(decisions.iter().all(is_short), "{decisions:?}");
     TestQueue::default().run_for(&world, 80 * HOUR, HOUR).await;
@@ -263,7 +263,10 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
     assert_eq!(spent(&world, &ids[0]).await, [1, 1, 1]);
     go_to(&world, "2026-01-05T23:30:00Z");
     world.transport.take_requests();
-    assert_eq!(world.deliver_ids(&[&ids[0], &ids[1]]).await, [Decision::Acknowledge; 2]);
+    assert_eq!(
+        world.deliver_ids(&[&ids[0], &ids[1]]).await,
+        [AckOrRetry::Acknowledge; 2]
+    );
     assert_eq!(
         world.transport.take_requests(),
         2,
@@ -279,7 +282,7 @@ async fn a_mail_that_comes_due_at_night_is_given_back_and_costs_nothing_until_th
     go_to(&world, "2026-01-06T06:59:30Z");
     assert_eq!(
         world.deliver_ids(&[&ids[0]]).await,
-        [Decision::Retry { delay_seconds: 30 }]
+        [AckOrRetry::Retry { delay_seconds: 30 }]
     );
     world.run_for(10 * MINUTE, MINUTE).await;
     assert_eq!(world.status(&ids[0]).await, "sent");

@@ -3,7 +3,7 @@
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp};
 
-use sealpost::operate::catalogue::{Argument, Kind};
+use sealpost::operate::catalogue::{Argument, ArgumentType};
 
 /// The moment at which something ends, and the only one that may be a length of time. Counted from now, "3d" for
 /// "recorded until" could be meant forwards or backwards, and mails would be called off by the wrong reading.
@@ -12,10 +12,10 @@ const UNTIL: &str = "until";
 /// What the help says of an argument.
 pub(super) fn help(argument: &Argument) -> String {
     let form = match argument.kind {
-        Kind::Time if argument.name == UNTIL => " [as 2026-12-24T16:00:00Z, or from now on: 90m, 2h, 3d]",
-        Kind::Time => " [as 2026-12-24T16:00:00Z]",
-        Kind::Texts(_) => " [with commas or spaces between]",
-        Kind::Text | Kind::Number(_, _) | Kind::Flag | Kind::Word(_) => "",
+        ArgumentType::Time if argument.name == UNTIL => " [as 2026-12-24T16:00:00Z, or from now on: 90m, 2h, 3d]",
+        ArgumentType::Time => " [as 2026-12-24T16:00:00Z]",
+        ArgumentType::Texts(_) => " [with commas or spaces between]",
+        ArgumentType::Text | ArgumentType::Number(_, _) | ArgumentType::Flag | ArgumentType::Word(_) => "",
     };
     format!("{}{form}", argument.about)
 }

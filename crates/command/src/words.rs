@@ -8,7 +8,7 @@ use serde_json::{Map, Value};
 use super::tools::tools;
 use super::values;
 use sealpost::mail::time::Millis;
-use sealpost::operate::catalogue::{Argument, Effect, Kind, Need, OPERATIONS, Operation};
+use sealpost::operate::catalogue::{Argument, ArgumentType, Effect, Need, OPERATIONS, Operation};
 
 /// The command's own name.
 pub(super) const NAME: &str = "sealpost";
@@ -167,11 +167,11 @@ fn word(operation: &'static Operation, argument: &'static Argument) -> Arg {
         word.long(spelled(argument.name))
     };
     match argument.kind {
-        Kind::Text | Kind::Time => word,
-        Kind::Number(least, most) => word.value_parser(value_parser!(i64).range(least..=most)),
-        Kind::Flag => word.action(ArgAction::SetTrue),
-        Kind::Word(words) => word.value_parser(PossibleValuesParser::new(words)),
-        Kind::Texts(_) => word.num_args(1..).action(ArgAction::Append),
+        ArgumentType::Text | ArgumentType::Time => word,
+        ArgumentType::Number(least, most) => word.value_parser(value_parser!(i64).range(least..=most)),
+        ArgumentType::Flag => word.action(ArgAction::SetTrue),
+        ArgumentType::Word(words) => word.value_parser(PossibleValuesParser::new(words)),
+        ArgumentType::Texts(_) => word.num_args(1..).action(ArgAction::Append),
     }
 }
 
@@ -181,14 +181,16 @@ pub(super) fn arguments(operation: &Operation, words: &ArgMatches, now: Millis) 
     let mut arguments = Map::new();
     for argument in operation.arguments {
         let value = match argument.kind {
-            Kind::Text | Kind::Word(_) => words.get_one::<String>(argument.name).cloned().map(Value::from),
-            Kind::Time => {
+            ArgumentType::Text | ArgumentType::Word(_) => {
+                words.get_one::<String>(argument.name).cloned().map(Value::from)
+            }
+            ArgumentType::Time => {
                 let typed = words.get_one::<String>(argument.name);
                 typed.map(|typed| values::time(argument, typed, now).into())
             }
-            Kind::Number(_, _) => words.get_one::<i64>(argument.name).copied().map(Value::from),
-            Kind::Flag => words.get_flag(argument.name).then_some(Value::Bool(true)),
-            Kind::Texts(most) => match words.get_many::<String>(argument.name).map(values::texts) {
+            ArgumentType::Number(_, _) => words.get_one::<i64>(argument.name).copied().map(Value::from),
+            ArgumentType::Flag => words.get_flag(argument.name).then_some(Value::Bool(true)),
+            ArgumentType::Texts(most) => match words.get_many::<String>(argument.name).map(values::texts) {
                 Some(texts) if texts.len() > most => {
                     return Err(anyhow::anyhow!("--{} takes at most {most}", spelled(argument.name)));
                 }

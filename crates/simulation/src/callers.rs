@@ -271,8 +271,8 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
         Ok(accepted) => accepted,
         Err(error) => {
             told.replace(Some(match error {
-                IntakeError::Request(problem) if problem.status == 409 => Answer::OtherMeaning,
-                IntakeError::Request(problem) => Answer::Refused(problem.status),
+                IntakeError::Request(problem) if problem.code.status() == 409 => Answer::OtherMeaning,
+                IntakeError::Request(problem) => Answer::Refused(problem.code.status()),
                 IntakeError::Database(_) => Answer::Failed,
             }));
             return;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use sealpost::api::answer;
 use sealpost::http::Request;
-use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::publish::publish_after_intake;
 use sealpost::pipeline::receipts::consume_events;
 use sealpost::pipeline::relay::sweep;
@@ -84,15 +84,15 @@ pub async fn ask(sim: &Rc<Sim>, role: Role, what: &Ask) -> Answered {
 async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<Option<Answered>>) {
     let config = worker.config();
     if what.path == EVENTS_QUEUE {
-        let event = Delivery {
+        let event = ReceivedMessage {
             body: Some(what.body.clone()),
             attempts: 1,
         };
         let decisions = consume_events(worker, &config, &Cloudflare, &[event]).await;
         let status = match decisions[..] {
-            [Decision::Acknowledge] => 200,
+            [AckOrRetry::Acknowledge] => 200,
             // A call runs whose answer may tell whose event it is.
-            [Decision::Retry { delay_seconds: 60 }] => 425,
+            [AckOrRetry::Retry { delay_seconds: 60 }] => 425,
             _ => 503,
         };
         told.replace(Some(Some((status, Json::Null))));

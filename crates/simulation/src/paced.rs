@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use sealpost::config::policy::Kind;
+use sealpost::config::policy::FamilyVersion;
 use sealpost_provider_model::fault::FaultKind;
 use serde_json::json;
 
@@ -59,7 +59,7 @@ impl Pace {
     }
 
     /// The families with this pace.
-    pub fn kinds(self, mut kinds: Vec<Kind>) -> Vec<Kind> {
+    pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
         for kind in &mut kinds {
             kind.family.pace_per_minute = self.of_a_family();
         }

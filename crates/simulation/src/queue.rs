@@ -5,7 +5,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use sealpost::pipeline::consume::consume;
-use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
 
 use super::choices::Subject;
@@ -288,9 +288,9 @@ impl Queue {
 async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let sim = Rc::clone(&worker.sim);
     let config = worker.config();
-    let deliveries: Vec<Delivery> = batch
+    let deliveries: Vec<ReceivedMessage> = batch
         .iter()
-        .map(|message| Delivery {
+        .map(|message| ReceivedMessage {
             body: Some(message.body.clone()),
             attempts: message.deliveries + 1,
         })
@@ -313,7 +313,7 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let decisions = (sim.planted.decisions)(decisions);
     sim.oracle.decisions(batch.len(), &decisions);
     for (message, decision) in batch.iter().zip(&decisions) {
-        if *decision == Decision::Acknowledge {
+        if *decision == AckOrRetry::Acknowledge {
             sim.oracle.acknowledged(worker.who, &message.body, &sim.store);
         }
     }
@@ -326,8 +326,8 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     for (number, message) in batch.into_iter().enumerate() {
         match decisions.get(number) {
             // The platform takes a message without a decision for acknowledged.
-            Some(Decision::Acknowledge) | None => acknowledged += 1,
-            Some(Decision::Retry { delay_seconds }) => queue.again(&sim, message, i64::from(*delay_seconds) * 1_000),
+            Some(AckOrRetry::Acknowledge) | None => acknowledged += 1,
+            Some(AckOrRetry::Retry { delay_seconds }) => queue.again(&sim, message, i64::from(*delay_seconds) * 1_000),
         }
     }
     sim.note(|| format!("#{} acknowledges {acknowledged}", worker.who.invocation));

@@ -3,7 +3,7 @@
 use std::sync::{LazyLock, OnceLock};
 
 use sealpost::config::Config;
-use sealpost::config::policy::{Kind, Policy};
+use sealpost::config::policy::{FamilyVersion, Policy};
 use sealpost::mail::family::Mode;
 use sealpost::mail::message::address;
 use sealpost::mail::proof::keys::recipient_hash;
@@ -181,7 +181,7 @@ impl Program {
         &policies[pace as usize * PROGRAMS.len() + self as usize]
     }
 
-    fn kinds(self) -> Vec<Kind> {
+    fn kinds(self) -> Vec<FamilyVersion> {
         let mut kinds = Policy::built_in_kinds();
         for kind in &mut kinds {
             times::change(&mut kind.family);

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use sealpost::pipeline::consume::Decision;
+use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::ports::MailAnswer;
 
 use super::choices::{SUBJECTS, Tapes};
@@ -239,7 +239,7 @@ impl Shrinker<'_> {
 pub static FORGETS: Planted = Planted {
     name: "acknowledges everything",
     breaks: Invariant::I11,
-    decisions: |decisions| decisions.into_iter().map(|_| Decision::Acknowledge).collect(),
+    decisions: |decisions| decisions.into_iter().map(|_| AckOrRetry::Acknowledge).collect(),
     ..NOTHING
 };
 

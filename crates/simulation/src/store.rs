@@ -238,7 +238,7 @@ impl Store {
         let (begin, end) = match transaction.mode {
             Mode::Write => ("BEGIN IMMEDIATE", "COMMIT"),
             Mode::Read => ("BEGIN DEFERRED", "COMMIT"),
-            Mode::Rehearsal => ("BEGIN IMMEDIATE", "ROLLBACK"),
+            Mode::DryRun => ("BEGIN IMMEDIATE", "ROLLBACK"),
         };
         self.run(begin);
         let mut results = Vec::with_capacity(transaction.statements.len());

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use sealpost::db::deliver::claim::ClaimRequest;
-use sealpost::db::deliver::claim::claim;
+use sealpost::db::consume::claim::ClaimRequest;
+use sealpost::db::consume::claim::claim;
 use sealpost::http::Request;
 use sealpost::mail::message::unsubscribe::token;
 use serde_json::{Value as Json, json};

@@ -53,7 +53,7 @@ pub use sealpost::http::Request;
 pub use sealpost::http::Response;
 pub use sealpost::mail::family::{Family, Mode};
 pub use sealpost::mail::time::Millis;
-pub use sealpost::pipeline::consume::Decision;
+pub use sealpost::pipeline::consume::AckOrRetry;
 pub use sealpost::ports::MailAnswer;
 pub use settings::config_with;
 pub use situations::{bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, without};

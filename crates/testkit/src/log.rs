@@ -2,6 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
+use sealpost::mail::codes::{Codes as _, LogCode};
 use sealpost::ports::{Field, LINE_MEMBERS, Level, Log, line};
 
 #[derive(Default)]
@@ -44,10 +45,30 @@ impl Notes {
 }
 
 impl Log for Notes {
-    fn note(&self, level: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]) {
+    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let lost = fields.iter().find(|(name, _)| LINE_MEMBERS.contains(name));
         assert_eq!(lost, None, "the line of {code} has a member of this name");
-        self.lines.borrow_mut().push((level, code, line(level, code, fields)));
+        // What the docs say of this line. They explain the three common fields once for all lines.
+        let (text, _) = LogCode::ROWS
+            .iter()
+            .find(|(_, codes)| codes.contains(&code))
+            .expect("its row");
+        assert!(
+            code.levels().contains(level.as_str()),
+            "{code} is not documented at {level:?}"
+        );
+        for (name, _) in fields
+            .iter()
+            .filter(|(name, _)| !["outboxId", "error", "reason"].contains(name))
+        {
+            assert!(
+                text.contains(&format!("`{name}`")),
+                "{name} of {code} is not documented"
+            );
+        }
+        self.lines
+            .borrow_mut()
+            .push((level, code.as_str(), line(level, code, fields)));
     }
 
     async fn carry(&self, url: &str, alarms: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use sealpost::http::Request;
 use sealpost::http::Response;
-use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::receipts::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::event_of;
@@ -50,10 +50,10 @@ pub async fn hear(world: &TestWorld, event_id: &str, message_id: &str, kind: &st
 }
 
 /// Delivers an event of Cloudflare Email Service about a mail that it accepted; `kind` is Resend's word for it.
-pub async fn hear_from_queue(world: &TestWorld, message_id: &str, kind: &str) -> Decision {
+pub async fn hear_from_queue(world: &TestWorld, message_id: &str, kind: &str) -> AckOrRetry {
     let id = format!("{message_id}-{kind}");
     let event = event_of(&event(world, message_id, kind, &Json::Null), &id).expect("it tells that");
-    let delivery = Delivery {
+    let delivery = ReceivedMessage {
         body: Some(event),
         attempts: 1,
     };

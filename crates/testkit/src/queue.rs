@@ -6,7 +6,7 @@ use std::time::Duration;
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::time::Millis;
 use sealpost::pipeline::consume::consume;
-use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 
 use super::world::TestWorld;
 
@@ -35,7 +35,7 @@ impl TestQueue {
     }
 
     /// Takes what the publisher handed over, and returns the messages that are due, at most a batch.
-    fn batch(&self, world: &TestWorld) -> Vec<Delivery> {
+    fn batch(&self, world: &TestWorld) -> Vec<ReceivedMessage> {
         let now = world.clock.now();
         for message in world.broker.take() {
             let due = now.plus(Duration::from_secs(message.delay_seconds.into()));
@@ -46,7 +46,7 @@ impl TestQueue {
         let mut kept = Vec::new();
         for message in waiting.drain(..) {
             if message.due <= now && batch.len() < 100 {
-                batch.push(Delivery {
+                batch.push(ReceivedMessage {
                     body: Some(message.body),
                     attempts: message.attempts,
                 });
@@ -58,7 +58,7 @@ impl TestQueue {
         batch
     }
 
-    fn put_back(&self, world: &TestWorld, delivery: &Delivery, delay: Duration) {
+    fn put_back(&self, world: &TestWorld, delivery: &ReceivedMessage, delay: Duration) {
         self.put(
             delivery.body.clone().unwrap_or_default(),
             world.clock.now().plus(delay),
@@ -76,8 +76,8 @@ impl TestQueue {
         assert_eq!(decisions.len(), batch.len(), "one decision for each message");
         for (delivery, decision) in batch.iter().zip(decisions) {
             match decision {
-                Decision::Acknowledge => {}
-                Decision::Retry { delay_seconds } => {
+                AckOrRetry::Acknowledge => {}
+                AckOrRetry::Retry { delay_seconds } => {
                     assert!((1..=86_400).contains(&delay_seconds), "{delay_seconds}");
                     self.put_back(world, delivery, Duration::from_secs(delay_seconds.into()));
                 }
@@ -101,8 +101,8 @@ impl TestQueue {
             match decisions.as_ref().map(|all| all[position]) {
                 // Its acknowledgement is as good as lost with a worker that died.
                 None => self.put_back(world, delivery, visible_after),
-                Some(Decision::Acknowledge) => {}
-                Some(Decision::Retry { delay_seconds }) => {
+                Some(AckOrRetry::Acknowledge) => {}
+                Some(AckOrRetry::Retry { delay_seconds }) => {
                     self.put_back(world, delivery, Duration::from_secs(delay_seconds.into()));
                 }
             }

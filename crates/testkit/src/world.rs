@@ -7,7 +7,7 @@ use libsql::Value;
 use sealpost::config::Config;
 use sealpost::db::hrana::Hrana;
 use sealpost::pipeline::consume::consume;
-use sealpost::pipeline::consume::{Decision, Delivery};
+use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
 use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
 use sealpost::pipeline::publish::publish_after_intake;
@@ -110,16 +110,16 @@ impl TestWorld {
     }
 
     /// Delivers everything that is in the queue as one batch (first delivery).
-    pub async fn deliver(&self) -> Vec<Decision> {
+    pub async fn deliver(&self) -> Vec<AckOrRetry> {
         let bodies: Vec<String> = self.broker.take().into_iter().map(|message| message.body).collect();
         self.deliver_bodies(&bodies).await
     }
 
     /// Delivers these bodies as one batch (first delivery).
-    pub async fn deliver_bodies(&self, bodies: &[String]) -> Vec<Decision> {
-        let deliveries: Vec<Delivery> = bodies
+    pub async fn deliver_bodies(&self, bodies: &[String]) -> Vec<AckOrRetry> {
+        let deliveries: Vec<ReceivedMessage> = bodies
             .iter()
-            .map(|body| Delivery {
+            .map(|body| ReceivedMessage {
                 body: Some(body.clone()),
                 attempts: 1,
             })
@@ -128,16 +128,16 @@ impl TestWorld {
     }
 
     /// Delivers the envelopes of these rows as one batch.
-    pub async fn deliver_ids(&self, ids: &[&str]) -> Vec<Decision> {
+    pub async fn deliver_ids(&self, ids: &[&str]) -> Vec<AckOrRetry> {
         let bodies: Vec<String> = ids.iter().map(|id| envelope(id)).collect();
         self.deliver_bodies(&bodies).await
     }
 
     /// Delivers bodies from the dead-letter queue.
-    pub async fn deliver_dead(&self, bodies: &[String]) -> Vec<Decision> {
-        let deliveries: Vec<Delivery> = bodies
+    pub async fn deliver_dead(&self, bodies: &[String]) -> Vec<AckOrRetry> {
+        let deliveries: Vec<ReceivedMessage> = bodies
             .iter()
-            .map(|body| Delivery {
+            .map(|body| ReceivedMessage {
                 body: Some(body.clone()),
                 attempts: 1,
             })

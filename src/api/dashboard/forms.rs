@@ -2,11 +2,11 @@
 
 use serde_json::{Map, Value};
 
-use super::super::agreed::{CONFIRM, Step, step};
+use super::super::confirm::{CONFIRM, Step, step};
 use super::html::{Html, title, words};
 use super::{Desk, lists, page};
 use crate::http::message::{Request, Response};
-use crate::operate::catalogue::{Argument, Effect, Kind, Need, Operation};
+use crate::operate::catalogue::{Argument, ArgumentType, Effect, Need, Operation};
 use crate::ports::World;
 
 /// The field that proves where a form came from.
@@ -43,14 +43,14 @@ pub(super) fn arguments(operation: &Operation, fields: &[(String, String)]) -> M
             continue;
         };
         let value = match argument.kind {
-            Kind::Text | Kind::Time | Kind::Word(_) => Value::from(text.trim()),
+            ArgumentType::Text | ArgumentType::Time | ArgumentType::Word(_) => Value::from(text.trim()),
             // A word that is no number is for the endpoint to refuse.
-            Kind::Number(_, _) => text
+            ArgumentType::Number(_, _) => text
                 .trim()
                 .parse::<i64>()
                 .map_or_else(|_| Value::from(text), Value::from),
-            Kind::Flag => Value::from(true),
-            Kind::Texts(_) => text
+            ArgumentType::Flag => Value::from(true),
+            ArgumentType::Texts(_) => text
                 .split([',', ' ', '\n', '\r'])
                 .filter(|text| !text.is_empty())
                 .map(Value::from)
@@ -121,7 +121,7 @@ pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
         .raw("\">");
     html.text(&title(argument.name)).raw("</label>\n");
     match argument.kind {
-        Kind::Word(choices) => {
+        ArgumentType::Word(choices) => {
             html.raw("<select id=\"f-")
                 .text(argument.name)
                 .raw("\" name=\"")
@@ -148,7 +148,7 @@ pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
             }
             html.raw("</select>\n");
         }
-        Kind::Flag => {
+        ArgumentType::Flag => {
             html.raw("<input type=\"checkbox\" id=\"f-")
                 .text(argument.name)
                 .raw("\" name=\"")
@@ -157,7 +157,7 @@ pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
                 .raw(if value.is_empty() { "" } else { " checked" })
                 .raw(">\n");
         }
-        Kind::Text | Kind::Time | Kind::Number(_, _) | Kind::Texts(_) => {
+        ArgumentType::Text | ArgumentType::Time | ArgumentType::Number(_, _) | ArgumentType::Texts(_) => {
             html.raw("<input id=\"f-")
                 .text(argument.name)
                 .raw("\" name=\"")
@@ -166,9 +166,9 @@ pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
                 .text(value);
             html.raw("\" autocomplete=\"off\"").raw(required);
             html.raw(match argument.kind {
-                Kind::Number(_, _) => " inputmode=\"numeric\"",
-                Kind::Time => " placeholder=\"2026-01-31T09:00:00Z\"",
-                Kind::Text | Kind::Texts(_) | Kind::Flag | Kind::Word(_) => "",
+                ArgumentType::Number(_, _) => " inputmode=\"numeric\"",
+                ArgumentType::Time => " placeholder=\"2026-01-31T09:00:00Z\"",
+                ArgumentType::Text | ArgumentType::Texts(_) | ArgumentType::Flag | ArgumentType::Word(_) => "",
             });
             html.raw(">\n");
         }

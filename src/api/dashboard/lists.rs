@@ -5,7 +5,8 @@ use serde_json::{Map, Value};
 use super::html::{Html, member, plain, readable, title, words};
 use super::{Desk, MENU, forms, page};
 use crate::http::message::{Request, Response};
-use crate::operate::catalogue::{Kind, Need, Operation, place};
+use crate::mail::codes::RefusalCode;
+use crate::operate::catalogue::{ArgumentType, Need, Operation, place};
 use crate::ports::World;
 
 /// Arguments of an order, each with the entry's member that it takes; behind an equals sign stands the word itself.
@@ -80,8 +81,12 @@ pub(super) fn all_at_once(order: &str) -> Option<String> {
         .iter()
         .find(|argument| argument.name == forms::LIMIT)?;
     match limit.kind {
-        Kind::Number(_, most) => Some(most.to_string()),
-        Kind::Text | Kind::Time | Kind::Flag | Kind::Word(_) | Kind::Texts(_) => None,
+        ArgumentType::Number(_, most) => Some(most.to_string()),
+        ArgumentType::Text
+        | ArgumentType::Time
+        | ArgumentType::Flag
+        | ArgumentType::Word(_)
+        | ArgumentType::Texts(_) => None,
     }
 }
 
@@ -110,7 +115,7 @@ pub(super) async fn show<W: World>(
     }
     let answer = match operation.call(&arguments) {
         Ok(call) => desk.ask(&call).await,
-        Err(_) => Response::problem(422, "query_invalid", "Fill in every field that is required."),
+        Err(_) => Response::problem(RefusalCode::QueryInvalid, "Fill in every field that is required."),
     };
     if answer.status >= 400 {
         let detail = answer.body.get("detail").and_then(Value::as_str).unwrap_or_default();

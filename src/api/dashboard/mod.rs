@@ -16,7 +16,7 @@ use serde_json::{Map, Value};
 
 use crate::api::routes::carry_out;
 use crate::config::Config;
-use crate::db::operate::orders;
+use crate::db::operate::once;
 use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::operate::catalogue::{Call, Effect, Method, Operation};
@@ -95,7 +95,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     let Some(session) = Session::of(config, request, now) else {
         return page(401, "Sign in", None, None, &endpoint(None));
     };
-    match orders::is_over(world.database(), &session.end_id()).await {
+    match once::is_over(world.database(), &session.end_id()).await {
         Ok(false) => {}
         Ok(true) => return page(401, "Sign in", None, None, &endpoint(None)),
         // Nobody can say whether this session was ended.
@@ -123,7 +123,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             );
         }
         return match rest {
-            ["sign-out"] => match orders::end(world.database(), &desk.session.end_id(), now).await {
+            ["sign-out"] => match once::end(world.database(), &desk.session.end_id(), now).await {
                 Ok(()) => to("/dashboard").with_header("set-cookie", Session::end(config)),
                 Err(_) => notice(
                     503,

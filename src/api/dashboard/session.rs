@@ -7,7 +7,7 @@ use core::time::Duration;
 use crate::config::Config;
 use crate::http::auth::Operator;
 use crate::http::message::Request;
-use crate::mail::proof::confirmation::{Order, confirmation, is_confirmed};
+use crate::mail::proof::confirmation::{ConfirmedRequest, confirmation, is_confirmed};
 use crate::mail::time::Millis;
 
 /// Name of the cookie.
@@ -71,9 +71,9 @@ impl Session {
         is_confirmed(&config.recipient_secret, &self.form(), word, now)
     }
 
-    fn form(&self) -> Order<'_> {
+    fn form(&self) -> ConfirmedRequest<'_> {
         let [_, about] = ABOUT;
-        Order {
+        ConfirmedRequest {
             operator: &self.operator.name,
             path: about,
             body: &self.proof,
@@ -82,9 +82,9 @@ impl Session {
 }
 
 /// What the proof in a cookie is about.
-fn session<'a>(name: &'a str, token_hash: &'a str) -> Order<'a> {
+fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     let [about, _] = ABOUT;
-    Order {
+    ConfirmedRequest {
         operator: name,
         path: about,
         body: token_hash,

@@ -12,11 +12,12 @@ use serde_json::{Map, Value, json};
 
 use revision::{MODERN, McpHeaders, Refusal, WITH_HANDSHAKE, is_modern, refusal};
 
-use super::agreed::{CONFIRM, Step, step};
+use super::confirm::{CONFIRM, Step, step};
 use crate::api::routes::carry_out;
 use crate::config::Config;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response, is_json};
+use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{DRY_RUN, Effect, OPERATIONS, ORDER_ID, Operation};
 use crate::ports::World;
 
@@ -198,8 +199,7 @@ async fn call<W: World>(
     let unfit = || {
         said(
             Response::problem(
-                422,
-                "order_invalid",
+                RefusalCode::OrderInvalid,
                 "Send the arguments that the tool's schema names, and no others.",
             ),
             None,
@@ -222,8 +222,7 @@ async fn call<W: World>(
             Ok(Step::Tried(answer, proof)) => said(answer, proof),
             Ok(Step::Changed(_, _)) => said(
                 Response::problem(
-                    409,
-                    "confirmation_invalid",
+                    RefusalCode::ConfirmationInvalid,
                     "The proof is too old, or of another operation, or the operation would come to something else by now. Call the tool without it for a new dry run.",
                 ),
                 None,

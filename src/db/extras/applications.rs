@@ -1,8 +1,8 @@
 //! Applications, and what was decided about them. A decision and its mail are one transaction.
 
 use super::forms::key_of;
-use crate::db::accept::intake::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::guard::guarded;
+use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::operate::cancel::call_off;
 use crate::db::row::{row, rows_at, words};
 use crate::mail::status::Status;

@@ -2,8 +2,8 @@
 
 use libsql::Value;
 
-use crate::db::accept::intake::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::guard::guarded;
+use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::row::{row, rows_at};
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
@@ -82,7 +82,7 @@ pub async fn submit(
     now: Millis,
 ) -> Result<Submitted, DatabaseError> {
     struct Seen {
-        duplicate: u8,
+        duplicate: bool,
     }
     row!(Seen { duplicate });
     let form = match fact {
@@ -132,7 +132,7 @@ pub async fn submit(
     };
     match record_with(database, intents, now, Beside::Business(business)).await? {
         (Recorded::Committed(mails), results) => Ok(Submitted::Committed {
-            duplicate: rows_at::<Seen>(&results, 2)?.iter().any(|seen| seen.duplicate == 1),
+            duplicate: rows_at::<Seen>(&results, 2)?.iter().any(|seen| seen.duplicate),
             mails,
         }),
         (Recorded::Refused(0) | Recorded::MeaningConflict, _) => Ok(Submitted::OtherMeaning),

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use crate::db::accept::intake::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::guard::guarded;
+use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::query::json;
 use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;

@@ -2,8 +2,8 @@
 
 use libsql::Value;
 
-use crate::db::accept::intake::{Beside, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::guard::guarded;
+use crate::db::intake::record::{Beside, NewIntent, Recorded, RecordedIntent, record_with};
 use crate::db::row::{row, rows_at};
 use crate::mail::intent::ReplayMode;
 use crate::mail::status::Status;
@@ -70,9 +70,9 @@ pub struct Foreseen {
     /// Where that row stands.
     pub status: Option<Status>,
     /// 1: the key is known with another meaning.
-    pub changed: u8,
+    pub changed: bool,
     /// 1: a suppression of its recipient is in force.
-    pub suppressed: u8,
+    pub suppressed: bool,
 }
 
 row!(Foreseen {

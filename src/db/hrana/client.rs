@@ -165,7 +165,7 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
             return Err(DatabaseError::Failed { statement });
         }
         let repeatable = match transaction.mode {
-            Mode::Read | Mode::Rehearsal => true,
+            Mode::Read | Mode::DryRun => true,
             Mode::Write => transaction.repeat == Repeat::Safe,
         };
         let (mut busy, mut lost) = (0u32, 0u32);

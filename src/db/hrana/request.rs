@@ -71,7 +71,7 @@ pub fn transaction_request(transaction: &Transaction) -> String {
     let (begin, end) = match transaction.mode {
         Mode::Write => ("BEGIN IMMEDIATE", "COMMIT"),
         Mode::Read => ("BEGIN DEFERRED", "COMMIT"),
-        Mode::Rehearsal => ("BEGIN IMMEDIATE", "ROLLBACK"),
+        Mode::DryRun => ("BEGIN IMMEDIATE", "ROLLBACK"),
     };
     let count = transaction.statements.len();
     let mut steps = Vec::with_capacity(count.saturating_add(3));

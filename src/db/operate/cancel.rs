@@ -1,6 +1,6 @@
 //! A second thought: this mail is no longer owed.
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;
@@ -26,10 +26,10 @@ pub struct Canceled {
     pub status: Status,
     /// Why; a code of ours.
     pub cause: String,
-    /// 1 where this request moved it.
-    pub moved: u8,
-    /// 1 where it is frozen together with others: it goes out with them, or not at all.
-    pub together: u8,
+    /// True where this request moved it.
+    pub moved: bool,
+    /// True where it is frozen together with others: it goes out with them, or not at all.
+    pub together: bool,
 }
 
 row!(Canceled {
@@ -52,7 +52,7 @@ pub async fn cancel(
     database: &impl Database,
     id: &str,
     now: Millis,
-    order: Option<&Order<'_>>,
+    order: Option<&Attribution<'_>>,
 ) -> Result<Vec<Canceled>, DatabaseError> {
     let cause = if order.is_some() { BY_OPERATOR } else { BY_PRODUCER };
     let mut statements = vec![

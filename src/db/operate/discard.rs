@@ -1,7 +1,7 @@
 //! Unreadable input that nobody needs: one entry, or the oldest ones of a kind. An entry that is a dead letter takes its mail
 //! with it.
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use super::unreadable::{Entry, State, Whole, whole_of};
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::row::{row, rows_at};
@@ -20,7 +20,7 @@ row!(Closed { hash });
 pub async fn discard(
     database: &impl Database,
     hash: &str,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Option<(Entry, bool)>, DatabaseError> {
     let results = database
         .run(Transaction::write(vec![
@@ -46,13 +46,13 @@ pub async fn discard(
 }
 
 /// What was put away for good must not go out with the next version that can read it, or with somebody's retry.
-fn called_off(order: &Order<'_>) -> Statement {
+fn called_off(order: &Attribution<'_>) -> Statement {
     query!("operate/cancel_discarded", now = order.now)
 }
 
 /// Which open entries are meant.
 #[derive(Clone, Copy, Debug)]
-pub struct Kind<'a> {
+pub struct EntryFilter<'a> {
     /// From this source alone.
     pub source: Option<&'a str>,
     /// Unreadable for this reason alone.
@@ -75,9 +75,9 @@ pub struct Discarded {
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
 pub async fn discard_many(
     database: &impl Database,
-    kind: Kind<'_>,
+    kind: EntryFilter<'_>,
     rows_max: i64,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Discarded, DatabaseError> {
     struct More {
         more: i64,

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::operator_log::{Order, line};
+use super::operator_log::{Attribution, line};
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::row::{row, rows_at};
 use crate::ports::database::{Database, DatabaseError, Rows, Transaction};
@@ -57,7 +57,7 @@ pub struct Forgotten {
 pub async fn forget(
     database: &impl Database,
     person: Person<'_>,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Forgotten, DatabaseError> {
     struct Open {
         open: i64,

@@ -20,7 +20,7 @@ pub enum Which {
 /// One mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
-pub struct Mail {
+pub struct ListedMail {
     pub id: String,
     pub seq: i64,
     pub family: String,
@@ -36,7 +36,7 @@ pub struct Mail {
     pub place: i64,
 }
 
-row!(Mail {
+row!(ListedMail {
     id,
     seq,
     family,
@@ -101,7 +101,7 @@ pub async fn mails(
     of: Of<'_>,
     (after, after_seq): (i64, i64),
     rows_max: i64,
-) -> Result<Vec<Mail>, DatabaseError> {
+) -> Result<Vec<ListedMail>, DatabaseError> {
     let (from, until) = (of.from.map_or(0, Millis::get), of.until.map_or(i64::MAX, Millis::get));
     let list = match which {
         Which::Waiting => {

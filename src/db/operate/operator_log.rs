@@ -10,7 +10,7 @@ use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transacti
 
 /// Who gives an order, and why.
 #[derive(Clone, Copy, Debug)]
-pub struct Order<'a> {
+pub struct Attribution<'a> {
     /// The beginning of the token's hash.
     pub operator: &'a str,
     /// What the operator wrote beside it; at most [`NOTE_CHARS_MAX`] characters.
@@ -25,7 +25,7 @@ pub struct Order<'a> {
 pub const NOTE_CHARS_MAX: usize = 1_000;
 
 /// The line of an order about a mail, behind what the order did. `subject` is an id or a hash of ours, `result` a code.
-pub(in crate::db) fn line(order: &Order<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
+pub(in crate::db) fn line(order: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
         "operate/line",
         now = order.now,

@@ -1,6 +1,6 @@
 //! Pauses: what must not be sent for a while. A fault sets one of everything, people set them for everything or for one
 //! family. A pause that has run out lets a single mail through first, its probe; what the provider says to that one lifts the
-//! pause, renews it, or has the probe repeated (`queries/deliver/try_pauses.sql`, `lift_pauses.sql`, `pause.sql`,
+//! pause, renews it, or has the probe repeated (`queries/consume/try_pauses.sql`, `lift_pauses.sql`, `pause.sql`,
 //! `repeat_probe.sql`).
 //!
 //! Rows that a pause keeps back have the cause `paused`, those that ran into its fault themselves too, and sleep until it
@@ -9,7 +9,7 @@
 
 use libsql::Value;
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
 use crate::db::row::{row, rows_at};
@@ -34,12 +34,12 @@ pub struct Pause {
     pub strikes: i64,
     /// `system` or `operator`.
     pub set_by: String,
-    /// 1 while a single mail tries whether it may end.
-    pub probing: u8,
+    /// True while a single mail tries whether it may end.
+    pub probing: bool,
     /// When it began (Unix ms).
     pub created_at: i64,
-    /// 1 where a longer one of the same scope is in force: it goes on when that one is lifted.
-    pub behind: u8,
+    /// True where a longer one of the same scope is in force: it goes on when that one is lifted.
+    pub behind: bool,
 }
 
 row!(Pause {
@@ -86,7 +86,7 @@ pub async fn set(
     scope: &str,
     reason: &'static str,
     until: Millis,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<(Pause, i64), DatabaseError> {
     struct UnderWay {
         under_way: i64,
@@ -156,7 +156,7 @@ pub struct Lifted {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn lift(database: &impl Database, scope: &str, order: &Order<'_>) -> Result<Lifted, DatabaseError> {
+pub async fn lift(database: &impl Database, scope: &str, order: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     struct Woken {}
     row!(Woken {});
     struct Remaining {

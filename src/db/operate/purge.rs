@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use super::queues::DeadClass;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
@@ -43,7 +43,7 @@ pub struct Purge<'a> {
 
 /// Mails of one family that were in one state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Kind {
+pub struct PurgedGroup {
     /// The family.
     pub family: String,
     /// `waiting`, or `dead_letter`.
@@ -52,7 +52,7 @@ pub struct Kind {
     pub count: i64,
 }
 
-row!(Kind { family, was, count });
+row!(PurgedGroup { family, was, count });
 
 /// What a purge came to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ pub struct Purged {
     /// The rows that it took.
     pub ids: Vec<String>,
     /// What they were.
-    pub kinds: Vec<Kind>,
+    pub kinds: Vec<PurgedGroup>,
     /// Rows that match and are still there, counted up to [`COUNT_MAX`].
     pub remaining: i64,
     /// Open rows of the same selection that it may not take, counted up to [`COUNT_MAX`]: they go on.
@@ -74,7 +74,11 @@ pub struct Purged {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn purge(database: &impl Database, purge: &Purge<'_>, order: &Order<'_>) -> Result<Purged, DatabaseError> {
+pub async fn purge(
+    database: &impl Database,
+    purge: &Purge<'_>,
+    order: &Attribution<'_>,
+) -> Result<Purged, DatabaseError> {
     struct Found {
         id: String,
         matching: i64,

@@ -3,7 +3,7 @@
 use libsql::Value;
 use serde::{Deserialize, Serialize};
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
 use crate::db::row::{row, rows_at, words};
@@ -175,7 +175,7 @@ pub struct Retried {
 pub async fn retry_dead(
     database: &impl Database,
     decisions: &[Retried],
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Vec<String>, DatabaseError> {
     let list = json(&decisions);
     let results = database

@@ -1,6 +1,6 @@
 //! Who a mail is for, shown to a person who asked, and written down.
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::row::{row, rows_at};
 use crate::ports::database::{Database, DatabaseError, Transaction};
@@ -10,7 +10,11 @@ use crate::ports::database::{Database, DatabaseError, Transaction};
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn reveal(database: &impl Database, id: &str, order: &Order<'_>) -> Result<Option<String>, DatabaseError> {
+pub async fn reveal(
+    database: &impl Database,
+    id: &str,
+    order: &Attribution<'_>,
+) -> Result<Option<String>, DatabaseError> {
     struct Stored {
         body: String,
     }

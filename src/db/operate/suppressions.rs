@@ -1,7 +1,7 @@
 //! Who must not be written to: what operators ask and order. The claim itself looks into the same table.
 
 use super::mails::Latest;
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::row::{row, rows_at};
 use crate::mail::time::Millis;
@@ -144,7 +144,7 @@ pub async fn suppress(
     subject: Subject<'_>,
     reason: &'static str,
     until: Option<Millis>,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Entry, DatabaseError> {
     let results = database
         .run(Transaction::write(vec![
@@ -202,7 +202,7 @@ pub async fn lift(
     database: &impl Database,
     subject: Subject<'_>,
     created_at: Option<Millis>,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Lifted, DatabaseError> {
     let results = database
         .run(Transaction::write(vec![

@@ -1,6 +1,6 @@
 //! Mails that wait for their next try, tried at once: an outage is over, and nobody wants to wait for the hour to be full.
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
@@ -26,7 +26,7 @@ pub async fn try_now(
     database: &impl Database,
     family: Option<&str>,
     ids: Option<&[String]>,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Woken, DatabaseError> {
     struct Id {}
     row!(Id {});

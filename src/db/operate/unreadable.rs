@@ -3,7 +3,7 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::operator_log::Order;
+use super::operator_log::Attribution;
 use crate::db::guard::{guarded, schema_guard};
 use crate::db::row::{FromRow, Row, row, rows_at, words};
 use crate::mail::time::Millis;
@@ -92,8 +92,8 @@ pub struct Entry {
     pub reason: String,
     pub origin: Option<String>,
     pub body_bytes: usize,
-    /// 1 where there was a body that is no longer kept.
-    pub body_gone: u8,
+    /// True where there was a body that is no longer kept.
+    pub body_gone: bool,
     pub times: i64,
     pub first_seen_at: i64,
     pub last_seen_at: i64,
@@ -168,7 +168,11 @@ pub async fn list(
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn show(database: &impl Database, hash: &str, order: &Order<'_>) -> Result<Option<Whole>, DatabaseError> {
+pub async fn show(
+    database: &impl Database,
+    hash: &str,
+    order: &Attribution<'_>,
+) -> Result<Option<Whole>, DatabaseError> {
     let results = database
         .run(Transaction::write(vec![
             schema_guard(),
@@ -208,7 +212,7 @@ pub(in crate::db) fn whole_of(hash: &str) -> Statement {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn note_replay(database: &impl Database, hash: &str, order: &Order<'_>) -> Result<(), DatabaseError> {
+pub async fn note_replay(database: &impl Database, hash: &str, order: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/parking_line",
         hash = hash,
@@ -235,7 +239,7 @@ pub async fn replay_envelope(
     database: &impl Database,
     hash: &str,
     outbox_id: &str,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
     let results = database
         .run(Transaction::write(vec![
@@ -265,7 +269,7 @@ pub async fn replay_envelope(
 pub async fn understood(
     database: &impl Database,
     hash: &str,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
     let results = database
         .run(Transaction::write(vec![

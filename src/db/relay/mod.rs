@@ -2,5 +2,4 @@
 
 pub mod kept_back;
 pub mod prune;
-pub mod publish;
 pub mod tick;

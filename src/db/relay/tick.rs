@@ -79,7 +79,7 @@ pub async fn record_tick(
         full_since = now.get().saturating_sub(FULL_FOR_MS),
         rows_max = BUCKETS_MAX
     ));
-    statements.extend(crate::db::outcome::receipts::joined_late(now));
+    statements.extend(crate::db::receipts::events::joined_late(now));
     let prune_at = statements.len();
     statements.extend(super::prune::statements(now, tick.prune_settled_until));
     statements.push(crate::db::operate::pauses::woken(
@@ -88,7 +88,7 @@ pub async fn record_tick(
     ));
     statements.push(super::kept_back::released(&tick.sender, now));
     let day_at = statements.len();
-    statements.push(crate::db::outcome::reconciliations::due(now));
+    statements.push(crate::db::receipts::reconciliations::due(now));
     statements.extend(crate::db::watch::samples::taken(now));
     let alarms_at = statements.len();
     statements.extend(crate::db::watch::alarms::looked_at(now, tick.watch));

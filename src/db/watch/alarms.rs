@@ -27,8 +27,8 @@ pub struct Raised {
     pub since: i64,
     /// When it was last told (Unix ms): to the log, or to `ALARM_URL` once that has taken it.
     pub told_at: Option<i64>,
-    /// 1 where the log does not have it yet.
-    pub is_new: u8,
+    /// True where the log does not have it yet.
+    pub is_new: bool,
     /// Whether `ALARM_URL` has it: see [`Raised::is_to_be_posted`] and [`Raised::reached_nobody`].
     pub unheard: i64,
     /// Of `sending_paused`: the reason of the oldest pause; a code of ours.
@@ -118,7 +118,7 @@ pub(in crate::db) fn of_pause(now: Millis) -> [Statement; 2] {
 /// [`DatabaseError::Shape`].
 pub(in crate::db) fn raised_by_pause(results: &[Rows], position: usize) -> Result<Vec<Raised>, DatabaseError> {
     let mut raised: Vec<Raised> = rows_at(results, position.saturating_add(1))?;
-    raised.retain(|alarm| alarm.code == Alarm::SendingPaused && alarm.is_new == 1);
+    raised.retain(|alarm| alarm.code == Alarm::SendingPaused && alarm.is_new);
     Ok(raised)
 }
 

@@ -35,8 +35,8 @@ pub struct Kept {
     pub example: Option<String>,
     /// Their family, where it is one.
     pub family: Option<String>,
-    /// 1 where the provider has answered to another mail since the last of these failed.
-    pub answers_again: Option<u8>,
+    /// True where the provider has answered to another mail since the last of these failed.
+    pub answers_again: Option<bool>,
 }
 
 row!(Kept {

@@ -9,11 +9,12 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Done, Mail, checked, intents_of, mails_of, record_form, text};
+use super::{Done, OwedMail, checked, intents_of, mails_of, record_form, text};
 use crate::config::Config;
 use crate::db::extras::applications::{Application, Decided, Decision, application, decide};
 use crate::db::extras::forms::{Fact, Submission};
-use crate::db::relay::publish::Reservation;
+use crate::db::publish::Reservation;
+use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Pointer, Problems};
@@ -22,7 +23,7 @@ use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
-const DECISION_INVALID: Fault = Fault::new("decision_invalid", "Send accepted, declined or waitlisted.");
+const DECISION_INVALID: Fault = Fault::new(FieldCode::DecisionInvalid, "Send accepted, declined or waitlisted.");
 
 /// The kind of mail that says what was decided.
 const FAMILY: &str = "application_decision";
@@ -69,7 +70,7 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
 }
 
 /// A decision as it was ordered.
-struct Order {
+struct DecisionRequest {
     decision: Decision,
     /// The mail of the decision that it takes back. Not its word: the same word may have come back since, and a repeated
     /// order would take back a decision that it never saw.
@@ -86,7 +87,7 @@ pub enum Outcome {
         /// The decision that stands.
         decision: Decision,
         /// Its mail; `duplicate` where it was decided so before.
-        mail: Mail,
+        mail: OwedMail,
         /// To be published after the answer.
         to_publish: Vec<Reservation>,
     },
@@ -133,7 +134,7 @@ pub async fn decide_application<W: World>(
 fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outcome {
     Outcome::Decided {
         decision,
-        mail: Mail {
+        mail: OwedMail {
             family: FAMILY.to_owned(),
             receipt: AcceptedIntent {
                 id,
@@ -148,7 +149,7 @@ fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outco
     }
 }
 
-fn read_order(order: &Value) -> Result<Order, IntakeError> {
+fn read_order(order: &Value) -> Result<DecisionRequest, IntakeError> {
     let mut problems = Problems::default();
     let known = |name: &str| matches!(name, "decision" | "replaces" | "message" | "nextStepUrl");
     let read = Fields::open(order, &Pointer::default(), known, &mut problems).and_then(|fields| {
@@ -156,7 +157,7 @@ fn read_order(order: &Value) -> Result<Order, IntakeError> {
         let replaces = text::filled(&fields, "replaces", &mut problems, text::id);
         let message = text::filled(&fields, "message", &mut problems, text::message);
         let next_step = text::filled(&fields, "nextStepUrl", &mut problems, text::link);
-        Some(Order {
+        Some(DecisionRequest {
             decision: taken?,
             replaces,
             message,
@@ -175,7 +176,7 @@ async fn decide_once<W: World>(
     world: &W,
     config: &Config,
     seen: &Application,
-    order: &Order,
+    order: &DecisionRequest,
 ) -> Result<Option<Outcome>, IntakeError> {
     let now = world.clock().now();
     let mut data = Map::new();

@@ -6,7 +6,8 @@ use serde_json::{Map, Value, json};
 use super::{checked, intents_of, mails_of, text};
 use crate::config::Config;
 use crate::db::extras::invitations::{Invited, Programme, invite};
-use crate::db::relay::publish::Reservation;
+use crate::db::publish::Reservation;
+use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::fields::Fields;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
 use crate::mail::proof::keys::invitation_id;
@@ -16,12 +17,12 @@ use crate::ports::{Clock as _, World};
 /// Colleagues of one order: as many as an intake records.
 pub const COLLEAGUES_MAX: usize = 100;
 
-const COLLEAGUES_EXPECTED: Fault = Fault::new("colleagues_expected", "Send a list of 1 to 100 addresses.");
+const COLLEAGUES_EXPECTED: Fault = Fault::new(FieldCode::ColleaguesExpected, "Send a list of 1 to 100 addresses.");
 const PLACE_MISSING: Fault = Fault::new(
-    "place_missing",
+    FieldCode::PlaceMissing,
     "Put {invitation} into the address: it becomes the id of each invitation.",
 );
-const REVISION_INVALID: Fault = Fault::new("revision_invalid", "Send a whole number from 0 to 100.");
+const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 100.");
 
 /// Where the id of an invitation goes in its link.
 const PLACE: &str = "{invitation}";
@@ -66,7 +67,7 @@ pub struct Done {
 }
 
 /// What all colleagues of an order are told.
-struct Order {
+struct InvitationRequest {
     programme_id: String,
     programme: String,
     inviter: String,
@@ -162,7 +163,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, order: &Val
     Ok(Done { items, to_publish })
 }
 
-fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(Order, &'a [Value])> {
+fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(InvitationRequest, &'a [Value])> {
     let known = |name: &str| {
         matches!(
             name,
@@ -201,7 +202,7 @@ fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(Order, &'a [Va
         Some(_) | None => Err(COLLEAGUES_EXPECTED),
     });
     Some((
-        Order {
+        InvitationRequest {
             programme_id: programme_id?,
             programme: programme?,
             inviter: inviter?,
@@ -215,13 +216,13 @@ fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(Order, &'a [Va
 }
 
 /// One entry of the list, or the first thing that is wrong with it.
-fn colleague(config: &Config, order: &Order, index: usize, entry: &Value) -> Result<Colleague, FieldError> {
+fn colleague(config: &Config, order: &InvitationRequest, index: usize, entry: &Value) -> Result<Colleague, FieldError> {
     // As a member of an object, so that it is read like every other address.
     let holder = json!({ "colleagues": entry });
     let mut problems = Problems::default();
     let address = Fields::open(&holder, &Pointer::default(), |_| true, &mut problems)
         .and_then(|fields| fields.required_address("colleagues", &mut problems));
-    let wrong = problems.into_result(422, "form_invalid").err();
+    let wrong = problems.into_result(RefusalCode::FormInvalid).err();
     match (address, wrong.and_then(|problem| problem.errors.into_iter().next())) {
         (Some(address), None) => Ok(Colleague {
             invitation_id: invitation_id(&config.recipient_secret, &order.programme_id, &address),
@@ -241,7 +242,7 @@ fn colleague(config: &Config, order: &Order, index: usize, entry: &Value) -> Res
     }
 }
 
-fn draft(order: &Order, colleague: &Colleague) -> Value {
+fn draft(order: &InvitationRequest, colleague: &Colleague) -> Value {
     let mut data = Map::new();
     data.insert("inviterName".to_owned(), json!(order.inviter));
     data.insert("programme".to_owned(), json!(order.programme));

@@ -24,9 +24,10 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::config::Config;
-use crate::db::accept::intake::{NewIntent, RecordedIntent};
 use crate::db::extras::forms::{Fact, Submission, Submitted, submit};
-use crate::db::relay::publish::Reservation;
+use crate::db::intake::record::{NewIntent, RecordedIntent};
+use crate::db::publish::Reservation;
+use crate::mail::codes::RefusalCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::problem::{Problem, Problems};
 use crate::mail::time::Millis;
@@ -36,7 +37,7 @@ use crate::ports::database::DatabaseError;
 
 /// A mail that a flow owes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Mail {
+pub struct OwedMail {
     /// Its family.
     pub family: String,
     /// As for an intake.
@@ -52,7 +53,7 @@ pub struct Done {
     /// Whether it was there already.
     pub duplicate: bool,
     /// The mails that it owes.
-    pub mails: Vec<Mail>,
+    pub mails: Vec<OwedMail>,
     /// To be published after the answer.
     #[serde(skip)]
     pub to_publish: Vec<Reservation>,
@@ -64,9 +65,9 @@ fn refused(problem: Problem) -> IntakeError {
 
 /// What was read, or everything that is wrong with it.
 fn checked<T>(read: Option<T>, problems: Problems) -> Result<T, IntakeError> {
-    problems.into_result(422, "form_invalid").map_err(refused)?;
+    problems.into_result(RefusalCode::FormInvalid).map_err(refused)?;
     // Whatever is missing was noted, so there is something here.
-    read.ok_or_else(|| refused(Problem::new(422, "form_invalid")))
+    read.ok_or_else(|| refused(Problem::new(RefusalCode::FormInvalid)))
 }
 
 /// Intents that the program itself writes; they pass the same checks as a caller's.
@@ -84,14 +85,14 @@ fn mails_of(
     recorded: &[RecordedIntent],
     config: &Config,
     now: Millis,
-) -> Result<(Vec<Mail>, Vec<Reservation>), IntakeError> {
+) -> Result<(Vec<OwedMail>, Vec<Reservation>), IntakeError> {
     let first_of: Vec<usize> = (0..new.len()).collect();
     let accepted =
         accepted(new, new, &first_of, recorded, config, now).ok_or(IntakeError::Database(DatabaseError::Shape))?;
     let families = new.iter().map(|intent| intent.family.clone());
     let mails = families
         .zip(accepted.receipts)
-        .map(|(family, receipt)| Mail { family, receipt })
+        .map(|(family, receipt)| OwedMail { family, receipt })
         .collect();
     Ok((mails, accepted.to_publish))
 }
@@ -119,7 +120,7 @@ async fn record_form<W: World>(
                 to_publish,
             })
         }
-        Submitted::TooMany => Err(refused(Problem::new(429, "too_many_for_address"))),
-        Submitted::OtherMeaning => Err(refused(Problem::new(409, "form_known_with_other_words"))),
+        Submitted::TooMany => Err(refused(Problem::new(RefusalCode::TooManyForAddress))),
+        Submitted::OtherMeaning => Err(refused(Problem::new(RefusalCode::FormKnownWithOtherWords))),
     }
 }

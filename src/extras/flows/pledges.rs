@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::{Done, checked, intents_of, money, record_form, text};
 use crate::config::Config;
 use crate::db::extras::forms::{Fact, Submission};
+use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
@@ -17,15 +18,15 @@ const WHOLE_DIGITS_MAX: usize = 9;
 const FRACTION_DIGITS_MAX: usize = 3;
 
 const AMOUNT_INVALID: Fault = Fault::new(
-    "amount_invalid",
+    FieldCode::AmountInvalid,
     "Send an amount such as 50 or 49.90, greater than zero.",
 );
 const AMOUNT_AMBIGUOUS: Fault = Fault::new(
-    "amount_ambiguous",
+    FieldCode::AmountAmbiguous,
     "Write 1250 or 1.25: what was sent can be read as both.",
 );
 const CURRENCY_INVALID: Fault = Fault::new(
-    "currency_invalid",
+    FieldCode::CurrencyInvalid,
     "Send a currency as three capital letters, such as EUR.",
 );
 

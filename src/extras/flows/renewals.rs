@@ -4,7 +4,8 @@ use serde_json::{Map, Value, json};
 
 use super::{checked, intents_of, text};
 use crate::config::Config;
-use crate::db::accept::revisions::RevisionKey;
+use crate::db::intake::revisions::RevisionKey;
+use crate::mail::codes::FieldCode;
 use crate::mail::intent::Intent;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::letter::Body;
@@ -28,8 +29,8 @@ const RENEWS_ON: &str = "renewsOn";
 /// fact key: those of `/v1/intents` and of earlier versions.
 const REVISIONS_BELOW_MAX: u32 = 16;
 
-const NOTICES_EXPECTED: Fault = Fault::new("notices_expected", "Send a list of 1 to 100 notices.");
-const REVISION_INVALID: Fault = Fault::new("revision_invalid", "Send a whole number from 0 to 4294967295.");
+const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
+const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
 
 /// Owes renewal notices. One that is known changes nothing; with other words it refuses the whole, since a corrected
 /// notice is a revision. Of the revisions of one notice, all but the highest are called off where they still wait.

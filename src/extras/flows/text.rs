@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::links::has_link;
+use crate::mail::codes::FieldCode;
 use crate::mail::message::address::{breaks_a_header, check_name};
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};
@@ -23,19 +24,28 @@ const ID_CHARS_MIN: usize = 8;
 /// called from abroad has more.
 const NAME_DIGITS_MAX: usize = 6;
 
-const EMPTY: Fault = Fault::new("text_empty", "Fill in this field.");
+const EMPTY: Fault = Fault::new(FieldCode::TextEmpty, "Fill in this field.");
 /// Marks on one letter at most: Vietnamese and phonetic script need three.
 const MARKS_MAX: usize = 4;
-const NAME_TOO_LONG: Fault = Fault::new("text_too_long", "Send at most 120 characters.");
-const MESSAGE_TOO_LONG: Fault = Fault::new("message_too_long", "Send at most 4000 characters.");
-const CONTROL: Fault = Fault::new("text_control_character", "Remove line breaks and control characters.");
+const NAME_TOO_LONG: Fault = Fault::new(FieldCode::TextTooLong, "Send at most 120 characters.");
+const MESSAGE_TOO_LONG: Fault = Fault::new(FieldCode::MessageTooLong, "Send at most 4000 characters.");
+const CONTROL: Fault = Fault::new(
+    FieldCode::TextControlCharacter,
+    "Remove line breaks and control characters.",
+);
 const LINKS: Fault = Fault::new(
-    "text_with_link",
+    FieldCode::TextWithLink,
     "Write it without addresses, and with a space after each dot.",
 );
-const NUMBERS: Fault = Fault::new("text_with_number", "Write it with at most 6 digits.");
-const ID_INVALID: Fault = Fault::new("id_invalid", "Send 8 to 64 letters, digits, hyphens or underscores.");
-const LINK_INVALID: Fault = Fault::new("link_invalid", "Send an address that begins with https:// or http://.");
+const NUMBERS: Fault = Fault::new(FieldCode::TextWithNumber, "Write it with at most 6 digits.");
+const ID_INVALID: Fault = Fault::new(
+    FieldCode::IdInvalid,
+    "Send 8 to 64 letters, digits, hyphens or underscores.",
+);
+const LINK_INVALID: Fault = Fault::new(
+    FieldCode::LinkInvalid,
+    "Send an address that begins with https:// or http://.",
+);
 
 /// A line that may stand in a mail to whomever the form names, in the name of its recipient, too.
 pub(super) fn name(value: &Value) -> Result<String, Fault> {
@@ -105,7 +115,10 @@ pub(super) fn message(value: &Value) -> Result<String, Fault> {
         return Err(EMPTY);
     }
     if text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t')) {
-        return Err(Fault::new("text_control_character", "Remove control characters."));
+        return Err(Fault::new(
+            FieldCode::TextControlCharacter,
+            "Remove control characters.",
+        ));
     }
     if text.chars().count() > MESSAGE_CHARS_MAX {
         return Err(MESSAGE_TOO_LONG);

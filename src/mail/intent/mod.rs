@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::json::{self, ReadError};
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::{self, Attachment};
@@ -37,17 +38,23 @@ pub const TAGS_MAX: usize = 20;
 /// Bytes of a tag's name or value; the provider takes 256 characters of what cleaning makes of it.
 pub const TAG_BYTES_MAX: usize = 80;
 
-const JSON_INVALID: Fault = Fault::new("json_invalid", "Send one JSON document in UTF-8.");
-const LIST_EXPECTED: Fault = Fault::new("intents_expected", "Send a list of 1 to 100 intents.");
-const FAMILY_UNKNOWN: Fault = Fault::new("family_unknown", "Send the name of a family that is configured.");
-const REVISION_INVALID: Fault = Fault::new("revision_invalid", "Send a whole number from 0 to 4294967295.");
-const DATA_REQUIRED: Fault = Fault::new("data_required", "Add data; this family has a template to fill.");
-const DATA_UNEXPECTED: Fault = Fault::new("data_unexpected", "Send content; this family has no template.");
-const CONTENT_REQUIRED: Fault = Fault::new("content_required", "Add content; this family has no template.");
-const CONTENT_UNEXPECTED: Fault = Fault::new("content_unexpected", "Send data; the template of this family writes.");
-const LETTER_TOO_LARGE: Fault = Fault::new("letter_too_large", "Send a letter of at most 256 KiB.");
-const TAGS_TOO_MANY: Fault = Fault::new("tags_too_many", "Send at most 20 tags.");
-const TAG_INVALID: Fault = Fault::new("tag_invalid", "Send tag names and values of 1 to 80 bytes.");
+const JSON_INVALID: Fault = Fault::new(FieldCode::JsonInvalid, "Send one JSON document in UTF-8.");
+const LIST_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of 1 to 100 intents.");
+const FAMILY_UNKNOWN: Fault = Fault::new(
+    FieldCode::FamilyUnknown,
+    "Send the name of a family that is configured.",
+);
+const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
+const DATA_REQUIRED: Fault = Fault::new(FieldCode::DataRequired, "Add data; this family has a template to fill.");
+const DATA_UNEXPECTED: Fault = Fault::new(FieldCode::DataUnexpected, "Send content; this family has no template.");
+const CONTENT_REQUIRED: Fault = Fault::new(FieldCode::ContentRequired, "Add content; this family has no template.");
+const CONTENT_UNEXPECTED: Fault = Fault::new(
+    FieldCode::ContentUnexpected,
+    "Send data; the template of this family writes.",
+);
+const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
+const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 20 tags.");
+const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 80 bytes.");
 
 /// What intake has to know of a family.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +86,7 @@ pub trait FamilyLookup {
     fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
 
     /// What the family's template cannot write of this letter, by its place in the intent. Without templates to ask, nothing.
-    fn misfit(&self, _family: &FamilyShape, _letter: &Letter) -> Option<FieldError> {
+    fn invalid_data(&self, _family: &FamilyShape, _letter: &Letter) -> Option<FieldError> {
         None
     }
 }
@@ -132,7 +139,7 @@ pub struct Intent {
     pub send_id: Option<String>,
     /// What the family's template cannot write. Such an intent is refused unless it was recorded before: its template may
     /// have changed since.
-    pub misfit: Option<FieldError>,
+    pub invalid_data: Option<FieldError>,
 }
 
 impl fmt::Debug for Intent {
@@ -155,7 +162,7 @@ pub fn parse_intents(body: &[u8], families: &dyn FamilyLookup) -> Result<Vec<Int
     let document = read_document(body, &root)?;
     let mut problems = Problems::default();
     let intents = check_list(&document, &root, families, &mut problems);
-    problems.into_result(422, "intents_invalid")?;
+    problems.into_result(RefusalCode::IntentsInvalid)?;
     Ok(intents)
 }
 
@@ -163,13 +170,13 @@ pub fn parse_intents(body: &[u8], families: &dyn FamilyLookup) -> Result<Vec<Int
 pub(crate) fn invalid(errors: Vec<FieldError>) -> Problem {
     Problem {
         errors,
-        ..Problem::new(422, "intents_invalid")
+        ..Problem::new(RefusalCode::IntentsInvalid)
     }
 }
 
 fn read_document(body: &[u8], root: &Pointer) -> Result<Value, Problem> {
     if body.len() > BODY_BYTES_MAX {
-        return Err(Problem::new(413, "body_too_large"));
+        return Err(Problem::new(RefusalCode::BodyTooLarge));
     }
     json::read(body).map_err(|error| match error {
         ReadError::Syntax { line, column } => Problem {
@@ -177,7 +184,7 @@ fn read_document(body: &[u8], root: &Pointer) -> Result<Value, Problem> {
                 detail: json::advice(body, line, column).into(),
                 ..JSON_INVALID.at(root)
             }],
-            ..Problem::new(400, "json_invalid")
+            ..Problem::new(RefusalCode::JsonInvalid)
         },
         ReadError::Refused(field) => invalid(vec![field]),
     })
@@ -229,9 +236,9 @@ impl<'a> IntentRequest<'a> {
     pub fn into_intent(self, families: &dyn FamilyLookup) -> Result<Intent, Problem> {
         let mut problems = Problems::default();
         let intent = self.check(families, &mut problems);
-        problems.into_result(422, "intents_invalid")?;
-        let intent = intent.ok_or_else(|| Problem::new(422, "intents_invalid"))?;
-        match &intent.misfit {
+        problems.into_result(RefusalCode::IntentsInvalid)?;
+        let intent = intent.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))?;
+        match &intent.invalid_data {
             Some(error) => Err(invalid(vec![error.clone()])),
             None => Ok(intent),
         }
@@ -274,8 +281,8 @@ impl<'a> IntentRequest<'a> {
             return None;
         }
         let revision = revision.unwrap_or(0);
-        let misfit = families
-            .misfit(family, &letter)
+        let invalid_data = families
+            .invalid_data(family, &letter)
             // A revision may go out with the codes and links of an earlier one.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| FieldError {
@@ -296,7 +303,7 @@ impl<'a> IntentRequest<'a> {
             window: schedule.window,
             delay: schedule.delay,
             send_id,
-            misfit,
+            invalid_data,
         })
     }
 }
@@ -380,11 +387,11 @@ fn check_tags(intent: &Fields<'_>, problems: &mut Problems) -> BTreeMap<String, 
 
 const fn tag_fault(error: TagError) -> Fault {
     match error {
-        TagError::Reserved => Fault::new("tag_reserved", "Choose another tag name; this one is ours."),
+        TagError::Reserved => Fault::new(FieldCode::TagReserved, "Choose another tag name; this one is ours."),
         TagError::TooMany => TAGS_TOO_MANY,
         TagError::Empty => TAG_INVALID,
         TagError::TooLong => Fault::new(
-            "tag_too_long",
+            FieldCode::TagTooLong,
             "Send a shorter tag: what is no letter, digit, hyphen or underscore takes four characters a byte.",
         ),
     }

@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::{FAMILY_UNKNOWN, FamilyLookup, Intent, IntentRequest, REVISION_INVALID, is_field, read_document};
+use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Pointer, Problem, Problems};
@@ -14,13 +15,16 @@ pub const REPLAY_INTENTS_MAX: usize = 500;
 /// Characters of a replay's name; it stands in logs and in events.
 pub const BATCH_CHARS_MAX: usize = 64;
 
-const LIST_EXPECTED: Fault = Fault::new("replay_intents_expected", "Send a list of 1 to 500 intents.");
+const LIST_EXPECTED: Fault = Fault::new(FieldCode::ReplayIntentsExpected, "Send a list of 1 to 500 intents.");
 const BATCH_INVALID: Fault = Fault::new(
-    "replay_batch_invalid",
+    FieldCode::ReplayBatchInvalid,
     "Send a name of 1 to 64 letters, digits, dots, underscores and hyphens that names nobody.",
 );
-const MODE_INVALID: Fault = Fault::new("replay_mode_invalid", "Send send or backfill, or leave the field out.");
-const FLAG_EXPECTED: Fault = Fault::new("flag_expected", "Send true or false, or leave the field out.");
+const MODE_INVALID: Fault = Fault::new(
+    FieldCode::ReplayModeInvalid,
+    "Send send or backfill, or leave the field out.",
+);
+const FLAG_EXPECTED: Fault = Fault::new(FieldCode::FlagExpected, "Send true or false, or leave the field out.");
 
 /// What a replay does with facts that are new.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,8 +89,8 @@ pub fn parse_replay(body: &[u8], families: &dyn FamilyLookup) -> Result<ReplayRe
     let document = read_document(body, &root)?;
     let mut problems = Problems::default();
     let request = check(&document, &root, families, &mut problems);
-    problems.into_result(422, "intents_invalid")?;
-    request.ok_or_else(|| Problem::new(422, "intents_invalid"))
+    problems.into_result(RefusalCode::IntentsInvalid)?;
+    request.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))
 }
 
 fn check(

@@ -5,6 +5,7 @@ use core::time::Duration;
 use serde_json::Value;
 
 use super::{FamilyLookup, FamilyShape};
+use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::time::Millis;
@@ -18,24 +19,24 @@ pub const DELAY_MS_MAX: u64 = 366 * 86_400_000;
 const HOUR_MS: i64 = 3_600_000;
 
 const WINDOW_EMPTY: Fault = Fault::new(
-    "window_empty",
+    FieldCode::WindowEmpty,
     "Send a notAfter that is later than notBefore, and times within the family's own window.",
 );
 const BUSINESS_AT_REQUIRED: Fault = Fault::new(
-    "business_at_required",
+    FieldCode::BusinessAtRequired,
     "Add businessAt, from which the duration counts, or send an RFC 3339 time.",
 );
 const DURATION_INVALID: Fault = Fault::new(
-    "duration_invalid",
+    FieldCode::DurationInvalid,
     "Send an ISO 8601 duration of days, hours, minutes and seconds, such as -PT72H or P1DT12H.",
 );
-const DURATION_TOO_LONG: Fault = Fault::new("duration_too_long", "Send a duration of at most 3660 days.");
+const DURATION_TOO_LONG: Fault = Fault::new(FieldCode::DurationTooLong, "Send a duration of at most 3660 days.");
 const DELAY_INVALID: Fault = Fault::new(
-    "delay_invalid",
+    FieldCode::DelayInvalid,
     "Send a whole number of milliseconds from 0 to 31622400000, which is 366 days.",
 );
 const TIME_ZONE_UNKNOWN: Fault = Fault::new(
-    "time_zone_unknown",
+    FieldCode::TimeZoneUnknown,
     "Send the IANA name of a zone, such as Europe/Kyiv.",
 );
 

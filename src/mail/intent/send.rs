@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::{FamilyLookup, FamilyShape};
+use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::letter::SECRET;
 use crate::mail::problem::{Fault, Problems};
@@ -20,26 +21,26 @@ pub const SECRET_NAME_BYTES_MAX: usize = 40;
 /// Bytes of one code or link: signed links are long, and longer ones break in mail programs.
 pub const SECRET_BYTES_MAX: usize = 512;
 
-const SEND_ID_INVALID: Fault = Fault::new("send_id_invalid", "Send 1 to 128 printable ASCII characters.");
+const SEND_ID_INVALID: Fault = Fault::new(FieldCode::SendIdInvalid, "Send 1 to 128 printable ASCII characters.");
 const SECRET_NEEDS_TEMPLATE: Fault = Fault::new(
-    "secret_needs_template",
+    FieldCode::SecretNeedsTemplate,
     "Put the code into the content; only a template can be filled with a secret.",
 );
-const SECRETS_COUNT: Fault = Fault::new("secrets_count", "Send 1 to 8 secrets, or leave the field out.");
+const SECRETS_COUNT: Fault = Fault::new(FieldCode::SecretsCount, "Send 1 to 8 secrets, or leave the field out.");
 const SECRET_INVALID: Fault = Fault::new(
-    "secret_invalid",
+    FieldCode::SecretInvalid,
     "Send a text of 1 to 512 bytes without control characters.",
 );
 const SECRET_NAME_INVALID: Fault = Fault::new(
-    "secret_name_invalid",
+    FieldCode::SecretNameInvalid,
     "Send a name in camelCase of at most 40 letters and digits.",
 );
 const SECRET_NOT_PRINTED: Fault = Fault::new(
-    "secret_not_printed",
+    FieldCode::SecretNotPrinted,
     "Remove this secret or correct its name; the template of this family prints none of that name.",
 );
 const SECRET_IN_DATA: Fault = Fault::new(
-    "secret_in_data",
+    FieldCode::SecretInData,
     "Rename this member of the data; the template sees the field secret under its name.",
 );
 

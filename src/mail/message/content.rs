@@ -8,14 +8,15 @@ use serde_json::{Map, Value};
 use super::address::Address;
 use super::fields::{self, Fields};
 use super::headers::{self, HEADERS_MAX};
+use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
 
-const PART_REQUIRED: Fault = Fault::new("content_required", "Send html, text or both.");
-const PART_EMPTY: Fault = Fault::new("content_empty", "Send something or leave the field out.");
-const PART_NUL: Fault = Fault::new("content_nul", "Remove the NUL characters.");
-const HEADERS_TOO_MANY: Fault = Fault::new("headers_too_many", "Send at most 20 headers.");
+const PART_REQUIRED: Fault = Fault::new(FieldCode::ContentRequired, "Send html, text or both.");
+const PART_EMPTY: Fault = Fault::new(FieldCode::ContentEmpty, "Send something or leave the field out.");
+const PART_NUL: Fault = Fault::new(FieldCode::ContentNul, "Remove the NUL characters.");
+const HEADERS_TOO_MANY: Fault = Fault::new(FieldCode::HeadersTooMany, "Send at most 20 headers.");
 const HEADER_TWICE: Fault = Fault::new(
-    "header_twice",
+    FieldCode::HeaderTwice,
     "Send each header once; upper and lower case are the same name.",
 );
 

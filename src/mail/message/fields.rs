@@ -3,24 +3,30 @@
 use serde_json::{Map, Value};
 
 use super::address::{self, Address};
+use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Pointer, Problems};
 use crate::mail::time::{Millis, TimeError};
 
-const REQUIRED: Fault = Fault::new("required", "Add this field.");
-const FIELD_UNKNOWN: Fault = Fault::new("field_unknown", "Remove this field or correct its name.");
-const OBJECT_EXPECTED: Fault = Fault::new("object_expected", "Send an object, or leave the field out.");
-const STRING_EXPECTED: Fault = Fault::new("string_expected", "Send a string, or leave the field out.");
+const REQUIRED: Fault = Fault::new(FieldCode::Required, "Add this field.");
+const FIELD_UNKNOWN: Fault = Fault::new(FieldCode::FieldUnknown, "Remove this field or correct its name.");
+const OBJECT_EXPECTED: Fault = Fault::new(FieldCode::ObjectExpected, "Send an object, or leave the field out.");
+const STRING_EXPECTED: Fault = Fault::new(FieldCode::StringExpected, "Send a string, or leave the field out.");
 const ADDRESS_EXPECTED: Fault = Fault::new(
-    "address_expected",
+    FieldCode::AddressExpected,
     "Send one address, as a string or as an object with email and name.",
 );
-const TIME_INVALID: Fault = Fault::new("time_invalid", "Send an RFC 3339 time such as 2026-01-31T09:00:00Z.");
+const TIME_INVALID: Fault = Fault::new(
+    FieldCode::TimeInvalid,
+    "Send an RFC 3339 time such as 2026-01-31T09:00:00Z.",
+);
 const TIME_WITHOUT_OFFSET: Fault = Fault::new(
-    "time_without_offset",
+    FieldCode::TimeWithoutOffset,
     "Add the offset to the time, such as Z or +02:00.",
 );
-pub(crate) const TIME_OUT_OF_RANGE: Fault =
-    Fault::new("time_out_of_range", "Send a time between the years 1970 and 9999.");
+pub(crate) const TIME_OUT_OF_RANGE: Fault = Fault::new(
+    FieldCode::TimeOutOfRange,
+    "Send a time between the years 1970 and 9999.",
+);
 
 /// An object from outside whose member names are all known.
 pub(crate) struct Fields<'a> {

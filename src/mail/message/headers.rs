@@ -1,6 +1,7 @@
 //! Header fields that a caller may add to ready content, and the ones that are never a caller's.
 
 use super::address::breaks_a_header;
+use crate::mail::codes::FieldCode;
 use crate::mail::problem::Fault;
 
 /// Added headers of one mail; far more than any mail needs.
@@ -13,16 +14,19 @@ pub const HEADER_NAME_BYTES_MAX: usize = 64;
 pub const HEADER_VALUE_BYTES_MAX: usize = 998;
 
 const NAME_INVALID: Fault = Fault::new(
-    "header_name_invalid",
+    FieldCode::HeaderNameInvalid,
     "Send a header name of 1 to 64 letters, digits and hyphens or other token characters.",
 );
 const NAME_RESERVED: Fault = Fault::new(
-    "header_reserved",
+    FieldCode::HeaderReserved,
     "Remove this header; it is set from the fields of the intent, or by the mail system.",
 );
-const VALUE_EMPTY: Fault = Fault::new("header_value_empty", "Send a value or leave the header out.");
-const VALUE_TOO_LONG: Fault = Fault::new("header_value_too_long", "Send a value of at most 998 bytes.");
-const VALUE_CONTROL: Fault = Fault::new("header_control_character", "Remove line breaks and control characters.");
+const VALUE_EMPTY: Fault = Fault::new(FieldCode::HeaderValueEmpty, "Send a value or leave the header out.");
+const VALUE_TOO_LONG: Fault = Fault::new(FieldCode::HeaderValueTooLong, "Send a value of at most 998 bytes.");
+const VALUE_CONTROL: Fault = Fault::new(
+    FieldCode::HeaderControlCharacter,
+    "Remove line breaks and control characters.",
+);
 
 /// Headers that say who, to whom, when and how, or that carry proof of it.
 const RESERVED: [&str; 25] = [

@@ -19,8 +19,8 @@ const SOON: Option<i64> = Some(NOW + 5);
 const WINDOW: Duration = Duration::from_millis(1_000);
 
 /// This version knows the families `news`, which is live, and `held`.
-static KINDS: LazyLock<[Kind; 2]> = LazyLock::new(|| {
-    [("news", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| Kind {
+static KINDS: LazyLock<[FamilyVersion; 2]> = LazyLock::new(|| {
+    [("news", Mode::Live), ("held", Mode::Hold)].map(|(name, mode)| FamilyVersion {
         family: Family {
             name,
             mode,
@@ -60,7 +60,7 @@ pub(crate) fn around() -> Surroundings<'static> {
             provider_scope: "main",
             lone_deaths_max: 3,
         },
-        is_delivered: false,
+        is_dequeued: false,
     }
 }
 
@@ -69,7 +69,7 @@ pub(crate) fn pause(scope: &str, until: i64) -> Pause {
         scope: scope.to_owned(),
         reason: "manual".to_owned(),
         until,
-        probing: 0,
+        probing: false,
     }
 }
 
@@ -101,8 +101,8 @@ pub(crate) fn mail() -> Mail {
         not_after: None,
         called_off_at: None,
         resolved_at: None,
-        bulk: 0,
-        goes_alone: 0,
+        bulk: false,
+        goes_alone: false,
         lone_deaths: 0,
         attempt_count: 0,
         idle_claims: 0,
@@ -114,7 +114,7 @@ pub(crate) fn mail() -> Mail {
         request_sha256: None,
         provider: None,
         provider_scope: None,
-        earlier_was_sent: 0,
+        earlier_was_sent: false,
     }
 }
 
@@ -204,7 +204,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
         ..mail()
     };
     let accepted_elsewhere = for_another_account(maybe_accepted(mail()));
-    let bulk = Mail { bulk: 1, ..mail() };
+    let bulk = Mail { bulk: true, ..mail() };
     check(
         &around(),
         vec![
@@ -219,7 +219,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
         ],
     );
     let admitted = Surroundings {
-        is_delivered: true,
+        is_dequeued: true,
         ..around()
     };
     check(&admitted, vec![("admitted", bulk, NextStep::Send(Request::New))]);
@@ -257,7 +257,7 @@ fn what_must_not_be_sent_any_more_is_stopped() {
     };
     let stopped = |state, cause| NextStep::Stop(state, cause);
     let repeats_a_sent_one = Mail {
-        earlier_was_sent: 1,
+        earlier_was_sent: true,
         ..mail()
     };
     let called_off = Mail {
@@ -299,10 +299,6 @@ fn time() -> impl Strategy<Value = Option<i64>> {
     option::of(NOW - 2_000..NOW + 2_000)
 }
 
-fn flag() -> impl Strategy<Value = u8> {
-    0u8..=1
-}
-
 prop_compose! {
     /// Any mail, also one that the database would refuse.
     fn any_mail()(
@@ -310,7 +306,7 @@ prop_compose! {
         status in prop::sample::select(Status::ALL.to_vec()),
         [claim_expires_at, next_attempt_at, not_before, not_after] in [time(), time(), time(), time()],
         [called_off_at, window_anchor_at] in [time(), time()],
-        [bulk, earlier_was_sent] in [flag(), flag()],
+        [bulk, earlier_was_sent] in any::<[bool; 2]>(),
         [lone_deaths, doubts] in [0u32..4, 0u32..2],
         is_frozen in any::<bool>(),
         scope in prop::sample::select(vec!["main", "other"]),
@@ -330,12 +326,12 @@ prop_compose! {
         pause_until in time(),
         scope in prop::sample::select(vec!["*", "news", "held"]),
         suppressed in prop::sample::select(vec!["ada", "eve"]),
-        is_delivered in any::<bool>(),
+        is_dequeued in any::<bool>(),
     ) -> Surroundings<'static> {
         Surroundings {
             pauses: pause_until.map(|until| pause(scope, until)).into_iter().collect(),
             suppressions: vec![suppression(suppressed, "*")],
-            is_delivered,
+            is_dequeued,
             ..around()
         }
     }

@@ -21,7 +21,7 @@ pub const GOOD_FOR: Duration = Duration::from_secs(600);
 
 /// An order: who gives it, at which endpoint, and with which body.
 #[derive(Clone, Copy, Debug)]
-pub struct Order<'a> {
+pub struct ConfirmedRequest<'a> {
     /// What the log calls the operator.
     pub operator: &'a str,
     /// The endpoint's path.
@@ -31,7 +31,7 @@ pub struct Order<'a> {
 }
 
 /// The proof for this order, good until `ends`.
-pub fn confirmation(secret: &Secret, order: &Order<'_>, ends: Millis) -> String {
+pub fn confirmation(secret: &Secret, order: &ConfirmedRequest<'_>, ends: Millis) -> String {
     let ends = ends.get();
     let digest = parts(secret, order, ends).into_mac().finalize().into_bytes();
     let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
@@ -39,7 +39,7 @@ pub fn confirmation(secret: &Secret, order: &Order<'_>, ends: Millis) -> String 
 }
 
 /// Whether a text from outside is such a proof and still good. It is compared in constant time.
-pub fn is_confirmed(secret: &Secret, order: &Order<'_>, given: &str, now: Millis) -> bool {
+pub fn is_confirmed(secret: &Secret, order: &ConfirmedRequest<'_>, given: &str, now: Millis) -> bool {
     let read = || {
         let (ends, proof) = given.split_once('.')?;
         let at = ends.parse::<i64>().ok()?;
@@ -58,7 +58,7 @@ pub fn is_confirmed(secret: &Secret, order: &Order<'_>, given: &str, now: Millis
             .is_ok()
 }
 
-fn parts(secret: &Secret, order: &Order<'_>, ends: i64) -> Parts {
+fn parts(secret: &Secret, order: &ConfirmedRequest<'_>, ends: i64) -> Parts {
     let mut parts = Parts::new(secret, LABEL);
     parts.text(order.operator);
     parts.text(&ends.to_string());
@@ -74,25 +74,25 @@ mod tests {
     #[test]
     fn a_proof_is_good_for_one_order_of_one_operator_and_for_a_while() {
         let secret = Secret::parse("recipient:ZmVkY2JhOTg3NjU0MzIxMA==").unwrap();
-        let order = Order {
+        let order = ConfirmedRequest {
             operator: "one",
             path: "/v1/pauses/notice/lift",
             body: "{}",
         };
         let now = Millis::new(1_000);
         let proof = confirmation(&secret, &order, now.plus(GOOD_FOR));
-        let good = |order: &Order<'_>, given: &str, at| is_confirmed(&secret, order, given, at);
+        let good = |order: &ConfirmedRequest<'_>, given: &str, at| is_confirmed(&secret, order, given, at);
         assert!(good(&order, &proof, now));
         for other in [
-            Order {
+            ConfirmedRequest {
                 operator: "two",
                 ..order
             },
-            Order {
+            ConfirmedRequest {
                 path: "/v1/pauses/*/lift",
                 ..order
             },
-            Order {
+            ConfirmedRequest {
                 body: r#"{"note":"x"}"#,
                 ..order
             },

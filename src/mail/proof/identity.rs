@@ -5,6 +5,7 @@ use core::fmt;
 use icu_normalizer::ComposingNormalizerBorrowed;
 use serde_json::Value;
 
+use crate::mail::codes::FieldCode;
 use crate::mail::intent::FamilyShape;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Problems};
@@ -16,23 +17,23 @@ pub const KEY_TEXT_BYTES_MAX: usize = 256;
 pub const CALLER_KEY_BYTES_MAX: usize = 256;
 
 const ONE_OF_TWO: Fault = Fault::new(
-    "identity_required",
+    FieldCode::IdentityRequired,
     "Send exactly one of key and idempotencyKey; it tells a repetition from a new fact.",
 );
 const NOT_DECLARED: Fault = Fault::new(
-    "key_not_declared",
+    FieldCode::KeyNotDeclared,
     "Send idempotencyKey; this family declares no key fields.",
 );
 const PART_EXPECTED: Fault = Fault::new(
-    "key_part_expected",
+    FieldCode::KeyPartExpected,
     "Send a string or an integer of 64 bits with its sign.",
 );
 const PART_INVALID: Fault = Fault::new(
-    "key_part_invalid",
+    FieldCode::KeyPartInvalid,
     "Send 1 to 256 bytes of text without control characters.",
 );
 const CALLER_INVALID: Fault = Fault::new(
-    "idempotency_key_invalid",
+    FieldCode::IdempotencyKeyInvalid,
     "Send 1 to 256 printable ASCII characters without a space at either end.",
 );
 

@@ -13,6 +13,7 @@ use hmac::{Hmac, KeyInit as _, Mac as _};
 use sha2::Sha256;
 use subtle::{Choice, ConstantTimeEq as _};
 
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
 /// Secrets that are accepted at the same time: two while one is rotated, and some to spare; each costs a hash of the body.
@@ -136,16 +137,21 @@ pub enum SignatureError {
 }
 
 impl SignatureError {
-    /// A stable code for answers and logs.
-    pub const fn code(self) -> &'static str {
+    /// The code of the answer.
+    pub const fn refusal(self) -> RefusalCode {
         match self {
-            Self::DoorClosed => "receipt_door_closed",
-            Self::SecretInvalid => "receipt_secret_invalid",
-            Self::Missing => "signature_missing",
-            Self::Malformed => "signature_malformed",
-            Self::Expired => "signature_expired",
-            Self::Invalid => "signature_invalid",
+            Self::DoorClosed => RefusalCode::ReceiptDoorClosed,
+            Self::SecretInvalid => RefusalCode::ReceiptSecretInvalid,
+            Self::Missing => RefusalCode::SignatureMissing,
+            Self::Malformed => RefusalCode::SignatureMalformed,
+            Self::Expired => RefusalCode::SignatureExpired,
+            Self::Invalid => RefusalCode::SignatureInvalid,
         }
+    }
+
+    /// The same code as a text, for the log.
+    pub const fn code(self) -> &'static str {
+        self.refusal().as_str()
     }
 
     /// Whether it is our side that must act: the same event is welcome once the setting is right.

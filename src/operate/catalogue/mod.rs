@@ -80,7 +80,7 @@ pub struct Argument {
     /// As the endpoint calls it, in camel case.
     pub name: &'static str,
     /// What it may hold.
-    pub kind: Kind,
+    pub kind: ArgumentType,
     /// Whether it must be there.
     pub need: Need,
     /// What it means, in a few words.
@@ -89,7 +89,7 @@ pub struct Argument {
 
 /// What an argument may hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ArgumentType {
     /// Any text that the endpoint accepts.
     Text,
     /// A moment, as RFC 3339 writes it.
@@ -245,12 +245,12 @@ impl Argument {
     /// The JSON Schema of its value.
     pub fn schema(&self) -> Value {
         let mut schema = match self.kind {
-            Kind::Text => json!({ "type": "string" }),
-            Kind::Time => json!({ "type": "string", "format": "date-time" }),
-            Kind::Number(least, most) => json!({ "type": "integer", "minimum": least, "maximum": most }),
-            Kind::Flag => json!({ "type": "boolean" }),
-            Kind::Word(words) => json!({ "type": "string", "enum": words }),
-            Kind::Texts(most) => {
+            ArgumentType::Text => json!({ "type": "string" }),
+            ArgumentType::Time => json!({ "type": "string", "format": "date-time" }),
+            ArgumentType::Number(least, most) => json!({ "type": "integer", "minimum": least, "maximum": most }),
+            ArgumentType::Flag => json!({ "type": "boolean" }),
+            ArgumentType::Word(words) => json!({ "type": "string", "enum": words }),
+            ArgumentType::Texts(most) => {
                 json!({ "type": "array", "items": { "type": "string" }, "minItems": 1, "maxItems": most })
             }
         };

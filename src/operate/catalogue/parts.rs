@@ -1,7 +1,7 @@
 //! What the list is made of: the arguments that several operations take, the kinds of operations, and the macro around
 //! the list.
 
-use super::{Argument, Effect, Kind, Method, Need, Operation};
+use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
 
 /// Makes two things of the list: the table that everybody reads, and the call of an operation's handler. Handlers are
 /// generic over the world, so that no table can hold them.
@@ -96,7 +96,7 @@ impl Operation {
     }
 }
 
-const fn argument(name: &'static str, kind: Kind, need: Need, about: &'static str) -> Argument {
+const fn argument(name: &'static str, kind: ArgumentType, need: Need, about: &'static str) -> Argument {
     Argument {
         name,
         kind,
@@ -105,11 +105,11 @@ const fn argument(name: &'static str, kind: Kind, need: Need, about: &'static st
     }
 }
 
-pub(super) const fn required(name: &'static str, kind: Kind, about: &'static str) -> Argument {
+pub(super) const fn required(name: &'static str, kind: ArgumentType, about: &'static str) -> Argument {
     argument(name, kind, Need::Required, about)
 }
 
-pub(super) const fn optional(name: &'static str, kind: Kind, about: &'static str) -> Argument {
+pub(super) const fn optional(name: &'static str, kind: ArgumentType, about: &'static str) -> Argument {
     argument(name, kind, Need::Optional, about)
 }
 
@@ -119,29 +119,33 @@ pub(super) const fn choice(name: &'static str, words: &'static [&'static str], a
         [first, ..] => Need::Default(first),
         [] => Need::Optional,
     };
-    argument(name, Kind::Word(words), need, about)
+    argument(name, ArgumentType::Word(words), need, about)
 }
 
 const WHY_TEXT: &str = "Why, for the operator log; it names nobody";
 
-pub(super) const LIMIT: Argument = optional("limit", Kind::Number(1, 100), "Entries at most");
+pub(super) const LIMIT: Argument = optional("limit", ArgumentType::Number(1, 100), "Entries at most");
 pub(super) const AFTER: Argument = optional(
     "after",
-    Kind::Text,
+    ArgumentType::Text,
     "The next of the page before, for the page after it",
 );
-pub(super) const NOTE: Argument = optional("note", Kind::Text, WHY_TEXT);
-pub(super) const WHY: Argument = required("note", Kind::Text, WHY_TEXT);
-pub(super) const QUEUE: Argument = argument("queue", Kind::Text, Need::Default("main"), "The queue");
-pub(super) const INTENT: Argument = required("id", Kind::Text, "The intent's id");
-pub(super) const HASH: Argument = required("hash", Kind::Text, "The entry's hash, as the list has it");
-pub(super) const DAY: Argument = required("day", Kind::Text, "The day, as 2026-12-24");
-pub(super) const FAMILY: Argument = optional("family", Kind::Text, "Of this family alone");
+pub(super) const NOTE: Argument = optional("note", ArgumentType::Text, WHY_TEXT);
+pub(super) const WHY: Argument = required("note", ArgumentType::Text, WHY_TEXT);
+pub(super) const QUEUE: Argument = argument("queue", ArgumentType::Text, Need::Default("main"), "The queue");
+pub(super) const INTENT: Argument = required("id", ArgumentType::Text, "The intent's id");
+pub(super) const HASH: Argument = required("hash", ArgumentType::Text, "The entry's hash, as the list has it");
+pub(super) const DAY: Argument = required("day", ArgumentType::Text, "The day, as 2026-12-24");
+pub(super) const FAMILY: Argument = optional("family", ArgumentType::Text, "Of this family alone");
 pub(super) const DEAD_CLASS: Argument = optional(
     "class",
-    Kind::Word(&["pipeline", "recipient"]),
+    ArgumentType::Word(&["pipeline", "recipient"]),
     "Ours to mend, or declined by the provider",
 );
-pub(super) const ADDRESS: Argument = optional("address", Kind::Text, "The recipient, or else recipientHash");
-pub(super) const RECIPIENT: Argument = optional("recipientHash", Kind::Text, "The recipient's hash, or else address");
-pub(super) const IDS: Argument = optional("ids", Kind::Texts(100), "These intents");
+pub(super) const ADDRESS: Argument = optional("address", ArgumentType::Text, "The recipient, or else recipientHash");
+pub(super) const RECIPIENT: Argument = optional(
+    "recipientHash",
+    ArgumentType::Text,
+    "The recipient's hash, or else address",
+);
+pub(super) const IDS: Argument = optional("ids", ArgumentType::Texts(100), "These intents");

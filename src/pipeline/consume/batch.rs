@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::decision::{Decision, redelivery_delay};
+use super::decision::{AckOrRetry, redelivery_delay};
 use super::run::{Fate, Run};
 use crate::config::Config;
 use crate::mail::envelope::Envelope;
@@ -11,7 +11,7 @@ use crate::ports::World;
 
 /// One delivered message.
 #[derive(Clone, Debug)]
-pub struct Delivery {
+pub struct ReceivedMessage {
     /// Its body, where it is a text.
     pub body: Option<String>,
     /// How often it was delivered, this time included; from 1.
@@ -19,8 +19,8 @@ pub struct Delivery {
 }
 
 /// Handles a batch; one decision for each delivery, in their order. Never fails: what cannot be done is a retry.
-pub async fn consume<W: World>(world: &W, config: &Config, deliveries: &[Delivery]) -> Vec<Decision> {
-    let mut decisions: Vec<Option<Decision>> = vec![None; deliveries.len()];
+pub async fn consume<W: World>(world: &W, config: &Config, deliveries: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+    let mut decisions: Vec<Option<AckOrRetry>> = vec![None; deliveries.len()];
     let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     let mut unreadable = Vec::new();
     for (index, delivery) in deliveries.iter().enumerate() {
@@ -46,7 +46,7 @@ pub async fn consume<W: World>(world: &W, config: &Config, deliveries: &[Deliver
                 Some(Fate::Decided(decision)) => *decision,
                 Some(Fate::NotDone) => redelivery_delay(attempts),
                 // The claim saw no such row: an envelope of a row that never was. It is kept for a person.
-                Some(Fate::NoRow) | None => Decision::Acknowledge,
+                Some(Fate::NoRow) | None => AckOrRetry::Acknowledge,
             };
             set(&mut decisions, &[*index], decision);
         }
@@ -66,7 +66,7 @@ pub async fn consume<W: World>(world: &W, config: &Config, deliveries: &[Deliver
         .collect()
 }
 
-fn set(decisions: &mut [Option<Decision>], indexes: &[usize], decision: Decision) {
+fn set(decisions: &mut [Option<AckOrRetry>], indexes: &[usize], decision: AckOrRetry) {
     for index in indexes {
         if let Some(place) = decisions.get_mut(*index) {
             *place = Some(decision);

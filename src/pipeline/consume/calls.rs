@@ -14,8 +14,9 @@ use super::judge::is_probe;
 use super::request::Request;
 use super::verdict::{self, Case, NotCalled};
 use crate::config::Config;
-use crate::db::deliver::change::Change;
-use crate::db::deliver::settle::NewPause;
+use crate::db::consume::change::Change;
+use crate::db::consume::settle::NewPause;
+use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::window::Repetition;
 use crate::mail::time::{Millis, whole_ms};
@@ -263,12 +264,12 @@ impl<W: World> Wave<'_, W> {
             self.brake(provider, brake);
             log.note(
                 Level::Info,
-                "provider_rate_limited",
+                LogCode::ProviderRateLimited,
                 &[("waitMs", Field::Number(whole_ms(*wait)))],
             );
         }
         if let Answer::PayloadConflict = answer {
-            log.note(Level::Alarm, "payload_conflict", &[("outboxId", Field::Id(id))]);
+            log.note(Level::Alarm, LogCode::PayloadConflict, &[("outboxId", Field::Id(id))]);
         }
         if let Some(pause) = verdict::pause_of(answer, &self.config.timing_of(provider)) {
             // A former provider of all families has nobody to pause.

@@ -3,13 +3,13 @@
 use core::time::Duration;
 
 use crate::config::Timing;
-use crate::db::deliver::standing::MailState;
+use crate::db::consume::standing::MailState;
 use crate::mail::status;
 use crate::mail::time::Millis;
 
 /// The decision about one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Decision {
+pub enum AckOrRetry {
     /// The database holds all there is to know; the message may be forgotten.
     Acknowledge,
     /// The queue must bring it again.
@@ -28,17 +28,17 @@ const RETRY_DELAY_SECONDS_BASE: u32 = 5;
 
 /// For a message whose work could not be done because something of ours failed (database, unreadable input, configuration):
 /// doubles with each delivery, so that a hundred retries cover days. `attempts` is 1 for the first delivery.
-pub fn redelivery_delay(attempts: u32) -> Decision {
+pub fn redelivery_delay(attempts: u32) -> AckOrRetry {
     let doublings = attempts.saturating_sub(1).min(16);
-    Decision::Retry {
+    AckOrRetry::Retry {
         delay_seconds: (RETRY_DELAY_SECONDS_BASE << doublings).min(RETRY_DELAY_SECONDS_MAX),
     }
 }
 
 /// Brings a message again after `wait`, within the bounds.
-pub(super) fn retry_after(wait: Duration) -> Decision {
+pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
     let seconds = u32::try_from(wait.as_millis().div_ceil(1_000)).unwrap_or(u32::MAX);
-    Decision::Retry {
+    AckOrRetry::Retry {
         delay_seconds: seconds.clamp(RETRY_DELAY_SECONDS_MIN, RETRY_DELAY_SECONDS_MAX),
     }
 }
@@ -49,9 +49,9 @@ pub(super) fn queue_keeps(wait: Duration, timing: &Timing) -> bool {
 }
 
 /// For a mail that this delivery does not hold any more, or never did.
-pub(super) fn of(mail: &MailState, now: Millis, timing: &Timing) -> Decision {
+pub(super) fn of(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
     if mail.status.standing() != status::Standing::Open {
-        return Decision::Acknowledge;
+        return AckOrRetry::Acknowledge;
     }
     if let Some(end) = mail.claim_expires_at.map(Millis::new) {
         // Another worker has it, or its claim ended and it has to run alone: one delay past the claim's end.
@@ -62,7 +62,7 @@ pub(super) fn of(mail: &MailState, now: Millis, timing: &Timing) -> Decision {
     if queue_keeps(wait, timing) {
         retry_after(wait)
     } else {
-        Decision::Acknowledge
+        AckOrRetry::Acknowledge
     }
 }
 
@@ -72,14 +72,14 @@ mod tests {
 
     #[test]
     fn delays_grow_to_an_hour_and_cover_days() {
-        assert_eq!(redelivery_delay(0), Decision::Retry { delay_seconds: 5 });
-        assert_eq!(redelivery_delay(1), Decision::Retry { delay_seconds: 5 });
-        assert_eq!(redelivery_delay(3), Decision::Retry { delay_seconds: 20 });
-        assert_eq!(redelivery_delay(u32::MAX), Decision::Retry { delay_seconds: 3_600 });
+        assert_eq!(redelivery_delay(0), AckOrRetry::Retry { delay_seconds: 5 });
+        assert_eq!(redelivery_delay(1), AckOrRetry::Retry { delay_seconds: 5 });
+        assert_eq!(redelivery_delay(3), AckOrRetry::Retry { delay_seconds: 20 });
+        assert_eq!(redelivery_delay(u32::MAX), AckOrRetry::Retry { delay_seconds: 3_600 });
         let total: u64 = (1..=100)
             .map(|attempt| match redelivery_delay(attempt) {
-                Decision::Retry { delay_seconds } => u64::from(delay_seconds),
-                Decision::Acknowledge => 0,
+                AckOrRetry::Retry { delay_seconds } => u64::from(delay_seconds),
+                AckOrRetry::Acknowledge => 0,
             })
             .sum();
         assert!(total > 3 * 86_400, "{total} seconds");
@@ -89,12 +89,12 @@ mod tests {
     fn no_delay_is_beyond_the_platform() {
         assert_eq!(
             retry_after(Duration::from_secs(200_000)),
-            Decision::Retry { delay_seconds: 3_600 }
+            AckOrRetry::Retry { delay_seconds: 3_600 }
         );
-        assert_eq!(retry_after(Duration::ZERO), Decision::Retry { delay_seconds: 1 });
+        assert_eq!(retry_after(Duration::ZERO), AckOrRetry::Retry { delay_seconds: 1 });
         assert_eq!(
             retry_after(Duration::from_millis(1_001)),
-            Decision::Retry { delay_seconds: 2 }
+            AckOrRetry::Retry { delay_seconds: 2 }
         );
     }
 }

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 use super::calls::Called;
 use super::decision;
 use super::run::{Claim, Fate, Run};
-use crate::db::deliver::change::Change;
-use crate::db::deliver::settle::{PauseNow, settle};
-use crate::db::deliver::standing::MailState;
+use crate::db::consume::change::Change;
+use crate::db::consume::settle::{PauseNow, settle};
+use crate::db::consume::standing::MailState;
 use crate::mail::attempt::Outcome;
+use crate::mail::codes::LogCode;
 use crate::mail::next_step::StopCause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -48,7 +49,7 @@ impl<W: World> Run<'_, W> {
                     raised.extend(settled.alarms);
                 }
                 Err(error) => {
-                    self.note_database("settle_failed", &error);
+                    self.note_database(LogCode::SettleFailed, &error);
                     let mut list = list;
                     let helps = may_be_one_row(&error) && settles < settles_max;
                     if helps && list.len() > 1 && halvings < HALVINGS_MAX {
@@ -89,7 +90,7 @@ impl<W: World> Run<'_, W> {
         for change in changes {
             let id = [("outboxId", Field::Id(&change.id))];
             let Some(mail) = standings.iter().find(|mail| mail.id == change.id) else {
-                log.note(Level::Warn, "claim_lost", &id);
+                log.note(Level::Warn, LogCode::ClaimLost, &id);
                 continue;
             };
             fates.insert(
@@ -101,21 +102,21 @@ impl<W: World> Run<'_, W> {
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
             let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
             if is_accepted && mail.provider_message_id != change.message_id {
-                log.note(Level::Alarm, "message_id_conflict", &id);
+                log.note(Level::Alarm, LogCode::MessageIdConflict, &id);
             } else if !is_accepted && !is_changed {
-                log.note(Level::Warn, "claim_lost", &id);
+                log.note(Level::Warn, LogCode::ClaimLost, &id);
             } else if is_unreadable && !STOPS.contains(&change.cause) {
                 let [id] = id;
                 log.note(
                     Level::Alarm,
-                    "row_unreadable",
+                    LogCode::RowUnreadable,
                     &[id, ("reason", Field::Code(change.cause))],
                 );
             } else if mail.status == Status::DeadLetter {
-                log.note(Level::Alarm, "dead_lettered", &id);
+                log.note(Level::Alarm, LogCode::DeadLettered, &id);
             }
             if mail.status == Status::Unknown && !is_unreadable {
-                log.note(Level::Alarm, "outcome_unknown", &id);
+                log.note(Level::Alarm, LogCode::OutcomeUnknown, &id);
             }
             sent += i64::from(mail.status == Status::Sent);
         }
@@ -125,16 +126,20 @@ impl<W: World> Run<'_, W> {
         };
         let paced = count(&|change| change.cause == "paced");
         if paced > 0 {
-            log.note(Level::Info, "rows_without_slot", &[("rows", Field::Number(paced))]);
+            log.note(Level::Info, LogCode::RowsWithoutSlot, &[("rows", Field::Number(paced))]);
         }
         let asleep = count(&|change| change.cause == "outside_hours");
         if asleep > 0 {
-            log.note(Level::Info, "rows_outside_hours", &[("rows", Field::Number(asleep))]);
+            log.note(
+                Level::Info,
+                LogCode::RowsOutsideHours,
+                &[("rows", Field::Number(asleep))],
+            );
         }
         let called = count(&|change| change.outcome != Some(Outcome::NotSent));
         if called > 0 {
             let fields = [("rows", Field::Number(called)), ("sent", Field::Number(sent))];
-            log.note(Level::Info, "batch_settled", &fields);
+            log.note(Level::Info, LogCode::BatchSettled, &fields);
         }
     }
 
@@ -143,10 +148,14 @@ impl<W: World> Run<'_, W> {
         match pause {
             Some(PauseNow::New { reason }) => {
                 let level = if passes(reason) { Level::Warn } else { Level::Alarm };
-                log.note(level, "sending_paused", &[("reason", Field::Code(reason))]);
+                log.note(level, LogCode::SendingPaused, &[("reason", Field::Code(reason))]);
             }
             Some(PauseNow::Known { reason }) => {
-                log.note(Level::Warn, "sending_still_paused", &[("reason", Field::Code(reason))]);
+                log.note(
+                    Level::Warn,
+                    LogCode::SendingStillPaused,
+                    &[("reason", Field::Code(reason))],
+                );
             }
             None => {}
         }

@@ -3,7 +3,7 @@
 use super::request::{Bytes, Held, Request};
 use super::verdict::{Case, NotCalled, PROBE_POLL, behind_a_probe, not_called};
 use crate::config::Config;
-use crate::db::deliver::change::{Change, GivesUp};
+use crate::db::consume::change::{Change, GivesUp};
 use crate::mail::next_step::{self, NextStep, Reason, Surroundings, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -104,7 +104,7 @@ fn why_not_called(
         return Some(ends(request, &stops, is_forgotten));
     }
     let waits = steps.iter().filter_map(|step| match step {
-        NextStep::Wait(reason @ Reason::Paused(pause), _) if pause.probing == 1 => {
+        NextStep::Wait(reason @ Reason::Paused(pause), _) if pause.probing => {
             Some((cause_of(reason), now.plus(PROBE_POLL)))
         }
         NextStep::Wait(reason, until) => Some((cause_of(reason), until.unwrap_or(now.plus(KEPT_BACK)))),

@@ -32,5 +32,5 @@ mod slots;
 mod verdict;
 mod waves;
 
-pub use batch::{Delivery, consume};
-pub use decision::{Decision, redelivery_delay};
+pub use batch::{ReceivedMessage, consume};
+pub use decision::{AckOrRetry, redelivery_delay};

@@ -2,7 +2,7 @@
 
 use super::request::Held;
 use crate::config::Config;
-use crate::db::deliver::claim::StoredLetter;
+use crate::db::consume::claim::StoredLetter;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::Content;
 use crate::mail::message::letter::{Body, Letter};

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::verdict::Case;
 use crate::config::Config;
-use crate::db::deliver::claim::{FrozenRequest, StoredLetter};
-use crate::db::deliver::open::{Opening, OpeningMail, Take};
+use crate::db::consume::claim::{FrozenRequest, StoredLetter};
+use crate::db::consume::open::{Opening, OpeningMail, Take};
 use crate::mail::family::Family;
 use crate::mail::id::{Random, attempt_id};
 use crate::mail::next_step::Mail;
@@ -91,7 +91,7 @@ pub(super) fn requests(
         let held = Held {
             hours: family.and_then(|family| Hours::of(family, time_zone)),
             family,
-            own_sender: letter.as_ref().is_some_and(|letter| letter.own_sender == 1),
+            own_sender: letter.as_ref().is_some_and(|letter| letter.own_sender),
             attempt: attempt_id(now, random),
             place: mail.request_position.unwrap_or(0),
             size: 0,
@@ -119,8 +119,8 @@ pub(super) fn requests(
             (None, None) => Request::new(id, provider, Bytes::Unusable("letter_missing"), vec![held], None),
             (Some(sha256), _) => match frozen.remove(&id) {
                 Some(frozen) => Request {
-                    may_be_accepted: frozen.may_be_accepted == 1,
-                    has_ended_mails: frozen.has_ended_mails == 1,
+                    may_be_accepted: frozen.may_be_accepted,
+                    has_ended_mails: frozen.has_ended_mails,
                     first_call_at: frozen.first_call_at.map(Millis::new),
                     bytes: FrozenBody::verify(frozen.body, sha256)
                         .map_or(Bytes::Unusable("seal_corrupt"), Bytes::Frozen),
@@ -249,6 +249,6 @@ impl Held {
 
     /// Whether it may go out in one request with others of its family.
     pub(super) fn joins(&self) -> bool {
-        self.mail.goes_alone == 0 && self.family.is_some_and(|family| family.batch)
+        !self.mail.goes_alone && self.family.is_some_and(|family| family.batch)
     }
 }

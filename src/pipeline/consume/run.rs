@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::calls::{Called, call_all};
-use super::decision::{self, Decision};
+use super::decision::{self, AckOrRetry};
 use super::judge::{is_probe, judge};
 use super::lists::put_together;
 use super::render::render;
@@ -14,10 +14,11 @@ use super::verdict::{NotCalled, behind_a_probe, not_called};
 use super::waves;
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
-use crate::db::deliver::change::Change;
-use crate::db::deliver::claim::{ClaimRequest, Claimed, claim};
-use crate::db::deliver::open::{OpenRequest, Opened, Opening, open};
-use crate::db::deliver::standing::MailState;
+use crate::db::consume::change::Change;
+use crate::db::consume::claim::{ClaimRequest, Claimed, claim};
+use crate::db::consume::open::{OpenRequest, Opened, Opening, open};
+use crate::db::consume::standing::MailState;
+use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::proof::frozen::freeze;
 use crate::mail::status;
@@ -39,7 +40,7 @@ const SUSPECT_SUBREQUESTS: usize = 4;
 /// What became of a mail in this batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fate {
-    Decided(Decision),
+    Decided(AckOrRetry),
     /// Something of ours failed before it could be known.
     NotDone,
     NoRow,
@@ -127,7 +128,7 @@ impl<W: World> Run<'_, W> {
                 Some((claimed, claim_of))
             }
             Err(error) => {
-                self.note_database("claim_failed", &error);
+                self.note_database(LogCode::ClaimFailed, &error);
                 None
             }
         }
@@ -141,14 +142,14 @@ impl<W: World> Run<'_, W> {
         // What is frozen in one request runs alone as a whole: one of its mails brings all of them.
         let (mut suspects, mut requests) = (Vec::new(), BTreeSet::new());
         for mail in &claimed.standings {
-            let decision = if mail.is_ours == 1 {
+            let decision = if mail.is_ours {
                 // Until it is settled: not before the claim's end.
                 decision::retry_after(timing.lease.saturating_add(timing.skew))
             } else {
                 decision::of(mail, now, timing)
             };
             fates.insert(mail.id.clone(), Fate::Decided(decision));
-            if mail.is_ours == 0
+            if !mail.is_ours
                 && must_run_alone(mail, now)
                 && mail.request_id.as_ref().is_none_or(|request| requests.insert(request))
             {
@@ -246,7 +247,7 @@ impl<W: World> Run<'_, W> {
             let opened = match open(world.database(), &request).await {
                 Ok(opened) => opened,
                 Err(error) => {
-                    self.note_database("open_failed", &error);
+                    self.note_database(LogCode::OpenFailed, &error);
                     break;
                 }
             };
@@ -333,16 +334,16 @@ impl<W: World> Run<'_, W> {
     /// Mails that others took, or moved, while this worker slept.
     fn note_lost(&self, standings: &[MailState], fates: &mut BTreeMap<String, Fate>) {
         let now = self.world.clock().now();
-        for mail in standings.iter().filter(|mail| mail.is_ours == 0) {
+        for mail in standings.iter().filter(|mail| !mail.is_ours) {
             let decision = decision::of(mail, now, &self.config.timing);
             fates.insert(mail.id.clone(), Fate::Decided(decision));
             self.world
                 .log()
-                .note(Level::Warn, "claim_lost", &[("outboxId", Field::Id(&mail.id))]);
+                .note(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&mail.id))]);
         }
     }
 
-    pub(super) fn note_database(&self, code: &'static str, error: &DatabaseError) {
+    pub(super) fn note_database(&self, code: LogCode, error: &DatabaseError) {
         self.world
             .log()
             .note(Level::Warn, code, &[("error", Field::Code(error.code()))]);
@@ -362,7 +363,7 @@ impl Opened {
 fn must_run_alone(mail: &MailState, now: Millis) -> bool {
     let is_over = |at: i64| at <= now.get();
     mail.status.standing() == status::Standing::Open
-        && mail.is_suspect == 1
+        && mail.is_suspect
         && is_over(mail.due_at)
         && mail.claim_expires_at.is_none_or(is_over)
 }

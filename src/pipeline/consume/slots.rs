@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::request::Request;
 use crate::config::Config;
-use crate::db::deliver::open::Take;
+use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::{Buckets, Takes};
 

@@ -5,8 +5,8 @@ use core::time::Duration;
 use super::decision::queue_keeps;
 use super::request::Held;
 use crate::config::Timing;
-use crate::db::deliver::change::{Change, GivesUp};
-use crate::db::deliver::settle::NewPause;
+use crate::db::consume::change::{Change, GivesUp};
+use crate::db::consume::settle::NewPause;
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -150,7 +150,7 @@ pub(super) fn answered(case: &Case<'_>, answer: &Answer, http_status: Option<u16
         http_status,
         ..failed(change(case, code))
     };
-    let counted = |change| Change { burns: 1, ..change };
+    let counted = |change| Change { burns: true, ..change };
     // The end of the pause wakes the mail that ran into its fault, too.
     let pauses = pause_of(answer, timing).is_some();
     match answer {
@@ -361,7 +361,7 @@ fn change(case: &Case<'_>, code: &'static str) -> Change {
         dead_class: None,
         next_attempt_at: None,
         relay_at: None,
-        burns: 0,
+        burns: false,
         template_version: None,
         gives_up: None,
         went_elsewhere: false,

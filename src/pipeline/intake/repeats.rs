@@ -1,6 +1,6 @@
 //! What one request says more than once: the same fact in the same words, with other codes, or with another meaning.
 
-use crate::db::accept::intake::NewIntent;
+use crate::db::intake::record::NewIntent;
 
 /// For each intent the first one of the request that says the very same: the fact, its meaning, and its codes.
 pub(crate) fn first_positions(new: &[NewIntent]) -> Vec<usize> {
@@ -36,8 +36,8 @@ pub(crate) fn uniques(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
             let recorded = stated_first(new, intent);
             NewIntent {
                 copies: u32::try_from(stated(position).saturating_sub(1)).unwrap_or(u32::MAX),
-                again: u8::from(recorded.id != intent.id),
-                contradicts: u8::from(recorded.fingerprint != intent.fingerprint),
+                again: recorded.id != intent.id,
+                contradicts: recorded.fingerprint != intent.fingerprint,
                 // Where a name keeps the first one back, it answers for the others, too.
                 send_id: recorded.send_id.clone(),
                 ..intent.clone()

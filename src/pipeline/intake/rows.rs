@@ -1,7 +1,8 @@
 //! The rows that intents become where their keys are new.
 
 use crate::config::Config;
-use crate::db::accept::intake::{NewIntent, NewKey};
+use crate::db::intake::record::{NewIntent, NewKey};
+use crate::mail::codes::FieldCode;
 use crate::mail::family::{Family, Mode};
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{FamilyLookup, FamilyShape, Intent, SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX};
@@ -38,7 +39,7 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
 /// are due, so that mails of that day do not wait behind them.
 pub(crate) fn as_backlog(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
     for row in new.iter_mut().filter(|row| row.status == Status::Pending) {
-        row.bulk = 1;
+        row.bulk = true;
         row.publish_count = 0;
         row.relay_at = Some(row.not_before.map_or(now.get(), |at| at.max(now.get())));
     }
@@ -91,7 +92,7 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         template.is_some_and(|template| prints_secret(template, name))
     }
 
-    fn misfit(&self, family: &FamilyShape, letter: &Letter) -> Option<FieldError> {
+    fn invalid_data(&self, family: &FamilyShape, letter: &Letter) -> Option<FieldError> {
         let data = match &letter.body {
             Body::Data(data) => data,
             Body::Content(content) => {
@@ -104,27 +105,30 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         };
         let template = self.config.policy.family(&family.name)?.template?;
         let data = letter.template_data(data);
-        let misfit = check_data(template, &data, &self.config.sender.company).err()?;
-        let fault = fault_of(misfit.error)?;
+        let invalid_data = check_data(template, &data, &self.config.sender.company).err()?;
+        let fault = fault_of(invalid_data.error)?;
         let root = Pointer::default();
-        let place = match misfit.place.first() {
+        let place = match invalid_data.place.first() {
             Some(first) if first == SECRET => root,
             Some(_) | None => root.field("data"),
         };
-        Some(fault.at(&misfit.place.iter().fold(place, |place, name| place.field(name))))
+        Some(fault.at(&invalid_data.place.iter().fold(place, |place, name| place.field(name))))
     }
 }
 
 const DATA_INCOMPLETE: Fault = Fault::new(
-    "template_data_incomplete",
+    FieldCode::TemplateDataIncomplete,
     "Send this value: the template of the mail prints it.",
 );
 const DATA_INVALID: Fault = Fault::new(
-    "template_data_invalid",
+    FieldCode::TemplateDataInvalid,
     "Send what the template can print here: text, a number, or for a link a whole web address.",
 );
-const SUBJECT_INVALID: Fault = Fault::new("subject_invalid", "Send one line of text: it stands in the subject.");
-const LETTER_TOO_LARGE: Fault = Fault::new("letter_too_large", "Send a letter of at most 256 KiB.");
+const SUBJECT_INVALID: Fault = Fault::new(
+    FieldCode::SubjectInvalid,
+    "Send one line of text: it stands in the subject.",
+);
+const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
 
 /// What a caller can do about it; `None` where it is nothing, and the mail waits for another version of the program.
 const fn fault_of(error: RenderError) -> Option<Fault> {
@@ -229,7 +233,7 @@ fn new_intent(config: &Config, intent: &Intent, opening: Opening, id: String, no
         recipient_hash: recipient_hash(&config.recipient_secret, &intent.to),
         domain_hash: domain_hash(&config.recipient_secret, &intent.to),
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
-        bulk: u8::from(bulk),
+        bulk,
         // The fact itself names the request: even a lost row that is recorded again meets the provider under it.
         idempotency_key: format!("sealpost-{key}-0"),
         status,
@@ -249,7 +253,7 @@ fn new_intent(config: &Config, intent: &Intent, opening: Opening, id: String, no
         facts,
         secret: intent.letter.secret_json(),
         copies: 0,
-        again: 0,
-        contradicts: 0,
+        again: false,
+        contradicts: false,
     }
 }

@@ -27,7 +27,8 @@ pub use crate::mail::proof::signature::{
 
 use self::whose::{Whose, whose};
 use crate::config::Config;
-use crate::db::outcome::receipts::{About, Heard, NewReceipt, candidates, hear};
+use crate::db::receipts::events::{About, Heard, NewReceipt, candidates, hear};
+use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
 use crate::mail::proof::keys::recipient_hash;
 use crate::pipeline::unreadable::park_receipt;
@@ -140,7 +141,7 @@ pub async fn understand<W: World>(
         Ok(heard) => {
             note(world, &receipt, &heard);
             Ok(match (heard.known, heard.outbox_id) {
-                (1, _) => Reception::Known,
+                (true, _) => Reception::Known,
                 (_, Some(_)) => Reception::Heard,
                 (_, None) => Reception::Waits,
             })
@@ -161,39 +162,39 @@ pub async fn understand<W: World>(
 fn skipped<W: World>(world: &W, reason: &'static str) -> Reception {
     world
         .log()
-        .note(Level::Info, "receipt_skipped", &[("reason", Field::Code(reason))]);
+        .note(Level::Info, LogCode::ReceiptSkipped, &[("reason", Field::Code(reason))]);
     Reception::Skipped
 }
 
 fn note<W: World>(world: &W, receipt: &DeliveryEvent, heard: &Heard) {
     let log = world.log();
     let news = ("news", Field::Code(receipt.news.as_str()));
-    if heard.known == 1 {
-        log.note(Level::Info, "receipt_known", &[news]);
+    if heard.known {
+        log.note(Level::Info, LogCode::ReceiptKnown, &[news]);
         return;
     }
     let Some(id) = heard.outbox_id.as_deref() else {
         // It may be another program's on the same account. What people said must not get lost in it all the same.
         let level = if suppresses(receipt) { Level::Warn } else { Level::Info };
-        log.note(level, "receipt_waits", &[news]);
+        log.note(level, LogCode::ReceiptWaits, &[news]);
         return;
     };
     let id = ("outboxId", Field::Id(id));
-    log.note(Level::Info, "receipt_heard", &[news, id]);
-    if heard.proved == 1 {
-        log.note(Level::Warn, "sent_by_receipt", &[id]);
+    log.note(Level::Info, LogCode::ReceiptHeard, &[news, id]);
+    if heard.proved {
+        log.note(Level::Warn, LogCode::SentByReceipt, &[id]);
     }
-    if heard.second_mail == 1 {
-        log.note(Level::Alarm, "duplicate_seen", &[id]);
+    if heard.second_mail {
+        log.note(Level::Alarm, LogCode::DuplicateSeen, &[id]);
     }
-    if heard.conflict == 1 {
-        log.note(Level::Alarm, "message_id_conflict", &[id]);
+    if heard.conflict {
+        log.note(Level::Alarm, LogCode::MessageIdConflict, &[id]);
     }
     if suppresses(receipt) && receipt.named == Named::Several {
-        log.note(Level::Alarm, "receipt_recipient_unclear", &[id]);
+        log.note(Level::Alarm, LogCode::ReceiptRecipientUnclear, &[id]);
     }
     if receipt.bounce == Some(BounceKind::Undetermined) {
-        log.note(Level::Warn, "bounce_undetermined", &[id]);
+        log.note(Level::Warn, LogCode::BounceUndetermined, &[id]);
     }
 }
 

@@ -5,7 +5,7 @@ use sha2::{Digest as _, Sha256};
 use super::{Reception, understand};
 use crate::config::Config;
 use crate::mail::envelope::NOT_TEXT_MARK;
-use crate::pipeline::consume::{Decision, Delivery, redelivery_delay};
+use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::pipeline::unreadable::park_receipt;
 use crate::ports::World;
 use crate::provider::Provider;
@@ -22,21 +22,21 @@ pub async fn consume_events<W: World>(
     world: &W,
     config: &Config,
     provider: &dyn Provider,
-    deliveries: &[Delivery],
-) -> Vec<Decision> {
+    deliveries: &[ReceivedMessage],
+) -> Vec<AckOrRetry> {
     let events_max = usize::try_from(config.timing.subrequest_budget / EVENT_SUBREQUESTS).unwrap_or(usize::MAX);
     let mut decisions = Vec::with_capacity(deliveries.len());
     for (place, delivery) in deliveries.iter().enumerate() {
         decisions.push(if place < events_max {
             take(world, config, provider, delivery).await
         } else {
-            Decision::Retry { delay_seconds: NEXT_S }
+            AckOrRetry::Retry { delay_seconds: NEXT_S }
         });
     }
     decisions
 }
 
-async fn take<W: World>(world: &W, config: &Config, provider: &dyn Provider, delivery: &Delivery) -> Decision {
+async fn take<W: World>(world: &W, config: &Config, provider: &dyn Provider, delivery: &ReceivedMessage) -> AckOrRetry {
     let text = delivery.body.as_deref().unwrap_or_default();
     // Events are objects, which the platform hands over as such.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
@@ -48,10 +48,10 @@ async fn take<W: World>(world: &W, config: &Config, provider: &dyn Provider, del
         heard => heard,
     };
     match heard {
-        Ok(Reception::TooEarly) => Decision::Retry {
+        Ok(Reception::TooEarly) => AckOrRetry::Retry {
             delay_seconds: CALL_RUNS_S,
         },
-        Ok(_) => Decision::Acknowledge,
+        Ok(_) => AckOrRetry::Acknowledge,
         Err(_) => redelivery_delay(delivery.attempts),
     }
 }

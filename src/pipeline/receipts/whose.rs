@@ -5,7 +5,7 @@
 
 use core::time::Duration;
 
-use crate::db::outcome::receipts::Candidate;
+use crate::db::receipts::events::Candidate;
 use crate::mail::status::Standing;
 use crate::mail::time::Millis;
 

@@ -15,8 +15,9 @@ use core::time::Duration;
 
 use self::search::{End, Looked, Search, Stop};
 use crate::config::Config;
-use crate::db::operate::operator_log::Order;
-use crate::db::outcome::look_up::{BeginRequest, Case, Finding, LookedUp, Unused, begin, finish};
+use crate::db::operate::operator_log::Attribution;
+use crate::db::receipts::look_up::{BeginRequest, Case, Finding, LookedUp, Unused, begin, finish};
+use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::DatabaseError;
@@ -38,7 +39,7 @@ const NEVER_MS: i64 = 253_402_300_799_999;
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<'a> {
     /// A person's order; the relay has none.
-    pub order: Option<&'a Order<'a>>,
+    pub order: Option<&'a Attribution<'a>>,
     /// Calls for one row at most; [`CALLS_MAX`] is always enough.
     pub calls_max: u32,
     /// No call begins that could not be over by then.
@@ -193,10 +194,10 @@ fn note<W: World>(world: &W, report: &Report) {
         ("pages", number(report.pages)),
         ("candidates", number(report.candidates)),
     ];
-    world.log().note(Level::Info, "looked_up", &fields);
+    world.log().note(Level::Info, LogCode::LookedUp, &fields);
     match report.conclusion {
-        Conclusion::RestrictedKey => world.log().note(Level::Warn, "look_up_refused", &[id]),
-        Conclusion::MessageIdConflict => world.log().note(Level::Alarm, "message_id_conflict", &[id]),
+        Conclusion::RestrictedKey => world.log().note(Level::Warn, LogCode::LookUpRefused, &[id]),
+        Conclusion::MessageIdConflict => world.log().note(Level::Alarm, LogCode::MessageIdConflict, &[id]),
         Conclusion::Sent
         | Conclusion::NotFound
         | Conclusion::NotConclusive

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::db::outcome::look_up::{Begun, Case};
+use crate::db::receipts::look_up::{Begun, Case};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, LookUp, MailAnswer, Mailer as _, World};

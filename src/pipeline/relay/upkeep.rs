@@ -1,8 +1,9 @@
 //! What a tick does with the time and the requests that it has left. No mail waits for it.
 
 use crate::config::Config;
-use crate::db::outcome::look_up::due;
+use crate::db::receipts::look_up::due;
 use crate::db::relay::prune::prune;
+use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::reconcile::{self, Asked};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -48,9 +49,11 @@ pub(super) async fn look_ups<W: World>(world: &W, config: &Config, ends_at: Mill
         Err(error) => Err(error),
     };
     if let Err(error) = looked_up {
-        world
-            .log()
-            .note(Level::Warn, "look_up_failed", &[("error", Field::Code(error.code()))]);
+        world.log().note(
+            Level::Warn,
+            LogCode::LookUpFailed,
+            &[("error", Field::Code(error.code()))],
+        );
     }
 }
 
@@ -66,7 +69,7 @@ pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, ends_at: Mi
             Ok(false) => return,
             Err(error) => {
                 let fields = [("error", Field::Code(error.code()))];
-                return world.log().note(Level::Warn, "prune_failed", &fields);
+                return world.log().note(Level::Warn, LogCode::PruneFailed, &fields);
             }
         }
     }

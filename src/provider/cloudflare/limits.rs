@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::mail::codes::FieldCode;
 use crate::mail::message::attachment::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX};
 use crate::mail::message::headers::{HEADER_NAME_BYTES_MAX, HEADER_VALUE_BYTES_MAX};
 use crate::mail::problem::Fault;
@@ -85,20 +86,20 @@ const VALUES_TAKEN: [(&str, [&str; 3], Fault); 5] = [
 ];
 
 const NOT_TAKEN: Fault = Fault::new(
-    "header_not_taken",
+    FieldCode::HeaderNotTaken,
     "Remove this header: the provider of this family takes no such one. Names that begin with X- are taken.",
 );
 const TOO_LARGE: Fault = Fault::new(
-    "header_not_taken",
+    FieldCode::HeaderNotTaken,
     "Send fewer or shorter headers: the provider of this family takes 16 KB of them, of which Sealpost's own may need 850 bytes.",
 );
 const TOO_MANY: Fault = Fault::new(
-    "header_not_taken",
+    FieldCode::HeaderNotTaken,
     "Send at most 18 headers that do not begin with X-: the provider of this family takes 20, and the unsubscribe link needs two.",
 );
 
 const fn value_not_taken(detail: &'static str) -> Fault {
-    Fault::new("header_not_taken", detail)
+    Fault::new(FieldCode::HeaderNotTaken, detail)
 }
 
 /// The first header that the service would refuse, or with which all of them together pass a limit.

@@ -67,7 +67,7 @@ pub struct Cloudflare;
 /// What the binding is given, in the order in which its fields are written.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Request<'a> {
+struct BindingMessage<'a> {
     from: Mailbox,
     to: String,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -173,7 +173,7 @@ impl Provider for Cloudflare {
             disposition: "attachment",
             content: &attachment.content,
         });
-        serde_json::to_string(&Request {
+        serde_json::to_string(&BindingMessage {
             from: Mailbox::of(message.from),
             to: address::parse(message.to).map_or_else(|_| message.to.to_owned(), |to| to.email),
             reply_to: message.reply_to.map(Mailbox::of),

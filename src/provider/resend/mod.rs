@@ -28,7 +28,7 @@ pub struct Resend;
 
 /// The body of `POST /emails`, in the order in which its fields are written.
 #[derive(Serialize)]
-struct Request<'a> {
+struct SendBody<'a> {
     from: &'a str,
     to: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -114,7 +114,7 @@ impl Provider for Resend {
             content_type: attachment.content_type.as_deref(),
             content: &attachment.content,
         });
-        serde_json::to_string(&Request {
+        serde_json::to_string(&SendBody {
             from: message.from,
             to: message.to,
             reply_to: message.reply_to,

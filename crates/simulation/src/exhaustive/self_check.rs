@@ -16,7 +16,7 @@ struct Expected {
 static FORGETS_WHATEVER_HAPPENED: Planted = Planted {
     name: "acknowledges whatever happened",
     breaks: Invariant::I11,
-    decisions: |decisions| vec![sealpost::pipeline::consume::Decision::Acknowledge; decisions.len()],
+    decisions: |decisions| vec![sealpost::pipeline::consume::AckOrRetry::Acknowledge; decisions.len()],
     ..NOTHING
 };
 

@@ -1,7 +1,7 @@
 //! Messages: one decision each, and none forgotten before its row can do without it.
 
 use sealpost::mail::envelope::Envelope;
-use sealpost::pipeline::consume::Decision;
+use sealpost::pipeline::consume::AckOrRetry;
 
 use super::{Oracle, Role, Who};
 use crate::report::Invariant;
@@ -12,7 +12,7 @@ const DELAY_SECONDS_MAX: u32 = 86_400;
 
 impl Oracle {
     /// A batch came back with so many decisions.
-    pub fn decisions(&self, messages: usize, decisions: &[Decision]) {
+    pub fn decisions(&self, messages: usize, decisions: &[AckOrRetry]) {
         let mut state = self.inner.borrow_mut();
         state.report.checked(Invariant::I11);
         if messages != decisions.len() {
@@ -20,7 +20,7 @@ impl Oracle {
             state.broken(Invariant::I11, what);
         }
         for decision in decisions {
-            if let Decision::Retry { delay_seconds } = decision
+            if let AckOrRetry::Retry { delay_seconds } = decision
                 && *delay_seconds > DELAY_SECONDS_MAX
             {
                 state.broken(Invariant::I11, format!("a delay of {delay_seconds} s"));

@@ -5,7 +5,7 @@ use std::pin::Pin;
 
 use libsql::Value;
 use sealpost::config::Config;
-use sealpost::db::relay::publish::Reservation;
+use sealpost::db::publish::Reservation;
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::status::Status;
 use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
@@ -61,7 +61,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
                     publish_count: 0,
                     claim_count: 0,
                     due_at: 0,
-                    admitted: 0,
+                    admitted: false,
                 });
             }
         }

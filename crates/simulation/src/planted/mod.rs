@@ -19,7 +19,7 @@ mod times;
 
 use sealpost::config::Config;
 use sealpost::mail::time::Millis;
-use sealpost::pipeline::consume::Decision;
+use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::pipeline::intake::{Accepted, IntakeError};
 use sealpost::ports::database::{DatabaseError, Rows, Transaction};
 use sealpost::ports::{Broker as _, BrokerError, MailAnswer, QueueMessage};
@@ -67,7 +67,7 @@ pub struct Planted {
     /// What the program reads of the queue's answer.
     pub broker: fn(Result<(), BrokerError>) -> Result<(), BrokerError>,
     /// What the queue is told about a batch.
-    pub decisions: fn(Vec<Decision>) -> Vec<Decision>,
+    pub decisions: fn(Vec<AckOrRetry>) -> Vec<AckOrRetry>,
     /// The queue takes a batch for done when it is delivered.
     pub acknowledges_first: bool,
     /// What the program reads of the database's answer, and how many statements it asked for.

@@ -1,6 +1,6 @@
 //! Bugs where the program meets provider, queue and database: answers that are misread, messages that are forgotten.
 
-use sealpost::pipeline::consume::Decision;
+use sealpost::pipeline::consume::AckOrRetry;
 use sealpost::ports::MailAnswer;
 use sealpost::ports::database::{DatabaseError, Rows};
 
@@ -100,8 +100,8 @@ static BATCH_ACKNOWLEDGED: Planted = Planted {
     name: "a batch is acknowledged when one message was done",
     breaks: Invariant::I11,
     decisions: |decisions| {
-        if decisions.contains(&Decision::Acknowledge) {
-            vec![Decision::Acknowledge; decisions.len()]
+        if decisions.contains(&AckOrRetry::Acknowledge) {
+            vec![AckOrRetry::Acknowledge; decisions.len()]
         } else {
             decisions
         }
@@ -114,7 +114,9 @@ static DECISIONS_MISSING: Planted = Planted {
     name: "no decision after the first retry of a batch",
     breaks: Invariant::I11,
     decisions: |mut decisions| {
-        let retry = decisions.iter().position(|decision| *decision != Decision::Acknowledge);
+        let retry = decisions
+            .iter()
+            .position(|decision| *decision != AckOrRetry::Acknowledge);
         decisions.truncate(retry.map_or(decisions.len(), |at| at + 1));
         decisions
     },

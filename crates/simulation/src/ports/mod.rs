@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use sealpost::config::Config;
 use sealpost::db::hrana::Repeating;
+use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
 use sealpost::ports::{Clock, Field, Level, Log, Random, World, Zones};
 use sealpost_testkit::BundledZones;
@@ -186,7 +187,8 @@ impl Random for SimRandom {
 pub struct SimLog(Rc<Sim>, Who);
 
 impl Log for SimLog {
-    fn note(&self, level: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]) {
+    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+        let code = code.as_str();
         let text = format!("{fields:?}");
         self.0.oracle.public_text("a note", &text);
         let fields: Vec<String> = fields

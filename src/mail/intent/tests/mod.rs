@@ -62,9 +62,14 @@ fn parse(intents: &[Value]) -> Result<Vec<Intent>, Problem> {
 /// The paths below the intent with their codes.
 fn errors(intent: Value) -> Vec<(String, &'static str)> {
     let problem = parse(&[intent]).unwrap_err();
-    assert_eq!((problem.status, problem.code), (422, "intents_invalid"));
+    assert_eq!((problem.code.status(), problem.code.as_str()), (422, "intents_invalid"));
     let errors = problem.errors.into_iter();
-    let below = |error: FieldError| (error.path.strip_prefix("/intents/0").unwrap().to_owned(), error.code);
+    let below = |error: FieldError| {
+        (
+            error.path.strip_prefix("/intents/0").unwrap().to_owned(),
+            error.code.as_str(),
+        )
+    };
     errors.map(below).collect()
 }
 
@@ -76,8 +81,11 @@ fn one_error(intent: Value) -> (String, &'static str) {
 
 fn body_error(body: &[u8]) -> (u16, &'static str, Vec<(String, &'static str)>) {
     let problem = parse_intents(body, &families()).unwrap_err();
-    let errors = problem.errors.into_iter().map(|error| (error.path, error.code));
-    (problem.status, problem.code, errors.collect())
+    let errors = problem
+        .errors
+        .into_iter()
+        .map(|error| (error.path, error.code.as_str()));
+    (problem.code.status(), problem.code.as_str(), errors.collect())
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec
         problem
             .errors
             .into_iter()
-            .map(|error| (error.path, error.code))
+            .map(|error| (error.path, error.code.as_str()))
             .collect()
     };
     IntentRequest::new(intent).into_intent(&families).map_err(told)

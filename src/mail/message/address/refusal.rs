@@ -1,5 +1,6 @@
 //! Why an address was refused, and what its sender can do about it.
 
+use crate::mail::codes::FieldCode;
 use crate::mail::problem::Fault;
 
 /// Why an address was refused. The text is a stable code and holds nothing of the address.
@@ -50,53 +51,64 @@ impl AddressError {
     /// The code and the sentence of the answer.
     pub(crate) const fn fault(self) -> Fault {
         match self {
-            Self::Empty => Fault::new("address_empty", "Send an address."),
+            Self::Empty => Fault::new(FieldCode::AddressEmpty, "Send an address."),
             Self::ControlCharacter => Fault::new(
-                "address_control_character",
+                FieldCode::AddressControlCharacter,
                 "Remove line breaks and control characters.",
             ),
-            Self::InvisibleCharacter => Fault::new("address_invisible_character", "Remove invisible characters."),
+            Self::InvisibleCharacter => {
+                Fault::new(FieldCode::AddressInvisibleCharacter, "Remove invisible characters.")
+            }
             Self::Several => Fault::new(
-                "address_several",
+                FieldCode::AddressSeveral,
                 "Send one address; make one intent for each recipient.",
             ),
-            Self::Space => Fault::new("address_space", "Remove the space inside the address."),
-            Self::AtMissing => Fault::new("address_at_missing", "Send an address with an @."),
-            Self::AtRepeated => Fault::new("address_at_repeated", "Send an address with one @."),
+            Self::Space => Fault::new(FieldCode::AddressSpace, "Remove the space inside the address."),
+            Self::AtMissing => Fault::new(FieldCode::AddressAtMissing, "Send an address with an @."),
+            Self::AtRepeated => Fault::new(FieldCode::AddressAtRepeated, "Send an address with one @."),
             Self::LocalQuoted => Fault::new(
-                "address_local_quoted",
+                FieldCode::AddressLocalQuoted,
                 "Send an address whose part before the @ has no quotes.",
             ),
-            Self::LocalEmpty => Fault::new("address_local_empty", "Send an address with a part before the @."),
+            Self::LocalEmpty => Fault::new(
+                FieldCode::AddressLocalEmpty,
+                "Send an address with a part before the @.",
+            ),
             Self::LocalDots => Fault::new(
-                "address_local_dots",
+                FieldCode::AddressLocalDots,
                 "Send an address without a dot at either end of the part before the @ and without two in a row.",
             ),
             Self::LocalNotAscii => Fault::new(
-                "address_local_not_ascii",
+                FieldCode::AddressLocalNotAscii,
                 "Send an address with ASCII characters before the @; the provider takes no others.",
             ),
             Self::LocalCharacter => Fault::new(
-                "address_local_character",
+                FieldCode::AddressLocalCharacter,
                 "Remove the character before the @ that no address may have.",
             ),
             Self::LocalTooLong => Fault::new(
-                "address_local_too_long",
+                FieldCode::AddressLocalTooLong,
                 "Send an address with at most 64 bytes before the @.",
             ),
-            Self::DomainWithoutDot => Fault::new("address_domain_without_dot", "Send an address with a full domain."),
-            Self::DomainInvalid => Fault::new("address_domain_invalid", "Send an address with a valid domain name."),
-            Self::TooLong => Fault::new("address_too_long", "Send an address of at most 254 bytes."),
+            Self::DomainWithoutDot => Fault::new(
+                FieldCode::AddressDomainWithoutDot,
+                "Send an address with a full domain.",
+            ),
+            Self::DomainInvalid => Fault::new(
+                FieldCode::AddressDomainInvalid,
+                "Send an address with a valid domain name.",
+            ),
+            Self::TooLong => Fault::new(FieldCode::AddressTooLong, "Send an address of at most 254 bytes."),
             Self::NameTooLong => Fault::new(
-                "address_name_too_long",
+                FieldCode::AddressNameTooLong,
                 "Send a name of at most 256 characters, or 160 where each takes three bytes.",
             ),
             Self::NameNeedsQuotes => Fault::new(
-                "address_name_needs_quotes",
+                FieldCode::AddressNameNeedsQuotes,
                 "Put the name in double quotes, or send an object with email and name.",
             ),
             Self::Malformed => Fault::new(
-                "address_malformed",
+                FieldCode::AddressMalformed,
                 "Send an address, a name with the address in angle brackets, or an object with email and name.",
             ),
         }

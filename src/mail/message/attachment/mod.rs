@@ -10,6 +10,7 @@ use self::file_types::is_refused;
 use super::address::breaks_a_header;
 use super::fields::{self, Fields};
 use super::invisible::{has_needless, is_hidden, is_right_to_left};
+use crate::mail::codes::FieldCode;
 use crate::mail::json;
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::proof::canonical::canonical;
@@ -28,34 +29,34 @@ pub const FILE_NAME_CHARS_MAX: usize = 200;
 pub const CONTENT_TYPE_BYTES_MAX: usize = 200;
 
 const LIST_EXPECTED: Fault = Fault::new(
-    "attachments_expected",
+    FieldCode::AttachmentsExpected,
     "Send a list of 1 to 5 attachments, or leave it out.",
 );
 const UNEXPECTED: Fault = Fault::new(
-    "attachments_unexpected",
+    FieldCode::AttachmentsUnexpected,
     "Remove the attachments; this family has none.",
 );
 const TOO_LARGE: Fault = Fault::new(
-    "attachments_too_large",
+    FieldCode::AttachmentsTooLarge,
     "Send files of at most 2 MiB together, or a link to them.",
 );
 const NAME_INVALID: Fault = Fault::new(
-    "file_name_invalid",
+    FieldCode::FileNameInvalid,
     "Send a name of 1 to 200 characters without slashes, control characters and invisible ones that its script does not need, and no dot or space at its end.",
 );
 const TYPE_REFUSED: Fault = Fault::new(
-    "file_type_refused",
+    FieldCode::FileTypeRefused,
     "Send another kind of file, or a link to it: the provider refuses files whose names end like this.",
 );
 const CONTENT_TYPE_INVALID: Fault = Fault::new(
-    "content_type_invalid",
+    FieldCode::ContentTypeInvalid,
     "Send a content type such as application/pdf, or leave it out.",
 );
 const BASE64_INVALID: Fault = Fault::new(
-    "base64_invalid",
+    FieldCode::Base64Invalid,
     "Send the file in base64 with the standard alphabet and padding, without line breaks.",
 );
-const EMPTY: Fault = Fault::new("attachment_empty", "Send a file with at least one byte.");
+const EMPTY: Fault = Fault::new(FieldCode::AttachmentEmpty, "Send a file with at least one byte.");
 
 /// One file of a mail. Its `Debug` shows nothing of it.
 #[derive(Clone, PartialEq, Eq)]

@@ -2,6 +2,7 @@ use proptest::prelude::*;
 use serde_json::json;
 
 use super::*;
+use crate::mail::codes::RefusalCode;
 use crate::mail::problem::Pointer;
 
 fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static str)>> {
@@ -9,12 +10,12 @@ fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static
     let mut problems = Problems::default();
     let fields = Fields::open(&intent, &Pointer::default(), |_| true, &mut problems).unwrap();
     let attachments = check(&fields, Some(true), &mut problems);
-    match problems.into_result(422, "intents_invalid") {
+    match problems.into_result(RefusalCode::IntentsInvalid) {
         Ok(()) => Ok(attachments),
         Err(problem) => Err(problem
             .errors
             .into_iter()
-            .map(|error| (error.path, error.code))
+            .map(|error| (error.path, error.code.as_str()))
             .collect()),
     }
 }

@@ -55,7 +55,7 @@ fn intent() -> Intent {
         attachments: Vec::new(),
         to,
         send_id: None,
-        misfit: None,
+        invalid_data: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
         not_after: None,
         window: Window::default(),

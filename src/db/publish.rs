@@ -21,7 +21,7 @@ pub struct Reservation {
     /// Not to be delivered before (Unix ms); 0 where it is due.
     pub due_at: i64,
     /// 1 for a bulk mail that the pace admits now. Nothing of it is written before the queue has it.
-    pub admitted: u8,
+    pub admitted: bool,
 }
 
 /// "The queue took these." pending, retry -> enqueued, for mails that nobody has moved since they were read.
@@ -90,7 +90,7 @@ pub struct Waiting {
     pub id: String,
     pub family: String,
     pub domain_hash: Option<String>,
-    pub goes_alone: u8,
+    pub goes_alone: bool,
     pub publish_count: i64,
     pub claim_count: i64,
     pub due_at: i64,
@@ -113,8 +113,8 @@ pub struct Admitted {
     pub family: String,
     /// The domain of their recipients.
     pub domain_hash: Option<String>,
-    /// 1 where each goes out by itself.
-    pub goes_alone: u8,
+    /// True where each goes out by itself.
+    pub goes_alone: bool,
     /// How many.
     pub mails: i64,
 }
@@ -227,7 +227,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         publish_count: mail.publish_count,
         claim_count: mail.claim_count,
         due_at: mail.due_at,
-        admitted: 0,
+        admitted: false,
     });
     Ok(Page {
         reserved: reserved.collect(),

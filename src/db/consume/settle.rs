@@ -71,7 +71,7 @@ pub async fn settle(
     pause: Option<&NewPause>,
 ) -> Result<Settled, DatabaseError> {
     struct Begun {
-        begun: u8,
+        begun: bool,
     }
     row!(Begun { begun });
     struct Woken {
@@ -83,7 +83,7 @@ pub async fn settle(
     if let Some(pause) = pause {
         statements.extend([
             query!(
-                "deliver/pause",
+                "consume/pause",
                 scopes = json(&pause.scopes),
                 reason = pause.reason,
                 now = now,
@@ -92,7 +92,7 @@ pub async fn settle(
                 passing = passing(),
                 token = token
             ),
-            query!("deliver/pause_begun", scopes = json(&pause.scopes), now = now),
+            query!("consume/pause_begun", scopes = json(&pause.scopes), now = now),
         ]);
     }
     let alarm_at = pause.filter(|pause| !passes(pause.reason)).map(|_| statements.len());
@@ -106,7 +106,7 @@ pub async fn settle(
         .collect();
     if !undecided.is_empty() {
         statements.push(query!(
-            "deliver/repeat_probe",
+            "consume/repeat_probe",
             changes = json(&undecided),
             passing = passing(),
             step_ms = PROBE_STEP_MS,
@@ -123,7 +123,7 @@ pub async fn settle(
         None => None,
         Some(NewPause { reason, .. }) => {
             let begun = rows_at::<Begun>(&results, begun_at)?;
-            Some(if begun.iter().any(|row| row.begun == 1) {
+            Some(if begun.iter().any(|row| row.begun) {
                 PauseNow::New { reason }
             } else {
                 PauseNow::Known { reason }

@@ -8,8 +8,9 @@ use core::cell::{Cell, RefCell};
 use serde_json::Value;
 
 use super::catalogue::{DRY_RUN, ORDER_ID};
-use crate::db::operate::orders::only_once;
+use crate::db::operate::once::only_once;
 use crate::http::message::{Request, Response, is_json};
+use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::json;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Transaction};
@@ -22,14 +23,14 @@ const ORDER_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
 const ID_AT: usize = 1;
 
 /// The world in which operators' orders are carried out.
-pub(crate) struct Ordered<'a, W: World> {
+pub(crate) struct OperationWorld<'a, W: World> {
     world: &'a W,
-    database: Kept<'a, W::Database>,
-    log: Noted<'a, W::Log>,
+    database: OperationDatabase<'a, W::Database>,
+    log: OperationLog<'a, W::Log>,
 }
 
 /// A database that takes back what it wrote, where this is a dry run, and does what has an id once.
-pub(crate) struct Kept<'a, D> {
+pub(crate) struct OperationDatabase<'a, D> {
     database: &'a D,
     dry: bool,
     now: Millis,
@@ -39,26 +40,26 @@ pub(crate) struct Kept<'a, D> {
 }
 
 /// Notes tell what happened: a dry run leaves none.
-pub(crate) struct Noted<'a, L> {
+pub(crate) struct OperationLog<'a, L> {
     log: &'a L,
     dry: bool,
 }
 
-impl<'a, W: World> Ordered<'a, W> {
+impl<'a, W: World> OperationWorld<'a, W> {
     /// `is_one_write`: the order is one transaction, which its id can keep from running twice. One of several is made to be
     /// given again until it is done.
     pub(crate) fn new(world: &'a W, options: &Options, is_one_write: bool) -> Self {
         let dry = options.dry;
         Self {
             world,
-            database: Kept {
+            database: OperationDatabase {
                 database: world.database(),
                 dry,
                 now: world.clock().now(),
                 id: RefCell::new(options.id.clone().filter(|_| is_one_write)),
                 was_known: Cell::new(false),
             },
-            log: Noted { log: world.log(), dry },
+            log: OperationLog { log: world.log(), dry },
         }
     }
 
@@ -68,10 +69,10 @@ impl<'a, W: World> Ordered<'a, W> {
     }
 }
 
-impl<D: Database> Database for Kept<'_, D> {
+impl<D: Database> Database for OperationDatabase<'_, D> {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
         if self.dry {
-            return self.database.run(transaction.rehearsed()).await;
+            return self.database.run(transaction.as_dry_run()).await;
         }
         let id = if transaction.mode == Mode::Write {
             self.id.take()
@@ -111,20 +112,20 @@ impl<D: Database> Database for Kept<'_, D> {
     }
 }
 
-impl<L: Log> Log for Noted<'_, L> {
-    fn note(&self, level: Level, code: &'static str, fields: &[(&'static str, Field<'_>)]) {
+impl<L: Log> Log for OperationLog<'_, L> {
+    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         if !self.dry {
             self.log.note(level, code, fields);
         }
     }
 }
 
-impl<'a, W: World> World for Ordered<'a, W> {
-    type Database = Kept<'a, W::Database>;
+impl<'a, W: World> World for OperationWorld<'a, W> {
+    type Database = OperationDatabase<'a, W::Database>;
     type Mailer = W::Mailer;
     type Clock = W::Clock;
     type Random = W::Random;
-    type Log = Noted<'a, W::Log>;
+    type Log = OperationLog<'a, W::Log>;
     type Zones = W::Zones;
     type Gate = W::Gate;
 
@@ -149,7 +150,7 @@ impl<'a, W: World> World for Ordered<'a, W> {
     fn gate(&self) -> &Self::Gate {
         self.world.gate()
     }
-    fn rehearses(&self) -> bool {
+    fn is_dry_run(&self) -> bool {
         self.database.dry
     }
 }
@@ -189,7 +190,7 @@ pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
     };
     let id = match id {
         None | Some(Value::Null) => None,
-        Some(Value::String(id)) if is_order_id(&id) => Some(id),
+        Some(Value::String(id)) if is_operation_id(&id) => Some(id),
         Some(_) => return Err(invalid()),
     };
     Ok(Options {
@@ -200,21 +201,20 @@ pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
 }
 
 /// Whether a text may name an order.
-pub(crate) fn is_order_id(text: &str) -> bool {
+pub(crate) fn is_operation_id(text: &str) -> bool {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
     ORDER_ID_CHARS.contains(&text.len()) && text.bytes().all(legal)
 }
 
 fn invalid() -> Response {
     Response::problem(
-        422,
-        "order_invalid",
+        RefusalCode::OrderInvalid,
         "Send the members that this endpoint names, each with its type, and no others.",
     )
 }
 
 /// The answer to an order that was only tried: it says so, and nothing follows from it.
-pub(crate) fn tried(mut answer: Response) -> Response {
+pub(crate) fn dry_run_answer(mut answer: Response) -> Response {
     answer.to_publish.clear();
     answer.sweeps = false;
     if let (200..=299, Value::Object(members)) = (answer.status, &mut answer.body) {

@@ -40,8 +40,8 @@ pub struct NewIntent {
     pub domain_hash: String,
     /// The family's, 0 to 9; 0 goes first.
     pub priority: u8,
-    /// 1 where the relay admits it to the queue.
-    pub bulk: u8,
+    /// True where the relay admits it to the queue.
+    pub bulk: bool,
     /// Goes to the provider.
     pub idempotency_key: String,
     /// `pending`, `shadowed` for a family in shadow mode, or `expired` where its window lets it go out never.
@@ -50,7 +50,7 @@ pub struct NewIntent {
     pub cause: &'static str,
     /// Its first reservation: when the relay may look (Unix ms). Absent for a row that is settled.
     pub relay_at: Option<i64>,
-    /// 1 where the intake itself publishes it.
+    /// True where the intake itself publishes it.
     pub publish_count: u8,
     /// Not before (Unix ms).
     pub not_before: Option<i64>,
@@ -75,9 +75,9 @@ pub struct NewIntent {
     /// How often the request says the very same once more.
     pub copies: u32,
     /// 1: the request states the fact before. It is answered, and never recorded.
-    pub again: u8,
+    pub again: bool,
     /// 1: it gives that fact another meaning there.
-    pub contradicts: u8,
+    pub contradicts: bool,
 }
 
 /// One secret's view of an intent.
@@ -103,9 +103,9 @@ pub struct RecordedIntent {
     /// Its state now.
     pub status: Status,
     /// 1: its key is known; 0: only the name of its send is, and the fact itself has no row.
-    pub by_key: u8,
+    pub by_key: bool,
     /// 1: its key is known with another meaning. Seen in replays alone; an intake writes nothing then.
-    pub changed: u8,
+    pub changed: bool,
     /// Whose codes and links its letter has: `stored` for the request's own, `reused` for those of an earlier one.
     pub secret: Option<String>,
 }
@@ -193,7 +193,7 @@ pub(in crate::db) async fn record_with(
         body: &'a str,
     }
     let list = identities(intents);
-    let recorded = || intents.iter().filter(|intent| intent.again == 0);
+    let recorded = || intents.iter().filter(|intent| !intent.again);
     let letters = lists(
         recorded()
             .filter(|intent| !intent.letter.is_empty())
@@ -215,7 +215,7 @@ pub(in crate::db) async fn record_with(
     let (replay, business, repeat) = match beside {
         Beside::Revisions(keys) => {
             replaced = revisions::statements(keys, now);
-            statements.push(query!("accept/refuse_other_meaning", intents = &list));
+            statements.push(query!("intake/refuse_other_meaning", intents = &list));
             (None, None, Repeat::Safe)
         }
         Beside::Replay(replay) => (Some(replay), None, Repeat::Safe),
@@ -228,22 +228,22 @@ pub(in crate::db) async fn record_with(
     let batch = replay.map_or(Value::Null, |replay| Value::Text(replay.batch.to_owned()));
     statements.extend([
         query!(
-            "accept/record_mails",
+            "intake/record_mails",
             intents = json(&intents),
             now = now,
             replay = &batch
         ),
-        query!("accept/record_keys", intents = &list),
+        query!("intake/record_keys", intents = &list),
     ]);
     statements.extend(
         letters
             .into_iter()
-            .map(|letters| query!("accept/record_letters", letters = letters)),
+            .map(|letters| query!("intake/record_letters", letters = letters)),
     );
     statements.extend(
         lists(attached)
             .into_iter()
-            .map(|attached| query!("accept/record_attachments", attachments = attached)),
+            .map(|attached| query!("intake/record_attachments", attachments = attached)),
     );
     // Before the secrets: a correction need not repeat the link of a mail that never goes out.
     statements.extend(replaced);
@@ -254,7 +254,7 @@ pub(in crate::db) async fn record_with(
     let business_at = statements.len();
     statements.extend(business.into_iter().flatten());
     let read_back_at = statements.len();
-    statements.push(query!("accept/recorded", intents = list, replay = batch));
+    statements.push(query!("intake/recorded", intents = list, replay = batch));
     let transaction = Transaction {
         mode: Mode::Write,
         repeat,

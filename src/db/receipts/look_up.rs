@@ -3,9 +3,9 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::receipts::joined_by;
+use super::events::joined_by;
 use crate::db::guard::{guarded, schema_guard};
-use crate::db::operate::operator_log::{Order, line};
+use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;
@@ -30,7 +30,7 @@ pub async fn due(
     row!(Due { id });
     let results = database
         .run(Transaction::read(vec![query!(
-            "outcome/look_up_due",
+            "receipts/look_up_due",
             now = now,
             rows_max = limit,
             look_ups_max = look_ups_max,
@@ -131,7 +131,7 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
     let statements = vec![
         schema_guard(),
         query!(
-            "outcome/look_up_cases",
+            "receipts/look_up_cases",
             ids = &ids,
             due_only = &due_only,
             now = &now,
@@ -139,9 +139,9 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
             call_ms = request.call_ms,
             cursor_rows_max = CURSOR_ROWS_MAX
         ),
-        query!("outcome/first_slot", ids = &ids, now = &now),
+        query!("receipts/first_slot", ids = &ids, now = &now),
         query!(
-            "outcome/take_look_up_slots",
+            "receipts/take_look_up_slots",
             ids = &ids,
             due_only = &due_only,
             now = &now,
@@ -150,7 +150,7 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
             latest_ms = request.pace_wait_ms_max
         ),
         query!(
-            "outcome/put_off_look_up",
+            "receipts/put_off_look_up",
             ids = ids,
             due_only = due_only,
             now = now,
@@ -220,25 +220,25 @@ pub async fn finish(
     now: Millis,
     findings: &[Finding],
     unused: &Unused<'_>,
-    order: Option<(&Order<'_>, &'static str)>,
+    order: Option<(&Attribution<'_>, &'static str)>,
 ) -> Result<Vec<LookedUp>, DatabaseError> {
     let list = Value::Text(serde_json::json!(findings).to_string());
     let mut statements = vec![
         schema_guard(),
-        query!("outcome/found", findings = &list, now = now),
-        query!("outcome/look_again", findings = &list),
+        query!("receipts/found", findings = &list, now = now),
+        query!("receipts/look_again", findings = &list),
         query!(
-            "outcome/give_slots_back",
+            "receipts/give_slots_back",
             provider = unused.provider,
             taken_until = unused.taken_until,
             used_until = unused.used_until
         ),
-        query!("outcome/looked_up", findings = &list),
+        query!("receipts/looked_up", findings = &list),
     ];
     statements.extend(joined_by(&list, now));
     if let (Some((order, result)), Some(finding)) = (order, findings.first()) {
         // Written at the moment of the change: that is how the line finds the state before it.
-        let order = Order { now, ..*order };
+        let order = Attribution { now, ..*order };
         statements.push(line(&order, "unknown_look_up", &finding.id, result));
     }
     let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;

@@ -29,12 +29,12 @@ pub async fn return_to_retry(
         .run(Transaction::repeatable_write(vec![
             schema_guard(),
             query!(
-                "deliver/return_to_retry",
+                "consume/return_to_retry",
                 ids = &ids,
                 now = now,
                 next_attempt_at = next_attempt_at
             ),
-            query!("deliver/known_ids", ids = ids),
+            query!("consume/known_ids", ids = ids),
         ]))
         .await
         .map_err(guarded)?;

@@ -43,8 +43,8 @@ pub struct Change {
     /// For `retry`: when the relay looks (Unix ms); later than the above where the queue still holds a message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
-    /// 1 where this counts against the family's limit.
-    pub burns: u8,
+    /// True where this counts against the family's limit.
+    pub burns: bool,
     /// The version of the template that could not be rendered; a later one is tried again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub template_version: Option<&'static str>,
@@ -80,27 +80,27 @@ pub(in crate::db) fn statements(token: &str, now: Millis, changes: &[Change]) ->
         return (Vec::new(), None);
     };
     let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
-    let mut statements = vec![query!("deliver/close_attempts", changes = &all, now = now)];
+    let mut statements = vec![query!("consume/close_attempts", changes = &all, now = now)];
     if let Some(accepted) = &accepted {
         statements.extend([
-            query!("deliver/accept", changes = accepted, now = now),
-            query!("deliver/accept_conflict", changes = accepted, now = now),
-            query!("deliver/second_mail", changes = accepted, now = now),
+            query!("consume/accept", changes = accepted, now = now),
+            query!("consume/accept_conflict", changes = accepted, now = now),
+            query!("consume/second_mail", changes = accepted, now = now),
         ]);
     }
     if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
-        statements.push(query!("deliver/change", changes = others, token = token, now = now));
+        statements.push(query!("consume/change", changes = others, token = token, now = now));
     }
     if let Some(given_up) = those(|change| change.gives_up.is_some()) {
-        statements.push(query!("deliver/give_up", changes = given_up, now = now));
+        statements.push(query!("consume/give_up", changes = given_up, now = now));
     }
     let standing_at = statements.len();
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
     statements.push(standing::of(&ids, token, now));
     if let Some(accepted) = &accepted {
-        statements.extend(crate::db::outcome::receipts::joined_by(accepted, now));
+        statements.extend(crate::db::receipts::events::joined_by(accepted, now));
     }
-    statements.push(query!("deliver/lift_pauses", changes = all, token = token));
+    statements.push(query!("consume/lift_pauses", changes = all, token = token));
     (statements, Some(standing_at))
 }
 
@@ -113,7 +113,7 @@ pub(in crate::db) fn read(results: &[Rows], standing_at: Option<usize>) -> Resul
 /// mails. `ids`: mails whose answers a later settle still has to judge.
 pub(in crate::db) fn pauses_after(ids: &[&str], token: &str, now: Millis) -> [Statement; 2] {
     [
-        query!("deliver/return_pauses", ids = json(&ids), token = token, now = now),
+        query!("consume/return_pauses", ids = json(&ids), token = token, now = now),
         crate::db::operate::pauses::woken(libsql::Value::Null, libsql::Value::Integer(now.get())),
     ]
 }

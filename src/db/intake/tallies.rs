@@ -15,6 +15,6 @@ use crate::ports::database::Statement;
 pub(in crate::db) fn count(list: &Value, now: Millis, replay: Option<&Replay<'_>>) -> Option<Statement> {
     match replay.map(|replay| replay.mode) {
         Some(ReplayMode::Backfill) => None,
-        Some(ReplayMode::Send) | None => Some(query!("accept/count_duplicates", intents = &list, now = now)),
+        Some(ReplayMode::Send) | None => Some(query!("intake/count_duplicates", intents = &list, now = now)),
     }
 }

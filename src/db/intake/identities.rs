@@ -4,7 +4,7 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::intake::{NewIntent, NewKey};
+use super::record::{NewIntent, NewKey};
 use crate::db::query::json;
 use crate::mail::status::Status;
 
@@ -17,7 +17,7 @@ struct Identity<'a> {
     status: Status,
     fingerprint_version: u32,
     copies: u32,
-    contradicts: u8,
+    contradicts: bool,
     #[serde(flatten)]
     send: Option<Named<'a>>,
     #[serde(flatten)]

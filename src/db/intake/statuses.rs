@@ -43,7 +43,7 @@ row!(KnownStatus {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn standings(database: &impl Database, ids: &[&str]) -> Result<Vec<KnownStatus>, DatabaseError> {
-    let statement = query!("accept/statuses", ids = json(&ids));
+    let statement = query!("intake/statuses", ids = json(&ids));
     let results = database
         .run(Transaction::read(vec![statement]))
         .await

@@ -2,7 +2,7 @@
 
 use super::reconciliations::DAY_MS;
 use crate::db::guard::guarded;
-use crate::db::operate::mails::Mail;
+use crate::db::operate::mails::ListedMail;
 use crate::db::row::{row, rows_at};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Transaction};
@@ -34,9 +34,9 @@ pub struct Differences {
     /// Numbers without a row.
     pub missing: Vec<Gap>,
     /// Mails that were owed by the end of that day, and still are or may be.
-    pub owed: Vec<Mail>,
+    pub owed: Vec<ListedMail>,
     /// Mails that the provider took on that day, and of which it has said nothing.
-    pub silent: Vec<Mail>,
+    pub silent: Vec<ListedMail>,
     /// What it said on that day of mails that nobody here knows.
     pub strays: Vec<Stray>,
 }
@@ -56,11 +56,11 @@ pub async fn differences(
     let end = day.get().saturating_add(DAY_MS);
     let results = database
         .run(Transaction::read(vec![
-            query!("outcome/is_reckoned", day = day),
-            query!("outcome/missing", day = day, rows_max = rows_max),
-            query!("outcome/owed_by", end = end, rows_max = rows_max),
-            query!("outcome/silent", day = day, end = end, rows_max = rows_max),
-            query!("outcome/strays", day = day, end = end, rows_max = rows_max),
+            query!("receipts/is_reckoned", day = day),
+            query!("receipts/missing", day = day, rows_max = rows_max),
+            query!("receipts/owed_by", end = end, rows_max = rows_max),
+            query!("receipts/silent", day = day, end = end, rows_max = rows_max),
+            query!("receipts/strays", day = day, end = end, rows_max = rows_max),
         ]))
         .await
         .map_err(guarded)?;

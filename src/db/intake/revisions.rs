@@ -49,9 +49,9 @@ pub(super) fn statements(keys: &[RevisionKey], now: Millis) -> Vec<Statement> {
     }
     let keys = json(&keys);
     vec![
-        query!("accept/cancel_replaced", keys = &keys, now = now),
-        query!("accept/call_off_replaced", keys = &keys, now = now),
+        query!("intake/cancel_replaced", keys = &keys, now = now),
+        query!("intake/call_off_replaced", keys = &keys, now = now),
         // Last: until here the fact key finds the revision that was the highest before.
-        query!("accept/keep_highest", keys = &keys),
+        query!("intake/keep_highest", keys = &keys),
     ]
 }

@@ -5,9 +5,9 @@
 
 use libsql::Value;
 
-use super::receipts::joined_by;
+use super::events::joined_by;
 use crate::db::guard::{guarded, schema_guard};
-use crate::db::operate::operator_log::{Order, line};
+use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -54,7 +54,7 @@ row!(UnknownRow {
 pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Result<Vec<UnknownRow>, DatabaseError> {
     let results = database
         .run(Transaction::read(vec![query!(
-            "outcome/unknown",
+            "receipts/unknown",
             after = after,
             rows_max = rows_max
         )]))
@@ -103,14 +103,14 @@ pub async fn judge_sent(
     id: &str,
     message_id: &str,
     account: &Account<'_>,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Judged, DatabaseError> {
     let row = Value::Text(id.to_owned());
     let mut statements = vec![
         schema_guard(),
         still_unknown(id),
         query!(
-            "outcome/verdict_sent",
+            "receipts/verdict_sent",
             id = row,
             message_id = message_id,
             now = order.now,
@@ -134,14 +134,18 @@ pub async fn judge_sent(
 ///
 /// # Errors
 /// As for [`judge_sent`].
-pub async fn judge_not_sent(database: &impl Database, id: &str, order: &Order<'_>) -> Result<Judged, DatabaseError> {
+pub async fn judge_not_sent(
+    database: &impl Database,
+    id: &str,
+    order: &Attribution<'_>,
+) -> Result<Judged, DatabaseError> {
     let (row, now) = (Value::Text(id.to_owned()), Value::Integer(order.now.get()));
     let statements = vec![
         schema_guard(),
         still_unknown(id),
-        query!("outcome/no_proof", id = &row),
-        query!("outcome/rule_out", id = &row, now = &now),
-        query!("outcome/verdict_not_sent", id = row, now = now),
+        query!("receipts/no_proof", id = &row),
+        query!("receipts/rule_out", id = &row, now = &now),
+        query!("receipts/verdict_not_sent", id = row, now = now),
         line(order, "unknown_resolve", id, "not_sent"),
     ];
     judged(database.run(Transaction::write(statements)).await, Judged::ProofExists).map(|(judged, _)| judged)
@@ -178,26 +182,26 @@ pub async fn judge_send_again(
     id: &str,
     new_id: &str,
     relay_at: Millis,
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<(Judged, Option<Resend>), DatabaseError> {
     let (row, new) = (Value::Text(id.to_owned()), Value::Text(new_id.to_owned()));
     let now = Value::Integer(order.now.get());
     let mut statements = vec![
         schema_guard(),
         still_unknown(id),
-        query!("outcome/letter_there", id = &row),
-        query!("outcome/not_called_off", id = &row),
+        query!("receipts/letter_there", id = &row),
+        query!("receipts/not_called_off", id = &row),
         query!(
-            "outcome/send_again",
+            "receipts/send_again",
             id = &row,
             new_id = &new,
             now = &now,
             relay_at = relay_at
         ),
-        query!("outcome/copy_letter", id = &row, new_id = &new),
-        query!("accept/copy_facts", id = &row, new_id = &new),
-        query!("outcome/copy_attachments", id = &row, new_id = new),
-        query!("outcome/resolve", id = &row, now = now),
+        query!("receipts/copy_letter", id = &row, new_id = &new),
+        query!("intake/copy_facts", id = &row, new_id = &new),
+        query!("receipts/copy_attachments", id = &row, new_id = new),
+        query!("receipts/resolve", id = &row, now = now),
         line(order, "unknown_resolve", id, "send_again"),
     ];
     let resend_at = statements.len();
@@ -261,7 +265,7 @@ row!(Verdict {
 /// [`DatabaseError`].
 pub async fn standing(database: &impl Database, id: &str) -> Result<Option<(Verdict, Option<Resend>)>, DatabaseError> {
     let row = Value::Text(id.to_owned());
-    let statements = vec![query!("outcome/verdict_standing", id = &row), resend_of(row)];
+    let statements = vec![query!("receipts/verdict_standing", id = &row), resend_of(row)];
     let results = database.run(Transaction::read(statements)).await.map_err(guarded)?;
     let resend = rows_at(&results, 1)?.into_iter().next();
     Ok(rows_at(&results, 0)?
@@ -272,9 +276,9 @@ pub async fn standing(database: &impl Database, id: &str) -> Result<Option<(Verd
 
 /// Aborts the transaction unless the row still asks.
 fn still_unknown(id: &str) -> Statement {
-    query!("outcome/still_unknown", id = id)
+    query!("receipts/still_unknown", id = id)
 }
 
 fn resend_of(row: Value) -> Statement {
-    query!("outcome/resend_of", id = row)
+    query!("receipts/resend_of", id = row)
 }

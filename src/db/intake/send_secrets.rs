@@ -3,7 +3,7 @@
 
 use libsql::Value;
 
-use super::intake::NewIntent;
+use super::record::NewIntent;
 use crate::ports::database::Statement;
 
 /// What an intake's transaction has to do after its letters: none where no mail of it can have a secret.
@@ -13,8 +13,8 @@ pub(in crate::db) fn statements(intents: &[NewIntent], list: &Value) -> Vec<Stat
     if intents.iter().all(|intent| intent.facts.is_empty()) {
         return Vec::new();
     }
-    let keep = query!("accept/keep_facts", intents = &list);
+    let keep = query!("intake/keep_facts", intents = &list);
     // Twice: the second run sees the rows of the first, so that a revision without a secret of its own is kept as well
     // where the same request brings the first one with it.
-    vec![keep.clone(), keep, query!("accept/reuse_secrets", intents = &list)]
+    vec![keep.clone(), keep, query!("intake/reuse_secrets", intents = &list)]
 }

@@ -89,7 +89,7 @@ pub async fn candidates(
     message_id: &str,
 ) -> Result<Vec<Candidate>, DatabaseError> {
     let statement = query!(
-        "outcome/whose",
+        "receipts/whose",
         provider = provider,
         recipient_hash = recipient_hash,
         message_id = message_id,
@@ -109,14 +109,14 @@ pub struct Heard {
     pub outbox_id: Option<String>,
     /// The row's state now.
     pub status: Option<Status>,
-    /// 1 where this event proved that the mail was accepted, and nobody had known.
-    pub proved: u8,
-    /// 1 where it proved a second mail for the row.
-    pub second_mail: u8,
-    /// 1 where its message id belongs to another row.
-    pub conflict: u8,
-    /// 1 where it was known already.
-    pub known: u8,
+    /// True where this event proved that the mail was accepted, and nobody had known.
+    pub proved: bool,
+    /// True where it proved a second mail for the row.
+    pub second_mail: bool,
+    /// True where its message id belongs to another row.
+    pub conflict: bool,
+    /// True where it was known already.
+    pub known: bool,
 }
 
 row!(Heard {
@@ -143,7 +143,7 @@ pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Milli
     let mut statements = vec![
         schema_guard(),
         query!(
-            "outcome/record_event",
+            "receipts/record_event",
             event_id = receipt.event_id,
             news = receipt.news.as_str(),
             detail = receipt.bounce.map(BounceKind::as_str),
@@ -159,7 +159,7 @@ pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Milli
     ];
     statements.extend(effects(now));
     let heard_at = statements.len();
-    statements.push(query!("outcome/heard", event_id = receipt.event_id, now = now));
+    statements.push(query!("receipts/heard", event_id = receipt.event_id, now = now));
     let results = database
         .run(Transaction::repeatable_write(statements))
         .await
@@ -172,7 +172,7 @@ pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Milli
 
 /// The statements by which receipts that came before their mail's id find their row, once a settle has written the id.
 pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
-    let mut statements = vec![query!("outcome/join_settled", changes = &settlements)];
+    let mut statements = vec![query!("receipts/join_settled", changes = &settlements)];
     statements.extend(consequences(&Value::Integer(now.get())));
     statements
 }
@@ -180,7 +180,7 @@ pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statemen
 /// The statements by which the relay joins receipts to rows that got their message id in another way.
 pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
-        "outcome/join_late",
+        "receipts/join_late",
         since = now.get().saturating_sub(WAITED_MS_MAX),
         rows_max = WAITING_ROWS_MAX
     )];
@@ -191,11 +191,11 @@ pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
 fn effects(now: Millis) -> Vec<Statement> {
     let now = Value::Integer(now.get());
     let mut statements = vec![
-        query!("outcome/disprove", now = &now),
-        query!("outcome/prove", now = &now),
-        query!("outcome/prove_conflict", now = &now),
-        query!("outcome/second_mail_heard", now = &now),
-        query!("outcome/join_proved"),
+        query!("receipts/disprove", now = &now),
+        query!("receipts/prove", now = &now),
+        query!("receipts/prove_conflict", now = &now),
+        query!("receipts/second_mail_heard", now = &now),
+        query!("receipts/join_proved"),
     ];
     statements.extend(consequences(&now));
     statements
@@ -204,9 +204,9 @@ fn effects(now: Millis) -> Vec<Statement> {
 /// What follows for a mail that is known to be sent, and the mark that it followed.
 fn consequences(now: &Value) -> [Statement; 3] {
     [
-        query!("outcome/delivery", now = &now, ranks = ranks()),
-        query!("outcome/suppress_heard", now = &now),
-        query!("outcome/processed", now = &now),
+        query!("receipts/delivery", now = &now, ranks = ranks()),
+        query!("receipts/suppress_heard", now = &now),
+        query!("receipts/processed", now = &now),
     ]
 }
 

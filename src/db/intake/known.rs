@@ -1,12 +1,12 @@
 //! Which intents of a request are recorded already: asked where the request as a whole was refused.
 
-use super::intake::NewIntent;
+use super::record::NewIntent;
 use crate::db::query::json;
 use crate::db::row::{row, rows_at};
 use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
 
 /// "Which of these have a known key with another meaning?" Asked only after
-/// [`MeaningConflict`](super::intake::Recorded::MeaningConflict).
+/// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -14,7 +14,7 @@ pub async fn conflicting_positions(
     database: &impl Database,
     intents: &[NewIntent],
 ) -> Result<Vec<usize>, DatabaseError> {
-    positions(database, query!("accept/other_meanings", intents = json(&intents))).await
+    positions(database, query!("intake/other_meanings", intents = json(&intents))).await
 }
 
 /// "Which of these are recorded already?" Asked only where a template cannot write some of them.
@@ -22,7 +22,7 @@ pub async fn conflicting_positions(
 /// # Errors
 /// [`DatabaseError`].
 pub async fn known_positions(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<usize>, DatabaseError> {
-    positions(database, query!("accept/known", intents = json(&intents))).await
+    positions(database, query!("intake/known", intents = json(&intents))).await
 }
 
 async fn positions(database: &impl Database, question: Statement) -> Result<Vec<usize>, DatabaseError> {

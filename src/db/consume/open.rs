@@ -181,7 +181,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
     let (mut statements, standing_at) = change::statements(token, now, request.changes);
     statements.push(query!(
-        "deliver/freeze",
+        "consume/freeze",
         mails = &mails,
         token = token,
         now = now,
@@ -189,7 +189,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     ));
     for bodies in bodies {
         statements.push(query!(
-            "deliver/freeze_bodies",
+            "consume/freeze_bodies",
             bodies = bodies,
             token = token,
             now = now
@@ -198,7 +198,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     if !request.tries_pauses.is_empty() {
         let scopes = json(&request.tries_pauses);
         statements.push(query!(
-            "deliver/try_pauses",
+            "consume/try_pauses",
             scopes = scopes,
             token = token,
             now = now,
@@ -208,15 +208,15 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let opened_at = statements.len().saturating_add(2);
     statements.extend([
         query!(
-            "deliver/open_attempts",
+            "consume/open_attempts",
             mails = &mails,
             takes = &takes,
             token = token,
             now = now,
             latest = request.latest
         ),
-        query!("deliver/take_slots", takes = takes),
-        query!("deliver/opened", mails = mails, token = token),
+        query!("consume/take_slots", takes = takes),
+        query!("consume/opened", mails = mails, token = token),
         standing::of(&opened, token, now),
     ]);
     statements.extend(change::pauses_after(&all, token, now));

@@ -8,14 +8,14 @@ use serde_json::{Map, Value};
 
 use crate::api::routes::carry_out;
 use crate::config::Config;
-use crate::db::operate::orders;
+use crate::db::operate::once;
 use crate::http::auth::Operator;
 use crate::http::message::Response;
-use crate::mail::proof::confirmation::{GOOD_FOR, Order, confirmation, is_confirmed};
+use crate::mail::proof::confirmation::{ConfirmedRequest, GOOD_FOR, confirmation, is_confirmed};
 use crate::mail::time::Millis;
 use crate::operate::catalogue::{ArgumentError, DRY_RUN, ORDER_ID, Operation};
-use crate::operate::failure::order_known;
-use crate::operate::rehearsal::is_order_id;
+use crate::operate::dry_run::is_operation_id;
+use crate::operate::failure::operation_known;
 use crate::ports::{Clock as _, World};
 
 /// The name under which a proof comes back.
@@ -56,10 +56,10 @@ pub(crate) async fn step<W: World>(
     proof: Option<&str>,
 ) -> Result<Step, ArgumentError> {
     let earnest = operation.call(arguments)?;
-    if let Some(proof) = proof.filter(|proof| is_order_id(proof))
-        && orders::is_over(world.database(), proof).await == Ok(true)
+    if let Some(proof) = proof.filter(|proof| is_operation_id(proof))
+        && once::is_over(world.database(), proof).await == Ok(true)
     {
-        return Ok(Step::Done(order_known()));
+        return Ok(Step::Done(operation_known()));
     }
     let with = |name: &str, value: Value| {
         let mut arguments = arguments.clone();
@@ -81,7 +81,7 @@ pub(crate) async fn step<W: World>(
         earnest.body.as_deref().unwrap_or_default(),
         gist(&tried.body, began, now)
     );
-    let proved = Order {
+    let proved = ConfirmedRequest {
         operator: &operator.name,
         path: &earnest.path,
         body: &body,
@@ -95,7 +95,7 @@ pub(crate) async fn step<W: World>(
             let done = carry_out(world, config, operator, &order).await;
             if done.status < 400 {
                 // An order of one transaction has written it with what it did. Any other one does no harm where this is lost.
-                let _ = orders::end(world.database(), proof, now).await;
+                let _ = once::end(world.database(), proof, now).await;
             }
             Ok(Step::Done(done))
         }

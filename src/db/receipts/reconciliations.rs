@@ -1,7 +1,7 @@
 //! The day's reckoning: what was recorded against what is there, and what was sent against what was heard.
 
 use crate::db::guard::{guarded, schema_guard};
-use crate::db::operate::operator_log::Order;
+use crate::db::operate::operator_log::Attribution;
 use crate::db::row::{row, rows_at};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
@@ -49,7 +49,7 @@ fn last_day(now: Millis) -> [i64; 2] {
 /// The statement that tells whether a day waits to be reckoned. One before the first row has nothing to reckon.
 pub(in crate::db) fn due(now: Millis) -> Statement {
     let [day, end] = last_day(now);
-    query!("outcome/reckoning_due", day = day, end = end)
+    query!("receipts/reckoning_due", day = day, end = end)
 }
 
 /// "Did the last day add up?" Once for each day. It is the one question that looks at every row, by the narrowest index, and
@@ -61,11 +61,11 @@ pub(in crate::db) fn due(now: Millis) -> Statement {
 /// [`DatabaseError`]; the next tick asks again.
 pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
-    let counted = query!("outcome/count_day", day = day, end = end, now = now);
+    let counted = query!("receipts/count_day", day = day, end = end, now = now);
     let results = database.run(Transaction::read(vec![counted])).await.map_err(guarded)?;
     let day: Reconciliation = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
     let kept = query!(
-        "outcome/keep_day",
+        "receipts/keep_day",
         day = day.day,
         at = day.at,
         recorded = day.recorded,
@@ -90,7 +90,7 @@ pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), Databas
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),
-    order: &Order<'_>,
+    order: &Attribution<'_>,
 ) -> Result<Option<i64>, DatabaseError> {
     struct Accepted {
         accepted: i64,
@@ -100,7 +100,7 @@ pub async fn accept(
         .run(Transaction::write(vec![
             schema_guard(),
             query!(
-                "outcome/accept_missing_line",
+                "receipts/accept_missing_line",
                 now = order.now,
                 operator = order.operator,
                 action = "missing_accepted",
@@ -109,7 +109,7 @@ pub async fn accept(
                 note = order.note,
                 day = day
             ),
-            query!("outcome/accept_missing", day = day),
+            query!("receipts/accept_missing", day = day),
         ]))
         .await
         .map_err(guarded)?;
@@ -123,7 +123,7 @@ pub async fn accept(
 /// [`DatabaseError`].
 pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
     let results = database
-        .run(Transaction::read(vec![query!("outcome/days", rows_max = rows_max)]))
+        .run(Transaction::read(vec![query!("receipts/days", rows_max = rows_max)]))
         .await
         .map_err(guarded)?;
     rows_at(&results, 0)
@@ -163,7 +163,7 @@ pub async fn undelivered(
 ) -> Result<Vec<Undelivered>, DatabaseError> {
     let results = database
         .run(Transaction::read(vec![query!(
-            "outcome/undelivered",
+            "receipts/undelivered",
             taken_until = taken_until,
             after_at = after_at,
             after_seq = after_seq,

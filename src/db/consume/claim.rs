@@ -49,8 +49,8 @@ pub struct StoredLetter {
     pub letter: Option<String>,
     /// The recipient's time zone as the letter names it; empty where nobody can tell whether it names one.
     pub time_zone: Option<String>,
-    /// 1 where the letter names a sender.
-    pub own_sender: u8,
+    /// True where the letter names a sender.
+    pub own_sender: bool,
     /// The attachments as a JSON list; only where nothing is frozen yet, and there are some.
     pub attachments: Option<String>,
 }
@@ -74,10 +74,10 @@ pub struct FrozenRequest {
     pub body: String,
     /// When the provider may first have seen it (Unix ms).
     pub first_call_at: Option<i64>,
-    /// 1 where a mail of it is sent, or nobody knows: the provider may have accepted it.
-    pub may_be_accepted: u8,
-    /// 1 where a mail of it has ended and was not sent: it must not go out any more.
-    pub has_ended_mails: u8,
+    /// True where a mail of it is sent, or nobody knows: the provider may have accepted it.
+    pub may_be_accepted: bool,
+    /// True where a mail of it has ended and was not sent: it must not go out any more.
+    pub has_ended_mails: bool,
 }
 
 row!(FrozenRequest {
@@ -126,7 +126,7 @@ pub async fn claim<'a>(
     let mut statements = vec![
         schema_guard(),
         query!(
-            "deliver/claim",
+            "consume/claim",
             ids = json(&request.ids),
             token = token,
             now = request.now,
@@ -140,17 +140,17 @@ pub async fn claim<'a>(
             mails_max = MAILS_MAX
         ),
         query!(
-            "deliver/letters",
+            "consume/letters",
             token = token,
             lone_deaths_max = program.lone_deaths_max
         ),
         query!(
-            "deliver/requests",
+            "consume/requests",
             token = token,
             lone_deaths_max = program.lone_deaths_max
         ),
         query!(
-            "deliver/pace",
+            "consume/pace",
             providers = json(&program.providers.open().collect::<Vec<_>>()),
             token = token
         ),
@@ -163,7 +163,7 @@ pub async fn claim<'a>(
         .await
         .map_err(guarded)?;
     let (mails, mut surroundings) = facts::read(&results, facts_at, program)?;
-    surroundings.is_delivered = true;
+    surroundings.is_dequeued = true;
     let buckets: Vec<Bucket> = rows_at(&results, 4)?;
     Ok(Claimed {
         mails,

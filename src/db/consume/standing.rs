@@ -21,14 +21,14 @@ pub struct MailState {
     pub provider_message_id: Option<String>,
     /// The request that is frozen for it.
     pub request_id: Option<String>,
-    /// 1 where the claim that asks holds it.
-    pub is_ours: u8,
+    /// True where the claim that asks holds it.
+    pub is_ours: bool,
     /// When its current claim ends (Unix ms).
     pub claim_expires_at: Option<i64>,
     /// When it may be tried again (Unix ms), the later of back-off and window.
     pub due_at: i64,
-    /// 1 where it must run alone, since a worker ended with it.
-    pub is_suspect: u8,
+    /// True where it must run alone, since a worker ended with it.
+    pub is_suspect: bool,
 }
 
 row!(MailState {
@@ -46,5 +46,5 @@ row!(MailState {
 
 /// "Where do these stand?"
 pub(in crate::db) fn of(ids: &[&str], token: &str, now: Millis) -> Statement {
-    query!("deliver/standing", ids = json(&ids), token = token, now = now)
+    query!("consume/standing", ids = json(&ids), token = token, now = now)
 }

@@ -1,0 +1,86 @@
+//! The stable codes that Sealpost answers and logs. The tables of the docs, the OpenAPI document and the client's types are written
+//! from these enums: after a change, run `SEALPOST_RENEW=1 cargo test --test docs`.
+
+mod field;
+mod log;
+mod refusal;
+mod trouble;
+
+pub use field::FieldCode;
+pub use log::LogCode;
+pub use refusal::RefusalCode;
+pub use trouble::Trouble;
+
+/// An enum of codes, as the docs list it.
+pub trait Codes: Copy + 'static {
+    /// The rows of its table: the text, in Markdown, and the codes that share it.
+    const ROWS: &'static [(&'static str, &'static [Self])];
+
+    /// The code as it is answered, logged or stored.
+    fn code(self) -> &'static str;
+}
+
+/// Declares an enum of codes. Each row has one line of documentation, which is also its text in the docs, and one or more codes. With
+/// `pub enum Name, fn column() -> Type`, each row begins with a value that this function returns.
+macro_rules! codes {
+    ($(#[$meta:meta])* pub enum $name:ident, fn $column:ident() -> $type:ty {
+        $(#[doc = $text:literal] $value:expr => $($variant:ident = $code:literal),+;)+
+    }) => {
+        codes! { $(#[$meta])* pub enum $name { $(#[doc = $text] $($variant = $code),+;)+ } }
+
+        impl $name {
+            #[doc = concat!("The column `", stringify!($column), "` of its row.")]
+            pub const fn $column(self) -> $type {
+                match self {
+                    $($(Self::$variant)|+ => $value,)+
+                }
+            }
+        }
+    };
+    ($(#[$meta:meta])* pub enum $name:ident { $(#[doc = $text:literal] $($variant:ident = $code:literal),+;)+ }) => {
+        $(#[$meta])*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+        pub enum $name {
+            $($(#[doc = $text] $variant,)+)+
+        }
+
+        impl $name {
+            /// Every code, in the order of the list.
+            pub const ALL: &'static [Self] = &[$($(Self::$variant,)+)+];
+
+            /// The code as it is answered, logged or stored. It is released: never change one.
+            pub const fn as_str(self) -> &'static str {
+                match self {
+                    $($(Self::$variant => $code,)+)+
+                }
+            }
+        }
+
+        impl $crate::mail::codes::Codes for $name {
+            const ROWS: &'static [(&'static str, &'static [Self])] = &[$(($text, &[$(Self::$variant),+]),)+];
+
+            fn code(self) -> &'static str {
+                self.as_str()
+            }
+        }
+
+        impl core::fmt::Display for $name {
+            fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+                out.write_str(self.as_str())
+            }
+        }
+
+        impl serde::Serialize for $name {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.serialize_str(self.as_str())
+            }
+        }
+
+        impl PartialEq<&str> for $name {
+            fn eq(&self, code: &&str) -> bool {
+                self.as_str() == *code
+            }
+        }
+    };
+}
+pub(crate) use codes;
