@@ -8,7 +8,7 @@ use crate::db::operate::inspect;
 use crate::db::operate::pauses::Pause;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
-use crate::mail::alarm::{LATE_MAX, UNHEARD};
+use crate::mail::alarm::LATE_MAX;
 use crate::mail::time::Millis;
 use crate::operate::pauses::listed;
 use crate::pipeline::receipts::WebhookSecrets;
@@ -72,7 +72,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         }
         // Without `ALARM_URL` the log is where alarms are told, and it has them.
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
-            troubles.push(UNHEARD);
+            troubles.push("alarms_unheard");
         }
         if config.producers.is_closed() {
             troubles.push("producer_door_closed");

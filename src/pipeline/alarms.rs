@@ -95,9 +95,12 @@ fn body(url: &str, environment: &str, alarms: &[Raised]) -> Value {
 ///
 /// It has only our own words, numbers and the environment's name (letters, digits, `_` and `-`), so it can mention nobody.
 fn message(environment: &str, alarms: &[Raised]) -> String {
-    let name = |alarm: &Raised| match alarm.code {
-        Alarm::RowsLate | Alarm::LettersLate => format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000),
-        _ => format!("{} ({})", alarm.code.as_str(), alarm.figure),
+    let name = |alarm: &Raised| {
+        if matches!(alarm.code, Alarm::RowsLate | Alarm::LettersLate) {
+            format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000)
+        } else {
+            format!("{} ({})", alarm.code.as_str(), alarm.figure)
+        }
     };
     let mut message = format!("Sealpost ({environment}) needs a person.");
     // Bytes are counted: no text has more characters than bytes.

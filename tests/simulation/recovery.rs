@@ -137,8 +137,11 @@ pub fn play(sim: &Rc<Sim>) -> bool {
     let operator = Rc::clone(sim);
     sim.kernel.spawn(0, async move { pausing::lift(&operator, "*").await });
     scene.deadline.set(sim.now() + SOON_MS);
-    while sim.now() < scene.deadline.get() {
-        run_until(sim, scene.deadline.get());
+    // Each fault moves the deadline.
+    let mut end = 0;
+    while end < scene.deadline.get() {
+        end = scene.deadline.get();
+        run_until(sim, end);
     }
 
     let hit = scene.hit.take();
