@@ -1,8 +1,8 @@
 -- dead_letter -> retry: a version runs that knows the family, or has another version of the template that
--- failed.
+-- failed. The old version is forgotten, so that a mail which fails again is kept with the new one and rests.
 UPDATE outbox SET
   status = 'retry', cause = 'readable_again', dead_class = NULL, claims_before = claim_count - attempt_count,
-  next_attempt_at = :now, relay_at = :now, updated_at = :now
+  template_version = NULL, next_attempt_at = :now, relay_at = :now, updated_at = :now
 WHERE seq IN (SELECT o.seq FROM json_each(:known_templates) k
   CROSS JOIN outbox o ON o.status = 'dead_letter' AND o.dead_class = 'pipeline'
     AND o.family = k.value ->> 'family' AND o.template IS k.value ->> 'template'
