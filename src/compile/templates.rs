@@ -134,8 +134,17 @@ impl<'a> Compiler<'a> {
     }
 
     fn file(&mut self, source: &str) -> Result<Json, String> {
-        let parsed = parse(source, self.file, syntax()?)
-            .map_err(|error| format!("templates/{}: line {}: {error}", self.file, error.line().unwrap_or(0)))?;
+        let parsed = parse(source, self.file, syntax()?).map_err(|error| {
+            let line = error.line().unwrap_or(0);
+            // Text that was copied from a web page has them, and they look like spaces.
+            let hint = match source.lines().nth(line.saturating_sub(1)) {
+                Some(text) if text.contains('\u{a0}') => {
+                    "; this line has a no-break space (U+00A0), which no tag may have"
+                }
+                Some(_) | None => "",
+            };
+            format!("templates/{}: line {line}: {error}{hint}", self.file)
+        })?;
         let Stmt::Template(template) = parsed else {
             return self.refuse(1, "this is no template");
         };

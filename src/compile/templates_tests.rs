@@ -15,6 +15,7 @@ fn what_a_template_may_not_use_stops_the_build() {
         ("{{ a + b }}", "named by its path"),
         ("{{ a[0] }}", "named by its path"),
         ("{{ 'a' }}", "named by its path"),
+        ("{{\u{a0}a }}", "no-break space"),
         ("{{ a|upper }}", "the filters are"),
         ("{{ a|link|paragraph }}", "named by its path"),
         ("{{ a|link(1) }}", "in brackets"),
