@@ -12,6 +12,9 @@ use crate::render::template::RenderError;
 /// Longest link in a template's data, in bytes: what every browser and mail program takes.
 pub const LINK_BYTES_MAX: usize = 2048;
 
+/// Opens an isolate that takes its direction from its first letter.
+pub(super) const ISOLATE: char = '\u{2068}';
+
 /// How a template prints a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 pub(crate) enum Filter {
@@ -69,7 +72,7 @@ pub(crate) fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow
     if markup() {
         format!("<span dir=\"auto\">{text}</span>").into()
     } else {
-        format!("\u{2068}{text}\u{2069}").into()
+        format!("{ISOLATE}{text}\u{2069}").into()
     }
 }
 

@@ -237,3 +237,7 @@ pub(crate) fn part(template: &str, file: &str) -> Option<&'static Part> {
 #[cfg(test)]
 #[path = "template_tests.rs"]
 mod tests;
+
+#[cfg(test)]
+#[path = "direction_tests.rs"]
+mod direction_tests;

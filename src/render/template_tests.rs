@@ -9,7 +9,7 @@ use crate::mail::family::families;
 use crate::render::filters::LINK_BYTES_MAX;
 
 /// For each template: only what it must have, and what it may have besides.
-fn samples() -> Vec<(&'static str, Json, Json)> {
+pub(super) fn samples() -> Vec<(&'static str, Json, Json)> {
     vec![
         (
             "invitation",
@@ -50,7 +50,7 @@ fn samples() -> Vec<(&'static str, Json, Json)> {
     ]
 }
 
-fn with(base: &Json, more: &Json) -> Json {
+pub(super) fn with(base: &Json, more: &Json) -> Json {
     let mut merged = base.clone();
     for (name, value) in more.as_object().unwrap() {
         merged[name] = value.clone();
@@ -58,7 +58,7 @@ fn with(base: &Json, more: &Json) -> Json {
     merged
 }
 
-fn invitation(more: Json) -> Result<Rendered, RenderError> {
+pub(super) fn invitation(more: Json) -> Result<Rendered, RenderError> {
     render("invitation", &with(&samples()[0].1, &more))
 }
 
@@ -242,42 +242,6 @@ fn markup_in_data_is_text() {
             );
         }
     }
-}
-
-#[test]
-fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
-    let word = "\u{5d3}\u{5df}!";
-    for (name, needed, optional) in samples() {
-        let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));
-        for (field, value) in data.as_object_mut().unwrap() {
-            if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
-                // With an override, and a control that would close an isolate.
-                *value = json!(format!("\u{2069}\u{202e}{word}"));
-            }
-        }
-        let letter = render(name, &data).unwrap();
-        let (head, body) = letter.html.split_once("</title>").unwrap();
-        let (plain, element) = (
-            format!("\u{2068}{word}\u{2069}"),
-            format!("<span dir=\"auto\">{word}</span>"),
-        );
-        for (part, apart) in [
-            (&*letter.subject, &plain),
-            (&letter.text, &plain),
-            (head, &plain),
-            (body, &element),
-        ] {
-            assert_eq!(
-                part.matches(word).count(),
-                part.matches(apart).count(),
-                "{name}: {part}"
-            );
-        }
-        assert!(body.contains(&element), "{name}");
-    }
-    let letter = invitation(json!({"note": word})).unwrap();
-    let (before, _) = letter.html.split_once(word).unwrap();
-    assert!(before.rsplit('<').next().unwrap().contains("dir=\"auto\""), "{before}");
 }
 
 #[test]

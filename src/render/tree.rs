@@ -4,6 +4,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Value as Json;
 
 use crate::mail::constants;
+use crate::mail::message::invisible::is_right_to_left;
 
 use crate::render::filters::{self, Filter};
 use crate::render::template::{LETTER_BYTES_MAX, Misfit, RenderError, breaks_line};
@@ -113,6 +114,8 @@ pub(crate) enum Form {
 /// within a list within a list is the one way to come here.
 const NODES_MAX: u32 = 200_000;
 
+const LEFT_TO_RIGHT_MARK: &str = "\u{200e}";
+
 /// Renders one part within a number of bytes.
 ///
 /// # Errors
@@ -172,7 +175,7 @@ fn place(loops: &[Loop<'_>], path: Path) -> Vec<String> {
 impl<'a> Writer<'a> {
     /// The depth is that of the template's own tags: no data makes it deeper, and no block holds another.
     fn nodes(&mut self, nodes: &'static [Node]) -> Result<(), Misfit> {
-        for node in nodes {
+        for (position, node) in nodes.iter().enumerate() {
             self.nodes_left = self.nodes_left.checked_sub(1).ok_or(RenderError::LetterTooLarge)?;
             match node {
                 Node::Text(text) => self.write(text)?,
@@ -184,7 +187,11 @@ impl<'a> Writer<'a> {
                         return Err(self.misfit(path, RenderError::SubjectInvalid));
                     }
                     if *filter == Filter::Isolate {
-                        self.write(&filters::isolated(text, || self.takes_elements()))?;
+                        let text = filters::isolated(text, || self.takes_elements());
+                        if text.starts_with(filters::ISOLATE) && self.opens_line_before(nodes.get(position + 1)) {
+                            self.write(LEFT_TO_RIGHT_MARK)?;
+                        }
+                        self.write(&text)?;
                     } else {
                         self.write(&text)?;
                     }
@@ -244,6 +251,20 @@ impl<'a> Writer<'a> {
         };
         let is_closed = |(_, tag): (&str, &str)| tag.contains('>') && !is_title(tag);
         self.form == Form::Html && self.text.rsplit_once('<').is_none_or(is_closed)
+    }
+
+    /// Whether a value stands first in a line whose own words, which come `next`, run from left to right. Browsers give such a line
+    /// the direction of its first letter, even of one within an isolate.
+    fn opens_line_before(&self, next: Option<&Node>) -> bool {
+        let Some(Node::Text(words)) = next else {
+            return false;
+        };
+        let is_start = |c: &char| c.is_alphabetic() || *c == '\n';
+        let runs_to_the_right = words
+            .chars()
+            .find(is_start)
+            .is_some_and(|c| c != '\n' && !is_right_to_left(c));
+        runs_to_the_right && self.text.chars().rfind(is_start).is_none_or(|c| c == '\n')
     }
 
     /// Stops at the limit instead of growing past it.
