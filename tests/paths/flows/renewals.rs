@@ -37,8 +37,9 @@ async fn subjects(world: &TestWorld) -> Vec<String> {
 
 #[tokio::test]
 async fn only_the_highest_revision_goes_out_in_whatever_order_they_come() {
-    // Requests, each with its revisions and their days.
-    let cases: [(&[&[(u32, u32)]], u32); 7] = [
+    // The revisions of one request, each with its day.
+    type Request = &'static [(u32, u32)];
+    let cases: [(&[Request], u32); 7] = [
         (&[&[(0, 6)], &[(1, 10)]], 10),
         (&[&[(0, 10)], &[(1, 6)]], 6),
         (
