@@ -13,8 +13,14 @@ const SHOWN_CHARS = 2_000;
 /** What wrangler prints where a first deployment stops, and what that means. The first that fits counts. */
 const CAUSES: [RegExp, string][] = [
   [/"loggedIn": ?false/, 'Nobody is logged in at Cloudflare: run `npx wrangler login`.'],
-  [/More than one account/, 'Your login reaches several Cloudflare accounts: put account_id = "…" at the top of wrangler.toml, or set CLOUDFLARE_ACCOUNT_ID. `npx wrangler whoami` lists them.'],
-  [/register a workers\.dev subdomain|code: 10063/, 'Your Cloudflare account has no workers.dev subdomain yet: open Workers at dash.cloudflare.com to register one.'],
+  [
+    /More than one account/,
+    'Your login reaches several Cloudflare accounts: put account_id = "…" at the top of wrangler.toml, or set CLOUDFLARE_ACCOUNT_ID. `npx wrangler whoami` lists them.',
+  ],
+  [
+    /register a workers\.dev subdomain|code: 10063/,
+    'Your Cloudflare account has no workers.dev subdomain yet: open Workers at dash.cloudflare.com to register one.',
+  ],
   [
     /code: (1000|10000|6003|6111|9103|9106|9109)\]|Invalid (API|access) Token|Authentication error/i,
     'Cloudflare refuses your token: it is wrong, has expired, or may not edit Workers and Queues of this account. Correct CLOUDFLARE_API_TOKEN, or unset it and run `npx wrangler login`.',
@@ -89,7 +95,11 @@ export class Account {
   async #wrangler(args: string[], env: Record<string, string> = {}): Promise<Result> {
     // Without `--config`, wrangler takes the wrangler.jsonc of an app in a folder above.
     const words = [wranglerProgram, ...args, `--config=${configPath}`, `--env=${this.#environment.name}`];
-    const options = { cwd: project, label: `wrangler ${args[0]}`, env: { WRANGLER_HIDE_BANNER: 'true', WRANGLER_LOG: 'log', NO_COLOR: '1', FORCE_COLOR: '0', ...env } };
+    const options = {
+      cwd: project,
+      label: `wrangler ${args[0]}`,
+      env: { WRANGLER_HIDE_BANNER: 'true', WRANGLER_LOG: 'log', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
+    };
     const { code, stdout, stderr } = (await run(process.execPath, words, options)) as { code: number; stdout: string; stderr: string };
     return { code, stdout, said: `${stdout}\n${stderr}`.trim() };
   }

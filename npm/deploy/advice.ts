@@ -49,13 +49,16 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
   const { environment, url, operatorToken, provider } = deployment;
   const log = `\`npx wrangler tail --config wrangler.toml --env="${environment.name}"\``;
   const queue = environment.variable('QUEUE_NAME');
-  if (mail.status === 'pending') return `The queue ${queue} did not take the mail. See in Cloudflare's dashboard whether it is there and has operations left; ${log} shows the Worker's log.`;
-  if (mail.status === 'enqueued') return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${log} shows the Worker's log.`;
+  if (mail.status === 'pending')
+    return `The queue ${queue} did not take the mail. See in Cloudflare's dashboard whether it is there and has operations left; ${log} shows the Worker's log.`;
+  if (mail.status === 'enqueued')
+    return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${log} shows the Worker's log.`;
   if (mail.status === 'sent' && !mail.delivery) {
     const steps = provider === 'resend' ? resendSteps(environment, url) : cloudflareSteps(environment, deployment.from);
     return `The mail went out, but no event came, so nobody would learn of a bounce. ${steps}`;
   }
-  if (mail.status === 'sent' && ON_ITS_WAY.includes(mail.delivery ?? '')) return `The provider's last word is "${mail.delivery}". Give it more time with --wait, or take another mailbox with --to.`;
+  if (mail.status === 'sent' && ON_ITS_WAY.includes(mail.delivery ?? ''))
+    return `The provider's last word is "${mail.delivery}". Give it more time with --wait, or take another mailbox with --to.`;
 
   const explained = await ask<{ text: string; pausedFor: string | null }>(`${url}/v1/explain/${mail.id}`, operatorToken);
   const { text = '', pausedFor } = explained.body;
@@ -69,6 +72,9 @@ async function pauseAdvice({ environment, url, operatorToken, provider }: Deploy
   const { items = [] } = (await ask<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
   const isKey = provider === 'resend' && /api_key|unauthorized/.test(cause?.pauseReason ?? '');
-  const commands = [...(isKey ? [`RESEND_API_KEY=re_… ${environment.command('deploy')}`] : []), `npx sealpost lift-pause '${scope}' --env ${environment.title}`];
+  const commands = [
+    ...(isKey ? [`RESEND_API_KEY=re_… ${environment.command('deploy')}`] : []),
+    `npx sealpost lift-pause '${scope}' --env ${environment.title}`,
+  ];
   return `${cause ? `${cause.title}. ${cause.text}` : 'Sending is paused.'}\n${commands.map((command) => `  ${command}`).join('\n')}`;
 }

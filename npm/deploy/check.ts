@@ -41,7 +41,9 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const producerToken = kept.producerToken ?? process.env.SEALPOST_PRODUCER_TOKEN;
   const operatorToken = kept.operatorToken ?? process.env.SEALPOST_OPERATOR_TOKEN;
   if (!producerToken || !operatorToken) {
-    throw new Failure(`${keptPath(environment)} has no tokens. Run \`${environment.command('deploy')}\` first; if somebody else deployed it, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN.`);
+    throw new Failure(
+      `${keptPath(environment)} has no tokens. Run \`${environment.command('deploy')}\` first; if somebody else deployed it, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN.`,
+    );
   }
   const settings = readSettings(environment);
   const url = settings.publicUrl ?? kept.workerUrl;
@@ -57,17 +59,23 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   sayPart('recorded', `${id}, to ${recipient} through ${provider}`);
   await follow(deployment, id, Number(wait) * 1_000);
 
-  if (troubles.includes('relay_stopped')) throw stop(environment, 'relay', "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.");
+  if (troubles.includes('relay_stopped'))
+    throw stop(environment, 'relay', "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.");
   sayPart('relay', troubles.includes('relay_never_ran') ? 'has not run yet; a new schedule can take 15 minutes, so check again then' : 'runs');
 }
 
 /** A family whose mails need no data and leave at once. */
 function chooseFamily(wanted: string | undefined): string {
   const families: Family[] = compileProject().families;
-  const fit = families.filter((each) => !each.template && each.mode === 'live' && !each.bulk && !each.quiet_hours && !each.window_hours).map(({ name }) => name);
+  const fit = families
+    .filter((each) => !each.template && each.mode === 'live' && !each.bulk && !each.quiet_hours && !each.window_hours)
+    .map(({ name }) => name);
   const chosen = fit.find((name) => name === (wanted ?? 'notice')) ?? (wanted ? undefined : fit[0]);
   if (chosen) return chosen;
-  const cure = fit.length > 0 ? `Take one of: ${fit.join(', ')}.` : 'Add this to families.toml, and deploy:\n[family.check]\nprefix = "chk"\nkey = ["reference"]\nretry_limit = 3\npriority = 5';
+  const cure =
+    fit.length > 0
+      ? `Take one of: ${fit.join(', ')}.`
+      : 'Add this to families.toml, and deploy:\n[family.check]\nprefix = "chk"\nkey = ["reference"]\nretry_limit = 3\npriority = 5';
   throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${cure}`);
 }
 
@@ -83,9 +91,14 @@ async function checkWorker(environment: Environment, url: string, operatorToken:
 }
 
 async function record({ environment, url }: Deployment, producerToken: string, family: string, to: string): Promise<string> {
-  const content = { subject: `Sealpost check of ${environment.title}`, text: `\`${environment.command('check')}\` sent this mail to see that the deployment works.` };
+  const content = {
+    subject: `Sealpost check of ${environment.title}`,
+    text: `\`${environment.command('check')}\` sent this mail to see that the deployment works.`,
+  };
   const intents = [{ family, idempotencyKey: `check-${randomUUID()}`, to, content }];
-  const { status, body, error } = await ask<{ intents: { id: string }[]; errors: { path: string; detail: string }[] }>(`${url}/v1/intents`, producerToken, { intents });
+  const { status, body, error } = await ask<{ intents: { id: string }[]; errors: { path: string; detail: string }[] }>(`${url}/v1/intents`, producerToken, {
+    intents,
+  });
   const id = body.intents?.[0]?.id;
   if (status === 202 && id) return id;
   if (status === 401) throw stop(environment, 'recorded', tokenRefused(environment, url, 'producer'));

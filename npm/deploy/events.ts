@@ -14,7 +14,8 @@ with all events that begin with "email.", and run this with the signing secret t
 export function cloudflareSteps(environment: Environment, from: string): string {
   const domain = from.replace(/.*@|>.*/g, '');
   const queue = environment.variable('EVENTS_QUEUE_NAME');
-  if (!queue) return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.command('deploy')}\`.`;
+  if (!queue)
+    return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.command('deploy')}\`.`;
   const config = `--config wrangler.toml${environment.name && ` --env ${environment.name}`}`;
   return `Let ${domain} send, if it does not yet:
   npx wrangler email sending enable ${domain} ${config}

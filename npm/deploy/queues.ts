@@ -38,7 +38,10 @@ function fitFreePlan(environment: Environment): void {
     const cure = `set max_batch_size of each consumer to ${FREE_MAX.max_batch_size} and SUBREQUEST_BUDGET to ${FREE_MAX.SUBREQUEST_BUDGET} in wrangler.toml`;
     throw new Failure(`Your account is on Cloudflare's free plan: ${cure}, and run \`${environment.command('deploy')}\` again.`);
   }
-  sayPart('plan', `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}, which fit 10 ms of CPU time. Commit that change.`);
+  sayPart(
+    'plan',
+    `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}, which fit 10 ms of CPU time. Commit that change.`,
+  );
 }
 
 /** A TOML text with one key of a table lowered to the free plan's limit. wrangler's own editor would drop the file's comments. */

@@ -45,7 +45,11 @@ export function checkPlaceholders(environment: Environment): void {
     MAIL_FROM: 'who the mails are from, at a domain that your provider has verified: https://resend.com/domains, or Email Sending in the Cloudflare dashboard',
   };
   const open = Object.keys(vars).filter((variable) => environment.variable(variable)?.includes(PLACEHOLDER));
-  if (open.length > 0) throw refusal(environment, open.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`));
+  if (open.length > 0)
+    throw refusal(
+      environment,
+      open.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`),
+    );
 }
 
 /**
@@ -63,13 +67,19 @@ export function readSettings(environment: Environment, secrets: Record<string, s
     if (typeof error !== 'string') throw error;
     const [name = ''] = error.split(' ');
     if (secrets[name] !== undefined) throw new Failure(`${error}. Nothing was uploaded.`);
-    throw refusal(environment, [name === 'EMAIL' ? `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"` : error]);
+    throw refusal(environment, [
+      name === 'EMAIL' ? `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"` : error,
+    ]);
   }
 }
 
 /** Fails where the Worker would start and still carry no mail, or take the mails of another environment. */
 export function checkWiring(environment: Environment, settings: Settings): void {
-  const faults = [...bindingFaults(environment), ...addressFaults(environment, settings), ...environment.others().flatMap((other) => sharedWith(environment, other))];
+  const faults = [
+    ...bindingFaults(environment),
+    ...addressFaults(environment, settings),
+    ...environment.others().flatMap((other) => sharedWith(environment, other)),
+  ];
   if (faults.length > 0) throw refusal(environment, faults);
 }
 
@@ -78,7 +88,8 @@ function bindingFaults(environment: Environment): string[] {
   const faults: string[] = [];
   for (const variable of ['QUEUE_NAME', 'DEAD_LETTER_QUEUE_NAME', 'EVENTS_QUEUE_NAME']) {
     const queue = environment.variable(variable)?.trim();
-    if (queue && !queues.consumers.some((consumer) => consumer.queue === queue)) faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
+    if (queue && !queues.consumers.some((consumer) => consumer.queue === queue))
+      faults.push(`${variable} names a queue that no [[${environment.table('queues.consumers')}]] reads`);
   }
   if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === environment.variable('QUEUE_NAME')?.trim())) {
     faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
@@ -114,5 +125,7 @@ function database(environment: Environment): string | undefined {
 
 function refusal(environment: Environment, faults: string[]): Failure {
   const list = faults.map((fault) => `  ${fault}`).join('\n');
-  return new Failure(`wrangler.toml waits for you, under [${environment.table('vars')}]:\n${list}\nNothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
+  return new Failure(
+    `wrangler.toml waits for you, under [${environment.table('vars')}]:\n${list}\nNothing was uploaded. Then run \`${environment.command('deploy')}\` again.`,
+  );
 }

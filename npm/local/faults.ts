@@ -4,7 +4,7 @@ import { beginsTransaction } from './hrana.ts';
 /** How many rules may stand at once. */
 const RULES_MAX = 100;
 
-const KINDS = ['refuse', 'drop_after_commit', 'bad_gateway', 'bad_gateway_after_commit', 'busy', 'stall', 'stall_after_headers', 'hold_before', 'hold_after'] as const;
+export const KINDS = ['refuse', 'drop_after_commit', 'bad_gateway', 'bad_gateway_after_commit', 'busy', 'stall', 'stall_after_headers', 'hold_before', 'hold_after'] as const;
 
 export interface Rule {
   kind: (typeof KINDS)[number];

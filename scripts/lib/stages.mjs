@@ -33,6 +33,7 @@ export const stages = [
   { name: 'lints-wasm', fast: true, needs: ['tools'], run: lintWasm },
   { name: 'docs', fast: true, needs: ['tools'], run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
   { name: 'types', lane: 'light', fast: true, needs: ['tools'], run: types },
+  { name: 'biome', lane: 'light', fast: true, needs: ['tools'], run: biome },
   { name: 'licences', fast: true, needs: ['tools'], run: checkLicences },
   { name: 'simulation', needs: ['tools'], run: simulationStage },
   { name: 'contract', needs: ['build'], run: () => nodeTests('contract', ONE_PROCESS) },
@@ -99,6 +100,10 @@ async function nodeTests(folder, options = [], belongs = (name) => name.endsWith
 
 /** What is asked of the example app without a browser. */
 const NEEDS_NO_BROWSER = 'production.test.mjs';
+
+async function biome() {
+  await piece('biome', pinnedNode, [nodeModule('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings']);
+}
 
 async function types() {
   for (const project of ['npm', 'benches', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);

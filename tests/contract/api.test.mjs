@@ -32,11 +32,8 @@ function routeOf(request) {
   return routes.filter(fits).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
 }
 
-/** The codes of refused requests with their statuses, as docs/errors.md lists them. */
-const [, table] = readFileSync(join(root, 'docs', 'errors.md'), 'utf8').split(/^## /m);
-const documented = new Map(
-  [...table.matchAll(/^\| (`.*?`) \| (\d+) \|/gm)].flatMap(([, codes, status]) => codes.match(/\w+/g).map((code) => [code, Number(status)])),
-);
+/** The codes of refused requests with their statuses. */
+const documented = new Map(Object.entries(JSON.parse(readFileSync(join(root, 'tests', 'vectors', 'codes.json'), 'utf8')).refusals));
 
 /** Codes that are not brought about here, by where they are, or why no request can bring them about. */
 const ELSEWHERE = {

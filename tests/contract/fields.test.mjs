@@ -183,8 +183,7 @@ describe('the codes of fields', () => {
   }
 
   test('every code of the documentation is tried here', () => {
-    const [, table] = readFileSync(join(root, 'docs', 'errors.md'), 'utf8').split('## Field errors');
-    const documented = [...table.matchAll(/^\| (`.*?) \|/gm)].flatMap(([, codes]) => codes.match(/\w+/g));
+    const documented = JSON.parse(readFileSync(join(root, 'tests', 'vectors', 'codes.json'), 'utf8')).fields;
     // The only one that comes with status 409: tests/contract/problems.test.mjs.
     const tried = new Set(['key_known_with_other_meaning', ...Object.keys(OUT_OF_REACH)]);
     for (const [, code] of INTENTS) tried.add(code);

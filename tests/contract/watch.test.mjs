@@ -17,7 +17,9 @@ async function watched(context) {
     mkdirSync(dirname(at(path)), { recursive: true });
     writeFileSync(at(path), text);
   };
-  const template = (path, text) => ['subject.txt', 'body.html', 'body.txt'].forEach((file) => write(`${path}/${file}`, text));
+  const template = (path, text) => {
+    for (const file of ['subject.txt', 'body.html', 'body.txt']) write(`${path}/${file}`, text);
+  };
   const templates = (path, text) => {
     for (const layout of ['layout.html', 'layout.txt']) write(`${path}/${layout}`, 'Layout');
     template(`${path}/tea`, text);
@@ -26,7 +28,11 @@ async function watched(context) {
   templates('templates', 'first');
   const lines = new EventEmitter();
   let said = '';
-  const stop = await watchProject({ folder, out: at('build'), tell: (line) => lines.emit('line', (said = line)) });
+  const tell = (line) => {
+    said = line;
+    lines.emit('line', line);
+  };
+  const stop = await watchProject({ folder, out: at('build'), tell });
   context.after(async () => {
     await stop();
     rmSync(folder, { recursive: true });

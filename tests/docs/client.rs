@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use sealpost::mail::codes::{Codes, FieldCode, RefusalCode};
 use sealpost::mail::delivery::EventKind;
 use sealpost::mail::status::{Standing, Status};
 use sealpost::render::template::types;
@@ -72,27 +73,12 @@ fn schema() -> String {
         "Why a mail is in its state: docs/states.md.",
         codes(&states, "## Causes"),
     );
-    let errors = read("docs/errors.md");
-    union(
-        &mut text,
-        "AnswerCode",
-        "Codes of refused requests: docs/errors.md.",
-        codes(&errors, "## Refused requests"),
-    );
-    union(
-        &mut text,
-        "FieldCode",
-        "Codes of refused fields: docs/errors.md.",
-        codes(&errors, "## Field errors"),
-    );
-    let harmless = table(&errors, "## Refused requests");
-    let harmless = harmless
-        .iter()
-        .filter(|row| row[1].starts_with('5') && row[2].contains("Nothing was written"));
-    let harmless: Vec<String> = harmless
-        .flat_map(|row| ticked(&row[0]))
-        .map(|code| format!("'{code}'"))
-        .collect();
+    let refusals = sorted(RefusalCode::ALL);
+    union(&mut text, "AnswerCode", "Codes of refused requests: docs/errors.md.", refusals);
+    union(&mut text, "FieldCode", "Codes of refused fields: docs/errors.md.", sorted(FieldCode::ALL));
+    let failures = RefusalCode::ALL.iter().filter(|code| code.status() >= 500);
+    let harmless: Vec<RefusalCode> = failures.copied().filter(|code| !code.may_have_written()).collect();
+    let harmless: Vec<String> = sorted(&harmless).iter().map(|code| format!("'{code}'")).collect();
     write!(
         text,
         "\n/** Failures of the service after which it is known that nothing was written. */\n\
@@ -112,6 +98,11 @@ fn codes(document: &str, heading: &str) -> Vec<String> {
         .filter(|word| is_code(word))
         .collect();
     found.into_iter().map(str::to_owned).collect()
+}
+
+fn sorted<C: Codes>(codes: &[C]) -> Vec<String> {
+    let names: BTreeSet<&str> = codes.iter().map(|code| code.code()).collect();
+    names.into_iter().map(str::to_owned).collect()
 }
 
 fn union(text: &mut String, name: &str, about: &str, words: Vec<String>) {

@@ -9,11 +9,11 @@
     reason = "a test stops where something is not as expected, in its helpers too"
 )]
 
-mod answers;
 mod client;
+mod codes;
+mod families;
 mod links;
 mod lists;
-mod notes;
 mod openapi;
 mod states;
 mod text;

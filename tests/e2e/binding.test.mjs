@@ -2,14 +2,14 @@
 // binding does to mails.
 import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
-import { mkdtempSync, readFileSync, readdirSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { suite, test } from 'node:test';
-import { Miniflare, convertV4MiniflareOptions } from 'miniflare';
+import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
 import { unstable_getMiniflareWorkerOptions as readOptions } from 'wrangler';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { workerVariables } from '../../npm/lib/settings.mjs';
-import { STEADY, record } from './checks.mjs';
+import { record, STEADY } from './checks.mjs';
 import { startStack, until } from './harness.mjs';
 
 /** Where Miniflare lists what its binding was given. */
@@ -85,7 +85,10 @@ suite("Miniflare's own binding", { concurrency: 2 }, () => {
     };
     const attachments = [{ filename: 'Übersicht.pdf', content: bytes.toString('base64') }];
     const mail = await sent(stack, report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
-    assert.deepEqual([mail.from, mail.replyTo, mail.to], ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']]);
+    assert.deepEqual(
+      [mail.from, mail.replyTo, mail.to],
+      ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']],
+    );
     assert.deepEqual([mail.html, mail.text], [content.html, content.text]);
     assert.deepEqual(mail.headers, { ...content.headers, 'X-Sealpost-Id': `${mail.id}.local` });
     assert.deepEqual(mail.attachments, [{ filename: 'Übersicht.pdf', contentType: 'application/pdf', disposition: 'attachment', size: bytes.length }]);

@@ -71,7 +71,18 @@ const WAYS = {
   async 'while a promise wakes Rust'() {
     // Rust waits for the body's first piece. The callback that it hands to that promise is terminated before it can queue a step.
     const { promise, resolve } = Promise.withResolvers();
-    const env = { ENVIRONMENT: 'test', DATABASE_URL: 'http://127.0.0.1:1', PROVIDER_URL: 'http://127.0.0.1:1', PUBLIC_URL: 'http://127.0.0.1:1', MAIL_FROM: 'a@example.com', QUEUE_NAME: 'a', DEAD_LETTER_QUEUE_NAME: 'b', RESEND_API_KEY: 'c', KEY_SECRETS: `k1:${'A'.repeat(24)}`, RECIPIENT_SECRET: 'A'.repeat(24) };
+    const env = {
+      ENVIRONMENT: 'test',
+      DATABASE_URL: 'http://127.0.0.1:1',
+      PROVIDER_URL: 'http://127.0.0.1:1',
+      PUBLIC_URL: 'http://127.0.0.1:1',
+      MAIL_FROM: 'a@example.com',
+      QUEUE_NAME: 'a',
+      DEAD_LETTER_QUEUE_NAME: 'b',
+      RESEND_API_KEY: 'c',
+      KEY_SECRETS: `k1:${'A'.repeat(24)}`,
+      RECIPIENT_SECRET: 'A'.repeat(24),
+    };
     const body = new ReadableStream();
     // biome-ignore lint/suspicious/noThenProperty: this stands for the promise of the stream's reader
     body.getReader = () => ({ read: () => ({ then: resolve }) });

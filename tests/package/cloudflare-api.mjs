@@ -28,7 +28,8 @@ export async function startAccount(given = {}) {
     if (request.method !== 'GET') account.writes.push(`${request.method} ${path}`);
     const send = (status, envelope) => response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify({ messages: [], ...envelope }));
     try {
-      if (request.headers.authorization !== `Bearer ${API_TOKEN}`) throw path.endsWith('/verify') ? new Refusal(401, 1000, 'Invalid API Token') : new Refusal(403, 9109, 'Invalid access token');
+      if (request.headers.authorization !== `Bearer ${API_TOKEN}`)
+        throw path.endsWith('/verify') ? new Refusal(401, 1000, 'Invalid API Token') : new Refusal(403, 9109, 'Invalid access token');
       const result = await answer(account, request.method, path, searchParams, body);
       const page = Array.isArray(result) && { result_info: { page: 1, per_page: 100, count: result.length, total_count: result.length, total_pages: 1 } };
       send(200, { success: true, errors: [], result, ...page });

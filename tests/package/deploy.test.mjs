@@ -5,8 +5,8 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
-import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
+import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
 import { providerControl, request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { startNewEngine } from './new-engine.mjs';
@@ -19,14 +19,21 @@ const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) =>
 const FOLLOWED = /^worker .*\ndatabase .*\nrecorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 
 const webhookSecret = () => `whsec_${randomBytes(32).toString('base64')}`;
-const addReports = ({ home }) => appendFileSync(join(home, 'families.toml'), '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n');
+const addReports = ({ home }) =>
+  appendFileSync(join(home, 'families.toml'), '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n');
 const batchSizes = ({ queues }) => Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);
 const retentions = ({ queues }) => Object.values(queues).map(({ settings }) => settings.message_retention_period);
 
 /** Sends a mail with a binary file as an app does, and waits until it is sent. */
 async function sendFile(url, { producerToken }) {
   const headers = { authorization: `Bearer ${producerToken}` };
-  const intent = { family: 'report', key: { id: 1 }, to: 'ada@example.org', content: { subject: 'Report', text: 'Attached.' }, attachments: [{ filename: 'report.pdf', content: FILE.toString('base64') }] };
+  const intent = {
+    family: 'report',
+    key: { id: 1 },
+    to: 'ada@example.org',
+    content: { subject: 'Report', text: 'Attached.' },
+    attachments: [{ filename: 'report.pdf', content: FILE.toString('base64') }],
+  };
   const { status, body } = await request(`${url}/v1/intents`, { method: 'POST', headers, body: { intents: [intent] } });
   assert.equal(status, 202, JSON.stringify(body));
   await until(async () => (await request(`${url}/v1/intents/${body.intents[0].id}`, { headers })).body.status === 'sent', { what: 'the mail is sent' });
@@ -57,7 +64,14 @@ suite('a deployment', { concurrency: 2 }, () => {
     await says('npx sealpost check production', 0, FOLLOWED, /to delivered@resend\.dev/);
 
     const asDeployed = account.workers.sealpost;
-    const hints = await says('npx sealpost deploy staging', 1, /\[env\.staging\.vars\]/, /turso db create sealpost-staging`/, /https:\/\/sealpost-staging\.SUBDOMAIN/, /deploy staging` again/);
+    const hints = await says(
+      'npx sealpost deploy staging',
+      1,
+      /\[env\.staging\.vars\]/,
+      /turso db create sealpost-staging`/,
+      /https:\/\/sealpost-staging\.SUBDOMAIN/,
+      /deploy staging` again/,
+    );
     assert.doesNotMatch(hints, /db (create|show) sealpost[ `]|\/sealpost\./);
     project.set({ DATABASE_URL: `${database.url}/`, PUBLIC_URL: staging.url, MAIL_FROM }, STAGING);
     await says('npx sealpost deploy staging', 1, /DATABASE_URL is the database of production/);
@@ -86,7 +100,10 @@ suite('a deployment', { concurrency: 2 }, () => {
     addReports(project);
     // As an editor on Windows saves it.
     writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
-    for (const [name, table, worker, file] of [['', 'vars', 'sealpost', 'deployed'], ['staging', STAGING, 'sealpost-staging', 'deployed-staging']]) {
+    for (const [name, table, worker, file] of [
+      ['', 'vars', 'sealpost', 'deployed'],
+      ['staging', STAGING, 'sealpost-staging', 'deployed-staging'],
+    ]) {
       const edge = await project.edge(worker);
       project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: edge.url, MAIL_FROM }, table);
       const said = await says(`DATABASE_TOKEN=database-token npx sealpost deploy ${name}`, 0, /^plan +free/m, /email sending enable acme\.example/);
@@ -94,7 +111,11 @@ suite('a deployment', { concurrency: 2 }, () => {
       assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
 
       await sendFile(edge.url, project.kept(file));
-      const sentFile = () => join(edge.sentFolder, readdirSync(edge.sentFolder, { recursive: true }).find((each) => each.endsWith('.pdf')));
+      const sentFile = () =>
+        join(
+          edge.sentFolder,
+          readdirSync(edge.sentFolder, { recursive: true }).find((each) => each.endsWith('.pdf')),
+        );
       // Miniflare writes the file after it has answered.
       await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
 
@@ -122,7 +143,12 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
     await refuses('npx sealpost check', /npx sealpost deploy` first/);
 
-    const database = await project.ending(startGuardedDatabase({ listen: '127.0.0.1:0', file: join(project.home, 'guarded.db'), latencyMs: 0, token: 'right' }).then((server) => ({ ...server, stop: server.close })));
+    const database = await project.ending(
+      startGuardedDatabase({ listen: '127.0.0.1:0', file: join(project.home, 'guarded.db'), latencyMs: 0, token: 'right' }).then((server) => ({
+        ...server,
+        stop: server.close,
+      })),
+    );
     const right = { DATABASE_URL: database.url, PUBLIC_URL: (await project.edge('sealpost')).url, MAIL_FROM, QUEUE_NAME: 'sealpost-outbox' };
     for (const [wrong, pattern] of [
       [{ MAIL_FROM: 'Acme Ltd' }, /MAIL_FROM must be one mailbox/],

@@ -60,7 +60,11 @@ export async function startEdge({ account, name, home, resendUrl }) {
     url: `http://127.0.0.1:${server.address().port}`,
     /** Says that a mail was delivered, as Cloudflare Email Service does: to each queue that is subscribed to that. */
     async tellDelivered(messageId, recipient) {
-      const event = { type: 'cf.email.sending.message.delivered', payload: { eventId: randomUUID(), messageId, recipient }, metadata: { eventTimestamp: new Date().toISOString() } };
+      const event = {
+        type: 'cf.email.sending.message.delivered',
+        payload: { eventId: randomUUID(), messageId, recipient },
+        metadata: { eventTimestamp: new Date().toISOString() },
+      };
       for (const { destination, events } of account.subscriptions) {
         const queue = await (await runtime()).getQueueProducer(destination.queue_id.replace('id-', ''), 'cloudflare');
         if (events.includes('message.delivered')) await queue.send(event);
@@ -76,20 +80,27 @@ export async function startEdge({ account, name, home, resendUrl }) {
 async function workerOptions(account, name, { metadata, modules, secrets }) {
   const bound = (type) => metadata.bindings.filter((binding) => binding.type === type);
   const byName = (type, value) => Object.fromEntries(bound(type).map((binding) => [binding.name, value(binding)]));
-  const consumers = Object.values(account.queues).flatMap((queue) => queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]));
+  const consumers = Object.values(account.queues).flatMap((queue) =>
+    queue.consumers.filter(({ script }) => script === name).map((consumer) => [queue.queue_name, consumer]),
+  );
   const files = modules.filter(([, file]) => file.type in MODULE_TYPES).sort(([one]) => (one === metadata.main_module ? -1 : 1));
   return {
     name,
     compatibilityDate: metadata.compatibility_date,
     compatibilityFlags: metadata.compatibility_flags,
     modulesRoot: '/',
-    modules: await Promise.all(files.map(async ([path, file]) => ({ type: MODULE_TYPES[file.type], path: join('/', path), contents: Buffer.from(await file.arrayBuffer()) }))),
+    modules: await Promise.all(
+      files.map(async ([path, file]) => ({ type: MODULE_TYPES[file.type], path: join('/', path), contents: Buffer.from(await file.arrayBuffer()) })),
+    ),
     bindings: { ...byName('plain_text', ({ text }) => text), ...byName('json', ({ json }) => json), ...secrets },
     ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
     email: { send_email: bound('send_email').map((binding) => ({ name: binding.name })) },
     queueProducers: byName('queue', ({ queue_name }) => ({ queueName: queue_name })),
     queueConsumers: Object.fromEntries(
-      consumers.map(([queue, { settings, dead_letter_queue: deadLetterQueue }]) => [queue, { maxBatchSize: settings.batch_size, maxBatchTimeout: settings.max_wait_time_ms / 1_000, maxRetries: settings.max_retries, deadLetterQueue }]),
+      consumers.map(([queue, { settings, dead_letter_queue: deadLetterQueue }]) => [
+        queue,
+        { maxBatchSize: settings.batch_size, maxBatchTimeout: settings.max_wait_time_ms / 1_000, maxRetries: settings.max_retries, deadLetterQueue },
+      ]),
     ),
   };
 }

@@ -17,9 +17,18 @@ export async function startNewEngine() {
 
   async function batch({ steps }) {
     const result = { step_results: [], step_errors: [] };
-    const holds = ({ type, step, cond, conds }) => ({ ok: () => Boolean(result.step_results[step]), not: () => !holds(cond), and: () => conds.every(holds), is_autocommit: () => !database.inTransaction })[type]();
+    const holds = ({ type, step, cond, conds }) =>
+      ({ ok: () => Boolean(result.step_results[step]), not: () => !holds(cond), and: () => conds.every(holds), is_autocommit: () => !database.inTransaction })[
+        type
+      ]();
     for (const { stmt, condition } of steps) {
-      const [rows, error] = condition && !holds(condition) ? [] : await execute(stmt).then((done) => [done], (thrown) => [null, failure(thrown)]);
+      const [rows, error] =
+        condition && !holds(condition)
+          ? []
+          : await execute(stmt).then(
+              (done) => [done],
+              (thrown) => [null, failure(thrown)],
+            );
       result.step_results.push(rows ?? null);
       result.step_errors.push(error ?? null);
     }
@@ -30,7 +39,12 @@ export async function startNewEngine() {
   const server = createServer(async (request, response) => {
     const results = [];
     for (const each of JSON.parse(Buffer.concat(await request.toArray())).requests) {
-      results.push(await verbs[each.type](each).then((result) => ({ type: 'ok', response: { type: each.type, result } }), (thrown) => ({ type: 'error', error: failure(thrown) })));
+      results.push(
+        await verbs[each.type](each).then(
+          (result) => ({ type: 'ok', response: { type: each.type, result } }),
+          (thrown) => ({ type: 'error', error: failure(thrown) }),
+        ),
+      );
     }
     response.end(JSON.stringify({ baton: null, results }));
   }).listen(0, '127.0.0.1');

@@ -13,7 +13,11 @@ import { startEdge } from './edge.mjs';
 import { env, folder } from './installed.mjs';
 
 /** Nothing of the real account or deployment of whoever runs the tests may be used. */
-const UNSET = Object.fromEntries(Object.keys(process.env).filter((name) => /^(CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|WEBHOOK_)/.test(name)).map((name) => [name, undefined]));
+const UNSET = Object.fromEntries(
+  Object.keys(process.env)
+    .filter((name) => /^(CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|WEBHOOK_)/.test(name))
+    .map((name) => [name, undefined]),
+);
 
 /** A new project. `init` is what follows that verb; without it, the project is the one that b0b31cb wrote. All ends with the test. */
 export async function newProject(context, { init, ...accountOptions }) {
@@ -33,7 +37,11 @@ export async function newProject(context, { init, ...accountOptions }) {
 
     /** Runs a line as a shell does; resolves with `{ code, said }`. `hear` gets what was said so far. */
     async sh(line, hear) {
-      const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], { cwd: home, env: overlay({ ...UNSET, ...env, ...cloudflare }), stdio: ['ignore', 'pipe', 'inherit'] });
+      const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
+        cwd: home,
+        env: overlay({ ...UNSET, ...env, ...cloudflare }),
+        stdio: ['ignore', 'pipe', 'inherit'],
+      });
       let said = '';
       child.stdout.setEncoding('utf8').on('data', (text) => {
         said += text;

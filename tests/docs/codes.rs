@@ -1,0 +1,63 @@
+//! The tables of codes in the docs, and the list that the contract tests go through, are written from the enums.
+
+use std::collections::BTreeMap;
+
+use sealpost::mail::codes::{Codes, FieldCode, LogCode, RefusalCode, Trouble};
+use serde_json::json;
+
+use crate::text::{read, renewed};
+
+const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs";
+
+/// The rows of a table. `middle` gives the cell between the codes and their text, where the table has one.
+fn rows<C: Codes>(middle: impl Fn(C) -> Option<String>) -> String {
+    let row = |(text, codes): &(&str, &[C])| {
+        let names: Vec<String> = codes.iter().map(|code| format!("`{}`", code.code())).collect();
+        let cells = [Some(names.join(", ")), middle(codes[0]), Some(text.trim().to_owned())];
+        format!("| {} |\n", cells.into_iter().flatten().collect::<Vec<_>>().join(" | "))
+    };
+    C::ROWS.iter().map(row).collect()
+}
+
+/// Holds a document against these rows, each for the first table below its heading.
+fn assert_tables(name: &str, tables: &[(&str, String)]) {
+    let path = format!("docs/{name}");
+    let mut document = read(&path);
+    for (heading, rows) in tables {
+        let section = document.find(&format!("\n{heading}\n")).expect("the heading");
+        let first = section + document[section..].find("---|\n").expect("a table") + "---|\n".len();
+        let old = document[first..].split_inclusive('\n').take_while(|line| line.starts_with('|'));
+        let end = first + old.map(str::len).sum::<usize>();
+        document.replace_range(first..end, &rows.replace(&format!("]({name}#"), "](#"));
+    }
+    renewed(&path, &document, RENEW);
+}
+
+#[test]
+fn refusals_and_field_errors() {
+    assert_tables(
+        "errors.md",
+        &[
+            ("## Refused requests", rows(|code: RefusalCode| Some(code.status().to_string()))),
+            ("## Field errors", rows::<FieldCode>(|_| None)),
+        ],
+    );
+}
+
+#[test]
+fn troubles_and_log_lines() {
+    assert_tables(
+        "operating.md",
+        &[
+            ("## Troubles of /health", rows::<Trouble>(|_| None)),
+            ("## Log lines", rows(|code: LogCode| Some(code.levels().to_owned()))),
+        ],
+    );
+}
+
+#[test]
+fn the_contract_tests_know_every_code() {
+    let statuses = RefusalCode::ALL.iter().map(|code| (code.as_str(), code.status()));
+    let codes = json!({ "refusals": statuses.collect::<BTreeMap<_, _>>(), "fields": FieldCode::ALL });
+    renewed("tests/vectors/codes.json", &format!("{codes:#}\n"), RENEW);
+}

@@ -1,0 +1,36 @@
+//! `docs/api.md` lists each family with its key and the data that its template takes.
+
+use std::collections::BTreeSet;
+
+use sealpost::mail::family::families;
+use sealpost::render::template::types;
+
+use crate::text::{read, table, ticked};
+
+/// The members of a family's `data` in the generated types: `name` where it is required, `name?` where it is not.
+fn data_members(family: &str) -> BTreeSet<String> {
+    let types = types();
+    let (_, members) = types.split_once(&format!("  {family}: {{\n")).unwrap();
+    let mut lines = members.lines().take_while(|line| *line != "  };");
+    let data = lines.find_map(|line| line.trim().strip_prefix("data: { "));
+    let members = data.into_iter().flat_map(|data| data.split("; "));
+    members.map(|member| member.split(':').next().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn every_family_and_its_fields_are_described() {
+    let rows = table(&read("docs/api.md"), "## Families");
+    for family in families() {
+        let name = format!("`{}`", family.name);
+        let row = rows.iter().find(|row| row[0] == name);
+        let row = row.unwrap_or_else(|| panic!("{name} is not described"));
+        let key: Vec<&str> = row[1].split('`').skip(1).step_by(2).collect();
+        assert_eq!(key, family.key_fields, "{name}");
+        if family.template.is_some() {
+            let required = ticked(&row[2]).into_iter().map(str::to_owned);
+            let optional = ticked(&row[3]).into_iter().filter(|name| *name != "secret");
+            let described: BTreeSet<String> = required.chain(optional.map(|name| format!("{name}?"))).collect();
+            assert_eq!(described, data_members(family.name), "{name}");
+        }
+    }
+}

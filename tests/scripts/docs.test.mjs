@@ -1,0 +1,31 @@
+// Lists in the docs that the scripts and the local servers must agree with.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { root } from '../../npm/lib/paths.mjs';
+import { readSettings } from '../../npm/lib/settings.mjs';
+import { KINDS } from '../../npm/local/faults.ts';
+import { stages } from '../../scripts/lib/stages.mjs';
+
+/** The names in the first column of the table that has this first heading, below the section's heading. */
+function listed(document, section, column) {
+  const [, below] = readFileSync(join(root, 'docs', document), 'utf8').split(`${section}\n`);
+  const [rows] = below.slice(below.indexOf(`| ${column} |`)).split('\n\n');
+  const cells = rows.trim().split('\n').slice(2);
+  return cells.flatMap((row) => row.split('|')[1].match(/[\w-]+/g)).sort();
+}
+
+test('every stage of the gate is described', () => {
+  assert.deepEqual(listed('testing.md', '## Stages', 'Stage'), stages.map(({ name }) => name).sort());
+});
+
+test('every fault of the database is described', () => {
+  assert.deepEqual(listed('local-stack.md', '## Faults of the database', 'Kind'), KINDS.toSorted());
+});
+
+test('every setting of the local stack is described', () => {
+  const read = new Set(['SEALPOST_HOME']);
+  readSettings(new Proxy({}, { get: (_, name) => void read.add(name) }));
+  assert.deepEqual(listed('local-stack.md', '# The local stack', 'Variable'), [...read].sort());
+});
