@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { programDir } from '../lib/paths.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
+import { PLACEHOLDER } from '../lib/settings.mjs';
 import type { Environment } from './environment.ts';
 
 /** The settings as the Worker understands them. */
@@ -19,9 +20,6 @@ export interface Settings {
 interface Program {
   readSettings(families: string, get: (name: string) => string | undefined): string;
 }
-
-/** What stands in wrangler.toml until somebody has decided. */
-const PLACEHOLDER = 'change-me';
 
 const BASE64_OF_16_BYTES = 'AAAAAAAAAAAAAAAAAAAAAA==';
 

@@ -6,7 +6,7 @@ import { secretBindings } from './secrets.mjs';
 const TICK_MS_DEFAULT = 5_000;
 
 /** What stands in wrangler.toml until somebody has decided. */
-const PLACEHOLDER = 'change-me';
+export const PLACEHOLDER = 'change-me';
 
 /** Origins that the Worker takes in `FORM_ORIGINS`. */
 const ORIGINS_MAX = 16;

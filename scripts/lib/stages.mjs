@@ -8,7 +8,7 @@ import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
 import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureNodeModules } from './npm.mjs';
 import { exampleApp, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
-import { run } from '../../npm/lib/run.mjs';
+import { mustRun, run } from '../../npm/lib/run.mjs';
 import { ensureRust } from './rust.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
 import { simulationStage } from './simulation-stage.mjs';
@@ -19,6 +19,9 @@ import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 /** What `wrangler deploy` must find in each environment; a binding that is missing there is missing in production. */
 const ENVIRONMENTS = { '': 'sealpost-outbox', staging: 'sealpost-staging-outbox' };
 
+/** The Rust tests that `npm run check` runs beside the unit tests. */
+const FAST_TESTS = ['paths', 'docs', 'layout'];
+
 /**
  * The gate. What needs little of the machine runs beside the rest, in lanes of its own; the browser, which waits for much
  * and would wait too long for it beside a compiler, once everything is compiled. `fast: true` marks what
@@ -28,13 +31,15 @@ export const stages = [
   { name: 'tools', fast: true, run: tools },
   { name: 'format', fast: true, needs: ['tools'], run: () => cargo('format', ['fmt', '--all', '--check']) },
   { name: 'build', needs: ['tools'], run: build },
-  { name: 'native', fast: true, needs: ['tools'], run: nativeTests },
-  { name: 'lints', fast: true, needs: ['tools'], run: lints },
-  { name: 'lints-wasm', fast: true, needs: ['tools'], run: lintWasm },
-  { name: 'docs', fast: true, needs: ['tools'], run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
+  { name: 'native', fast: true, needs: ['tools'], run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
+  { name: 'native-more', needs: ['tools'], run: async () => nativeTests('native-more', asTargets(await otherTests())) },
+  { name: 'lints', fast: true, needs: ['tools'], run: () => lints('lints', '--lib') },
+  { name: 'lints-more', needs: ['tools'], run: () => lints('lints-more', '--all-targets') },
+  { name: 'lints-wasm', needs: ['tools'], run: lintWasm },
+  { name: 'docs', needs: ['tools'], run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
   { name: 'types', lane: 'light', fast: true, needs: ['tools'], run: types },
   { name: 'biome', lane: 'light', fast: true, needs: ['tools'], run: biome },
-  { name: 'licences', fast: true, needs: ['tools'], run: checkLicences },
+  { name: 'licences', needs: ['tools'], run: checkLicences },
   { name: 'simulation', needs: ['tools'], run: simulationStage },
   { name: 'contract', needs: ['build'], run: () => nodeTests('contract', ONE_PROCESS) },
   { name: 'browser', lane: 'pages', needs: ['build'], after: 'licences', run: browser },
@@ -55,8 +60,8 @@ async function cargo(name, args, env = {}) {
   await piece(name, 'cargo', args, { env });
 }
 
-async function lints() {
-  await cargo('lints', ['clippy', '--locked', '--all-targets', '--', '-D', 'warnings']);
+async function lints(name, targets) {
+  await cargo(name, ['clippy', '--locked', targets, '--', '-D', 'warnings']);
 }
 
 /** What only the Worker has, and what only the tools on Node take, exist on the Wasm target alone: the native lints never see it. */
@@ -72,10 +77,19 @@ async function lintWasm() {
   return hasClippy ? undefined : { passed: 1, failed: 0, skipped: 'the compiler for Wasm has no clippy; the Worker was only type-checked' };
 }
 
-async function nativeTests() {
+const asTargets = (names) => names.flatMap((name) => ['--test', name]);
+
+/** The workspace's test targets that `npm run check` leaves out. */
+async function otherTests() {
+  const { stdout } = await mustRun('cargo metadata', 'cargo', ['metadata', '--no-deps', '--format-version', '1']);
+  const targets = JSON.parse(stdout).packages.flatMap((each) => each.targets);
+  return targets.filter(({ kind, name }) => kind.includes('test') && !FAST_TESTS.includes(name)).map(({ name }) => name);
+}
+
+async function nativeTests(name, targets) {
   // Backtraces would fill what is shown of a failure.
   const options = { count: countCargo, env: { RUST_BACKTRACE: '0' } };
-  const { output } = await piece('native', 'cargo', ['test', '--locked', '--no-fail-fast'], options);
+  const { output } = await piece(name, 'cargo', ['test', '--locked', '--no-fail-fast', ...targets], options);
   return countCargo(output);
 }
 
