@@ -175,7 +175,8 @@ fn event(
         tagged,
         suppresses: hash.filter(|_| item.suppresses),
         heard_at: 0,
-        is_transient: item.extra["bounce"]["type"] == "Transient",
+        // Cloudflare calls every bounce soft that is not permanent.
+        is_transient: item.extra["bounce"]["type"] == "Transient" || body.contains(r#""type":"soft""#),
     };
     sim.oracle.said(&told);
     Some((body, told))
