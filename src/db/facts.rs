@@ -1,11 +1,11 @@
 //! Reads what the database has about some mails, as [`next_step`](crate::mail::next_step::next_step) needs it to decide:
 //! plain facts, no rules.
 
-use super::guard::guarded;
-use super::query::json;
-use super::row::{row, rows_at};
+use crate::db::query::json;
+use crate::db::row::row;
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::next_step::{Mail, Pause, Program, Suppression, Surroundings};
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 row!(Mail {
     id,
@@ -54,20 +54,41 @@ row!(Suppression {
     lifted_at
 });
 
-/// How many statements [`reading`] has.
-pub const READS: usize = 3;
-
-/// The statements that read about these mails, and about those that the claim with this token holds.
-pub fn reading(ids: &[&str], token: Option<&str>) -> [Statement; READS] {
-    let ids = json(&ids);
-    [
-        query!("mails", ids = &ids, token = token),
-        query!("pauses"),
-        query!("suppressions", ids = &ids, token = token),
-    ]
+/// The handles of the statements that read the facts.
+pub(in crate::db) struct Facts {
+    mails: Handle<Mail>,
+    pauses: Handle<Pause>,
+    suppressions: Handle<Suppression>,
 }
 
-/// "What is there about these mails?"
+impl Facts {
+    /// Adds the statements that read these mails, and the mails that the claim with this token holds.
+    pub(in crate::db) fn fetch(transaction: &mut TransactionBuilder, ids: &[&str], token: Option<&str>) -> Self {
+        let ids = json(&ids);
+        Self {
+            mails: transaction.fetch(query!("mails", ids = &ids, token = token)),
+            pauses: transaction.fetch(query!("pauses")),
+            suppressions: transaction.fetch(query!("suppressions", ids = &ids, token = token)),
+        }
+    }
+
+    /// The mails that exist, and everything outside their rows that decides their next step.
+    pub(in crate::db) fn read<'a>(
+        &self,
+        results: &Results,
+        program: Program<'a>,
+    ) -> Result<(Vec<Mail>, Surroundings<'a>), DatabaseError> {
+        let surroundings = Surroundings {
+            pauses: results.all(&self.pauses)?,
+            suppressions: results.all(&self.suppressions)?,
+            program,
+            is_dequeued: false,
+        };
+        Ok((results.all(&self.mails)?, surroundings))
+    }
+}
+
+/// Reads these mails and everything that decides their next step.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -76,26 +97,7 @@ pub async fn about<'a>(
     ids: &[&str],
     program: Program<'a>,
 ) -> Result<(Vec<Mail>, Surroundings<'a>), DatabaseError> {
-    let statements = reading(ids, None).to_vec();
-    let results = database.run(Transaction::read(statements)).await.map_err(guarded)?;
-    read(&results, 0, program)
-}
-
-/// What [`reading`] brought, whose first answer is at this position: the mails that exist, and what decides about them beside
-/// their rows.
-///
-/// # Errors
-/// [`DatabaseError::Shape`] where a row does not fit.
-pub fn read<'a>(
-    results: &[Rows],
-    at: usize,
-    program: Program<'a>,
-) -> Result<(Vec<Mail>, Surroundings<'a>), DatabaseError> {
-    let surroundings = Surroundings {
-        pauses: rows_at(results, at.saturating_add(1))?,
-        suppressions: rows_at(results, at.saturating_add(2))?,
-        program,
-        is_dequeued: false,
-    };
-    Ok((rows_at(results, at)?, surroundings))
+    let mut transaction = TransactionBuilder::read();
+    let facts = Facts::fetch(&mut transaction, ids, None);
+    facts.read(&transaction.run(database).await?, program)
 }

@@ -1,35 +1,24 @@
-//! The first statement of every writing path: it aborts the transaction where program and schema do not fit.
+//! The schema guard: the first statement of every writing path. It aborts the transaction if program and schema do not fit.
 
-use crate::ports::database::{DatabaseError, Statement};
+use crate::ports::database::{DatabaseError, Guard, Statement};
 
-/// The schema that this program needs at least. A newer one is fine while it says that it still serves this one.
+/// The oldest schema that this program works with. A newer one is fine as long as its `serves_from` includes this version.
 pub const SCHEMA_VERSION: i64 = 7;
 
-/// Aborts (a constraint failure at this statement's position) unless the schema is at least ours and still
-/// compatible with us. Costs no round trip of its own.
-pub fn schema_guard() -> Statement {
-    query!("schema_guard", version = SCHEMA_VERSION)
+/// The name of the schema guard. The first statement of a read has it too: if that statement cannot run, the tables are missing,
+/// because nobody has migrated the database.
+pub const SCHEMA: Guard = Guard("schema");
+
+/// Aborts the transaction unless the schema is at least ours and still serves this program. It costs no extra round trip.
+pub(super) fn schema_guard() -> Statement {
+    query!("schema_guard", version = SCHEMA_VERSION).named(SCHEMA)
 }
 
-/// The position of [`schema_guard`] in every transaction that has it.
-const SCHEMA_GUARD_AT: usize = 0;
-
-/// Names the failure of a transaction that begins with [`schema_guard`], or with a read of our own tables: where that
-/// first statement cannot even run, there are no such tables, and nobody has migrated the database.
+/// Turns any failure of the statement named [`SCHEMA`] into `SchemaMismatch`.
 pub(super) fn guarded(error: DatabaseError) -> DatabaseError {
-    match error {
-        DatabaseError::Constraint {
-            statement: SCHEMA_GUARD_AT,
-        }
-        | DatabaseError::Failed {
-            statement: SCHEMA_GUARD_AT,
-        } => DatabaseError::SchemaMismatch,
-        other @ (DatabaseError::Busy
-        | DatabaseError::Refused { .. }
-        | DatabaseError::SchemaMismatch
-        | DatabaseError::Constraint { .. }
-        | DatabaseError::Failed { .. }
-        | DatabaseError::Ambiguous
-        | DatabaseError::Shape) => other,
+    let guard = Some(SCHEMA);
+    if error == (DatabaseError::Constraint { guard }) || error == (DatabaseError::Failed { guard }) {
+        return DatabaseError::SchemaMismatch;
     }
+    error
 }

@@ -11,10 +11,11 @@ use sha2::{Digest, Sha256};
 
 use super::guard::SCHEMA_VERSION;
 use super::hrana::{Hrana, Transport};
-use super::row::{row, rows_at};
+use crate::db::row::{FromRow, row};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::Clock;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement, Transaction};
 
 /// One step of the schema's history.
 #[derive(Clone, Copy, Debug)]
@@ -216,18 +217,22 @@ row!(Applied {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn applied<D: Database>(database: &D) -> Result<Vec<Applied>, DatabaseError> {
-    let question = |sql| Transaction::read(vec![Statement::new(sql, Vec::new())]);
-    let ledger = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = 'schema_migrations'";
-    let results = database.run(question(ledger)).await?;
-    if results.first().is_none_or(|rows| rows.rows.is_empty()) {
+    let exists = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = 'schema_migrations'";
+    if read::<()>(database, Statement::new(exists, Vec::new()))
+        .await?
+        .is_empty()
+    {
         return Ok(Vec::new());
     }
-    let results = database
-        .run(question(
-            "SELECT version, name, applied_at FROM schema_migrations ORDER BY version",
-        ))
-        .await?;
-    rows_at(&results, 0)
+    let all = "SELECT version, name, applied_at FROM schema_migrations ORDER BY version";
+    read(database, Statement::new(all, Vec::new())).await
+}
+
+/// Runs one statement as a read, without assuming that the schema exists.
+async fn read<T: FromRow>(database: &impl Database, statement: Statement) -> Result<Vec<T>, DatabaseError> {
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Read, Repeat::Safe);
+    let rows = transaction.fetch(statement);
+    transaction.run(database).await?.all(&rows)
 }
 
 /// The script and its row in one transaction. The values are our own numbers, names and hexadecimal digits.
@@ -244,18 +249,13 @@ fn script(migration: &Migration, sha256: &str, now: Millis) -> String {
 }
 
 async fn is_applied<D: Database>(database: &D, migration: &Migration, sha256: &str) -> Result<bool, MigrateError> {
-    struct Recorded {
-        sha256: String,
-    }
-    row!(Recorded { sha256 });
     let question = Statement::new(
         "SELECT sha256 FROM schema_migrations WHERE version = ?1",
         vec![libsql::Value::Integer(i64::from(migration.version))],
     );
-    let results = database.run(Transaction::read(vec![question])).await?;
-    match rows_at::<Recorded>(&results, 0)?.first() {
+    match read::<String>(database, question).await?.first() {
         None => Ok(false),
-        Some(recorded) if recorded.sha256 == sha256 => Ok(true),
+        Some(recorded) if recorded == sha256 => Ok(true),
         Some(_) => Err(MigrateError::OtherHistory { name: migration.name }),
     }
 }

@@ -6,6 +6,8 @@
 #[macro_use]
 mod query;
 
+pub use query::statement_text;
+
 pub mod consume;
 pub mod extras;
 pub mod facts;
@@ -19,4 +21,6 @@ pub mod publish;
 pub mod receipts;
 pub mod relay;
 pub mod row;
+mod transaction;
+mod waits;
 pub mod watch;

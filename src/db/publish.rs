@@ -2,12 +2,13 @@
 
 use serde::Serialize;
 
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
+use crate::db::waits::doubling_waits;
 use crate::mail::next_step::Pause;
 use crate::mail::time::Millis;
-use crate::ports::database::{Argument as _, Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -36,25 +37,15 @@ pub async fn mark_published(
     now: Millis,
     relay_at: Millis,
 ) -> Result<Vec<String>, DatabaseError> {
-    struct Marked {
-        id: String,
-    }
-    row!(Marked { id });
-    let results = database
-        .run(Transaction::repeatable_write(vec![
-            query!(
-                "relay/mark_published",
-                reservations = json(&reservations),
-                now = now,
-                relay_at = relay_at
-            ),
-            query!("relay/queue_takes"),
-        ]))
-        .await?;
-    Ok(rows_at::<Marked>(&results, 0)?
-        .into_iter()
-        .map(|marked| marked.id)
-        .collect())
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    let marked = transaction.fetch(query!(
+        "publish/mark_published",
+        reservations = json(&reservations),
+        now = now,
+        relay_at = relay_at
+    ));
+    transaction.add(query!("publish/queue_takes"));
+    transaction.run(database).await?.all(&marked)
 }
 
 /// How long a dead letter rests before another version tries it, in ms: two versions that run side by side and can both
@@ -166,8 +157,6 @@ pub struct Page {
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
 pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
-    struct Moved {}
-    row!(Moved {});
     struct Reserved {
         id: String,
         seq: i64,
@@ -190,37 +179,34 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         "{:02x}",
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
     );
-    let statements = vec![
-        schema_guard(),
-        query!(
-            "relay/drive_again",
-            known_templates = request.known_templates,
-            now = now,
-            dead_since = now.get().saturating_sub(DRIVE_AGAIN_AFTER_MS),
-            rows_max = request.rows_max
-        ),
-        query!(
-            "relay/reserve",
-            now = now,
-            rows_max = request.rows_max,
-            republish_base_ms = request.republish_base_ms,
-            republish_cap_ms = request.republish_cap_ms
-        ),
-        crate::db::extras::letterbox::reopened(request.known_templates.to_value(), now),
-        crate::db::extras::letterbox::any(),
-        query!(
-            "relay/bulk_waiting",
-            now = now,
-            rows_max = request.bulk_rows_max,
-            domains_max = DOMAINS_MAX,
-            first_domain = first_domain.as_str()
-        ),
-        query!("relay/bulk_admitted"),
-        query!("relay/full_buckets", now = now),
-        query!("pauses"),
-    ];
-    let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;
-    let mut reserved: Vec<Reserved> = rows_at(&results, 2)?;
+    let mut transaction = TransactionBuilder::write();
+    let moved = transaction.fetch(query!(
+        "publish/drive_again",
+        known_templates = request.known_templates,
+        now = now,
+        dead_since = now.get().saturating_sub(DRIVE_AGAIN_AFTER_MS),
+        rows_max = request.rows_max
+    ));
+    let reserved = transaction.fetch::<Reserved>(query!(
+        "publish/reserve",
+        now = now,
+        rows_max = request.rows_max,
+        waits = doubling_waits(request.republish_base_ms, request.republish_cap_ms)
+    ));
+    transaction.add(crate::db::extras::letterbox::reopened(request.known_templates, now));
+    let letters = transaction.fetch(crate::db::extras::letterbox::any());
+    let waiting = transaction.fetch(query!(
+        "publish/bulk_waiting",
+        now = now,
+        rows_max = request.bulk_rows_max,
+        domains_max = DOMAINS_MAX,
+        first_domain = first_domain.as_str()
+    ));
+    let admitted = transaction.fetch(query!("publish/bulk_admitted"));
+    let full = transaction.fetch(query!("publish/full_buckets", now = now));
+    let pauses = transaction.fetch(query!("pauses"));
+    let results = transaction.run(database).await?;
+    let mut reserved = results.all(&reserved)?;
     reserved.sort_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
     let reserved = reserved.into_iter().map(|mail| Reservation {
         id: mail.id,
@@ -231,11 +217,11 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     });
     Ok(Page {
         reserved: reserved.collect(),
-        moved: rows_at::<Moved>(&results, 1)?.len(),
-        letters: !rows_at::<Moved>(&results, 4)?.is_empty(),
-        waiting: rows_at(&results, 5)?,
-        admitted: rows_at(&results, 6)?,
-        full: rows_at(&results, 7)?,
-        pauses: rows_at(&results, 8)?,
+        moved: results.count(&moved)?,
+        letters: results.count(&letters)? > 0,
+        waiting: results.all(&waiting)?,
+        admitted: results.all(&admitted)?,
+        full: results.all(&full)?,
+        pauses: results.all(&pauses)?,
     })
 }

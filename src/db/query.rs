@@ -1,44 +1,115 @@
-//! The statements that stand as files under `queries/`, one for each question, with named parameters.
+//! Statements are files under `queries/`, with named parameters. A rule that several statements need is a file under
+//! `fragments/`; a statement includes it as `{name}`. The compiler splices it in and drops the leading comments.
 
-/// The statement of this file, with its arguments: `query!("consume/claim", ids = ids, now = now)`. A name that the file does not
-/// have, or that is missing here, stops every test that runs the statement.
+/// The statement in this file, with its arguments: `query!("consume/claim", ids = ids, now = now)`. An unknown fragment does not
+/// compile. A parameter that is unknown or missing fails every test that runs the statement.
 macro_rules! query {
     ($file:literal $(, $name:ident = $value:expr)* $(,)?) => {{
-        const SQL: &str = $crate::db::query::after_comment(include_str!(concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/src/db/queries/",
-            $file,
-            ".sql"
-        )));
+        const FILE: &str = include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/src/db/queries/", $file, ".sql"));
+        const BYTES: [u8; $crate::db::query::expanded_length(FILE)] = $crate::db::query::expanded(FILE);
+        const SQL: &str = $crate::db::query::as_text(&BYTES);
         $crate::ports::database::Statement {
             sql: SQL,
-            names: vec![$(stringify!($name)),*],
+            names: &[$(stringify!($name)),*],
             args: vec![$($crate::ports::database::Argument::to_value($value)),*],
+            guard: None,
         }
     }};
 }
 
-/// The text of a file behind the lines of its first comment, which the database need not read.
-pub(in crate::db) const fn after_comment(file: &'static str) -> &'static str {
-    let mut rest = file.as_bytes();
-    while let [b'-', b'-', line @ ..] = rest {
-        rest = line;
-        while let [byte, behind @ ..] = rest {
-            rest = behind;
-            if *byte == b'\n' {
-                break;
-            }
-        }
-    }
-    match core::str::from_utf8(rest) {
+macro_rules! fragments {
+    ($($name:literal),* $(,)?) => {
+        &[$(($name, include_str!(concat!("fragments/", $name, ".sql")))),*]
+    };
+}
+
+/// Every fragment: its name and its file.
+const FRAGMENTS: &[(&str, &str)] = fragments![
+    "accounts",
+    "call_off",
+    "cancel",
+    "mail_and_resends",
+    "mail_of_event",
+    "other_fingerprint",
+    "other_meaning",
+    "replaced_mails",
+    "suppression_in_force",
+];
+
+/// The text that is sent for a file under `queries/`. For tests that look at every statement.
+pub fn statement_text(file: &str) -> String {
+    let mut text = vec![0; expanded_length(file)];
+    expand(file.as_bytes(), &mut text, 0);
+    as_text(&text).to_owned()
+}
+
+pub(in crate::db) const fn expanded_length(file: &str) -> usize {
+    expand(file.as_bytes(), &mut [], 0)
+}
+
+pub(in crate::db) const fn expanded<const LENGTH: usize>(file: &str) -> [u8; LENGTH] {
+    let mut text = [0; LENGTH];
+    expand(file.as_bytes(), &mut text, 0);
+    text
+}
+
+#[allow(clippy::panic, reason = "the Worker evaluates this at compile time only")]
+pub(in crate::db) const fn as_text(bytes: &[u8]) -> &str {
+    match core::str::from_utf8(bytes) {
         Ok(text) => text,
-        Err(_) => file,
+        Err(_) => panic!("a statement is not UTF-8"),
     }
+}
+
+/// Writes a file into `out` from `start` on, without its leading comment and with its fragments, and returns where it ends. With
+/// an empty `out` it only measures.
+const fn expand(file: &[u8], out: &mut [u8], start: usize) -> usize {
+    let (mut rest, mut end) = (file, start);
+    while let [b'-', b'-', ..] = rest {
+        rest = split_once(rest, b'\n').1;
+    }
+    loop {
+        let (text, after_text) = split_once(rest, b'{');
+        if !out.is_empty() {
+            out.split_at_mut(end).1.split_at_mut(text.len()).0.copy_from_slice(text);
+        }
+        end = end.saturating_add(text.len());
+        if after_text.is_empty() {
+            return end;
+        }
+        let (name, after_name) = split_once(after_text, b'}');
+        end = expand(fragment(name).trim_ascii_end(), out, end);
+        rest = after_name;
+    }
+}
+
+/// The bytes before and after the first `separator`. Without one, everything is before it.
+const fn split_once(text: &[u8], separator: u8) -> (&[u8], &[u8]) {
+    let mut rest = text;
+    while let [byte, after @ ..] = rest {
+        if *byte == separator {
+            return (text.split_at(text.len().saturating_sub(rest.len())).0, after);
+        }
+        rest = after;
+    }
+    (text, rest)
+}
+
+#[allow(clippy::panic, reason = "the Worker evaluates this at compile time only")]
+const fn fragment(name: &[u8]) -> &'static [u8] {
+    let mut rest = FRAGMENTS;
+    while let [(known, file), others @ ..] = rest {
+        if known.as_bytes().eq_ignore_ascii_case(name) {
+            return file.as_bytes();
+        }
+        rest = others;
+    }
+    panic!("a statement names a fragment that is not in FRAGMENTS")
 }
 
 /// A list as an argument that `json_each` reads.
 pub(in crate::db) fn json(list: &impl serde::Serialize) -> libsql::Value {
-    // Structs of texts and numbers always have a JSON form.
+    // Structs of strings and numbers always serialize.
     libsql::Value::Text(serde_json::to_string(list).unwrap_or_default())
 }
 
@@ -49,9 +120,25 @@ mod tests {
     #[test]
     fn the_first_comment_is_left_out_and_no_other() {
         assert_eq!(
-            after_comment("-- One.\n-- Two.\nSELECT 1\n  -- Three.\n"),
+            statement_text("-- One.\n-- Two.\nSELECT 1\n  -- Three.\n"),
             "SELECT 1\n  -- Three.\n"
         );
-        assert_eq!(after_comment("SELECT 1"), "SELECT 1");
+        assert_eq!(statement_text("SELECT 1"), "SELECT 1");
+    }
+
+    #[test]
+    fn fragments_are_spliced_in_without_their_comments() {
+        assert_eq!(
+            statement_text("-- {none}\nSELECT {suppression_in_force} AS a"),
+            "SELECT (lifted_at IS NULL AND (until IS NULL OR until > :now)) AS a"
+        );
+        let nested = statement_text("{other_meaning}");
+        assert!(nested.contains("before.fingerprint_version") && !nested.contains(['{', '}']));
+    }
+
+    #[test]
+    #[should_panic(expected = "not in FRAGMENTS")]
+    fn an_unknown_fragment_is_refused() {
+        statement_text("SELECT {nothing}");
     }
 }

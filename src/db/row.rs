@@ -162,6 +162,28 @@ macro_rules! narrower {
 }
 narrower!(u8, u16, u32, usize);
 
+/// A row of a single column is read as that column's value, without a struct.
+macro_rules! single_column {
+    ($($value:ty),*) => {
+        $(impl FromRow for $value {
+            fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+                let [value] = row.values else {
+                    return Err(DatabaseError::Shape);
+                };
+                Self::read(value).ok_or(DatabaseError::Shape)
+            }
+        })*
+    };
+}
+single_column!(String, i64, usize, bool);
+
+/// A row of which only the existence matters.
+impl FromRow for () {
+    fn from_row(_: Row<'_>) -> Result<Self, DatabaseError> {
+        Ok(())
+    }
+}
+
 impl<C: Column> Column for Option<C> {
     fn read(value: &Value) -> Option<Self> {
         match value {

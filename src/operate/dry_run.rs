@@ -8,19 +8,16 @@ use core::cell::{Cell, RefCell};
 use serde_json::Value;
 
 use super::catalogue::{DRY_RUN, ORDER_ID};
-use crate::db::operate::once::only_once;
+use crate::db::operate::once::{OPERATION_ID, run_once};
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::json;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Rows, Transaction};
 use crate::ports::{Clock as _, Field, Level, Log, World};
 
 /// Characters of an order's id.
 const ORDER_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
-
-/// Where the statement stands that knows an order's id.
-const ID_AT: usize = 1;
 
 /// The world in which operators' orders are carried out.
 pub(crate) struct OperationWorld<'a, W: World> {
@@ -82,33 +79,13 @@ impl<D: Database> Database for OperationDatabase<'_, D> {
         let Some(id) = id else {
             return self.database.run(transaction).await;
         };
-        let mut transaction = transaction;
-        let [known, forgotten] = only_once(&id, self.now);
-        // Behind the guard of the schema, which may be older than the table.
-        let at = transaction.statements.len().min(ID_AT);
-        transaction.statements.insert(at, known);
-        transaction.statements.push(forgotten);
-        // The second time it would find itself.
-        transaction.repeat = Repeat::Never;
-        match self.database.run(transaction).await {
-            Ok(mut results) => {
-                results.pop();
-                if at < results.len() {
-                    results.remove(at);
-                }
-                Ok(results)
-            }
-            Err(DatabaseError::Constraint { statement }) if statement == at => {
-                self.was_known.set(true);
-                // At no place that the order knows one of its own refusals by.
-                Err(DatabaseError::Constraint { statement: usize::MAX })
-            }
-            // As the order counts its own statements.
-            Err(DatabaseError::Constraint { statement }) if statement > at => Err(DatabaseError::Constraint {
-                statement: statement.saturating_sub(1),
-            }),
-            Err(error) => Err(error),
-        }
+        let results = run_once(self.database, transaction, &id, self.now).await;
+        self.was_known.set(
+            results
+                .as_ref()
+                .is_err_and(|error| error.refused_by() == Some(OPERATION_ID)),
+        );
+        results
     }
 }
 

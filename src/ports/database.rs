@@ -11,10 +11,16 @@ pub struct Statement {
     /// The text; the same text for the same question, so that a server may cache its plan.
     pub sql: &'static str,
     /// The names of the arguments (`:ids` is `ids`); none where they are positional (`?1`, `?2`, ...).
-    pub names: Vec<&'static str>,
+    pub names: &'static [&'static str],
     /// The arguments, in the order of their names.
     pub args: Vec<Value>,
+    /// The name under which its failure is reported, if the caller has to tell that failure from others.
+    pub guard: Option<Guard>,
 }
+
+/// The name of a statement that may refuse its transaction on purpose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Guard(pub &'static str);
 
 /// What may be an argument of a statement.
 pub trait Argument {
@@ -155,14 +161,14 @@ pub enum DatabaseError {
     /// A constraint refused a statement; everything was rolled back.
     #[error("database_constraint")]
     Constraint {
-        /// Position of the statement in [`Transaction::statements`]; their number where it was COMMIT.
-        statement: usize,
+        /// The statement's name, if it has one.
+        guard: Option<Guard>,
     },
     /// A statement failed for another reason; everything was rolled back.
     #[error("database_statement_failed")]
     Failed {
-        /// Position of the statement in [`Transaction::statements`]; their number where it was none of them.
-        statement: usize,
+        /// The statement's name, if it has one.
+        guard: Option<Guard>,
     },
     /// The answer was lost or unreadable: the transaction may have been committed.
     #[error("database_ambiguous")]
@@ -173,6 +179,15 @@ pub enum DatabaseError {
 }
 
 impl DatabaseError {
+    /// The guard that refused the transaction, if one did.
+    pub const fn refused_by(&self) -> Option<Guard> {
+        if let Self::Constraint { guard } = self {
+            *guard
+        } else {
+            None
+        }
+    }
+
     /// The code of the answer.
     pub const fn refusal(&self) -> RefusalCode {
         match self {
@@ -210,8 +225,21 @@ pub trait Database {
 impl Statement {
     /// A statement with its positional arguments.
     pub fn new(sql: &'static str, args: Vec<Value>) -> Self {
-        let names = Vec::new();
-        Self { sql, names, args }
+        Self {
+            sql,
+            names: &[],
+            args,
+            guard: None,
+        }
+    }
+
+    /// The same statement, with a name under which its failure is reported.
+    #[must_use]
+    pub fn named(self, guard: Guard) -> Self {
+        Self {
+            guard: Some(guard),
+            ..self
+        }
     }
 
     /// Whether the statement would open or end a transaction by itself, and so commit what must stand or fall with

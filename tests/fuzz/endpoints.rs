@@ -5,10 +5,11 @@ use proptest::prelude::*;
 use sealpost::api::answer;
 use sealpost::api::not_configured;
 use sealpost::config::Config;
+use sealpost::db::guard::SCHEMA;
 use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::mail::message::unsubscribe;
-use sealpost::ports::database::{DatabaseError, Rows};
+use sealpost::ports::database::{DatabaseError, Guard, Rows};
 use serde_json::json;
 
 use crate::document::{changed, changes};
@@ -150,9 +151,11 @@ pub fn said() -> impl Strategy<Value = Says> {
         DatabaseError::Busy,
         DatabaseError::Refused { status: 401 },
         DatabaseError::SchemaMismatch,
-        DatabaseError::Constraint { statement: 0 },
-        DatabaseError::Constraint { statement: 1 },
-        DatabaseError::Failed { statement: 7 },
+        DatabaseError::Constraint { guard: Some(SCHEMA) },
+        DatabaseError::Constraint {
+            guard: Some(Guard("other_meaning")),
+        },
+        DatabaseError::Failed { guard: None },
         DatabaseError::Ambiguous,
         DatabaseError::Shape,
     ]);
@@ -180,7 +183,7 @@ proptest! {
     #[test]
     fn every_request_gets_an_answer_that_repeats_nothing(
         method in method(), path in path(), authorization in authorization(), content_type in content_type(), body in body(),
-        error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { statement: 0 }, DatabaseError::Shape]),
+        error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
         let world = FuzzWorld::new(Says(Err(error)));
         let request = Request {

@@ -213,8 +213,8 @@ proptest! {
                 }
             }
         }
-        if let Err(WireError::Database(DatabaseError::Constraint { statement } | DatabaseError::Failed { statement })) = answer.outcome {
-            prop_assert!(statement <= count, "{statement} of {count}");
+        if let Err(WireError::Constraint(statement) | WireError::Failed(statement)) = answer.outcome {
+            prop_assert!(statement < count, "{statement} of {count}");
         }
     }
 
@@ -272,17 +272,17 @@ fn a_failed_commit_is_undone_for_certain_only_by_a_constraint_or_a_rollback() {
         (
             code("SQLITE_CONSTRAINT_FOREIGNKEY"),
             json!(null),
-            decided(DatabaseError::Constraint { statement: 1 }),
+            decided(DatabaseError::Constraint { guard: None }),
         ),
         (
             code("SQLITE_CONSTRAINT"),
             done.clone(),
-            decided(DatabaseError::Constraint { statement: 1 }),
+            decided(DatabaseError::Constraint { guard: None }),
         ),
         (
             code("SQLITE_IOERR"),
             done.clone(),
-            decided(DatabaseError::Failed { statement: 1 }),
+            decided(DatabaseError::Failed { guard: None }),
         ),
         (code("SQLITE_IOERR"), json!(null), decided(DatabaseError::Ambiguous)),
         (code("PROXY_ERROR"), json!(null), decided(DatabaseError::Ambiguous)),

@@ -3,6 +3,7 @@
 use proptest::prelude::*;
 use sealpost::api::answer;
 use sealpost::config::Config;
+use sealpost::db::guard::SCHEMA;
 use sealpost::http::Request;
 use sealpost::ports::database::DatabaseError;
 use serde_json::json;
@@ -118,7 +119,7 @@ proptest! {
     #[test]
     fn every_order_gets_an_answer_that_repeats_nothing(
         path in path(), query in query(), body in body(), post in any::<bool>(),
-        error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { statement: 0 }, DatabaseError::Shape]),
+        error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
         let world = FuzzWorld::new(Says(Err(error)));
         let request = Request {

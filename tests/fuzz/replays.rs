@@ -86,7 +86,7 @@ proptest! {
     #[test]
     fn every_replay_gets_an_answer_that_repeats_nothing(
         changes in changes(NAMES),
-        error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Constraint { statement: 1 }]),
+        error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Constraint { guard: None }]),
     ) {
         let world = FuzzWorld::new(Says(Err(error)));
         let mut document = request("send");

@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::HandClock;
 use sealpost_testkit::inside::{
-    Database as _, DatabaseError, Hrana, Reply, Rows, Statement, Transaction, Transport, TransportError,
+    Database as _, DatabaseError, Guard, Hrana, Reply, Rows, Statement, Transaction, Transport, TransportError,
 };
 
 /// A wire that answers what it was told to, and keeps what it saw.
@@ -151,7 +151,7 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
                 200,
                 failed_with(1, "PROXY_ERROR", "UNIQUE constraint failed: intent_keys.key"),
             ),
-            DatabaseError::Constraint { statement: 0 },
+            DatabaseError::Constraint { guard: None },
             1,
         ),
         (http(429, "too many"), busy.clone(), 5),
@@ -167,6 +167,21 @@ async fn a_refused_transaction_is_repeated_where_nothing_of_it_ran() {
         let script = Script::of(vec![answer; 5]);
         let result = run(&script, Transaction::write(one())).await;
         assert_eq!((result, script.requests()), (Err(error), requests), "{shown}");
+    }
+}
+
+#[tokio::test]
+async fn a_failure_has_the_name_of_the_statement_that_failed() {
+    const NAME: Guard = Guard("a_name");
+    for (step, code, error) in [
+        (1, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: Some(NAME) }),
+        (1, "SQLITE_ERROR", DatabaseError::Failed { guard: Some(NAME) }),
+        // This step is COMMIT.
+        (2, "SQLITE_CONSTRAINT", DatabaseError::Constraint { guard: None }),
+    ] {
+        let script = Script::of(vec![http(200, failed_at(step, code))]);
+        let named = one().into_iter().map(|statement| statement.named(NAME)).collect();
+        assert_eq!(run(&script, Transaction::write(named)).await, Err(error));
     }
 }
 
@@ -251,7 +266,7 @@ async fn a_statement_that_ends_the_transaction_is_refused_before_it_is_sent() {
         let mut statements = one();
         statements.push(Statement::new(sql, Vec::new()));
         let result = run(&script, Transaction::write(statements)).await;
-        assert_eq!(result, Err(DatabaseError::Failed { statement: 1 }), "{sql}");
+        assert_eq!(result, Err(DatabaseError::Failed { guard: None }), "{sql}");
         assert_eq!(script.requests(), 0, "{sql}");
     }
 }

@@ -1,7 +1,7 @@
 //! What the statements cost: no table that grows is ever walked, and a million settled rows cost no more than a few.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+
 use std::time::Duration;
 
 use libsql::Value;
@@ -10,36 +10,21 @@ use serde_json::{Value as Json, json};
 use crate::flows::PAGE;
 use sealpost_testkit::{
     PRODUCER, Request, TestWorld, bulk, click, config_with, envelope, event, file, hear_from_queue,
-    inside::{once, samples},
+    inside::{once, samples, statements},
     look, message_ids, notice_with_key, order, post_event, report, text,
 };
 
-/// Walking these is fine: lists that came with the statement, rows made on the way, and tables that stay small
-/// (parking is only counted, and only up to a limit; tallies are a few for each family).
-const SMALL: [&str; 24] = [
-    "CONSTANT",
+/// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
+/// rows for each family.
+const SMALL_TABLES: [&str; 9] = [
     "alarms",
-    "aside",
-    "dead",
-    "h",
-    "j",
-    "k",
-    "open",
-    "other",
-    "p",
-    "page",
     "parking",
     "pauses",
     "pauses_behind",
     "reconciliations",
     "relay_health",
-    "s",
-    "schema",
     "schema_migrations",
     "sqlite_sequence",
-    "stop",
-    "suppressed",
-    "taken",
     "tallies",
 ];
 
@@ -348,42 +333,31 @@ impl Tour {
     }
 }
 
-/// The statements of the store, by the names of their files.
-fn statements(folder: &Path) -> BTreeMap<String, String> {
-    let mut found = BTreeMap::new();
-    for entry in std::fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            found.extend(statements(&path));
-        } else {
-            let text = std::fs::read_to_string(&path).unwrap();
-            let sql = text.lines().skip_while(|line| line.starts_with("--"));
-            let sql = sql.collect::<Vec<_>>().join("\n");
-            found.insert(path.display().to_string(), sql);
-        }
-    }
-    found
+/// The tables and views that a name in a plan may stand for: the one of that name, and each one that has this alias anywhere in the
+/// statement. There are none for a list that the statement makes itself; what that is made from has its own lines in the plan.
+fn tables_named<'a>(name: &str, sql: &str, tables: &'a [String]) -> Vec<&'a str> {
+    let words = sql.split(|character: char| !character.is_alphanumeric() && character != '_');
+    let words: Vec<&str> = words.filter(|word| !word.is_empty() && *word != "AS").collect();
+    let is_meant = |table: &&str| *table == name || words.windows(2).any(|pair| pair == [*table, name]);
+    tables.iter().map(String::as_str).filter(is_meant).collect()
 }
 
-/// The plan's lines that walk a table that grows.
+/// The lines of the plan that scan a table that grows.
 async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
     let explain: &'static str = format!("EXPLAIN QUERY PLAN {sql}").leak();
     let plan = world.sql(explain, vec![Value::Null; variables]).await;
     assert!(!plan.is_empty() || sql.contains("VALUES"), "a plan for {sql}");
     let details: Vec<String> = plan.iter().map(|row| text(row.last().unwrap())).collect();
-    // A list that the statement makes itself; what it is made from has lines of its own.
-    let made: Vec<String> = details
+    let tables = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view')";
+    let tables: Vec<String> = world
+        .sql(tables, vec![])
+        .await
         .iter()
-        .filter_map(|detail| {
-            detail
-                .strip_prefix("CO-ROUTINE ")
-                .or_else(|| detail.strip_prefix("MATERIALIZE "))
-        })
-        .map(str::to_owned)
+        .map(|row| text(&row[0]))
         .collect();
     details
         .into_iter()
-        .filter(|detail| detail.starts_with("SCAN") && detail != "SCAN CONSTANT ROW")
+        .filter(|detail| detail.starts_with("SCAN") && !detail.contains("VIRTUAL TABLE"))
         // The check that a new row is nobody's missing parent. The engine skips it while no key waits for one, as the
         // rows read by an intake show below.
         .filter(|detail| !(sql.starts_with("INSERT INTO outbox") && detail == "SCAN intent_keys"))
@@ -395,11 +369,13 @@ async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
             !(sql.starts_with("SELECT :day AS day, :now AS at")
                 && detail.starts_with("SCAN outbox USING COVERING INDEX"))
         })
+        // The stats count the first suppressions, up to a limit.
+        .filter(|detail| !(sql.starts_with("SELECT open.*, dead.*") && detail == "SCAN s"))
         .filter(|detail| {
             let name = detail.split_whitespace().nth(1).unwrap_or_default();
-            let is_list =
-                detail.contains("VIRTUAL TABLE") || name.starts_with('(') || made.iter().any(|one| one == name);
-            !is_list && !SMALL.contains(&name)
+            tables_named(name, sql, &tables)
+                .iter()
+                .any(|table| !SMALL_TABLES.contains(table))
         })
         .collect()
 }
@@ -424,15 +400,16 @@ async fn no_statement_walks_a_table_that_grows() {
         assert!(walks.is_empty(), "{walks:?}\nin {sql}");
     }
     let seen: Vec<&str> = tour.seen.keys().map(|sql| sql.trim_end()).collect();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/db/queries");
-    let unseen = statements(&folder)
+    let unseen = statements()
         .into_iter()
-        .filter(|(_, sql)| !seen.contains(&sql.as_str()));
+        .filter(|(_, sql)| !seen.contains(&sql.trim_end()));
     assert_eq!(unseen.map(|(name, _)| name).collect::<Vec<_>>(), Vec::<String>::new());
     // The check itself sees a walk.
     for sql in [
         "SELECT count(*) FROM outbox WHERE status = ?1",
         "SELECT o.id FROM outbox o WHERE o.family = ?1",
+        "SELECT p.id FROM outbox p WHERE p.family = ?1",
+        "SELECT pauses.id FROM outbox AS pauses WHERE pauses.family = ?1",
     ] {
         assert_eq!(walks(&tour.world, sql, 1).await.len(), 1, "{sql}");
     }

@@ -12,6 +12,10 @@ const CHECKS: &[Check] = &[
     ("same::a_seed_always_runs_the_same", super::same::check_same),
     ("shrink::a_planted_bug_becomes_small", super::shrink::check_shrinks),
     ("shrink::a_panic_is_a_find", super::shrink::check_panics),
+    (
+        "planted::every_piece_of_every_bug_is_found",
+        super::planted::check_pieces,
+    ),
     ("finds::a_file_is_read_as_it_was_written", super::finds::check_text),
     ("finds::a_find_fails_until_it_is_mended", super::finds::check_replay),
     ("command::the_words_are_understood", super::command::check_words),

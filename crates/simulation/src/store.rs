@@ -9,7 +9,7 @@ use rusqlite::types::{ToSqlOutput, ValueRef};
 use rusqlite::{Connection, ErrorCode};
 use sealpost::db::hrana::{WireError, read_answer, transaction_request};
 use sealpost::db::migrations::MIGRATIONS;
-use sealpost::ports::database::{DatabaseError, Mode, Rows, Statement, Transaction};
+use sealpost::ports::database::{Mode, Rows, Statement, Transaction};
 
 use cache::{Cache, Targets};
 use sealpost_testkit::engine;
@@ -87,7 +87,7 @@ struct Prepared {
     statement: rusqlite::Statement<'static>,
     columns: Vec<String>,
     /// The names of its arguments, and where each is bound.
-    names: Vec<&'static str>,
+    names: &'static [&'static str],
     places: Vec<usize>,
     /// The tables that it may write.
     targets: BTreeSet<String>,
@@ -200,27 +200,51 @@ impl Store {
         self.cache.forget(|_| true);
     }
 
-    /// Makes a plan for a statement of the program, with what a planted bug makes of its text.
-    fn prepare(&self, Statement { sql, names, args }: &Statement) -> rusqlite::Result<Prepared> {
-        let mut text = (*sql).to_owned();
+    /// A statement's text with the planted bug's replacements. Records which of them applied.
+    fn rewritten(&self, sql: &str) -> String {
+        let mut text = sql.to_owned();
         for ((find, replace), hit) in self.rewrites.iter().zip(self.hits.borrow_mut().iter_mut()) {
             if text.contains(find) {
                 *hit = true;
                 text = text.replace(find, replace);
             }
         }
+        text
+    }
+
+    /// Applies the planted bug to a statement without running it.
+    ///
+    /// # Errors
+    /// The engine's error, if the bug changes the statement into one that does not compile.
+    pub fn try_rewrites(&self, sql: &str) -> rusqlite::Result<()> {
+        let text = self.rewritten(sql);
+        if text != sql {
+            self.connection.prepare(&text)?;
+        }
+        Ok(())
+    }
+
+    /// The first piece of SQL that the planted bug has not found in any statement so far.
+    pub fn missing_piece(&self) -> Option<&'static str> {
+        let unused = self.hits.borrow().iter().position(|hit| !hit)?;
+        Some(self.rewrites[unused].0)
+    }
+
+    /// Compiles a statement of the program, with the planted bug's replacements.
+    fn prepare(&self, Statement { sql, names, args, .. }: &Statement) -> rusqlite::Result<Prepared> {
+        let text = self.rewritten(sql);
         self.targets.take();
         let statement = self.connection.prepare(&text)?;
         let columns = statement.column_names().into_iter().map(str::to_owned).collect();
         let mut places: Vec<usize> = (1..=args.len()).collect();
-        for (place, name) in places.iter_mut().zip(names) {
+        for (place, name) in places.iter_mut().zip(*names) {
             let named = statement.parameter_index(&format!(":{name}"))?;
             *place = named.unwrap_or_else(|| panic!("no parameter {name}: {sql}"));
         }
         Ok(Prepared {
             statement,
             columns,
-            names: names.clone(),
+            names,
             places,
             targets: self.targets.take(),
         })
@@ -248,12 +272,12 @@ impl Store {
                 Err(error) => {
                     self.run("ROLLBACK");
                     let constraint = error.sqlite_error_code() == Some(ErrorCode::ConstraintViolation);
-                    return Err(WireError::Database(if constraint {
-                        DatabaseError::Constraint { statement: number }
+                    return Err(if constraint {
+                        WireError::Constraint(number)
                     } else {
                         println!("database: {error}");
-                        DatabaseError::Failed { statement: number }
-                    }));
+                        WireError::Failed(number)
+                    });
                 }
             }
         }
@@ -269,7 +293,7 @@ impl Store {
     }
 
     fn statement(&self, asked: &Statement) -> rusqlite::Result<Rows> {
-        let Statement { sql, names, args } = asked;
+        let Statement { sql, names, args, .. } = asked;
         let mut prepared = self.prepared.borrow_mut();
         let known = match prepared.entry((sql.as_ptr() as usize, sql.len())) {
             Entry::Occupied(known) => known.into_mut(),

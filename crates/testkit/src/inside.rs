@@ -1,6 +1,9 @@
 //! Parts of the program's inside that a few tests still name. A test of what users see needs none of them: see
 //! [`super::TestWorld`]. Whoever replaces such a part changes this list and the tests that use it.
 
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
 pub use sealpost::api::body_bytes_max;
 pub use sealpost::db::guard::SCHEMA_VERSION;
 pub use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
@@ -12,4 +15,23 @@ pub use sealpost::mail::intent::BODY_BYTES_MAX as INTAKE_BYTES_MAX;
 pub use sealpost::mail::message::attachment::ATTACHMENT_BYTES_MAX;
 pub use sealpost::mail::proof::confirmation::ConfirmedRequest;
 pub use sealpost::mail::proof::confirmation::confirmation;
-pub use sealpost::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+pub use sealpost::ports::database::{Database, DatabaseError, Guard, Rows, Statement, Transaction};
+
+/// Every statement under `src/db/queries` as it is sent to the database, by the path of its file.
+pub fn statements() -> BTreeMap<String, String> {
+    let mut found = BTreeMap::new();
+    let mut paths = vec![PathBuf::from(concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/../../src/db/queries"
+    ))];
+    while let Some(path) = paths.pop() {
+        if path.is_dir() {
+            let entries = std::fs::read_dir(&path).expect("a folder of statements");
+            paths.extend(entries.map(|entry| entry.expect("an entry of the folder").path()));
+        } else {
+            let file = std::fs::read_to_string(&path).expect("a statement's file");
+            found.insert(path.display().to_string(), sealpost::db::statement_text(&file));
+        }
+    }
+    found
+}

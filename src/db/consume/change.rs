@@ -4,11 +4,11 @@ use serde::Serialize;
 
 use super::standing::{self, MailState};
 use crate::db::query::json;
-use crate::db::row::rows_at;
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{DatabaseError, Rows, Statement};
+use crate::ports::database::DatabaseError;
 
 /// Where a claimed mail goes, and what its attempt came to.
 #[derive(Clone, Debug, Serialize)]
@@ -71,49 +71,61 @@ pub enum GivesUp {
 ///
 /// Repeatable: attempts close once by their own id, an accepted id is written where there is none, every other move names the
 /// claim, and what is returned is read afresh.
-pub(in crate::db) fn statements(token: &str, now: Millis, changes: &[Change]) -> (Vec<Statement>, Option<usize>) {
+pub(in crate::db) fn add(
+    transaction: &mut TransactionBuilder,
+    token: &str,
+    now: Millis,
+    changes: &[Change],
+) -> Option<Handle<MailState>> {
     let those = |is_meant: fn(&Change) -> bool| {
         let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
         (!meant.is_empty()).then(|| json(&meant))
     };
-    let Some(all) = those(|_| true) else {
-        return (Vec::new(), None);
-    };
+    let all = those(|_| true)?;
     let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
-    let mut statements = vec![query!("consume/close_attempts", changes = &all, now = now)];
+    transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {
-        statements.extend([
-            query!("consume/accept", changes = accepted, now = now),
-            query!("consume/accept_conflict", changes = accepted, now = now),
-            query!("consume/second_mail", changes = accepted, now = now),
-        ]);
+        transaction.add(query!("consume/accept", changes = accepted, now = now));
+        transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
+        transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
     if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
-        statements.push(query!("consume/change", changes = others, token = token, now = now));
+        transaction.add(query!("consume/change", changes = others, token = token, now = now));
     }
     if let Some(given_up) = those(|change| change.gives_up.is_some()) {
-        statements.push(query!("consume/give_up", changes = given_up, now = now));
+        transaction.add(query!("consume/give_up", changes = given_up, now = now));
     }
-    let standing_at = statements.len();
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
-    statements.push(standing::of(&ids, token, now));
+    let states = transaction.fetch(standing::of(&ids, token, now));
     if let Some(accepted) = &accepted {
-        statements.extend(crate::db::receipts::events::joined_by(accepted, now));
+        transaction.add_all(crate::db::receipts::events::joined_by(accepted, now));
     }
-    statements.push(query!("consume/lift_pauses", changes = all, token = token));
-    (statements, Some(standing_at))
+    transaction.add(query!("consume/lift_pauses", changes = all, token = token));
+    Some(states)
 }
 
-/// Reads the answer to [`statements`]: where the mails stand now.
-pub(in crate::db) fn read(results: &[Rows], standing_at: Option<usize>) -> Result<Vec<MailState>, DatabaseError> {
-    standing_at.map_or(Ok(Vec::new()), |at| rows_at(results, at))
+/// Reads the mails' states after the changes of [`add`].
+pub(in crate::db) fn read(
+    results: &Results,
+    states: Option<&Handle<MailState>>,
+) -> Result<Vec<MailState>, DatabaseError> {
+    states.map_or(Ok(Vec::new()), |states| results.all(states))
 }
 
-/// What follows for the pauses when a claim has given mails back. Last in its transaction: a pause that begins in it keeps its
-/// mails. `ids`: mails whose answers a later settle still has to judge.
-pub(in crate::db) fn pauses_after(ids: &[&str], token: &str, now: Millis) -> [Statement; 2] {
-    [
-        query!("consume/return_pauses", ids = json(&ids), token = token, now = now),
-        crate::db::operate::pauses::woken(libsql::Value::Null, libsql::Value::Integer(now.get())),
-    ]
+/// Gives back the claim's unused probes, and wakes the mails that no pause holds any more. Returns the handle of their ids. This
+/// comes last in its transaction, so that a pause that begins in it keeps its mails. `ids`: the mails whose answers a later settle
+/// still has to evaluate.
+pub(in crate::db) fn update_pauses(
+    transaction: &mut TransactionBuilder,
+    ids: &[&str],
+    token: &str,
+    now: Millis,
+) -> Handle<String> {
+    transaction.add(query!(
+        "consume/return_pauses",
+        ids = json(&ids),
+        token = token,
+        now = now
+    ));
+    transaction.fetch(crate::db::operate::pauses::wake(None, now))
 }

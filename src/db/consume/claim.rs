@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use super::standing::{self, MailState};
-use crate::db::facts;
-use crate::db::guard::{guarded, schema_guard};
+use crate::db::facts::Facts;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::next_step::{Mail, Program, Surroundings};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Mails that one claim takes at most beyond its first request: what is claimed is settled in one transaction.
 const MAILS_MAX: i64 = 500;
@@ -123,54 +123,48 @@ pub async fn claim<'a>(
     }
     row!(Bucket { name, next_free_at });
     let token = request.token;
-    let mut statements = vec![
-        schema_guard(),
-        query!(
-            "consume/claim",
-            ids = json(&request.ids),
-            token = token,
-            now = request.now,
-            expires_at = request.expires_at,
-            relay_at = request.relay_at,
-            alone = request.alone,
-            list_families = request.list_families,
-            calls_max = request.calls_max,
-            calls_beside_suspects = request.calls_beside_suspects,
-            bytes_max = request.bytes_max,
-            mails_max = MAILS_MAX
-        ),
-        query!(
-            "consume/letters",
-            token = token,
-            lone_deaths_max = program.lone_deaths_max
-        ),
-        query!(
-            "consume/requests",
-            token = token,
-            lone_deaths_max = program.lone_deaths_max
-        ),
-        query!(
-            "consume/pace",
-            providers = json(&program.providers.open().collect::<Vec<_>>()),
-            token = token
-        ),
-        standing::of(request.ids, token, request.now),
-    ];
-    let facts_at = statements.len();
-    statements.extend(facts::reading(&[], Some(token)));
-    let results = database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
-    let (mails, mut surroundings) = facts::read(&results, facts_at, program)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "consume/claim",
+        ids = json(&request.ids),
+        token = token,
+        now = request.now,
+        expires_at = request.expires_at,
+        relay_at = request.relay_at,
+        alone = request.alone,
+        list_families = request.list_families,
+        calls_max = request.calls_max,
+        calls_beside_suspects = request.calls_beside_suspects,
+        bytes_max = request.bytes_max,
+        mails_max = MAILS_MAX
+    ));
+    let letters = transaction.fetch(query!(
+        "consume/letters",
+        token = token,
+        lone_deaths_max = program.lone_deaths_max
+    ));
+    let requests = transaction.fetch(query!(
+        "consume/requests",
+        token = token,
+        lone_deaths_max = program.lone_deaths_max
+    ));
+    let buckets = transaction.fetch::<Bucket>(query!(
+        "consume/pace",
+        providers = json(&program.providers.open().collect::<Vec<_>>()),
+        token = token
+    ));
+    let standings = transaction.fetch(standing::of(request.ids, token, request.now));
+    let facts = Facts::fetch(&mut transaction, &[], Some(token));
+    let results = transaction.run(database).await?;
+    let (mails, mut surroundings) = facts.read(&results, program)?;
     surroundings.is_dequeued = true;
-    let buckets: Vec<Bucket> = rows_at(&results, 4)?;
+    let buckets = results.all(&buckets)?;
     Ok(Claimed {
         mails,
         surroundings,
-        letters: rows_at(&results, 2)?,
-        requests: rows_at(&results, 3)?,
+        letters: results.all(&letters)?,
+        requests: results.all(&requests)?,
         free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).collect(),
-        standings: rows_at(&results, 5)?,
+        standings: results.all(&standings)?,
     })
 }

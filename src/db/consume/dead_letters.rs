@@ -1,11 +1,9 @@
 //! The dead-letter queue's question: what does the row say that the exhausted message pointed to?
 
-use libsql::Value;
-
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::query::json;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// "These messages ran out of deliveries." The queue's exhaustion alone never ends a row: one that waits goes back to
 /// `retry`; a claimed one keeps its claim, and the relay looks at its end; a settled one stays.
@@ -20,26 +18,14 @@ pub async fn return_to_retry(
     now: Millis,
     next_attempt_at: Millis,
 ) -> Result<Vec<String>, DatabaseError> {
-    struct Known {
-        id: String,
-    }
-    row!(Known { id });
-    let ids = Value::Text(serde_json::json!(ids).to_string());
-    let results = database
-        .run(Transaction::repeatable_write(vec![
-            schema_guard(),
-            query!(
-                "consume/return_to_retry",
-                ids = &ids,
-                now = now,
-                next_attempt_at = next_attempt_at
-            ),
-            query!("consume/known_ids", ids = ids),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at::<Known>(&results, 2)?
-        .into_iter()
-        .map(|known| known.id)
-        .collect())
+    let ids = json(&ids);
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "consume/return_to_retry",
+        ids = &ids,
+        now = now,
+        next_attempt_at = next_attempt_at
+    ));
+    let known = transaction.fetch(query!("consume/known_ids", ids = ids));
+    transaction.run(database).await?.all(&known)
 }

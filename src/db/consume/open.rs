@@ -7,9 +7,10 @@ use super::change::{self, Change};
 use super::standing::{self, MailState};
 use crate::db::lists::lists;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// A request that is about to be sent.
 #[derive(Clone, Debug)]
@@ -179,8 +180,9 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
     let changed = request.changes.iter().map(|change| change.id.as_str());
     let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
-    let (mut statements, standing_at) = change::statements(token, now, request.changes);
-    statements.push(query!(
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    let changed = change::add(&mut transaction, token, now, request.changes);
+    transaction.add(query!(
         "consume/freeze",
         mails = &mails,
         token = token,
@@ -188,7 +190,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         provider_scope = request.provider_scope
     ));
     for bodies in bodies {
-        statements.push(query!(
+        transaction.add(query!(
             "consume/freeze_bodies",
             bodies = bodies,
             token = token,
@@ -197,33 +199,30 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     }
     if !request.tries_pauses.is_empty() {
         let scopes = json(&request.tries_pauses);
-        statements.push(query!(
-            "consume/try_pauses",
+        transaction.add(query!(
+            "consume/start_probe",
             scopes = scopes,
             token = token,
             now = now,
             probe_ends = request.probe_ends
         ));
     }
-    let opened_at = statements.len().saturating_add(2);
-    statements.extend([
-        query!(
-            "consume/open_attempts",
-            mails = &mails,
-            takes = &takes,
-            token = token,
-            now = now,
-            latest = request.latest
-        ),
-        query!("consume/take_slots", takes = takes),
-        query!("consume/opened", mails = mails, token = token),
-        standing::of(&opened, token, now),
-    ]);
-    statements.extend(change::pauses_after(&all, token, now));
-    let results = database.run(Transaction::repeatable_write(statements)).await?;
+    transaction.add(query!(
+        "consume/open_attempts",
+        mails = &mails,
+        takes = &takes,
+        token = token,
+        now = now,
+        latest = request.latest
+    ));
+    transaction.add(query!("consume/take_slots", takes = takes));
+    let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
+    let standings = transaction.fetch(standing::of(&opened, token, now));
+    change::update_pauses(&mut transaction, &all, token, now);
+    let results = transaction.run(database).await?;
     Ok(Opened {
-        attempts: rows_at(&results, opened_at)?,
-        changed: change::read(&results, standing_at)?,
-        standings: rows_at(&results, opened_at.saturating_add(1))?,
+        attempts: results.all(&attempts)?,
+        changed: change::read(&results, changed.as_ref())?,
+        standings: results.all(&standings)?,
     })
 }

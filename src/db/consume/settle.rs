@@ -4,11 +4,12 @@ use super::change::{self, Change};
 use super::standing::MailState;
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
-use crate::db::watch::alarms::{self, Raised};
+use crate::db::transaction::TransactionBuilder;
+use crate::db::waits::doubling_waits;
+use crate::db::watch::alarms::{PauseAlarm, Raised};
 use crate::mail::attempt::Outcome;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::provider::code::passes;
 
 /// The wait after a probe that met a passing error, in ms. Each further one in a row adds as much: after a minute of errors
@@ -70,42 +71,30 @@ pub async fn settle(
     changes: &[Change],
     pause: Option<&NewPause>,
 ) -> Result<Settled, DatabaseError> {
-    struct Begun {
-        begun: bool,
-    }
-    row!(Begun { begun });
-    struct Woken {
-        id: String,
-    }
-    row!(Woken { id });
-    let (mut statements, standing_at) = change::statements(token, now, changes);
-    let begun_at = statements.len().saturating_add(1);
-    if let Some(pause) = pause {
-        statements.extend([
-            query!(
-                "consume/pause",
-                scopes = json(&pause.scopes),
-                reason = pause.reason,
-                now = now,
-                base_ms = pause.base_ms,
-                cap_ms = pause.cap_ms,
-                passing = passing(),
-                token = token
-            ),
-            query!("consume/pause_begun", scopes = json(&pause.scopes), now = now),
-        ]);
-    }
-    let alarm_at = pause.filter(|pause| !passes(pause.reason)).map(|_| statements.len());
-    if alarm_at.is_some() {
-        statements.extend(alarms::of_pause(now));
-    }
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    let states = change::add(&mut transaction, token, now, changes);
+    let pause = pause.map(|pause| {
+        transaction.add(query!(
+            "consume/pause",
+            scopes = json(&pause.scopes),
+            reason = pause.reason,
+            now = now,
+            waits = doubling_waits(pause.base_ms, pause.cap_ms),
+            passing = passing(),
+            token = token
+        ));
+        let begun = transaction.fetch::<bool>(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now));
+        (pause.reason, begun)
+    });
+    let needs_a_person = pause.as_ref().is_some_and(|(reason, _)| !passes(reason));
+    let alarm = needs_a_person.then(|| PauseAlarm::raise(&mut transaction, now));
     let undecided: Vec<&Change> = changes
         .iter()
         .filter(|change| matches!(change.outcome, Some(Outcome::Ambiguous | Outcome::Throttled)))
         .filter(|change| !change.went_elsewhere && change.error.is_some_and(passes))
         .collect();
     if !undecided.is_empty() {
-        statements.push(query!(
+        transaction.add(query!(
             "consume/repeat_probe",
             changes = json(&undecided),
             passing = passing(),
@@ -116,32 +105,22 @@ pub async fn settle(
         ));
     }
     // Every answer has had its say: a probe that is still this claim's has proved nothing.
-    statements.extend(change::pauses_after(&[], token, now));
-    let woken_at = statements.len().saturating_sub(1);
-    let results = database.run(Transaction::repeatable_write(statements)).await?;
+    let woken = change::update_pauses(&mut transaction, &[], token, now);
+    let results = transaction.run(database).await?;
     let pause = match pause {
         None => None,
-        Some(NewPause { reason, .. }) => {
-            let begun = rows_at::<Begun>(&results, begun_at)?;
-            Some(if begun.iter().any(|row| row.begun) {
-                PauseNow::New { reason }
-            } else {
-                PauseNow::Known { reason }
-            })
-        }
+        Some((reason, begun)) if results.first(&begun)? == Some(true) => Some(PauseNow::New { reason }),
+        Some((reason, _)) => Some(PauseNow::Known { reason }),
     };
     // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
-    let woken: Vec<Woken> = rows_at(&results, woken_at)?;
-    let mut standings = change::read(&results, standing_at)?;
-    for mail in standings
-        .iter_mut()
-        .filter(|mail| woken.iter().any(|woken| woken.id == mail.id))
-    {
+    let woken = results.all(&woken)?;
+    let mut standings = change::read(&results, states.as_ref())?;
+    for mail in standings.iter_mut().filter(|mail| woken.contains(&mail.id)) {
         mail.due_at = now.get();
     }
     Ok(Settled {
         standings,
         pause,
-        alarms: alarm_at.map_or(Ok(Vec::new()), |at| alarms::raised_by_pause(&results, at))?,
+        alarms: alarm.map_or(Ok(Vec::new()), |alarm| alarm.read(&results))?,
     })
 }

@@ -1,13 +1,16 @@
 //! Applications, and what was decided about them. A decision and its mail are one transaction.
 
 use super::forms::key_of;
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::operate::cancel::call_off;
-use crate::db::row::{row, rows_at, words};
+use crate::db::row::{row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard};
+
+/// Refuses a decision about an application that has changed since it was read.
+const NOT_AS_SEEN: Guard = Guard("application_not_as_seen");
 
 /// What can be decided. The words are those of the column, and of the mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -98,11 +101,7 @@ impl Application {
 /// [`DatabaseError`].
 pub async fn application(database: &impl Database, id: &str) -> Result<Option<Application>, DatabaseError> {
     let statement = query!("extras/application", id = id);
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 0)?.into_iter().next())
+    read_first(database, statement).await
 }
 
 /// "Who has applied?" The newest first, those before `before`; only those that wait for a decision where `open`.
@@ -120,11 +119,7 @@ pub async fn list(
     } else {
         query!("extras/applications", before = before, rows_max = rows_max)
     };
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
 /// What became of a decision.
@@ -152,32 +147,30 @@ pub async fn decide(
     now: Millis,
 ) -> Result<Decided, DatabaseError> {
     let intents = core::slice::from_ref(intent);
-    let business = Business {
-        guards: vec![query!(
-            "extras/application_not_as_seen",
-            id = &seen.id,
-            round = seen.round
-        )],
-        rows: seen
-            .outbox_id
-            .iter()
-            .flat_map(|before| call_off(before, now))
-            .chain([query!(
-                "extras/decide",
-                id = &seen.id,
-                decision = decision.as_str(),
-                now = now,
-                key = key_of(intents)
-            )])
-            .collect(),
-        repeat: Repeat::Never,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(mails), _) => mails
+    let mut transaction = TransactionBuilder::write();
+    transaction.guard(
+        NOT_AS_SEEN,
+        query!("extras/application_not_as_seen", id = &seen.id, round = seen.round),
+    );
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    if let Some(before) = &seen.outbox_id {
+        call_off(&mut transaction, before, now);
+    }
+    transaction.add(query!(
+        "extras/decide",
+        id = &seen.id,
+        decision = decision.as_str(),
+        now = now,
+        key = key_of(intents)
+    ));
+    match recording.commit(transaction, database).await {
+        Ok((mails, _)) => mails
             .into_iter()
             .next()
             .map(Decided::Committed)
             .ok_or(DatabaseError::Shape),
-        (Recorded::Refused(_) | Recorded::MeaningConflict, _) => Ok(Decided::Changed),
+        Err(error) if error.refused_by() == Some(NOT_AS_SEEN) => Ok(Decided::Changed),
+        Err(error) => Err(error),
     }
 }

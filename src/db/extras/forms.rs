@@ -2,12 +2,16 @@
 
 use libsql::Value;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
-use crate::db::row::{row, rows_at};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard, Statement};
+
+/// Refuses another form under a known id.
+const OTHER_SUBMISSION: Guard = Guard("other_submission");
+/// Refuses a form whose address has reached [`HOURLY_MAX`].
+const TOO_MANY: Guard = Guard("too_many_forms");
 
 /// A form that was sent.
 #[derive(Clone, Copy, Debug)]
@@ -81,10 +85,6 @@ pub async fn submit(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Submitted, DatabaseError> {
-    struct Seen {
-        duplicate: bool,
-    }
-    row!(Seen { duplicate });
     let form = match fact {
         Fact::Lead { .. } => "demo_request",
         Fact::Application { .. } => "application",
@@ -95,48 +95,51 @@ pub async fn submit(
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
     // However it is written, and whatever tag it has, it is one person's.
     let person = submission.email.counted_as();
-    let business = Business {
-        guards: vec![
-            query!(
-                "extras/other_submission",
-                id = id,
-                form = form,
-                fields = submission.fields
-            ),
-            query!(
-                "extras/too_many_forms",
-                id = id,
-                email = &person,
-                since = now.get().saturating_sub(HOUR_MS),
-                most = forms_max
-            ),
-        ],
-        rows: vec![
-            // First, because it asks whether the submission is new.
-            lead(submission, fact, now),
-            query!(
-                "extras/submission",
-                id = id,
-                form = form,
-                email = &person,
-                fields = submission.fields,
-                now = now,
-                request = submission.request
-            ),
-            query!("extras/submission_seen", id = id, request = submission.request),
-        ]
-        .into_iter()
-        .chain(row_of(submission, fact, intents, now))
-        .collect(),
-        repeat: Repeat::Safe,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(mails), results) => Ok(Submitted::Committed {
-            duplicate: rows_at::<Seen>(&results, 2)?.iter().any(|seen| seen.duplicate),
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.guard(
+        OTHER_SUBMISSION,
+        query!(
+            "extras/other_submission",
+            id = id,
+            form = form,
+            fields = submission.fields
+        ),
+    );
+    transaction.guard(
+        TOO_MANY,
+        query!(
+            "extras/too_many_forms",
+            id = id,
+            email = &person,
+            since = now.get().saturating_sub(HOUR_MS),
+            most = forms_max
+        ),
+    );
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    // The lead comes before the submission, because its statement asks whether the submission is new.
+    transaction.add(lead(submission, fact, now));
+    transaction.add(query!(
+        "extras/submission",
+        id = id,
+        form = form,
+        email = &person,
+        fields = submission.fields,
+        now = now,
+        request = submission.request
+    ));
+    let duplicate = transaction.fetch(query!("extras/submission_seen", id = id, request = submission.request));
+    if let Some(row) = row_of(submission, fact, intents, now) {
+        transaction.add(row);
+    }
+    match recording.commit(transaction, database).await {
+        Ok((mails, results)) => Ok(Submitted::Committed {
+            duplicate: results.first(&duplicate)?.unwrap_or(false),
             mails,
         }),
-        (Recorded::Refused(0) | Recorded::MeaningConflict, _) => Ok(Submitted::OtherMeaning),
-        (Recorded::Refused(_), _) => Ok(Submitted::TooMany),
+        Err(error) if error.refused_by() == Some(OTHER_SUBMISSION) => Ok(Submitted::OtherMeaning),
+        Err(error) if error.refused_by() == Some(TOO_MANY) => Ok(Submitted::TooMany),
+        Err(error) => Err(error),
     }
 }
 
@@ -145,13 +148,9 @@ pub async fn submit(
 /// # Errors
 /// [`DatabaseError`].
 pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
-    struct Known {}
-    row!(Known {});
-    let results = database
-        .run(Transaction::read(vec![query!("extras/submission_of", id = id)]))
-        .await
-        .map_err(guarded)?;
-    Ok(!rows_at::<Known>(&results, 0)?.is_empty())
+    Ok(read_first::<()>(database, query!("extras/submission_of", id = id))
+        .await?
+        .is_some())
 }
 
 /// What counts as lately, in ms.

@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// One colleague who is invited. No `Debug`: it is personal data.
 #[derive(Clone, Serialize)]
@@ -48,23 +48,20 @@ pub async fn invite(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
-    let business = Business {
-        // Nothing can contradict an invitation: it is one person and one programme.
-        guards: Vec::new(),
-        rows: vec![query!(
-            "extras/invite",
-            invited = json(&invited),
-            programme_id = programme.id,
-            programme = programme.name,
-            inviter = programme.inviter,
-            now = now
-        )],
-        repeat: Repeat::Safe,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(mails), _) => Ok(mails),
-        (Recorded::MeaningConflict | Recorded::Refused(_), _) => Err(DatabaseError::Shape),
-    }
+    // An invitation needs no guard: it is one person and one programme, so nothing can contradict it.
+    let mut transaction = TransactionBuilder::repeatable_write();
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    transaction.add(query!(
+        "extras/invite",
+        invited = json(&invited),
+        programme_id = programme.id,
+        programme = programme.name,
+        inviter = programme.inviter,
+        now = now
+    ));
+    let (mails, _) = recording.commit(transaction, database).await?;
+    Ok(mails)
 }
 
 /// An invitation with its mail. No `Debug`: it is personal data.
@@ -115,11 +112,7 @@ pub async fn list(
         before = before,
         rows_max = rows_max
     );
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
 /// "Whose invitation is this?" For the page behind the link.
@@ -128,9 +121,5 @@ pub async fn list(
 /// [`DatabaseError`].
 pub async fn invitation(database: &impl Database, id: &str) -> Result<Option<Invitation>, DatabaseError> {
     let statement = query!("extras/invitation", id = id);
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 0)?.into_iter().next())
+    read_first(database, statement).await
 }

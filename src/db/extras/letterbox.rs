@@ -1,14 +1,13 @@
 //! The letterbox: raw intents that an app wrote in its own transaction, until they are rows of the outbox.
 
-use libsql::Value;
 use serde::Serialize;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
 /// Bytes of letters that one question brings back, unless a single one is longer: an answer escapes them, and a Worker
 /// has 128 MB.
@@ -32,7 +31,7 @@ row!(Letter { id, intent, seq, edits });
 
 /// Letters that were refused because their family was unknown wait again where this version knows it. They had their time
 /// since: another version may still be refusing them. `known`: as the relay has it.
-pub(in crate::db) fn reopened(known: Value, now: Millis) -> Statement {
+pub(in crate::db) fn reopened(known: &str, now: Millis) -> Statement {
     let since = now.get().saturating_sub(REOPENED_AFTER_MS);
     query!("extras/reopen_letters", known_templates = known, refused_until = since)
 }
@@ -50,15 +49,15 @@ pub(in crate::db) fn any() -> Statement {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<Letter>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!(
+    read_all(
+        database,
+        query!(
             "extras/waiting_letters",
             rows_max = rows_max,
             bytes_max = LETTERS_BYTES_MAX
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+        ),
+    )
+    .await
 }
 
 /// "These letters, where they are not adopted yet." Refused ones too: another version may understand them.
@@ -66,15 +65,11 @@ pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<Lett
 /// # Errors
 /// [`DatabaseError`].
 pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<Letter>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!(
-            "extras/named_letters",
-            ids = json(&ids),
-            bytes_max = LETTERS_BYTES_MAX
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(
+        database,
+        query!("extras/named_letters", ids = json(&ids), bytes_max = LETTERS_BYTES_MAX),
+    )
+    .await
 }
 
 /// A letter that became an intent.
@@ -113,37 +108,34 @@ pub async fn adopt(
     refused: &[Refused<'_>],
     now: Millis,
 ) -> Result<Option<(Vec<RecordedIntent>, Vec<String>)>, DatabaseError> {
-    struct Taken {
-        id: String,
-    }
-    row!(Taken { id });
     let (list, letters) = (json(&intents), json(&understood));
     let seen: Vec<_> = seen
         .iter()
         .map(|letter| serde_json::json!([letter.id, letter.seq, letter.edits]))
         .collect();
-    let business = Business {
-        guards: vec![query!("extras/letters_not_as_seen", seen = json(&seen))],
-        rows: vec![
-            query!(
-                "extras/contradicted_letters",
-                intents = &list,
-                letters = &letters,
-                now = now
-            ),
-            query!("extras/adopt_letters", intents = list, letters = letters, now = now),
-            query!("extras/refuse_letters", refused = json(&refused), now = now),
-        ],
-        repeat: Repeat::Safe,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(recorded), results) => {
-            let taken: Vec<Taken> = rows_at(&results, ADOPTED_AT)?;
-            Ok(Some((recorded, taken.into_iter().map(|letter| letter.id).collect())))
-        }
-        (Recorded::Refused(_) | Recorded::MeaningConflict, _) => Ok(None),
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.guard(NOT_AS_SEEN, query!("extras/letters_not_as_seen", seen = json(&seen)));
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    transaction.add(query!(
+        "extras/contradicted_letters",
+        intents = &list,
+        letters = &letters,
+        now = now
+    ));
+    let adopted = transaction.fetch(query!(
+        "extras/adopt_letters",
+        intents = list,
+        letters = letters,
+        now = now
+    ));
+    transaction.add(query!("extras/refuse_letters", refused = json(&refused), now = now));
+    match recording.commit(transaction, database).await {
+        Ok((recorded, results)) => Ok(Some((recorded, results.all(&adopted)?))),
+        Err(error) if error.refused_by() == Some(NOT_AS_SEEN) => Ok(None),
+        Err(error) => Err(error),
     }
 }
 
-/// Where [`ADOPTED`] stands among the rows that the letters add to an intake.
-const ADOPTED_AT: usize = 1;
+/// Refuses the adoption if a letter has changed since it was read.
+const NOT_AS_SEEN: Guard = Guard("letters_not_as_seen");

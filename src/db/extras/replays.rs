@@ -2,13 +2,13 @@
 
 use libsql::Value;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, NewIntent, Recorded, RecordedIntent, record_with};
-use crate::db::row::{row, rows_at};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::intent::ReplayMode;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Where rows come from that no ordinary producer brings.
 #[derive(Clone, Copy, Debug)]
@@ -17,27 +17,6 @@ pub struct Replay<'a> {
     pub batch: &'a str,
     /// What it does with new facts.
     pub mode: ReplayMode,
-}
-
-impl Replay<'_> {
-    /// The line of the request in the list of replays.
-    pub(in crate::db) fn line(&self, list: &Value, now: Millis) -> Statement {
-        query!(
-            "extras/replay_line",
-            intents = &list,
-            batch = self.batch,
-            mode = self.mode.as_str(),
-            now = now
-        )
-    }
-
-    /// What ends because another system has sent it; nothing where these are to be sent here.
-    pub(in crate::db) fn ended_elsewhere(&self, list: &Value, now: Millis) -> Option<Statement> {
-        match self.mode {
-            ReplayMode::Backfill => Some(query!("extras/ended_elsewhere", intents = &list, now = now)),
-            ReplayMode::Send => None,
-        }
-    }
 }
 
 /// "Record what is new of these, and say of each what it is." The transaction of the intake, but for a known key with
@@ -53,11 +32,32 @@ pub async fn record_replay(
     now: Millis,
     replay: &Replay<'_>,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
-    match record_with(database, intents, now, Beside::Replay(replay)).await? {
-        (Recorded::Committed(recorded), _) => Ok(recorded),
-        // Nothing in this transaction refuses it.
-        (Recorded::MeaningConflict | Recorded::Refused(_), _) => Err(DatabaseError::Shape),
+    let is_backfill = replay.mode == ReplayMode::Backfill;
+    let options = Options {
+        replay_batch: Some(replay.batch),
+        // Facts that another system has sent are no mails that were held back, so they are not counted.
+        skips_tallies: is_backfill,
+        ..Options::default()
+    };
+    let recording = Recording::new(intents, now, options);
+    let mut transaction = TransactionBuilder::repeatable_write();
+    recording.insert(&mut transaction);
+    if is_backfill {
+        transaction.add(query!(
+            "extras/ended_elsewhere",
+            intents = recording.identities(),
+            now = now
+        ));
     }
+    transaction.add(query!(
+        "extras/replay_line",
+        intents = recording.identities(),
+        batch = replay.batch,
+        mode = replay.mode.as_str(),
+        now = now
+    ));
+    let (recorded, _) = recording.commit(transaction, database).await?;
+    Ok(recorded)
 }
 
 /// What one intent of a replay would come to.
@@ -93,15 +93,7 @@ pub async fn foresee(
     now: Millis,
 ) -> Result<Vec<Foreseen>, DatabaseError> {
     let list = Value::Text(serde_json::json!(intents).to_string());
-    let results = database
-        .run(Transaction::read(vec![query!(
-            "extras/foresee",
-            intents = list,
-            now = now
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("extras/foresee", intents = list, now = now)).await
 }
 
 /// What the requests of one replay came to.
@@ -141,11 +133,7 @@ row!(Totals {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!("extras/replay_totals", batch = batch)]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("extras/replay_totals", batch = batch)).await
 }
 
 /// "Which replays were there?" The newest first, an entry for each mode; of the last so many requests alone.
@@ -154,11 +142,7 @@ pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>
 /// [`DatabaseError`].
 pub async fn latest(database: &impl Database) -> Result<Vec<Totals>, DatabaseError> {
     let statement = query!("extras/latest_replays", requests_max = REQUESTS_MAX);
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
 /// Requests that the list of replays looks back over: a backlog of half a million facts.

@@ -1,10 +1,9 @@
 //! Second thoughts of somebody who had unsubscribed.
 
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::operate::suppressions::Subject;
-use crate::db::row::{row, rows_at};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Who subscribes again, and to what.
 #[derive(Clone, Copy, Debug)]
@@ -27,33 +26,24 @@ pub async fn resubscribe(
     subscriber: Subscriber<'_>,
     now: Millis,
 ) -> Result<Option<String>, DatabaseError> {
-    struct Kept {
-        reason: String,
-    }
-    row!(Kept { reason });
     let (id, recipient_hash, family) = match subscriber {
         Subscriber::OfMail(id) => (Some(id), None, None),
         Subscriber::Of(subject) => (None, Some(subject.recipient_hash), Some(subject.family)),
     };
-    let results = database
-        .run(Transaction::repeatable_write(vec![
-            schema_guard(),
-            query!(
-                "extras/resubscribe",
-                id = id,
-                recipient_hash = recipient_hash,
-                family = family,
-                now = now
-            ),
-            query!(
-                "extras/still_suppressed",
-                id = id,
-                recipient_hash = recipient_hash,
-                family = family,
-                now = now
-            ),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at::<Kept>(&results, 2)?.into_iter().next().map(|kept| kept.reason))
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "extras/resubscribe",
+        id = id,
+        recipient_hash = recipient_hash,
+        family = family,
+        now = now
+    ));
+    let reason = transaction.fetch(query!(
+        "extras/still_suppressed",
+        id = id,
+        recipient_hash = recipient_hash,
+        family = family,
+        now = now
+    ));
+    transaction.run(database).await?.first(&reason)
 }

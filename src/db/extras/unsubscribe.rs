@@ -1,12 +1,10 @@
 //! The recipient's own word: no more mails of this kind.
 
-use libsql::Value;
-
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Waiting rows that one click ends at most, so that a click stays one short transaction. What is left finds the
 /// suppression at its claim.
@@ -32,27 +30,24 @@ pub async fn unsubscribe(
     outbox_id: &str,
     now: Millis,
 ) -> Result<Option<Unsubscribed>, DatabaseError> {
-    struct Found {}
-    row!(Found {});
     struct Ended {
         id: String,
         status: Status,
     }
     row!(Ended { id, status });
-    let id = Value::Text(outbox_id.to_owned());
-    let at = Value::Integer(now.get());
-    let statements = vec![
-        schema_guard(),
-        query!("extras/unsubscribe", id = &id, now = &at),
-        query!("extras/end_waiting", id = &id, now = at, rows_max = ENDED_MAX),
-        query!("extras/find", id = id),
-    ];
-    let results = database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
-    let ended: Vec<Ended> = rows_at(&results, 2)?;
-    let found = !rows_at::<Found>(&results, 3)?.is_empty();
+
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("extras/unsubscribe", id = outbox_id, now = now));
+    let ended = transaction.fetch::<Ended>(query!(
+        "extras/end_waiting",
+        id = outbox_id,
+        now = now,
+        rows_max = ENDED_MAX
+    ));
+    let found = transaction.fetch(query!("extras/find", id = outbox_id));
+    let results = transaction.run(database).await?;
+    let ended = results.all(&ended)?;
+    let found = results.count(&found)? > 0;
     Ok(found.then(|| Unsubscribed {
         ended: ended.len(),
         unknown: ended

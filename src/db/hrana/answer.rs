@@ -24,6 +24,10 @@ pub enum WireError {
     BeginBusy,
     /// The server gave up a transaction that had not committed; nothing of it is left.
     Aborted,
+    /// A constraint refused the statement at this position, and everything was rolled back.
+    Constraint(usize),
+    /// The statement at this position failed for another reason, and everything was rolled back.
+    Failed(usize),
     /// A decided failure, as [`DatabaseError`] names it.
     Database(DatabaseError),
 }
@@ -184,7 +188,7 @@ pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
         // We opened the stream with this very request: when it went away, nobody says how far it had come.
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
         Some(Err(error)) if error.is_refusal() => Err(REFUSED),
-        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { statement: count })),
+        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
         None => Err(ambiguous()),
     };
     TransactionResult { outcome, leaked }
@@ -208,9 +212,9 @@ pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<Leake
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
         Some(Err(error)) if error.is_refusal() => Err(REFUSED),
         Some(Err(error)) if error.starts_with("SQLITE_CONSTRAINT") => {
-            Err(WireError::Database(DatabaseError::Constraint { statement: 0 }))
+            Err(WireError::Database(DatabaseError::Constraint { guard: None }))
         }
-        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { statement: 0 })),
+        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
         None => Err(ambiguous()),
     };
     (outcome, leaked)
@@ -261,14 +265,12 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
     match step.checked_sub(1) {
         None if error.is_lost_lock() => WireError::BeginBusy,
         None if error.is_refusal() => REFUSED,
-        None => WireError::Database(DatabaseError::Failed { statement: count }),
+        None => WireError::Database(DatabaseError::Failed { guard: None }),
         Some(_) if error.is_lost_lock() => WireError::Aborted,
         Some(statement) if statement >= count => commit_failure(batch, count, error),
         Some(_) if error.is_refusal() => REFUSED,
-        Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => {
-            WireError::Database(DatabaseError::Constraint { statement })
-        }
-        Some(statement) => WireError::Database(DatabaseError::Failed { statement }),
+        Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
+        Some(statement) => WireError::Failed(statement),
     }
 }
 
@@ -282,9 +284,9 @@ fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireE
         // ROLLBACK alone has an error: the answer does not say what became of COMMIT.
         ambiguous()
     } else if error.starts_with("SQLITE_CONSTRAINT") {
-        WireError::Database(DatabaseError::Constraint { statement: count })
+        WireError::Database(DatabaseError::Constraint { guard: None })
     } else if rolled_back {
-        WireError::Database(DatabaseError::Failed { statement: count })
+        WireError::Database(DatabaseError::Failed { guard: None })
     } else {
         ambiguous()
     }

@@ -120,7 +120,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
                         .await;
                     busy = busy.saturating_add(1);
                 }
-                Err(error) => return Err(decided(error)),
+                Err(error) => return Err(database_error(error, &[])),
             }
         }
     }
@@ -161,8 +161,8 @@ impl<T: Transport> Exchange for Pipeline<T> {
 
 impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
-        if let Some(statement) = transaction.statements.iter().position(Statement::ends_a_transaction) {
-            return Err(DatabaseError::Failed { statement });
+        if transaction.statements.iter().any(Statement::ends_a_transaction) {
+            return Err(DatabaseError::Failed { guard: None });
         }
         let repeatable = match transaction.mode {
             Mode::Read | Mode::DryRun => true,
@@ -188,10 +188,10 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     lost = lost.saturating_add(1);
                     repeatable && lost <= LOST_TRIES_MAX
                 }
-                WireError::Database(_) => false,
+                WireError::Constraint(_) | WireError::Failed(_) | WireError::Database(_) => false,
             };
             if !again {
-                return Err(decided(error));
+                return Err(database_error(error, &transaction.statements));
             }
             let doublings = busy.saturating_add(lost).saturating_sub(1);
             self.clock
@@ -201,8 +201,12 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     }
 }
 
-fn decided(error: WireError) -> DatabaseError {
+/// The error that callers see. The protocol reports a failed statement by its position, and callers get its name.
+fn database_error(error: WireError, statements: &[Statement]) -> DatabaseError {
+    let name = |position: usize| statements.get(position).and_then(|statement| statement.guard);
     match error {
+        WireError::Constraint(position) => DatabaseError::Constraint { guard: name(position) },
+        WireError::Failed(position) => DatabaseError::Failed { guard: name(position) },
         WireError::BeginBusy | WireError::Aborted => DatabaseError::Busy,
         WireError::Database(error) => error,
     }

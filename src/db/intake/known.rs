@@ -2,8 +2,8 @@
 
 use super::record::NewIntent;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::db::transaction::TransactionBuilder;
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
 
 /// "Which of these have a known key with another meaning?" Asked only after
 /// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
@@ -26,10 +26,7 @@ pub async fn known_positions(database: &impl Database, intents: &[NewIntent]) ->
 }
 
 async fn positions(database: &impl Database, question: Statement) -> Result<Vec<usize>, DatabaseError> {
-    struct At {
-        position: usize,
-    }
-    row!(At { position });
-    let results = database.run(Transaction::read(vec![question])).await?;
-    Ok(rows_at::<At>(&results, 0)?.into_iter().map(|at| at.position).collect())
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Read, Repeat::Safe);
+    let positions = transaction.fetch(question);
+    transaction.run(database).await?.all(&positions)
 }

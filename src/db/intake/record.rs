@@ -7,15 +7,14 @@ use serde::Serialize;
 
 use super::identities::identities;
 use super::revisions::{self, RevisionKey};
-use super::{send_secrets, tallies};
-use crate::db::extras::replays::Replay;
-use crate::db::guard::{guarded, schema_guard};
+use super::send_secrets;
 use crate::db::lists::lists;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{Results, TransactionBuilder};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard};
 
 /// A row to insert, with the keys that any accepted secret makes of it.
 #[derive(Clone, Debug, Serialize)]
@@ -131,8 +130,8 @@ pub enum Recorded {
     Refused(usize),
 }
 
-/// The position of the statement that refuses another meaning under a known key, and of the first guard of business rows.
-const MEANING_AT: usize = 1;
+/// Refuses a request in which a known key comes with another meaning.
+const OTHER_MEANING: Guard = Guard("other_meaning");
 
 /// "Record these." One batch of set statements; a fixed number, whatever the number of intents, and one more for
 /// every two megabytes of letters, and of attachments.
@@ -148,131 +147,127 @@ pub async fn record(
     revisions: &[RevisionKey],
     now: Millis,
 ) -> Result<Recorded, DatabaseError> {
-    let (recorded, _) = record_with(database, intents, now, Beside::Revisions(revisions)).await?;
-    Ok(recorded)
+    let recording = Recording::new(
+        intents,
+        now,
+        Options {
+            revisions,
+            ..Options::default()
+        },
+    );
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.guard(
+        OTHER_MEANING,
+        query!("intake/refuse_other_meaning", intents = recording.identities()),
+    );
+    recording.insert(&mut transaction);
+    match recording.commit(transaction, database).await {
+        Ok((recorded, _)) => Ok(Recorded::Committed(recorded)),
+        Err(error) if error.refused_by() == Some(OTHER_MEANING) => Ok(Recorded::MeaningConflict),
+        Err(error) => Err(error),
+    }
 }
 
-/// What stands or falls with the intents of a transaction.
-pub(in crate::db) enum Beside<'a> {
-    /// The end of revisions that are replaced, if any; a known key with another meaning refuses the whole.
-    Revisions(&'a [RevisionKey]),
-    /// A line in the list of replays; a known key with another meaning keeps back its own intent alone.
-    Replay(&'a Replay<'a>),
-    /// Business rows.
-    Business(Business),
+/// How one recording differs from a plain one.
+#[derive(Default)]
+pub(in crate::db) struct Options<'a> {
+    /// The keys of facts whose lower revisions are to be canceled.
+    pub(in crate::db) revisions: &'a [RevisionKey],
+    /// The value of `replay_batch` in new rows. With it, [`RecordedIntent::changed`] is reported.
+    pub(in crate::db) replay_batch: Option<&'a str>,
+    /// Leaves the tallies alone.
+    pub(in crate::db) skips_tallies: bool,
 }
 
-/// Business rows, and what has to be true of them. A key that is known is known, whatever its letter says: the guard
-/// compares what was asked for.
-pub(in crate::db) struct Business {
-    /// Each breaks the transaction where something is not as it has to be.
-    pub(in crate::db) guards: Vec<Statement>,
-    /// Run once the intents have their rows and keys; each writes once, however often it runs.
-    pub(in crate::db) rows: Vec<Statement>,
-    /// Whether a lost answer is asked again.
-    pub(in crate::db) repeat: Repeat,
-}
-
-/// The transaction of every recording. A replay keeps back what is known with another meaning, item by item; everything
-/// else is refused as a whole. Returns what the statements of business rows returned, too.
-pub(in crate::db) async fn record_with(
-    database: &impl Database,
-    intents: &[NewIntent],
+/// The intake's part of a transaction. The caller adds its guards, calls [`insert`](Self::insert), adds its extra statements, and
+/// calls [`commit`](Self::commit). An intent whose key is known is a duplicate, whatever its letter says, unless a guard of the
+/// caller refuses it.
+pub(in crate::db) struct Recording<'a> {
+    intents: &'a [NewIntent],
+    identities: Value,
     now: Millis,
-    beside: Beside<'_>,
-) -> Result<(Recorded, Vec<Rows>), DatabaseError> {
-    #[derive(Serialize)]
-    struct Letter<'a> {
-        id: &'a str,
-        letter: &'a str,
+    options: Options<'a>,
+}
+
+#[derive(Serialize)]
+struct Letter<'a> {
+    id: &'a str,
+    letter: &'a str,
+}
+
+#[derive(Serialize)]
+struct Attached<'a> {
+    id: &'a str,
+    position: usize,
+    body: &'a str,
+}
+
+impl<'a> Recording<'a> {
+    pub(in crate::db) fn new(intents: &'a [NewIntent], now: Millis, options: Options<'a>) -> Self {
+        Self {
+            intents,
+            identities: identities(intents),
+            now,
+            options,
+        }
     }
-    #[derive(Serialize)]
-    struct Attached<'a> {
-        id: &'a str,
-        position: usize,
-        body: &'a str,
+
+    /// The argument `:intents` for statements that only need to tell whether an intent is known.
+    pub(in crate::db) const fn identities(&self) -> &Value {
+        &self.identities
     }
-    let list = identities(intents);
-    let recorded = || intents.iter().filter(|intent| !intent.again);
-    let letters = lists(
-        recorded()
+
+    /// Adds the statements that insert the new mails with their keys, letters and attachments.
+    pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
+        let (intents, now) = (self.intents, self.now);
+        let recorded = || intents.iter().filter(|intent| !intent.again);
+        let letters = recorded()
             .filter(|intent| !intent.letter.is_empty())
             .map(|intent| Letter {
                 id: &intent.id,
                 letter: &intent.letter,
-            }),
-    );
-    let attached = recorded().flat_map(|intent| {
-        let bodies = intent.attachments.iter().enumerate();
-        bodies.map(|(position, body)| Attached {
-            id: &intent.id,
-            position,
-            body,
-        })
-    });
-    let mut statements = vec![schema_guard()];
-    let mut replaced = Vec::new();
-    let (replay, business, repeat) = match beside {
-        Beside::Revisions(keys) => {
-            replaced = revisions::statements(keys, now);
-            statements.push(query!("intake/refuse_other_meaning", intents = &list));
-            (None, None, Repeat::Safe)
-        }
-        Beside::Replay(replay) => (Some(replay), None, Repeat::Safe),
-        Beside::Business(business) => {
-            statements.extend(business.guards);
-            (None, Some(business.rows), business.repeat)
-        }
-    };
-    let (guards_end, has_business) = (statements.len(), business.is_some());
-    let batch = replay.map_or(Value::Null, |replay| Value::Text(replay.batch.to_owned()));
-    statements.extend([
-        query!(
+            });
+        let attached = recorded().flat_map(|intent| {
+            let bodies = intent.attachments.iter().enumerate();
+            bodies.map(|(position, body)| Attached {
+                id: &intent.id,
+                position,
+                body,
+            })
+        });
+        transaction.add(query!(
             "intake/record_mails",
             intents = json(&intents),
             now = now,
-            replay = &batch
-        ),
-        query!("intake/record_keys", intents = &list),
-    ]);
-    statements.extend(
-        letters
-            .into_iter()
-            .map(|letters| query!("intake/record_letters", letters = letters)),
-    );
-    statements.extend(
-        lists(attached)
-            .into_iter()
-            .map(|attached| query!("intake/record_attachments", attachments = attached)),
-    );
-    // Before the secrets: a correction need not repeat the link of a mail that never goes out.
-    statements.extend(replaced);
-    statements.extend(send_secrets::statements(intents, &list));
-    statements.extend(tallies::count(&list, now, replay));
-    statements.extend(replay.and_then(|replay| replay.ended_elsewhere(&list, now)));
-    statements.extend(replay.map(|replay| replay.line(&list, now)));
-    let business_at = statements.len();
-    statements.extend(business.into_iter().flatten());
-    let read_back_at = statements.len();
-    statements.push(query!("intake/recorded", intents = list, replay = batch));
-    let transaction = Transaction {
-        mode: Mode::Write,
-        repeat,
-        statements,
-    };
-    match database.run(transaction).await {
-        Ok(results) => {
-            let business = results.get(business_at..read_back_at).unwrap_or_default().to_vec();
-            Ok((Recorded::Committed(rows_at(&results, read_back_at)?), business))
+            replay = self.options.replay_batch
+        ));
+        transaction.add(query!("intake/record_keys", intents = &self.identities));
+        for letters in lists(letters) {
+            transaction.add(query!("intake/record_letters", letters = letters));
         }
-        Err(DatabaseError::Constraint { statement })
-            if has_business && (MEANING_AT..guards_end).contains(&statement) =>
-        {
-            Ok((Recorded::Refused(statement.saturating_sub(MEANING_AT)), Vec::new()))
+        for attached in lists(attached) {
+            transaction.add(query!("intake/record_attachments", attachments = attached));
         }
-        Err(DatabaseError::Constraint { statement: MEANING_AT }) if replay.is_none() && !has_business => {
-            Ok((Recorded::MeaningConflict, Vec::new()))
+        // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
+        transaction.add_all(revisions::statements(self.options.revisions, now));
+        transaction.add_all(send_secrets::statements(intents, &self.identities));
+        if !self.options.skips_tallies {
+            transaction.add(query!("intake/count_duplicates", intents = &self.identities, now = now));
         }
-        Err(error) => Err(guarded(error)),
+    }
+
+    /// Runs the transaction. Returns the row of each intent, and the results of the caller's extra statements.
+    pub(in crate::db) async fn commit(
+        self,
+        mut transaction: TransactionBuilder,
+        database: &impl Database,
+    ) -> Result<(Vec<RecordedIntent>, Results), DatabaseError> {
+        let recorded = transaction.fetch(query!(
+            "intake/recorded",
+            intents = self.identities,
+            replay = self.options.replay_batch
+        ));
+        let results = transaction.run(database).await?;
+        Ok((results.all(&recorded)?, results))
     }
 }

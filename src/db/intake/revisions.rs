@@ -5,6 +5,7 @@
 
 use serde::Serialize;
 
+use crate::db::operate::cancel::BY_PRODUCER;
 use crate::db::query::json;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
@@ -49,7 +50,7 @@ pub(super) fn statements(keys: &[RevisionKey], now: Millis) -> Vec<Statement> {
     }
     let keys = json(&keys);
     vec![
-        query!("intake/cancel_replaced", keys = &keys, now = now),
+        query!("intake/cancel_replaced", keys = &keys, now = now, cause = BY_PRODUCER),
         query!("intake/call_off_replaced", keys = &keys, now = now),
         // Last: until here the fact key finds the revision that was the highest before.
         query!("intake/keep_highest", keys = &keys),

@@ -1,10 +1,10 @@
 //! Where many intents stand, in one question.
 
-use crate::db::guard::guarded;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::read_all;
 use crate::mail::status::Status;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Where one intent stands.
 #[derive(Clone, Debug)]
@@ -44,9 +44,5 @@ row!(KnownStatus {
 /// [`DatabaseError`].
 pub async fn standings(database: &impl Database, ids: &[&str]) -> Result<Vec<KnownStatus>, DatabaseError> {
     let statement = query!("intake/statuses", ids = json(&ids));
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }

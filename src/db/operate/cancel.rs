@@ -1,14 +1,14 @@
 //! A second thought: this mail is no longer owed.
 
 use super::operator_log::Attribution;
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The cause of every row that its producer called off.
-const BY_PRODUCER: &str = "canceled_by_producer";
+pub(in crate::db) const BY_PRODUCER: &str = "canceled_by_producer";
 /// The cause of every row that an operator called off.
 const BY_OPERATOR: &str = "canceled_by_operator";
 
@@ -52,38 +52,33 @@ pub async fn cancel(
     database: &impl Database,
     id: &str,
     now: Millis,
-    order: Option<&Attribution<'_>>,
+    by: Option<&Attribution<'_>>,
 ) -> Result<Vec<Canceled>, DatabaseError> {
-    let cause = if order.is_some() { BY_OPERATOR } else { BY_PRODUCER };
-    let mut statements = vec![
-        schema_guard(),
-        statement(id, now, cause),
-        query!("operate/canceled", id = id, now = now, cause = cause),
-    ];
-    let transaction = match order {
-        None => Transaction::repeatable_write(statements),
-        Some(order) => {
-            statements.push(query!(
-                "operate/cancel_line",
-                id = id,
-                now = now,
-                operator = order.operator,
-                note = order.note
-            ));
-            Transaction::write(statements)
-        }
+    let cause = if by.is_some() { BY_OPERATOR } else { BY_PRODUCER };
+    let mut transaction = if by.is_some() {
+        TransactionBuilder::write()
+    } else {
+        TransactionBuilder::repeatable_write()
     };
-    let results = database.run(transaction).await.map_err(guarded)?;
-    rows_at(&results, 2)
+    transaction.add(statement(id, now, cause));
+    let canceled = transaction.fetch(query!("operate/canceled", id = id, now = now, cause = cause));
+    if let Some(by) = by {
+        transaction.add(query!(
+            "operate/cancel_line",
+            id = id,
+            now = now,
+            operator = by.operator,
+            note = by.note
+        ));
+    }
+    transaction.run(database).await?.all(&canceled)
 }
 
 /// The statements of a producer's [`cancel`], for a transaction that owes another mail instead. What a living claim holds is
 /// remembered: nobody is there to ask again.
-pub(in crate::db) fn call_off(id: &str, now: Millis) -> [Statement; 2] {
-    [
-        statement(id, now, BY_PRODUCER),
-        query!("operate/call_off_held", id = id, now = now),
-    ]
+pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
+    transaction.add(statement(id, now, BY_PRODUCER));
+    transaction.add(query!("operate/call_off_held", id = id, now = now));
 }
 
 fn statement(id: &str, now: Millis, cause: &'static str) -> Statement {

@@ -3,14 +3,8 @@
 
 use super::operator_log::Attribution;
 use super::unreadable::{Entry, State, Whole, whole_of};
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
-
-struct Closed {
-    hash: String,
-}
-row!(Closed { hash });
+use crate::db::transaction::TransactionBuilder;
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// "This is not needed." The body goes, the rest stays. Returns the entry and whether this order closed it; `None` where
 /// there is none.
@@ -20,34 +14,29 @@ row!(Closed { hash });
 pub async fn discard(
     database: &impl Database,
     hash: &str,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<(Entry, bool)>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/discard_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_discarded",
-                result = State::Discarded.as_str(),
-                note = order.note
-            ),
-            query!("operate/discard", hash = hash, now = order.now),
-            whole_of(hash),
-            called_off(order),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let closed = !rows_at::<Closed>(&results, 2)?.is_empty();
-    let whole: Option<Whole> = rows_at(&results, 3)?.into_iter().next();
-    Ok(whole.map(|whole| (whole.entry, closed)))
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/discard_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_discarded",
+        result = State::Discarded.as_str(),
+        note = by.note
+    ));
+    let closed = transaction.fetch(query!("operate/discard", hash = hash, now = by.now));
+    let whole = transaction.fetch::<Whole>(whole_of(hash));
+    transaction.add(called_off(by));
+    let results = transaction.run(database).await?;
+    let closed = results.count(&closed)? > 0;
+    Ok(results.first(&whole)?.map(|whole| (whole.entry, closed)))
 }
 
 /// What was put away for good must not go out with the next version that can read it, or with somebody's retry.
-fn called_off(order: &Attribution<'_>) -> Statement {
-    query!("operate/cancel_discarded", now = order.now)
+fn called_off(by: &Attribution<'_>) -> Statement {
+    query!("operate/cancel_discarded", now = by.now)
 }
 
 /// Which open entries are meant.
@@ -77,42 +66,35 @@ pub async fn discard_many(
     database: &impl Database,
     kind: EntryFilter<'_>,
     rows_max: i64,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Discarded, DatabaseError> {
-    struct More {
-        more: i64,
-    }
-    row!(More { more });
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/discard_lines",
-                source = kind.source,
-                reason = kind.reason,
-                rows_max = rows_max,
-                now = order.now,
-                operator = order.operator,
-                note = order.note,
-                selection = order.selection
-            ),
-            query!(
-                "operate/discard_many",
-                source = kind.source,
-                reason = kind.reason,
-                rows_max = rows_max,
-                now = order.now
-            ),
-            query!("operate/more_parked", source = kind.source, reason = kind.reason),
-            called_off(order),
-        ]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/discard_lines",
+        source = kind.source,
+        reason = kind.reason,
+        rows_max = rows_max,
+        now = by.now,
+        operator = by.operator,
+        note = by.note,
+        selection = by.selection
+    ));
+    let hashes = transaction.fetch(query!(
+        "operate/discard_many",
+        source = kind.source,
+        reason = kind.reason,
+        rows_max = rows_max,
+        now = by.now
+    ));
+    let more = transaction.fetch(query!(
+        "operate/more_parked",
+        source = kind.source,
+        reason = kind.reason
+    ));
+    transaction.add(called_off(by));
+    let results = transaction.run(database).await?;
     Ok(Discarded {
-        hashes: rows_at::<Closed>(&results, 2)?
-            .into_iter()
-            .map(|closed| closed.hash)
-            .collect(),
-        more: rows_at::<More>(&results, 3)?.first().is_some_and(|row| row.more == 1),
+        hashes: results.all(&hashes)?,
+        more: results.first(&more)?.unwrap_or(false),
     })
 }

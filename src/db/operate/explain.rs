@@ -1,11 +1,10 @@
 //! What the database has about one mail, for its explanation.
 
 use super::inspect::{AttemptRow, attempts_of};
-use crate::db::facts;
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::facts::Facts;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::next_step::{Mail, Program, Surroundings};
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// What is known of one mail.
 #[derive(Clone, Debug)]
@@ -29,24 +28,19 @@ pub async fn known<'a>(
     id: &str,
     program: Program<'a>,
 ) -> Result<Option<Known<'a>>, DatabaseError> {
-    struct Stored {
-        body: String,
-    }
-    row!(Stored { body });
-    let mut statements = facts::reading(&[id], None).to_vec();
-    statements.extend([attempts_of(id), query!("operate/dead_letter_text", id = id)]);
-    let results = database.run(Transaction::read(statements)).await.map_err(guarded)?;
-    let (mails, surroundings) = facts::read(&results, 0, program)?;
+    let mut transaction = TransactionBuilder::read();
+    let facts = Facts::fetch(&mut transaction, &[id], None);
+    let attempts = transaction.fetch(attempts_of(id));
+    let letter = transaction.fetch(query!("operate/dead_letter_text", id = id));
+    let results = transaction.run(database).await?;
+    let (mails, surroundings) = facts.read(&results, program)?;
     let Some(mail) = mails.into_iter().next() else {
         return Ok(None);
     };
-    let letter = rows_at::<Stored>(&results, facts::READS.saturating_add(1))?
-        .into_iter()
-        .next();
     Ok(Some(Known {
         mail,
         surroundings,
-        attempts: rows_at(&results, facts::READS)?,
-        letter: letter.map(|stored| stored.body),
+        attempts: results.all(&attempts)?,
+        letter: results.first(&letter)?,
     }))
 }

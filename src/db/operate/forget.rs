@@ -3,9 +3,8 @@
 use serde::Serialize;
 
 use super::operator_log::{Attribution, line};
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
-use crate::ports::database::{Database, DatabaseError, Rows, Transaction};
+use crate::db::transaction::TransactionBuilder;
+use crate::ports::database::{Database, DatabaseError};
 
 /// Who is meant.
 #[derive(Clone, Copy, Debug)]
@@ -57,79 +56,70 @@ pub struct Forgotten {
 pub async fn forget(
     database: &impl Database,
     person: Person<'_>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Forgotten, DatabaseError> {
-    struct Open {
-        open: i64,
-    }
-    row!(Open { open });
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/forget_attachments",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            query!(
-                "operate/forget_secrets",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            query!(
-                "operate/forget_requests",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            // The last one: the letters to the team tell which they are.
-            query!(
-                "operate/forget_letters",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            query!("operate/forget_parked", email = person.email, now = order.now),
-            query!("operate/forget_letterbox", email = person.email, now = order.now),
-            query!("operate/forget_lead", email = person.email),
-            query!("operate/forget_invitations", email = person.email),
-            query!(
-                "operate/forget_applications",
-                email = person.email,
-                counted_as = person.counted_as
-            ),
-            query!(
-                "operate/forget_pledges",
-                email = person.email,
-                counted_as = person.counted_as,
-                keeps_pledges = person.keeps_pledges
-            ),
-            query!(
-                "operate/forget_forms",
-                email = person.email,
-                counted_as = person.counted_as,
-                keeps_pledges = person.keeps_pledges
-            ),
-            query!("operate/still_owed_to", recipient_hash = person.recipient_hash),
-            line(order, "person_forgotten", person.recipient_hash, "forgotten"),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let count = |at: usize| results.get(at).map_or(0, |rows: &Rows| rows.rows.len());
+    let mut transaction = TransactionBuilder::write();
+    let attachments = transaction.fetch(query!(
+        "operate/forget_attachments",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    transaction.add(query!(
+        "operate/forget_secrets",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    transaction.add(query!(
+        "operate/forget_requests",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    // The last one: the letters to the team tell which they are.
+    let letters = transaction.fetch(query!(
+        "operate/forget_letters",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    let parked = transaction.fetch(query!("operate/forget_parked", email = person.email, now = by.now));
+    let letterbox = transaction.fetch(query!("operate/forget_letterbox", email = person.email, now = by.now));
+    let leads = transaction.fetch(query!("operate/forget_lead", email = person.email));
+    let invitations = transaction.fetch(query!("operate/forget_invitations", email = person.email));
+    let applications = transaction.fetch(query!(
+        "operate/forget_applications",
+        email = person.email,
+        counted_as = person.counted_as
+    ));
+    let pledges = transaction.fetch(query!(
+        "operate/forget_pledges",
+        email = person.email,
+        counted_as = person.counted_as,
+        keeps_pledges = person.keeps_pledges
+    ));
+    let form_submissions = transaction.fetch(query!(
+        "operate/forget_forms",
+        email = person.email,
+        counted_as = person.counted_as,
+        keeps_pledges = person.keeps_pledges
+    ));
+    let open = transaction.fetch(query!("operate/still_owed_to", recipient_hash = person.recipient_hash));
+    transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
+    let results = transaction.run(database).await?;
     Ok(Forgotten {
         removed: Removed {
-            letters: count(4),
-            attachments: count(1),
-            parked: count(5),
-            letterbox: count(6),
-            leads: count(7),
-            invitations: count(8),
-            applications: count(9),
-            pledges: count(10),
-            form_submissions: count(11),
+            letters: results.count(&letters)?,
+            attachments: results.count(&attachments)?,
+            parked: results.count(&parked)?,
+            letterbox: results.count(&letterbox)?,
+            leads: results.count(&leads)?,
+            invitations: results.count(&invitations)?,
+            applications: results.count(&applications)?,
+            pledges: results.count(&pledges)?,
+            form_submissions: results.count(&form_submissions)?,
         },
-        open: rows_at::<Open>(&results, 12)?.first().map_or(0, |row| row.open),
+        open: results.first(&open)?.unwrap_or(0),
     })
 }

@@ -1,14 +1,12 @@
 //! Questions that change nothing: one intent's story, and how the pipeline is doing.
 
-use libsql::Value;
-
 use super::pauses::Pause;
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most attempts and events that one answer shows: the newest ones.
 const STORY_ROWS_MAX: i64 = 200;
@@ -161,26 +159,20 @@ pub struct Story {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn story(database: &impl Database, id: &str) -> Result<Option<Story>, DatabaseError> {
-    let attempts = attempts_of(id);
-    let id = Value::Text(id.to_owned());
-    let limit = Value::Integer(STORY_ROWS_MAX);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("operate/intent", id = &id),
-            attempts,
-            query!("operate/events", id = &id, rows_max = &limit),
-            query!("operate/receipts", id = id, rows_max = limit),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let Some(intent) = rows_at::<IntentRow>(&results, 0)?.into_iter().next() else {
+    let mut transaction = TransactionBuilder::read();
+    let intent = transaction.fetch(query!("operate/intent", id = id));
+    let attempts = transaction.fetch(attempts_of(id));
+    let events = transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX));
+    let receipts = transaction.fetch(query!("operate/receipts", id = id, rows_max = STORY_ROWS_MAX));
+    let results = transaction.run(database).await?;
+    let Some(intent) = results.first(&intent)? else {
         return Ok(None);
     };
     Ok(Some(Story {
         intent,
-        attempts: rows_at(&results, 1)?,
-        events: rows_at(&results, 2)?,
-        receipts: rows_at(&results, 3)?,
+        attempts: results.all(&attempts)?,
+        events: results.all(&events)?,
+        receipts: results.all(&receipts)?,
     }))
 }
 
@@ -241,13 +233,9 @@ row!(Health {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn health(database: &impl Database, now: Millis) -> Result<(Health, Vec<Pause>), DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![
-            query!("operate/health", now = now),
-            super::pauses::all(),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let health = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    Ok((health, rows_at(&results, 1)?))
+    let mut transaction = TransactionBuilder::read();
+    let health = transaction.fetch(query!("operate/health", now = now));
+    let pauses = transaction.fetch(super::pauses::all());
+    let results = transaction.run(database).await?;
+    Ok((results.one(&health)?, results.all(&pauses)?))
 }

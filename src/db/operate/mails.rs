@@ -1,9 +1,9 @@
 //! Mails as a person looks for them: those that are owed, those that went out, and those that did not arrive.
 
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Which mails are meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -133,6 +133,5 @@ pub async fn mails(
             until = until
         ),
     };
-    let results = database.run(Transaction::read(vec![list])).await.map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, list).await
 }

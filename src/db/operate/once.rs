@@ -1,22 +1,40 @@
 //! What may be done once: orders by the ids that their givers chose, and sessions that were ended.
 
-use libsql::Value;
-
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::guard::SCHEMA;
+use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard, Repeat, Rows, Transaction};
 
-/// "This only once." Two statements around what an order does, in its own transaction: the second time, the first of them
-/// refuses all of it. The last one forgets the id of an order that changed nothing, so that its repetition is judged anew
-/// and is not told that it was carried out.
-pub fn only_once(id: &str, now: Millis) -> [Statement; 2] {
-    let id = Value::Text(id.to_owned());
-    [
-        query!("operate/order_once", id = &id, now = now),
-        // The id itself was one.
-        query!("operate/forget_order", id = id),
-    ]
+/// Refuses an operation whose id is known.
+pub const OPERATION_ID: Guard = Guard("operation_id");
+
+/// Runs an operation's transaction at most once under this id, and returns the results of the operation's own statements. If the
+/// operation changes nothing, its id is forgotten, so that a repetition is evaluated anew and is not told that it was carried out.
+///
+/// # Errors
+/// [`DatabaseError`]. The second time, the guard [`OPERATION_ID`] refuses the whole transaction.
+pub async fn run_once(
+    database: &impl Database,
+    mut transaction: Transaction,
+    id: &str,
+    now: Millis,
+) -> Result<Vec<Rows>, DatabaseError> {
+    let statements = &mut transaction.statements;
+    // The schema guard stays first: an older schema may not have the table of ids.
+    let after_schema_guard = statements.iter().take_while(|one| one.guard == Some(SCHEMA)).count();
+    statements.insert(
+        after_schema_guard,
+        query!("operate/operation_once", id = id, now = now).named(OPERATION_ID),
+    );
+    statements.push(query!("operate/forget_operation", id = id));
+    // A second run would find the id that the first one wrote.
+    transaction.repeat = Repeat::Never;
+    let mut results = database.run(transaction).await?;
+    results.pop();
+    if after_schema_guard < results.len() {
+        results.remove(after_schema_guard);
+    }
+    Ok(results)
 }
 
 /// "This is over." Repeatable.
@@ -24,11 +42,9 @@ pub fn only_once(id: &str, now: Millis) -> [Statement; 2] {
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
-    let statements = vec![schema_guard(), query!("operate/end_order", id = id, now = now)];
-    database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("operate/end_once", id = id, now = now));
+    transaction.run(database).await?;
     Ok(())
 }
 
@@ -37,11 +53,7 @@ pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), 
 /// # Errors
 /// [`DatabaseError`].
 pub async fn is_over(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
-    struct Known {}
-    row!(Known {});
-    let results = database
-        .run(Transaction::read(vec![query!("operate/known_order", id = id)]))
-        .await
-        .map_err(guarded)?;
-    Ok(!rows_at::<Known>(&results, 0)?.is_empty())
+    Ok(read_first::<()>(database, query!("operate/is_over", id = id))
+        .await?
+        .is_some())
 }

@@ -2,11 +2,11 @@
 
 use libsql::Value;
 
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::{FromRow, Row, row};
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::proof::chain::{BEGINNING, Line, link};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Who gives an order, and why.
 #[derive(Clone, Copy, Debug)]
@@ -25,15 +25,15 @@ pub struct Attribution<'a> {
 pub const NOTE_CHARS_MAX: usize = 1_000;
 
 /// The line of an order about a mail, behind what the order did. `subject` is an id or a hash of ours, `result` a code.
-pub(in crate::db) fn line(order: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
+pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
         "operate/line",
-        now = order.now,
-        operator = order.operator,
+        now = by.now,
+        operator = by.operator,
         action = action,
         subject = subject,
         result = result,
-        note = order.note
+        note = by.note
     )
 }
 
@@ -61,8 +61,8 @@ pub struct Linked {
     pub chain: Option<String>,
 }
 
-impl crate::db::row::FromRow for Linked {
-    fn from_row(row: crate::db::row::Row<'_>) -> Result<Self, DatabaseError> {
+impl FromRow for Linked {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
         Ok(Self {
             line: Line::from_row(row)?,
             chain: row.get("chain")?,
@@ -73,14 +73,6 @@ impl crate::db::row::FromRow for Linked {
 /// The statement that finds what is to be linked, behind the last line that is.
 pub(in crate::db) fn unlinked() -> Statement {
     query!("operate/unlinked_lines", rows_max = LINKS_MAX)
-}
-
-/// The lines at this position, as [`unlinked`] found them.
-///
-/// # Errors
-/// [`DatabaseError::Shape`].
-pub(in crate::db) fn found(results: &[Rows], position: usize) -> Result<Vec<Linked>, DatabaseError> {
-    rows_at(results, position)
 }
 
 /// "These follow each other." Repeatable, and harmless where two ticks do it: both find the same links.
@@ -102,17 +94,12 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
     if links.is_empty() {
         return Ok(());
     }
-    let statements = vec![
-        schema_guard(),
-        query!(
-            "operate/link_lines",
-            links = Value::Text(serde_json::Value::Object(links).to_string())
-        ),
-    ];
-    database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "operate/link_lines",
+        links = Value::Text(serde_json::Value::Object(links).to_string())
+    ));
+    transaction.run(database).await?;
     Ok(())
 }
 
@@ -131,6 +118,5 @@ pub async fn lines(
     } else {
         query!("operate/oldest_lines", after_seq = after_seq, rows_max = rows_max)
     };
-    let results = database.run(Transaction::read(vec![list])).await.map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, list).await
 }

@@ -10,11 +10,11 @@
 use libsql::Value;
 
 use super::operator_log::Attribution;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::code::{ProviderCode, passes};
 
 /// Rows that one transaction wakes: each is an update with an event. The next tick wakes the next ones, which is more a
@@ -59,8 +59,7 @@ row!(Pause {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError> {
-    let results = database.run(Transaction::read(vec![all()])).await.map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, all()).await
 }
 
 /// The reasons of pauses that end without a person, as statements read them.
@@ -86,48 +85,38 @@ pub async fn set(
     scope: &str,
     reason: &'static str,
     until: Millis,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<(Pause, i64), DatabaseError> {
-    struct UnderWay {
-        under_way: i64,
-    }
-    row!(UnderWay { under_way });
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/pause_line",
-                now = order.now,
-                operator = order.operator,
-                action = "pause_set",
-                scope = scope,
-                result = reason,
-                note = order.note,
-                selection = order.selection
-            ),
-            query!(
-                "operate/stand_behind",
-                scope = scope,
-                reason = reason,
-                until = until,
-                now = order.now
-            ),
-            query!(
-                "operate/set_pause",
-                scope = scope,
-                reason = reason,
-                until = until,
-                now = order.now
-            ),
-            in_front(scope, order.now),
-            one(Value::Text(scope.to_owned())),
-            query!("operate/under_way", scope = scope),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let pause = rows_at(&results, 5)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    let held: Option<UnderWay> = rows_at(&results, 6)?.into_iter().next();
-    Ok((pause, held.map_or(0, |held| held.under_way)))
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/pause_line",
+        now = by.now,
+        operator = by.operator,
+        action = "pause_set",
+        scope = scope,
+        result = reason,
+        note = by.note,
+        selection = by.selection
+    ));
+    transaction.add(query!(
+        "operate/stand_behind",
+        scope = scope,
+        reason = reason,
+        until = until,
+        now = by.now
+    ));
+    transaction.add(query!(
+        "operate/set_pause",
+        scope = scope,
+        reason = reason,
+        until = until,
+        now = by.now
+    ));
+    transaction.add(in_front(scope, by.now));
+    let pause = transaction.fetch(one(scope));
+    let under_way = transaction.fetch(query!("operate/under_way", scope = scope));
+    let results = transaction.run(database).await?;
+    Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
 }
 
 /// What is in force does not stand behind itself, and what is over stands nowhere.
@@ -135,7 +124,7 @@ fn in_front(scope: &str, now: Millis) -> Statement {
     query!("operate/pause_in_front", scope = scope, now = now)
 }
 
-fn one(scope: Value) -> Statement {
+fn one(scope: &str) -> Statement {
     query!("operate/one_pause", scope = scope)
 }
 
@@ -156,57 +145,43 @@ pub struct Lifted {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn lift(database: &impl Database, scope: &str, order: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
-    struct Woken {}
-    row!(Woken {});
-    struct Remaining {
-        remaining: i64,
-    }
-    row!(Remaining { remaining });
-    let scope_value = Value::Text(scope.to_owned());
-    let now = Value::Integer(order.now.get());
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!("operate/end_pause", scope = &scope_value, now = &now),
-            query!(
-                "operate/lift_line",
-                now = order.now,
-                operator = order.operator,
-                action = "pause_lifted",
-                scope = scope,
-                result = "runs_out",
-                note = order.note
-            ),
-            query!("operate/next_pause", scope = &scope_value, now = &now),
-            in_front(scope, order.now),
-            woken(scope_value.clone(), now.clone()),
-            query!(
-                "operate/wake_line",
-                now = order.now,
-                operator = order.operator,
-                action = "pause_lifted",
-                scope = scope,
-                result = "runs_out",
-                note = order.note
-            ),
-            query!(
-                "operate/still_asleep",
-                scope = &scope_value,
-                now = now,
-                rows_max = WAKE_ROWS_MAX
-            ),
-            one(scope_value),
-        ]))
-        .await
-        .map_err(guarded)?;
+pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
+    let now = by.now;
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!("operate/end_pause", scope = scope, now = now));
+    transaction.add(query!(
+        "operate/lift_line",
+        now = by.now,
+        operator = by.operator,
+        action = "pause_lifted",
+        scope = scope,
+        result = "runs_out",
+        note = by.note
+    ));
+    transaction.add(query!("operate/next_pause", scope = scope, now = now));
+    transaction.add(in_front(scope, by.now));
+    let woken = transaction.fetch(wake(Some(scope), now));
+    transaction.add(query!(
+        "operate/wake_line",
+        now = by.now,
+        operator = by.operator,
+        action = "pause_lifted",
+        scope = scope,
+        result = "runs_out",
+        note = by.note
+    ));
+    let remaining = transaction.fetch(query!(
+        "operate/still_asleep",
+        scope = scope,
+        now = now,
+        rows_max = WAKE_ROWS_MAX
+    ));
+    let pause = transaction.fetch(one(scope));
+    let results = transaction.run(database).await?;
     Ok(Lifted {
-        pause: rows_at(&results, 8)?.into_iter().next(),
-        woken: rows_at::<Woken>(&results, 5)?.len(),
-        remaining: rows_at::<Remaining>(&results, 7)?
-            .into_iter()
-            .next()
-            .map_or(0, |row| row.remaining),
+        pause: results.first(&pause)?,
+        woken: results.count(&woken)?,
+        remaining: results.first(&remaining)?.unwrap_or(0),
     })
 }
 
@@ -214,6 +189,6 @@ pub async fn lift(database: &impl Database, scope: &str, order: &Attribution<'_>
 /// lifted in this transaction, for its rows alone; NULL otherwise.
 ///
 /// Repeatable: a second run finds the next ones.
-pub(in crate::db) fn woken(lifted: Value, now: Value) -> Statement {
+pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {
     query!("operate/wake", lifted = lifted, now = now, rows_max = WAKE_ROWS_MAX)
 }

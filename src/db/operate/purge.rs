@@ -4,12 +4,12 @@ use serde::{Deserialize, Serialize};
 
 use super::operator_log::Attribution;
 use super::queues::DeadClass;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Which rows a purge may take.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
@@ -74,91 +74,73 @@ pub struct Purged {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn purge(
-    database: &impl Database,
-    purge: &Purge<'_>,
-    order: &Attribution<'_>,
-) -> Result<Purged, DatabaseError> {
+pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution<'_>) -> Result<Purged, DatabaseError> {
     struct Found {
         id: String,
         matching: i64,
     }
     row!(Found { id, matching });
-    struct Taken {
-        id: String,
-    }
-    row!(Taken { id });
-    struct PassedOver {
-        passed_over: i64,
-    }
-    row!(PassedOver { passed_over });
+
     let waiting = matches!(purge.scope, Scope::Pending | Scope::All);
     let dead = matches!(purge.scope, Scope::Dead | Scope::All);
     let from = purge.recorded_from.map_or(i64::MIN, Millis::get);
     let until = purge.recorded_until.map_or(i64::MAX, Millis::get);
-    let results = database
-        .run(Transaction::read(vec![
-            query!(
-                "operate/purge_chosen",
-                waiting = waiting,
-                dead = dead,
-                family = purge.family,
-                recorded_until = until,
-                rows_max = purge.rows_max,
-                class = purge.class.map(DeadClass::as_str),
-                counted_max = COUNT_MAX.saturating_add(purge.rows_max),
-                recorded_from = from
-            ),
-            query!(
-                "operate/purge_passed_over",
-                waiting = waiting,
-                family = purge.family,
-                recorded_until = until,
-                counted_max = COUNT_MAX,
-                recorded_from = from
-            ),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let found: Vec<Found> = rows_at(&results, 0)?;
-    let passed_over = rows_at::<PassedOver>(&results, 1)?
-        .first()
-        .map_or(0, |row| row.passed_over);
+    let mut transaction = TransactionBuilder::read();
+    let found = transaction.fetch::<Found>(query!(
+        "operate/purge_chosen",
+        waiting = waiting,
+        dead = dead,
+        family = purge.family,
+        recorded_until = until,
+        rows_max = purge.rows_max,
+        class = purge.class.map(DeadClass::as_str),
+        counted_max = COUNT_MAX.saturating_add(purge.rows_max),
+        recorded_from = from
+    ));
+    let passed_over = transaction.fetch(query!(
+        "operate/purge_passed_over",
+        waiting = waiting,
+        family = purge.family,
+        recorded_until = until,
+        counted_max = COUNT_MAX,
+        recorded_from = from
+    ));
+    let results = transaction.run(database).await?;
+    let found = results.all(&found)?;
+    let passed_over = results.first(&passed_over)?.unwrap_or(0);
     let matching = found.first().map_or(0, |found| found.matching);
     let ids: Vec<&str> = found.iter().map(|found| found.id.as_str()).collect();
     let ids = json(&ids);
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!("operate/purge_kinds", ids = &ids, waiting = waiting, dead = dead),
-            query!(
-                "operate/purge_lines",
-                ids = &ids,
-                waiting = waiting,
-                dead = dead,
-                now = order.now,
-                operator = order.operator,
-                note = order.note,
-                selection = order.selection
-            ),
-            query!(
-                "operate/purge",
-                ids = &ids,
-                waiting = waiting,
-                dead = dead,
-                now = order.now
-            ),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let ids: Vec<String> = rows_at::<Taken>(&results, 3)?
-        .into_iter()
-        .map(|taken| taken.id)
-        .collect();
+    let mut transaction = TransactionBuilder::write();
+    let kinds = transaction.fetch(query!(
+        "operate/purge_kinds",
+        ids = &ids,
+        waiting = waiting,
+        dead = dead
+    ));
+    transaction.add(query!(
+        "operate/purge_lines",
+        ids = &ids,
+        waiting = waiting,
+        dead = dead,
+        now = by.now,
+        operator = by.operator,
+        note = by.note,
+        selection = by.selection
+    ));
+    let taken = transaction.fetch::<String>(query!(
+        "operate/purge",
+        ids = &ids,
+        waiting = waiting,
+        dead = dead,
+        now = by.now
+    ));
+    let results = transaction.run(database).await?;
+    let ids = results.all(&taken)?;
     Ok(Purged {
         remaining: matching.saturating_sub(i64::try_from(ids.len()).unwrap_or(i64::MAX)),
         ids,
-        kinds: rows_at(&results, 1)?,
+        kinds: results.all(&kinds)?,
         passed_over,
     })
 }

@@ -1,15 +1,14 @@
 //! Dead letters, as an operator asks for them.
 
-use libsql::Value;
 use serde::{Deserialize, Serialize};
 
 use super::operator_log::Attribution;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at, words};
+use crate::db::row::{row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::status::Status;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Whose dead letter. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -89,18 +88,17 @@ pub async fn dead_letters(
     after_seq: i64,
     rows_max: i64,
 ) -> Result<Vec<DeadLetter>, DatabaseError> {
-    let text = |text: Option<&str>| text.map_or(Value::Null, |text| Value::Text(text.to_owned()));
-    let results = database
-        .run(Transaction::read(vec![query!(
+    read_all(
+        database,
+        query!(
             "operate/dead_letters",
             after_seq = after_seq,
-            class = text(filter.class.map(DeadClass::as_str)),
-            family = text(filter.family),
+            class = filter.class.map(DeadClass::as_str),
+            family = filter.family,
             rows_max = rows_max
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+        ),
+    )
+    .await
 }
 
 /// A dead letter that a retry by class and family would take.
@@ -134,8 +132,7 @@ pub async fn next_dead(
         known_templates = known_templates,
         rows_max = rows_max
     );
-    let results = database.run(Transaction::read(vec![next])).await.map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, next).await
 }
 
 /// "Which mail has this number?"
@@ -143,15 +140,8 @@ pub async fn next_dead(
 /// # Errors
 /// [`DatabaseError`].
 pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>, DatabaseError> {
-    let read = Transaction::read(vec![query!("operate/id_of", seq = seq)]);
-    let results = database.run(read).await.map_err(guarded)?;
-    Ok(rows_at::<Id>(&results, 0)?.into_iter().next().map(|found| found.id))
+    read_first(database, query!("operate/id_of", seq = seq)).await
 }
-
-struct Id {
-    id: String,
-}
-row!(Id { id });
 
 /// What becomes of a mail that an operator wants retried.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -175,23 +165,18 @@ pub struct Retried {
 pub async fn retry_dead(
     database: &impl Database,
     decisions: &[Retried],
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Vec<String>, DatabaseError> {
     let list = json(&decisions);
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/retry_dead_lines",
-                decisions = &list,
-                now = order.now,
-                operator = order.operator,
-                note = order.note,
-                selection = order.selection
-            ),
-            query!("operate/retry_dead", decisions = &list, now = order.now),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at::<Id>(&results, 2)?.into_iter().map(|moved| moved.id).collect())
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/retry_dead_lines",
+        decisions = &list,
+        now = by.now,
+        operator = by.operator,
+        note = by.note,
+        selection = by.selection
+    ));
+    let moved = transaction.fetch(query!("operate/retry_dead", decisions = &list, now = by.now));
+    transaction.run(database).await?.all(&moved)
 }

@@ -2,10 +2,10 @@
 
 use super::mails::Latest;
 use super::operator_log::Attribution;
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most changes of one recipient's history that one answer shows: the newest ones.
 const HISTORY_ROWS_MAX: i64 = 200;
@@ -93,18 +93,18 @@ pub async fn list(
         recipient_hash: "",
         family: "",
     });
-    let results = database
-        .run(Transaction::read(vec![query!(
+    read_all(
+        database,
+        query!(
             "operate/list_suppressions",
             after_hash = after.recipient_hash,
             after_family = after.family,
             all = all,
             now = now,
             rows_max = rows_max
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+        ),
+    )
+    .await
 }
 
 /// "What do we know of this recipient?" Every entry, the newest changes, oldest first, and the latest mails, newest first.
@@ -115,23 +115,20 @@ pub async fn look_up(
     database: &impl Database,
     recipient_hash: &str,
 ) -> Result<(Vec<Entry>, Vec<Change>, Vec<Latest>), DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![
-            query!("operate/suppressions_of", recipient_hash = recipient_hash),
-            query!(
-                "operate/suppression_history",
-                recipient_hash = recipient_hash,
-                rows_max = HISTORY_ROWS_MAX
-            ),
-            query!(
-                "operate/latest_mails",
-                recipient_hash = recipient_hash,
-                rows_max = MAILS_MAX
-            ),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok((rows_at(&results, 0)?, rows_at(&results, 1)?, rows_at(&results, 2)?))
+    let mut transaction = TransactionBuilder::read();
+    let entries = transaction.fetch(query!("operate/suppressions_of", recipient_hash = recipient_hash));
+    let history = transaction.fetch(query!(
+        "operate/suppression_history",
+        recipient_hash = recipient_hash,
+        rows_max = HISTORY_ROWS_MAX
+    ));
+    let mails = transaction.fetch(query!(
+        "operate/latest_mails",
+        recipient_hash = recipient_hash,
+        rows_max = MAILS_MAX
+    ));
+    let results = transaction.run(database).await?;
+    Ok((results.all(&entries)?, results.all(&history)?, results.all(&mails)?))
 }
 
 /// "Do not write to this one." What is in force already and lasts as long stays as it is, with its reason: a complaint
@@ -144,34 +141,29 @@ pub async fn suppress(
     subject: Subject<'_>,
     reason: &'static str,
     until: Option<Millis>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Entry, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/suppress_line",
-                now = order.now,
-                operator = order.operator,
-                action = "recipient_suppressed",
-                recipient_hash = subject.recipient_hash,
-                family = subject.family,
-                note = order.note,
-                until = until
-            ),
-            query!(
-                "operate/suppress",
-                recipient_hash = subject.recipient_hash,
-                family = subject.family,
-                reason = reason,
-                until = until,
-                now = order.now
-            ),
-            entry_of(subject),
-        ]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 3)?.into_iter().next().ok_or(DatabaseError::Shape)
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/suppress_line",
+        now = by.now,
+        operator = by.operator,
+        action = "recipient_suppressed",
+        recipient_hash = subject.recipient_hash,
+        family = subject.family,
+        note = by.note,
+        until = until
+    ));
+    transaction.add(query!(
+        "operate/suppress",
+        recipient_hash = subject.recipient_hash,
+        family = subject.family,
+        reason = reason,
+        until = until,
+        now = by.now
+    ));
+    let entry = transaction.fetch(entry_of(subject));
+    transaction.run(database).await?.one(&entry)
 }
 
 fn entry_of(subject: Subject<'_>) -> Statement {
@@ -202,35 +194,31 @@ pub async fn lift(
     database: &impl Database,
     subject: Subject<'_>,
     created_at: Option<Millis>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Lifted, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/lift_suppression_line",
-                recipient_hash = subject.recipient_hash,
-                family = subject.family,
-                now = order.now,
-                created_at = created_at,
-                operator = order.operator,
-                note = order.note
-            ),
-            query!(
-                "operate/lift_suppression",
-                recipient_hash = subject.recipient_hash,
-                family = subject.family,
-                now = order.now,
-                created_at = created_at
-            ),
-            entry_of(subject),
-        ]))
-        .await
-        .map_err(guarded)?;
-    if let Some(lifted) = rows_at(&results, 2)?.into_iter().next() {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/lift_suppression_line",
+        recipient_hash = subject.recipient_hash,
+        family = subject.family,
+        now = by.now,
+        created_at = created_at,
+        operator = by.operator,
+        note = by.note
+    ));
+    let lifted = transaction.fetch(query!(
+        "operate/lift_suppression",
+        recipient_hash = subject.recipient_hash,
+        family = subject.family,
+        now = by.now,
+        created_at = created_at
+    ));
+    let standing = transaction.fetch::<Entry>(entry_of(subject));
+    let results = transaction.run(database).await?;
+    if let Some(lifted) = results.first(&lifted)? {
         return Ok(Lifted::Done(lifted));
     }
-    let standing: Option<Entry> = rows_at(&results, 3)?.into_iter().next();
+    let standing = results.first(&standing)?;
     Ok(match (standing, created_at) {
         (Some(entry), Some(at)) if entry.created_at != at.get() => Lifted::Changed,
         (Some(entry), Some(_)) if entry.lifted_at.is_some() => Lifted::Done(entry),

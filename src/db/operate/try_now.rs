@@ -2,11 +2,10 @@
 
 use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::explain::KEPT_BACK;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// What an order came to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,49 +25,37 @@ pub async fn try_now(
     database: &impl Database,
     family: Option<&str>,
     ids: Option<&[String]>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Woken, DatabaseError> {
-    struct Id {}
-    row!(Id {});
-    struct Remaining {
-        remaining: i64,
-    }
-    row!(Remaining { remaining });
     let ids = ids.map(|ids| json(&ids));
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/try_now",
-                now = order.now,
-                rows_max = WAKE_ROWS_MAX,
-                family = family,
-                ids = ids.as_ref(),
-                kept_back = json(&KEPT_BACK)
-            ),
-            query!(
-                "operate/try_now_line",
-                now = order.now,
-                operator = order.operator,
-                subject = family.unwrap_or("*"),
-                note = order.note,
-                selection = order.selection
-            ),
-            query!(
-                "operate/still_waiting",
-                now = order.now,
-                rows_max = WAKE_ROWS_MAX,
-                family = family,
-                ids = ids.as_ref(),
-                kept_back = json(&KEPT_BACK)
-            ),
-        ]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::write();
+    let woken = transaction.fetch(query!(
+        "operate/try_now",
+        now = by.now,
+        rows_max = WAKE_ROWS_MAX,
+        family = family,
+        ids = ids.as_ref(),
+        kept_back = json(&KEPT_BACK)
+    ));
+    transaction.add(query!(
+        "operate/try_now_line",
+        now = by.now,
+        operator = by.operator,
+        subject = family.unwrap_or("*"),
+        note = by.note,
+        selection = by.selection
+    ));
+    let remaining = transaction.fetch(query!(
+        "operate/still_waiting",
+        now = by.now,
+        rows_max = WAKE_ROWS_MAX,
+        family = family,
+        ids = ids.as_ref(),
+        kept_back = json(&KEPT_BACK)
+    ));
+    let results = transaction.run(database).await?;
     Ok(Woken {
-        woken: rows_at::<Id>(&results, 1)?.len(),
-        remaining: rows_at::<Remaining>(&results, 3)?
-            .first()
-            .map_or(0, |row| row.remaining),
+        woken: results.count(&woken)?,
+        remaining: results.first(&remaining)?.unwrap_or(0),
     })
 }

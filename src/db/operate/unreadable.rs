@@ -4,10 +4,10 @@ use libsql::Value;
 use serde::Serialize;
 
 use super::operator_log::Attribution;
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{FromRow, Row, row, rows_at, words};
+use crate::db::row::{FromRow, Row, row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Something that nobody understood.
 #[derive(Clone, Debug, Serialize)]
@@ -35,14 +35,10 @@ pub struct UnreadableInput {
 /// the program that does may well understand the input.
 pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Millis) -> Result<(), DatabaseError> {
     let list = Value::Text(serde_json::json!(parked).to_string());
-    database
-        .run(Transaction::repeatable_write(vec![
-            schema_guard(),
-            query!("operate/park", parked = list, now = now),
-        ]))
-        .await
-        .map(|_| ())
-        .map_err(guarded)
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("operate/park", parked = list, now = now));
+    transaction.run(database).await?;
+    Ok(())
 }
 
 /// Where an entry stands. The words are those of the database column.
@@ -157,39 +153,26 @@ pub async fn list(
             )
         }
     };
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
 /// "What is in this one?" The only question that brings a body back, besides a replay; it is written down.
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn show(
-    database: &impl Database,
-    hash: &str,
-    order: &Attribution<'_>,
-) -> Result<Option<Whole>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/parking_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_shown",
-                result = "shown",
-                note = order.note
-            ),
-            whole_of(hash),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 2)?.into_iter().next())
+pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<Option<Whole>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/parking_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_shown",
+        result = "shown",
+        note = by.note
+    ));
+    let whole = transaction.fetch(whole_of(hash));
+    transaction.run(database).await?.first(&whole)
 }
 
 /// "What was it, before it is replayed?"
@@ -197,11 +180,7 @@ pub async fn show(
 /// # Errors
 /// [`DatabaseError`].
 pub async fn whole(database: &impl Database, hash: &str) -> Result<Option<Whole>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![whole_of(hash)]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 0)?.into_iter().next())
+    read_first(database, whole_of(hash)).await
 }
 
 pub(in crate::db) fn whole_of(hash: &str) -> Statement {
@@ -212,20 +191,19 @@ pub(in crate::db) fn whole_of(hash: &str) -> Statement {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn note_replay(database: &impl Database, hash: &str, order: &Attribution<'_>) -> Result<(), DatabaseError> {
+pub async fn note_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/parking_line",
         hash = hash,
-        now = order.now,
-        operator = order.operator,
+        now = by.now,
+        operator = by.operator,
         action = "parking_replayed",
         result = "read_again",
-        note = order.note
+        note = by.note
     );
-    database
-        .run(Transaction::write(vec![schema_guard(), line]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(line);
+    transaction.run(database).await?;
     Ok(())
 }
 
@@ -239,27 +217,22 @@ pub async fn replay_envelope(
     database: &impl Database,
     hash: &str,
     outbox_id: &str,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/replayed_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_replayed",
-                result = State::Replayed.as_str(),
-                note = order.note,
-                id = outbox_id
-            ),
-            query!("operate/bring", id = outbox_id, now = order.now, hash = hash),
-            query!("operate/replayed", hash = hash, now = order.now, id = outbox_id),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 3)?.into_iter().next())
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/replayed_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = State::Replayed.as_str(),
+        note = by.note,
+        id = outbox_id
+    ));
+    transaction.add(query!("operate/bring", id = outbox_id, now = by.now, hash = hash));
+    let entry = transaction.fetch(query!("operate/replayed", hash = hash, now = by.now, id = outbox_id));
+    transaction.run(database).await?.first(&entry)
 }
 
 /// "This was understood after all, and its effects are written." Returns the entry where it was still open.
@@ -269,23 +242,18 @@ pub async fn replay_envelope(
 pub async fn understood(
     database: &impl Database,
     hash: &str,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/understood_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_replayed",
-                result = State::Replayed.as_str(),
-                note = order.note
-            ),
-            query!("operate/understood", hash = hash, now = order.now),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 2)?.into_iter().next())
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/understood_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = State::Replayed.as_str(),
+        note = by.note
+    ));
+    let entry = transaction.fetch(query!("operate/understood", hash = hash, now = by.now));
+    transaction.run(database).await?.first(&entry)
 }

@@ -1,11 +1,11 @@
 //! What did not add up on one day, thing by thing.
 
 use super::reconciliations::DAY_MS;
-use crate::db::guard::guarded;
 use crate::db::operate::mails::ListedMail;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Rows that were recorded and are not there: the first and the last number of a gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,26 +51,21 @@ pub async fn differences(
     day: Millis,
     rows_max: i64,
 ) -> Result<Option<Differences>, DatabaseError> {
-    struct Day {}
-    row!(Day {});
     let end = day.get().saturating_add(DAY_MS);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("receipts/is_reckoned", day = day),
-            query!("receipts/missing", day = day, rows_max = rows_max),
-            query!("receipts/owed_by", end = end, rows_max = rows_max),
-            query!("receipts/silent", day = day, end = end, rows_max = rows_max),
-            query!("receipts/strays", day = day, end = end, rows_max = rows_max),
-        ]))
-        .await
-        .map_err(guarded)?;
-    if rows_at::<Day>(&results, 0)?.is_empty() {
+    let mut transaction = TransactionBuilder::read();
+    let reconciled = transaction.fetch(query!("receipts/is_reconciled", day = day));
+    let missing = transaction.fetch(query!("receipts/missing", day = day, rows_max = rows_max));
+    let owed = transaction.fetch(query!("receipts/owed_by", end = end, rows_max = rows_max));
+    let silent = transaction.fetch(query!("receipts/silent", day = day, end = end, rows_max = rows_max));
+    let strays = transaction.fetch(query!("receipts/strays", day = day, end = end, rows_max = rows_max));
+    let results = transaction.run(database).await?;
+    if results.count(&reconciled)? == 0 {
         return Ok(None);
     }
     Ok(Some(Differences {
-        missing: rows_at(&results, 1)?,
-        owed: rows_at(&results, 2)?,
-        silent: rows_at(&results, 3)?,
-        strays: rows_at(&results, 4)?,
+        missing: results.all(&missing)?,
+        owed: results.all(&owed)?,
+        silent: results.all(&silent)?,
+        strays: results.all(&strays)?,
     }))
 }

@@ -9,12 +9,12 @@ use std::sync::OnceLock;
 
 use libsql::Value;
 
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{BounceKind, EventKind};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
 
 /// How far back the relay looks for receipts that may have found their row meanwhile, in ms.
 const WAITED_MS_MAX: i64 = 86_400_000;
@@ -95,11 +95,9 @@ pub async fn candidates(
         message_id = message_id,
         rows_max = CANDIDATES_MAX
     );
-    let results = database
-        .run(Transaction::read(vec![schema_guard(), statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 1)
+    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
+    let candidates = transaction.fetch(statement);
+    transaction.run(database).await?.all(&candidates)
 }
 
 /// What an event came to.
@@ -140,40 +138,30 @@ pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Milli
         About::TheRow => (None, true),
         About::Unclear => (None, false),
     };
-    let mut statements = vec![
-        schema_guard(),
-        query!(
-            "receipts/record_event",
-            event_id = receipt.event_id,
-            news = receipt.news.as_str(),
-            detail = receipt.bounce.map(BounceKind::as_str),
-            at = receipt.at,
-            now = now,
-            provider = receipt.provider,
-            provider_scope = receipt.provider_scope,
-            message_id = receipt.message_id,
-            tagged_id = receipt.tagged_id,
-            recipient_hash = recipient,
-            of_the_row = of_the_row
-        ),
-    ];
-    statements.extend(effects(now));
-    let heard_at = statements.len();
-    statements.push(query!("receipts/heard", event_id = receipt.event_id, now = now));
-    let results = database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, heard_at)?
-        .into_iter()
-        .next()
-        .ok_or(DatabaseError::Shape)
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "receipts/record_event",
+        event_id = receipt.event_id,
+        news = receipt.news.as_str(),
+        detail = receipt.bounce.map(BounceKind::as_str),
+        at = receipt.at,
+        now = now,
+        provider = receipt.provider,
+        provider_scope = receipt.provider_scope,
+        message_id = receipt.message_id,
+        tagged_id = receipt.tagged_id,
+        recipient_hash = recipient,
+        of_the_row = of_the_row
+    ));
+    transaction.add_all(effects(now));
+    let result = transaction.fetch(query!("receipts/event_result", event_id = receipt.event_id, now = now));
+    transaction.run(database).await?.one(&result)
 }
 
 /// The statements by which receipts that came before their mail's id find their row, once a settle has written the id.
 pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("receipts/join_settled", changes = &settlements)];
-    statements.extend(consequences(&Value::Integer(now.get())));
+    statements.extend(consequences(now));
     statements
 }
 
@@ -189,24 +177,23 @@ pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
 }
 
 fn effects(now: Millis) -> Vec<Statement> {
-    let now = Value::Integer(now.get());
     let mut statements = vec![
-        query!("receipts/disprove", now = &now),
-        query!("receipts/prove", now = &now),
-        query!("receipts/prove_conflict", now = &now),
-        query!("receipts/second_mail_heard", now = &now),
+        query!("receipts/disprove", now = now),
+        query!("receipts/prove", now = now),
+        query!("receipts/prove_conflict", now = now),
+        query!("receipts/second_mail", now = now),
         query!("receipts/join_proved"),
     ];
-    statements.extend(consequences(&now));
+    statements.extend(consequences(now));
     statements
 }
 
 /// What follows for a mail that is known to be sent, and the mark that it followed.
-fn consequences(now: &Value) -> [Statement; 3] {
+fn consequences(now: Millis) -> [Statement; 3] {
     [
-        query!("receipts/delivery", now = &now, ranks = ranks()),
-        query!("receipts/suppress_heard", now = &now),
-        query!("receipts/processed", now = &now),
+        query!("receipts/delivery", now = now, ranks = ranks()),
+        query!("receipts/suppress", now = now),
+        query!("receipts/processed", now = now),
     ]
 }
 

@@ -1,10 +1,10 @@
 //! The day's reckoning: what was recorded against what is there, and what was sent against what was heard.
 
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::operate::operator_log::Attribution;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Milliseconds of a day.
 pub(in crate::db) const DAY_MS: i64 = 86_400_000;
@@ -49,7 +49,7 @@ fn last_day(now: Millis) -> [i64; 2] {
 /// The statement that tells whether a day waits to be reckoned. One before the first row has nothing to reckon.
 pub(in crate::db) fn due(now: Millis) -> Statement {
     let [day, end] = last_day(now);
-    query!("receipts/reckoning_due", day = day, end = end)
+    query!("receipts/reconciliation_due", day = day, end = end)
 }
 
 /// "Did the last day add up?" Once for each day. It is the one question that looks at every row, by the narrowest index, and
@@ -62,8 +62,7 @@ pub(in crate::db) fn due(now: Millis) -> Statement {
 pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
     let counted = query!("receipts/count_day", day = day, end = end, now = now);
-    let results = database.run(Transaction::read(vec![counted])).await.map_err(guarded)?;
-    let day: Reconciliation = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
+    let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
     let kept = query!(
         "receipts/keep_day",
         day = day.day,
@@ -75,10 +74,9 @@ pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), Databas
         strays = day.strays,
         owed = day.owed
     );
-    database
-        .run(Transaction::repeatable_write(vec![schema_guard(), kept]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(kept);
+    transaction.run(database).await?;
     Ok(())
 }
 
@@ -90,31 +88,21 @@ pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), Databas
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<i64>, DatabaseError> {
-    struct Accepted {
-        accepted: i64,
-    }
-    row!(Accepted { accepted });
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "receipts/accept_missing_line",
-                now = order.now,
-                operator = order.operator,
-                action = "missing_accepted",
-                subject = name,
-                result = "accepted",
-                note = order.note,
-                day = day
-            ),
-            query!("receipts/accept_missing", day = day),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let accepted: Option<Accepted> = rows_at(&results, 2)?.into_iter().next();
-    Ok(accepted.map(|row| row.accepted))
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "receipts/accept_missing_line",
+        now = by.now,
+        operator = by.operator,
+        action = "missing_accepted",
+        subject = name,
+        result = "accepted",
+        note = by.note,
+        day = day
+    ));
+    let accepted = transaction.fetch(query!("receipts/accept_missing", day = day));
+    transaction.run(database).await?.first(&accepted)
 }
 
 /// "Did everything add up?" The newest days first.
@@ -122,11 +110,7 @@ pub async fn accept(
 /// # Errors
 /// [`DatabaseError`].
 pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!("receipts/days", rows_max = rows_max)]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("receipts/days", rows_max = rows_max)).await
 }
 
 /// A mail that the provider took, and of which nothing final was heard.
@@ -161,15 +145,15 @@ pub async fn undelivered(
     (after_at, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<Undelivered>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!(
+    read_all(
+        database,
+        query!(
             "receipts/undelivered",
             taken_until = taken_until,
             after_at = after_at,
             after_seq = after_seq,
             rows_max = rows_max
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+        ),
+    )
+    .await
 }

@@ -3,15 +3,14 @@
 //! Each verdict is one transaction that begins by making sure that the row still asks, and that holds the operator's
 //! line. None is repeated after a lost answer: the order is given again, and finds what the first one did.
 
-use libsql::Value;
-
 use super::events::joined_by;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::operate::operator_log::{Attribution, line};
-use crate::db::row::{row, rows_at};
+use crate::db::query::json;
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
 /// A row whose outcome nobody knows, without anything personal. Times are Unix ms.
 #[derive(Clone, Debug)]
@@ -52,15 +51,7 @@ row!(UnknownRow {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Result<Vec<UnknownRow>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!(
-            "receipts/unknown",
-            after = after,
-            rows_max = rows_max
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("receipts/unknown", after = after, rows_max = rows_max)).await
 }
 
 /// What became of a verdict.
@@ -80,10 +71,16 @@ pub enum Judged {
     CalledOff,
 }
 
-/// Positions of the statements that abort a verdict.
-const STILL_UNKNOWN_AT: usize = 1;
-const THEN_AT: usize = 2;
-const CALLED_OFF_AT: usize = 3;
+/// Refuses a verdict about a mail that is not `unknown`, or is resolved already.
+const STILL_UNKNOWN: Guard = Guard("still_unknown");
+/// The unique index refuses a message id that another mail has.
+const MESSAGE_ID_FREE: Guard = Guard("message_id_free");
+/// Refuses `not_sent` if the provider is known to have accepted the mail.
+const NO_PROOF: Guard = Guard("no_proof");
+/// Refuses `send_again` if the letter is gone.
+const LETTER_THERE: Guard = Guard("letter_there");
+/// Refuses `send_again` if somebody has canceled the mail.
+const NOT_CALLED_OFF: Guard = Guard("not_called_off");
 
 /// Where this program's mails go out.
 #[derive(Clone, Copy, Debug)]
@@ -103,30 +100,28 @@ pub async fn judge_sent(
     id: &str,
     message_id: &str,
     account: &Account<'_>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Judged, DatabaseError> {
-    let row = Value::Text(id.to_owned());
-    let mut statements = vec![
-        schema_guard(),
-        still_unknown(id),
+    let mut transaction = while_unknown(id);
+    transaction.guard(
+        MESSAGE_ID_FREE,
         query!(
             "receipts/verdict_sent",
-            id = row,
+            id = id,
             message_id = message_id,
-            now = order.now,
+            now = by.now,
             provider = account.provider,
             provider_scope = account.scope
         ),
-        line(order, "unknown_resolve", id, "sent"),
-    ];
-    // What the provider said of this mail while nobody knew its id.
+    );
+    transaction.add(line(by, "unknown_resolve", id, "sent"));
+    // Events about this mail may have arrived while its message id was not known.
     let named = serde_json::json!([{ "id": id, "message_id": message_id }]);
-    statements.extend(joined_by(&Value::Text(named.to_string()), order.now));
-    judged(
-        database.run(Transaction::write(statements)).await,
-        Judged::MessageIdConflict,
-    )
-    .map(|(judged, _)| judged)
+    transaction.add_all(joined_by(&json(&named), by.now));
+    transaction
+        .run(database)
+        .await
+        .map_or_else(refusal, |_| Ok(Judged::Done))
 }
 
 /// "Nothing went out." unknown -> failed. The attempts that may have been accepted are ruled out; proof that comes later still
@@ -134,21 +129,16 @@ pub async fn judge_sent(
 ///
 /// # Errors
 /// As for [`judge_sent`].
-pub async fn judge_not_sent(
-    database: &impl Database,
-    id: &str,
-    order: &Attribution<'_>,
-) -> Result<Judged, DatabaseError> {
-    let (row, now) = (Value::Text(id.to_owned()), Value::Integer(order.now.get()));
-    let statements = vec![
-        schema_guard(),
-        still_unknown(id),
-        query!("receipts/no_proof", id = &row),
-        query!("receipts/rule_out", id = &row, now = &now),
-        query!("receipts/verdict_not_sent", id = row, now = now),
-        line(order, "unknown_resolve", id, "not_sent"),
-    ];
-    judged(database.run(Transaction::write(statements)).await, Judged::ProofExists).map(|(judged, _)| judged)
+pub async fn judge_not_sent(database: &impl Database, id: &str, by: &Attribution<'_>) -> Result<Judged, DatabaseError> {
+    let mut transaction = while_unknown(id);
+    transaction.guard(NO_PROOF, query!("receipts/no_proof", id = id));
+    transaction.add(query!("receipts/rule_out", id = id, now = by.now));
+    transaction.add(query!("receipts/verdict_not_sent", id = id, now = by.now));
+    transaction.add(line(by, "unknown_resolve", id, "not_sent"));
+    transaction
+        .run(database)
+        .await
+        .map_or_else(refusal, |_| Ok(Judged::Done))
 }
 
 /// The row that was made to be sent again.
@@ -182,63 +172,46 @@ pub async fn judge_send_again(
     id: &str,
     new_id: &str,
     relay_at: Millis,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<(Judged, Option<Resend>), DatabaseError> {
-    let (row, new) = (Value::Text(id.to_owned()), Value::Text(new_id.to_owned()));
-    let now = Value::Integer(order.now.get());
-    let mut statements = vec![
-        schema_guard(),
-        still_unknown(id),
-        query!("receipts/letter_there", id = &row),
-        query!("receipts/not_called_off", id = &row),
-        query!(
-            "receipts/send_again",
-            id = &row,
-            new_id = &new,
-            now = &now,
-            relay_at = relay_at
-        ),
-        query!("receipts/copy_letter", id = &row, new_id = &new),
-        query!("intake/copy_facts", id = &row, new_id = &new),
-        query!("receipts/copy_attachments", id = &row, new_id = new),
-        query!("receipts/resolve", id = &row, now = now),
-        line(order, "unknown_resolve", id, "send_again"),
-    ];
-    let resend_at = statements.len();
-    statements.push(resend_of(row));
-    let answer = database.run(Transaction::write(statements)).await;
-    if let Err(DatabaseError::Constraint {
-        statement: CALLED_OFF_AT,
-    }) = answer
-    {
-        return Ok((Judged::CalledOff, None));
+    let mut transaction = while_unknown(id);
+    transaction.guard(LETTER_THERE, query!("receipts/letter_there", id = id));
+    transaction.guard(NOT_CALLED_OFF, query!("receipts/not_called_off", id = id));
+    transaction.add(query!(
+        "receipts/send_again",
+        id = id,
+        new_id = new_id,
+        now = by.now,
+        relay_at = relay_at
+    ));
+    transaction.add(query!("receipts/copy_letter", id = id, new_id = new_id));
+    transaction.add(query!("receipts/copy_secrets", id = id, new_id = new_id));
+    transaction.add(query!("receipts/copy_attachments", id = id, new_id = new_id));
+    transaction.add(query!("receipts/resolve", id = id, now = by.now));
+    transaction.add(line(by, "unknown_resolve", id, "send_again"));
+    let resend = transaction.fetch(resend_of(id));
+    match transaction.run(database).await {
+        Ok(results) => Ok((Judged::Done, Some(results.one(&resend)?))),
+        Err(error) => Ok((refusal(error)?, None)),
     }
-    let (judged, results) = judged(answer, Judged::LetterGone)?;
-    let resend = match judged {
-        Judged::Done => Some(
-            rows_at(&results, resend_at)?
-                .into_iter()
-                .next()
-                .ok_or(DatabaseError::Shape)?,
-        ),
-        Judged::NotUnknown
-        | Judged::MessageIdConflict
-        | Judged::LetterGone
-        | Judged::ProofExists
-        | Judged::CalledOff => None,
-    };
-    Ok((judged, resend))
 }
 
-/// Reads a verdict's answer; `then` is what it means where its second condition refuses.
-fn judged(answer: Result<Vec<Rows>, DatabaseError>, then: Judged) -> Result<(Judged, Vec<Rows>), DatabaseError> {
-    match answer {
-        Ok(results) => Ok((Judged::Done, results)),
-        Err(DatabaseError::Constraint {
-            statement: STILL_UNKNOWN_AT,
-        }) => Ok((Judged::NotUnknown, Vec::new())),
-        Err(DatabaseError::Constraint { statement: THEN_AT }) => Ok((then, Vec::new())),
-        Err(error) => Err(guarded(error)),
+/// Begins a verdict's transaction, which is refused unless the mail is `unknown` and unresolved.
+fn while_unknown(id: &str) -> TransactionBuilder {
+    let mut transaction = TransactionBuilder::write();
+    transaction.guard(STILL_UNKNOWN, query!("receipts/still_unknown", id = id));
+    transaction
+}
+
+/// Says why a guard refused the verdict, and passes any other error on.
+fn refusal(error: DatabaseError) -> Result<Judged, DatabaseError> {
+    match error.refused_by() {
+        Some(STILL_UNKNOWN) => Ok(Judged::NotUnknown),
+        Some(MESSAGE_ID_FREE) => Ok(Judged::MessageIdConflict),
+        Some(NO_PROOF) => Ok(Judged::ProofExists),
+        Some(LETTER_THERE) => Ok(Judged::LetterGone),
+        Some(NOT_CALLED_OFF) => Ok(Judged::CalledOff),
+        Some(_) | None => Err(error),
     }
 }
 
@@ -264,21 +237,14 @@ row!(Verdict {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn standing(database: &impl Database, id: &str) -> Result<Option<(Verdict, Option<Resend>)>, DatabaseError> {
-    let row = Value::Text(id.to_owned());
-    let statements = vec![query!("receipts/verdict_standing", id = &row), resend_of(row)];
-    let results = database.run(Transaction::read(statements)).await.map_err(guarded)?;
-    let resend = rows_at(&results, 1)?.into_iter().next();
-    Ok(rows_at(&results, 0)?
-        .into_iter()
-        .next()
-        .map(|standing| (standing, resend)))
+    let mut transaction = TransactionBuilder::read();
+    let verdict = transaction.fetch(query!("receipts/verdict_standing", id = id));
+    let resend = transaction.fetch(resend_of(id));
+    let results = transaction.run(database).await?;
+    let resend = results.first(&resend)?;
+    Ok(results.first(&verdict)?.map(|verdict| (verdict, resend)))
 }
 
-/// Aborts the transaction unless the row still asks.
-fn still_unknown(id: &str) -> Statement {
-    query!("receipts/still_unknown", id = id)
-}
-
-fn resend_of(row: Value) -> Statement {
-    query!("receipts/resend_of", id = row)
+fn resend_of(id: &str) -> Statement {
+    query!("receipts/resend_of", id = id)
 }

@@ -5,9 +5,9 @@
 //! goes once it has been decided about for as long; what waits for a person stays, but an event of the provider, which names
 //! people, loses its body after the same time.
 
-use crate::db::guard::{guarded, schema_guard};
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Rows that one transaction prunes at most: other writers wait for it, and each row may have megabytes of attachments.
 const ROWS_MAX: i64 = 100;
@@ -22,97 +22,106 @@ const ORDER_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
 const GRAVE_NEWS_MS: i64 = 90 * 86_400_000;
 
-/// The places among [`statements`] of those that count the pruned rows and receipts, each with its limit.
-const COUNTED: [(usize, i64); 2] = [(5, ROWS_MAX), (6, RECEIPTS_MAX)];
-
 /// "Prune the next rows." Returns whether more may be due.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
 pub async fn prune(database: &impl Database, now: Millis, settled_until: Millis) -> Result<bool, DatabaseError> {
-    let mut all = vec![schema_guard()];
-    all.extend(statements(now, settled_until));
-    let results = database.run(Transaction::write(all)).await.map_err(guarded)?;
-    Ok(has_more(&results, 1))
+    let mut transaction = TransactionBuilder::write();
+    let pruned = add(&mut transaction, now, settled_until);
+    pruned.has_more(&transaction.run(database).await?)
 }
 
-/// Whether the [`statements`] that begin at this place pruned as much as they may.
-pub(super) fn has_more(results: &[Rows], begins_at: usize) -> bool {
-    COUNTED.iter().any(|(place, limit)| {
-        let pruned = results.get(begins_at.saturating_add(*place));
-        pruned.is_some_and(|pruned| pruned.affected >= limit.unsigned_abs())
-    })
+/// The handles of the two statements that tell whether more is due.
+pub(super) struct Pruned {
+    mails: Handle<()>,
+    receipts: Handle<()>,
+}
+
+impl Pruned {
+    /// Whether either statement reached its limit.
+    pub(super) fn has_more(&self, results: &Results) -> Result<bool, DatabaseError> {
+        Ok(results.affected(&self.mails)? >= ROWS_MAX.unsigned_abs()
+            || results.affected(&self.receipts)? >= RECEIPTS_MAX.unsigned_abs())
+    }
 }
 
 /// The statements that prune the next rows which were settled at or before `settled_until`. They belong into one
 /// transaction, in this order: the last one takes the rows out of the page of all.
 ///
 /// Repeatable: a second run prunes the next rows.
-pub(in crate::db) fn statements(now: Millis, settled_until: Millis) -> Vec<Statement> {
-    vec![
-        query!(
-            "relay/prune_letters",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!("relay/prune_facts", settled_until = settled_until, rows_max = ROWS_MAX),
-        query!(
-            "relay/prune_attachments",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_attempts",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!("relay/prune_events", settled_until = settled_until, rows_max = ROWS_MAX),
-        query!(
-            "relay/mark_pruned",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX,
-            now = now
-        ),
-        query!(
-            "relay/prune_receipts",
-            received_until = settled_until,
-            rows_max = RECEIPTS_MAX,
-            grave_until = now.get().saturating_sub(GRAVE_NEWS_MS)
-        ),
-        query!(
-            "relay/prune_resolved_letters",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_resolved_attachments",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_resolved_facts",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/mark_letters_gone",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_parking",
-            closed_until = settled_until,
-            rows_max = CLOSED_ENTRIES_MAX
-        ),
-        query!(
-            "relay/prune_parked_bodies",
-            seen_until = settled_until,
-            rows_max = PARKED_BODIES_MAX
-        ),
-        query!(
-            "relay/prune_orders",
-            given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
-            rows_max = CLOSED_ENTRIES_MAX
-        ),
-    ]
+pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) -> Pruned {
+    transaction.add(query!(
+        "relay/prune_letters",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_facts",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_attachments",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_attempts",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_events",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    let mails = transaction.fetch(query!(
+        "relay/mark_pruned",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX,
+        now = now
+    ));
+    let receipts = transaction.fetch(query!(
+        "relay/prune_receipts",
+        received_until = settled_until,
+        rows_max = RECEIPTS_MAX,
+        grave_until = now.get().saturating_sub(GRAVE_NEWS_MS)
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_letters",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_attachments",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_facts",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/mark_letters_gone",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_parking",
+        closed_until = settled_until,
+        rows_max = CLOSED_ENTRIES_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_parked_bodies",
+        seen_until = settled_until,
+        rows_max = PARKED_BODIES_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_operations",
+        given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
+        rows_max = CLOSED_ENTRIES_MAX
+    ));
+    Pruned { mails, receipts }
 }

@@ -1,15 +1,16 @@
 //! What the relay writes at the end of each tick: that it ran, and everything that is done a little at a time.
 
-use libsql::Value;
-
-use super::kept_back::Sender;
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::operate::operator_log::Linked;
-use crate::db::row::{row, rows_at};
-use crate::db::watch::alarms::{Raised, Watch};
+use super::kept_back::{self, Sender};
+use super::prune;
+use crate::db::operate::operator_log::{self, Linked};
+use crate::db::operate::pauses;
+use crate::db::receipts::{events, reconciliations};
+use crate::db::transaction::TransactionBuilder;
+use crate::db::watch::alarms::{AlarmCheck, Raised, Watch};
+use crate::db::watch::samples;
 use crate::mail::alarm::Alarm;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// What a tick leaves behind.
 #[derive(Clone, Copy, Debug)]
@@ -57,57 +58,36 @@ pub async fn record_tick(
     now: Millis,
     tick: &TickRecord<'_>,
 ) -> Result<TickSeen, DatabaseError> {
-    struct Remaining {
-        remaining: i64,
-    }
-    row!(Remaining { remaining });
-    let count = |number: usize| Value::Integer(i64::try_from(number).unwrap_or(i64::MAX));
-    let mut statements = vec![
-        schema_guard(),
-        query!(
-            "relay/tick",
-            now = now,
-            published = count(tick.published),
-            moved = count(tick.moved),
-            broker_error = tick
-                .broker_error
-                .map_or(Value::Null, |code| Value::Text(code.to_owned()))
-        ),
-    ];
-    statements.push(query!(
+    let mut transaction = TransactionBuilder::repeatable_write();
+    let remaining = transaction.fetch(query!(
+        "relay/tick",
+        now = now,
+        published = tick.published,
+        moved = tick.moved,
+        broker_error = tick.broker_error
+    ));
+    transaction.add(query!(
         "relay/prune_buckets",
         full_since = now.get().saturating_sub(FULL_FOR_MS),
         rows_max = BUCKETS_MAX
     ));
-    statements.extend(crate::db::receipts::events::joined_late(now));
-    let prune_at = statements.len();
-    statements.extend(super::prune::statements(now, tick.prune_settled_until));
-    statements.push(crate::db::operate::pauses::woken(
-        Value::Null,
-        Value::Integer(now.get()),
-    ));
-    statements.push(super::kept_back::released(&tick.sender, now));
-    let day_at = statements.len();
-    statements.push(crate::db::receipts::reconciliations::due(now));
-    statements.extend(crate::db::watch::samples::taken(now));
-    let alarms_at = statements.len();
-    statements.extend(crate::db::watch::alarms::looked_at(now, tick.watch));
-    let lines_at = statements.len();
-    statements.push(crate::db::operate::operator_log::unlinked());
-    let results = database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
-    let remaining: Remaining = rows_at(&results, 1)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    let (alarms, over) = crate::db::watch::alarms::told(&results, alarms_at)?;
-    let day_is_over = results.get(day_at).is_some_and(|day| !day.rows.is_empty());
+    transaction.add_all(events::joined_late(now));
+    let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
+    transaction.add(pauses::wake(None, now));
+    transaction.add(kept_back::released(&tick.sender, now));
+    let day_due = transaction.fetch(reconciliations::due(now));
+    samples::take(&mut transaction, now);
+    let alarms = AlarmCheck::add(&mut transaction, now, tick.watch);
+    let unlinked = transaction.fetch(operator_log::unlinked());
+    let results = transaction.run(database).await?;
+    let (alarms, over) = alarms.read(&results)?;
     Ok(TickSeen {
-        more_to_prune: super::prune::has_more(&results, prune_at),
-        day_is_over,
+        remaining: results.one(&remaining)?,
+        more_to_prune: pruned.has_more(&results)?,
+        day_is_over: results.count(&day_due)? > 0,
         alarms,
         over,
-        unlinked: crate::db::operate::operator_log::found(&results, lines_at)?,
-        remaining: remaining.remaining,
+        unlinked: results.all(&unlinked)?,
     })
 }
 

@@ -1,13 +1,13 @@
 //! What asks for a person, as it stands in the database. It is looked at in the transaction that ends a tick.
 
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at, words};
+use crate::db::row::{row, words};
+use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX};
 use crate::mail::time::Millis;
 use crate::ports::BrokerError;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::code::OUT_OF_ORDER;
 
 words!(Alarm);
@@ -81,16 +81,32 @@ pub struct Watch {
     pub stuck: i64,
 }
 
-/// The statements that look at everything, end what is over, and list what stands; [`told`] reads their rows.
-///
-/// A queue that refuses is told when it has done so for long, and so is a pause for a passing fault; a missing binding of the
-/// queue and any other pause of the system are told at once. A provider fails where the third try of a mail did, too, and no
-/// mail had an answer for a minute; of several providers, the last answer may be another's. An alarm is told again a day later,
-/// or where its figure has doubled; not so one of lateness, which grows by itself.
-pub(in crate::db) fn looked_at(now: Millis, watch: Watch) -> [Statement; 3] {
-    let late = i64::try_from(LATE_MAX.as_millis()).unwrap_or(i64::MAX);
-    [
-        query!(
+/// An alarm whose reason is gone.
+struct Over {
+    code: Alarm,
+    /// Whether it was ever reported.
+    told: bool,
+}
+
+row!(Over { code, told });
+
+/// A tick's check of all alarms.
+pub(in crate::db) struct AlarmCheck {
+    over: Handle<Over>,
+    raised: Handle<Raised>,
+}
+
+impl AlarmCheck {
+    /// Adds the statements that raise alarms, end those that are over, and list the rest.
+    ///
+    /// A queue that refuses and a pause for a transient fault are reported only once they have lasted long. A missing queue binding
+    /// and any other pause by the system are reported at once. A provider counts as failing if the third try of a mail has failed and
+    /// no mail has had an answer for a minute. With several providers the second condition is dropped, because the last answer may
+    /// be another provider's. An alarm is reported again a day later, or when its figure has doubled. The latter does not apply to
+    /// lateness, which grows by itself.
+    pub(in crate::db) fn add(transaction: &mut TransactionBuilder, now: Millis, watch: Watch) -> Self {
+        let late = i64::try_from(LATE_MAX.as_millis()).unwrap_or(i64::MAX);
+        transaction.add(query!(
             "watch/raise_alarms",
             now = now,
             late_since = now.get().saturating_sub(late),
@@ -98,49 +114,41 @@ pub(in crate::db) fn looked_at(now: Millis, watch: Watch) -> [Statement; 3] {
             stuck = watch.stuck,
             no_queue = BrokerError::NotConfigured.code(),
             passing = passing(),
-            several_providers = i64::from(watch.several_providers),
+            several_providers = watch.several_providers,
             told_since = now.get().saturating_sub(AGAIN_MS),
             provider_errors = json(&OUT_OF_ORDER)
-        ),
-        query!("watch/end_alarms", now = now),
-        all(Some(now)),
-    ]
-}
-
-/// The statements that raise the alarm of a pause that has just begun; [`raised_by_pause`] reads their rows.
-pub(in crate::db) fn of_pause(now: Millis) -> [Statement; 2] {
-    [query!("watch/raise_pause_alarm", now = now), all(Some(now))]
-}
-
-/// The alarm that the statements at this position have raised; none where it stood already.
-///
-/// # Errors
-/// [`DatabaseError::Shape`].
-pub(in crate::db) fn raised_by_pause(results: &[Rows], position: usize) -> Result<Vec<Raised>, DatabaseError> {
-    let mut raised: Vec<Raised> = rows_at(results, position.saturating_add(1))?;
-    raised.retain(|alarm| alarm.code == Alarm::SendingPaused && alarm.is_new);
-    Ok(raised)
-}
-
-/// Those that must be told now or are still to be posted, and those that are over, of the statements at this position.
-///
-/// # Errors
-/// [`DatabaseError::Shape`].
-pub(in crate::db) fn told(results: &[Rows], position: usize) -> Result<(Vec<Raised>, Vec<Alarm>), DatabaseError> {
-    struct Over {
-        code: Alarm,
-        told: i64,
+        ));
+        Self {
+            over: transaction.fetch(query!("watch/end_alarms", now = now)),
+            raised: transaction.fetch(all(Some(now))),
+        }
     }
-    row!(Over { code, told });
-    let raised: Vec<Raised> = rows_at(results, position.saturating_add(2))?;
-    let over: Vec<Over> = rows_at(results, position.saturating_add(1))?;
-    Ok((
-        raised.into_iter().filter(Raised::is_to_be_posted).collect(),
-        over.into_iter()
-            .filter(|alarm| alarm.told == 1)
-            .map(|alarm| alarm.code)
-            .collect(),
-    ))
+
+    /// The alarms that are new or still have to be posted, and the reported alarms that are over.
+    pub(in crate::db) fn read(&self, results: &Results) -> Result<(Vec<Raised>, Vec<Alarm>), DatabaseError> {
+        let mut raised = results.all(&self.raised)?;
+        raised.retain(Raised::is_to_be_posted);
+        let over = results.all(&self.over)?.into_iter().filter(|alarm| alarm.told);
+        Ok((raised, over.map(|alarm| alarm.code).collect()))
+    }
+}
+
+/// The alarm of a pause that has just begun.
+pub(in crate::db) struct PauseAlarm(Handle<Raised>);
+
+impl PauseAlarm {
+    /// Adds the statements that raise it.
+    pub(in crate::db) fn raise(transaction: &mut TransactionBuilder, now: Millis) -> Self {
+        transaction.add(query!("watch/raise_pause_alarm", now = now));
+        Self(transaction.fetch(all(Some(now))))
+    }
+
+    /// The alarm if this transaction raised it, and nothing if it was raised before.
+    pub(in crate::db) fn read(&self, results: &Results) -> Result<Vec<Raised>, DatabaseError> {
+        let mut raised = results.all(&self.0)?;
+        raised.retain(|alarm| alarm.code == Alarm::SendingPaused && alarm.is_new);
+        Ok(raised)
+    }
 }
 
 /// "What asks for a person now?" All of them.
@@ -148,11 +156,7 @@ pub(in crate::db) fn told(results: &[Rows], position: usize) -> Result<(Vec<Rais
 /// # Errors
 /// [`DatabaseError`].
 pub async fn raised(database: &impl Database) -> Result<Vec<Raised>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![all(None)]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, all(None)).await
 }
 
 /// Lists the alarms; those that were told at `now` are new.
@@ -171,18 +175,13 @@ pub async fn record_post(
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let codes: Vec<&str> = alarms.iter().map(|alarm| alarm.code.as_str()).collect();
-    let statements = vec![
-        schema_guard(),
-        query!(
-            "watch/post_alarms",
-            codes = json(&codes),
-            is_taken = is_taken,
-            now = now
-        ),
-    ];
-    database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "watch/post_alarms",
+        codes = json(&codes),
+        is_taken = is_taken,
+        now = now
+    ));
+    transaction.run(database).await?;
     Ok(())
 }

@@ -2,11 +2,11 @@
 
 use core::time::Duration;
 
-use crate::db::guard::guarded;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 use crate::provider::code::OUT_OF_ORDER;
 
 /// Mails that each part counts at most: it is asked every few seconds while somebody looks.
@@ -64,9 +64,5 @@ pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<Kept>, 
         provider_errors = json(&OUT_OF_ORDER),
         rows_max = CAUSE_ROWS_MAX
     );
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }

@@ -1,9 +1,9 @@
 //! How much waits, and where, as an operator asks for it.
 
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// No figure counts further, so that a full table costs no more than a page of it.
 pub const COUNT_MAX: i64 = 10_000;
@@ -77,13 +77,9 @@ row!(Waiting { family, ready, since });
 /// [`DatabaseError`].
 pub async fn stats(database: &impl Database, now: Millis) -> Result<(Stats, Vec<Waiting>), DatabaseError> {
     let looked_at = COUNT_MAX.saturating_add(1);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("watch/stats", now = now, rows_max = looked_at),
-            query!("watch/waiting_by_family", now = now, rows_max = looked_at),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let stats = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    Ok((stats, rows_at(&results, 1)?))
+    let mut transaction = TransactionBuilder::read();
+    let stats = transaction.fetch(query!("watch/stats", now = now, rows_max = looked_at));
+    let families = transaction.fetch(query!("watch/waiting_by_family", now = now, rows_max = looked_at));
+    let results = transaction.run(database).await?;
+    Ok((results.one(&stats)?, results.all(&families)?))
 }

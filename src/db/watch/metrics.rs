@@ -1,11 +1,9 @@
 //! The figures that a monitoring system collects: one round trip, and a bounded number of rows.
 
-use libsql::Value;
-
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Rows that one figure looks at at most: it is asked for several times a minute, and the newest settles, or the open rows
 /// that the relay looks at first, tell the same story as all of them.
@@ -60,14 +58,14 @@ pub async fn metrics(
     now: Millis,
     held: &str,
 ) -> Result<(Figures, Vec<Tally>), DatabaseError> {
-    let most = Value::Integer(METRIC_ROWS_MAX);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("watch/metrics", rows_max = &most, now = now, held_families = held),
-            query!("watch/tallies", rows_max = most),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let figures = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    Ok((figures, rows_at(&results, 1)?))
+    let mut transaction = TransactionBuilder::read();
+    let figures = transaction.fetch(query!(
+        "watch/metrics",
+        rows_max = METRIC_ROWS_MAX,
+        now = now,
+        held_families = held
+    ));
+    let tallies = transaction.fetch(query!("watch/tallies", rows_max = METRIC_ROWS_MAX));
+    let results = transaction.run(database).await?;
+    Ok((results.one(&figures)?, results.all(&tallies)?))
 }

@@ -1,9 +1,9 @@
 //! What the dashboard draws: a point for every ten minutes, written by the ticks.
 
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Milliseconds that one point stands for.
 pub const SAMPLE_MS: i64 = 600_000;
@@ -31,16 +31,17 @@ row!(Sample {
 });
 
 /// The statements that a tick adds: what happened since the last one, and the points that are too old.
-pub(in crate::db) fn taken(now: Millis) -> [Statement; 2] {
-    [
-        query!(
-            "watch/take_sample",
-            at = now.get().div_euclid(SAMPLE_MS).saturating_mul(SAMPLE_MS),
-            now = now,
-            since = now.get().saturating_sub(SAMPLE_MS)
-        ),
-        query!("watch/prune_samples", before = now.get().saturating_sub(KEPT_MS)),
-    ]
+pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
+    transaction.add(query!(
+        "watch/take_sample",
+        at = now.get().div_euclid(SAMPLE_MS).saturating_mul(SAMPLE_MS),
+        now = now,
+        since = now.get().saturating_sub(SAMPLE_MS)
+    ));
+    transaction.add(query!(
+        "watch/prune_samples",
+        before = now.get().saturating_sub(KEPT_MS)
+    ));
 }
 
 /// "How did it go since then?" In order.
@@ -48,9 +49,5 @@ pub(in crate::db) fn taken(now: Millis) -> [Statement; 2] {
 /// # Errors
 /// [`DatabaseError`].
 pub async fn since(database: &impl Database, at: Millis) -> Result<Vec<Sample>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!("watch/samples", since = at)]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("watch/samples", since = at)).await
 }

@@ -105,12 +105,31 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
         }
         others.extend(violations.into_iter().map(|violation| violation.invariant));
     }
-    let hits = store.hits.borrow();
-    if let Some(missing) = bug.sql.iter().zip(hits.iter()).find(|(_, hit)| !**hit) {
+    if let Some(missing) = store.missing_piece() {
         line.caught = false;
-        line.what = format!("no statement has the text {:?}", missing.0.0);
+        line.what = format!("no statement has the text {missing:?}");
     } else if !line.caught {
         line.what = format!("broken instead: {others:?}");
     }
     line
+}
+
+/// Checks, without running a seed, that every piece of every bug is found and that the changed statements compile.
+/// [`Store::open`] panics for a piece of the schema that is missing.
+pub fn check_pieces() {
+    let statements = sealpost_testkit::inside::statements();
+    for bug in all() {
+        let store = Store::open(bug.schema, bug.sql);
+        for (file, sql) in &statements {
+            if let Err(error) = store.try_rewrites(sql) {
+                panic!("{:?} breaks {file}: {error}", bug.name);
+            }
+        }
+        assert_eq!(
+            store.missing_piece(),
+            None,
+            "no statement has this piece of {:?}",
+            bug.name
+        );
+    }
 }

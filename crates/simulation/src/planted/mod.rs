@@ -24,7 +24,7 @@ use sealpost::pipeline::intake::{Accepted, IntakeError};
 use sealpost::ports::database::{DatabaseError, Rows, Transaction};
 use sealpost::ports::{Broker as _, BrokerError, MailAnswer, QueueMessage};
 
-pub use hunt::{SEEN_FILE, run_all};
+pub use hunt::{SEEN_FILE, check_pieces, run_all};
 
 use super::oracle::Who;
 use super::ports::{SimBroker, Worker};

@@ -41,11 +41,10 @@ static MARKED_BEFORE: Planted = Planted {
     name: "marked before it is published",
     breaks: Invariant::I1,
     sql: &[(
-        "relay_at = :now + min(:republish_base_ms << min(publish_count, 20), :republish_cap_ms)",
+        "relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]')",
         "status = CASE WHEN status = 'processing' THEN status ELSE 'enqueued' END,
          cause = CASE WHEN status = 'processing' THEN cause ELSE 'published' END, next_attempt_at = NULL,
-         relay_at = CASE WHEN status = 'processing' THEN :now + min(:republish_base_ms << min(publish_count, 20),
-           :republish_cap_ms) END",
+         relay_at = CASE WHEN status = 'processing' THEN :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]') END",
     )],
     schema: &[ENQUEUED_IS_UNWATCHED],
     ..BASE

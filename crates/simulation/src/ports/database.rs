@@ -101,6 +101,8 @@ fn outcome(result: &Result<Vec<Rows>, WireError>) -> String {
     match result {
         Ok(rows) => format!("{} rows", rows.iter().map(|rows| rows.rows.len()).sum::<usize>()),
         Err(WireError::Database(error)) => error.code().to_owned(),
+        Err(WireError::Constraint(_)) => DatabaseError::Constraint { guard: None }.code().to_owned(),
+        Err(WireError::Failed(_)) => DatabaseError::Failed { guard: None }.code().to_owned(),
         Err(error) => format!("{error:?}"),
     }
 }

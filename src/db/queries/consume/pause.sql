@@ -2,11 +2,12 @@
 -- in the same moment is not a second strike, and after a lift only the probe counts: other calls began before it.
 -- Strikes and age begin anew where a passing fault follows a lasting one or an operator's pause, or the reverse.
 INSERT INTO pauses (scope, reason, until, strikes, created_at)
-SELECT value, :reason, :now + min(:base_ms, :cap_ms), 1, :now FROM json_each(:scopes) WHERE true
+SELECT value, :reason, :now + (:waits ->> 0), 1, :now FROM json_each(:scopes) WHERE true
 ON CONFLICT (scope) DO UPDATE SET
   reason = :reason, set_by = 'system', probe_token = NULL,
   (strikes, until, created_at) = (
-    SELECT iif(goes_on, strikes + 1, 1), :now + min(:base_ms << iif(goes_on, min(strikes, 20), 0), :cap_ms),
+    SELECT iif(goes_on, strikes + 1, 1),
+      :now + coalesce(:waits ->> iif(goes_on, strikes, 0), :waits ->> '$[#-1]'),
       iif(goes_on, created_at, :now)
     FROM (SELECT set_by = 'system' AND (reason IN (SELECT value FROM json_each(:passing)))
       = (:reason IN (SELECT value FROM json_each(:passing))) AS goes_on))

@@ -11,15 +11,6 @@ FROM (SELECT l.value ->> 'letter' AS letter, j.value ->> 'secret' AS own_secret,
         (SELECT own.id FROM json_each(:intents) s JOIN outbox own ON own.id = s.value ->> 'id'
           WHERE own.send_id = j.value ->> 'send_id' ORDER BY s.value ->> 'relay_at' IS NULL, s.key LIMIT 1)) AS id
   FROM json_each(:letters) l JOIN json_each(:intents) j ON j.key = l.value ->> 'position'
-  WHERE NOT (j.value ->> 'contradicts'
-      AND NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k
-        JOIN intent_keys known ON known.key = k.value ->> 'key')
-      OR EXISTS (SELECT 1
-        FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
-          JOIN outbox before ON before.id = known.outbox_id
-        WHERE before.fingerprint_version = j.value ->> 'fingerprint_version'
-          AND EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') s
-            WHERE s.value ->> 'secret_id' = before.fingerprint_secret_id
-            AND s.value ->> 'fingerprint' <> before.fingerprint)))) AS found
+  WHERE NOT {other_meaning}) AS found
 WHERE letterbox.id = found.letter AND letterbox.outbox_id IS NULL AND found.id IS NOT NULL
 RETURNING id

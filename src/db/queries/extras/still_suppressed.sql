@@ -4,5 +4,5 @@ FROM (
   SELECT recipient_hash, family FROM outbox WHERE id = :id UNION ALL SELECT :recipient_hash, :family
     WHERE :id IS NULL) w
   JOIN suppressions s ON s.recipient_hash = w.recipient_hash AND s.family IN ('*', w.family)
-WHERE s.lifted_at IS NULL AND (s.until IS NULL OR s.until > :now)
+WHERE {suppression_in_force}
 LIMIT 1

@@ -9,22 +9,12 @@ FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
     j.value ->> 'family' AS family, (j.value ->> 'copies') + (o.id IS NULL) AS times
   FROM intents j LEFT JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE (o.id IS NULL OR (j.value ->> 'copies') > 0)
-    AND NOT (j.value ->> 'contradicts'
-        AND NOT EXISTS (
-          SELECT 1 FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key')
-        OR EXISTS (SELECT 1
-          FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
-            JOIN outbox before ON before.id = known.outbox_id
-          WHERE before.fingerprint_version = j.value ->> 'fingerprint_version'
-            AND EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') s
-              WHERE s.value ->> 'secret_id' = before.fingerprint_secret_id
-                AND s.value ->> 'fingerprint' <> before.fingerprint)))
+    AND NOT {other_meaning}
   UNION ALL SELECT 'shadow_recipient_suppressed', o.family, 1
   FROM intents j CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed'
     AND EXISTS (SELECT 1 FROM suppressions s
-      WHERE s.recipient_hash = o.recipient_hash AND s.family IN ('*', o.family) AND s.lifted_at IS NULL
-        AND (s.until IS NULL OR s.until > :now))
+      WHERE s.recipient_hash = o.recipient_hash AND s.family IN ('*', o.family) AND {suppression_in_force})
   UNION ALL SELECT 'shadow_window_closed', o.family, 1 FROM intents j
     CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now) AS page

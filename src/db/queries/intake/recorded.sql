@@ -1,16 +1,7 @@
 -- By key; else by the name of the send, of an open row or of one that this very request recorded.
 SELECT j.key AS position, o.id, o.seq, o.status,
   EXISTS (SELECT 1 FROM intent_keys own WHERE own.key = j.value ->> '$.keys[0].key') AS by_key,
-  :replay IS NOT NULL AND (j.value ->> 'contradicts'
-      AND NOT EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') k
-        JOIN intent_keys known ON known.key = k.value ->> 'key')
-      OR EXISTS (SELECT 1
-        FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
-          JOIN outbox before ON before.id = known.outbox_id
-        WHERE before.fingerprint_version = j.value ->> 'fingerprint_version'
-          AND EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') s
-            WHERE s.value ->> 'secret_id' = before.fingerprint_secret_id
-            AND s.value ->> 'fingerprint' <> before.fingerprint))) AS changed,
+  :replay IS NOT NULL AND {other_meaning} AS changed,
   CASE
     WHEN EXISTS (SELECT 1 FROM json_each(j.value, '$.facts') h JOIN letter_secrets kept ON kept.fact = h.value
       AND kept.outbox_id = o.id) THEN (

@@ -1,6 +1,5 @@
 -- Of every row that was called off.
-WITH RECURSIVE mail (id) AS (SELECT :id UNION ALL SELECT again.id FROM mail
-  JOIN outbox again ON again.resend_of = mail.id)
+WITH RECURSIVE {mail_and_resends}
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'intent_canceled', o.id,
   coalesce((SELECT from_status FROM events WHERE outbox_id = o.id AND at = :now

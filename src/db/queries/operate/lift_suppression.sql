@@ -1,6 +1,6 @@
 -- The entry stays, with the time from which older facts no longer count.
 UPDATE suppressions
 SET lifted_at = :now
-WHERE recipient_hash = :recipient_hash AND family = :family AND lifted_at IS NULL AND (until IS NULL OR until > :now)
+WHERE recipient_hash = :recipient_hash AND family = :family AND {suppression_in_force}
   AND (:created_at IS NULL OR created_at = :created_at)
 RETURNING recipient_hash, family, reason, until, lifted_at, created_at, outbox_id

@@ -2,6 +2,6 @@
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
 WHERE (recipient_hash, family) > (:after_hash, :after_family)
-  AND (:all = 1 OR (lifted_at IS NULL AND (until IS NULL OR until > :now)))
+  AND (:all = 1 OR {suppression_in_force})
 ORDER BY recipient_hash, family
 LIMIT :rows_max

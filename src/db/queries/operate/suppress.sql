@@ -4,4 +4,4 @@ VALUES (:recipient_hash, :family, :reason, :until, :now, :now)
 ON CONFLICT (recipient_hash, family) DO UPDATE SET
   reason = excluded.reason, until = excluded.until, lifted_at = NULL, created_at = :now, fact_at = :now,
     outbox_id = NULL
-WHERE lifted_at IS NOT NULL OR until <= :now OR until < coalesce(excluded.until, 9223372036854775807)
+WHERE NOT {suppression_in_force} OR until < coalesce(excluded.until, 9223372036854775807)

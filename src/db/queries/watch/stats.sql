@@ -18,7 +18,6 @@ FROM (SELECT count(*) AS open, count(*) FILTER (WHERE status <> 'processing' AND
     FROM (SELECT dead_class FROM outbox WHERE status = 'dead_letter' AND seq > 0
       ORDER BY seq LIMIT :rows_max)) AS dead,
   (SELECT count(*) AS suppressions,
-      count(DISTINCT recipient_hash) FILTER (WHERE lifted_at IS NULL
-        AND (until IS NULL OR until > :now)) AS suppressed
+      count(DISTINCT recipient_hash) FILTER (WHERE {suppression_in_force}) AS suppressed
     FROM (SELECT recipient_hash, lifted_at, until FROM suppressions s
       ORDER BY recipient_hash, family LIMIT :rows_max)) AS suppressed

@@ -2,7 +2,7 @@
 -- queue that refuses, or a mail whose messages vanish, is tried less and less often. A bulk mail is among them
 -- where the pace has admitted it before, and where its window has closed: the consumer ends it.
 UPDATE outbox SET publish_count = publish_count + 1,
-  relay_at = :now + min(:republish_base_ms << min(publish_count, 20), :republish_cap_ms), updated_at = :now
+  relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]'), updated_at = :now
 WHERE seq IN (
   SELECT seq FROM (SELECT seq FROM outbox INDEXED BY outbox_due_single
     WHERE relay_at <= :now AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'))

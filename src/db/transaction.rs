@@ -1,0 +1,155 @@
+//! Builds a transaction statement by statement. A statement whose rows are needed gives a typed [`Handle`], and a statement that
+//! may refuse the transaction has a [`Guard`] name, so no caller counts statements.
+
+use core::marker::PhantomData;
+
+use super::guard::{SCHEMA, guarded, schema_guard};
+use super::row::FromRow;
+use crate::ports::database::{Database, DatabaseError, Guard, Mode, Repeat, Rows, Statement, Transaction};
+
+/// A transaction that has not been sent yet.
+pub(in crate::db) struct TransactionBuilder {
+    transaction: Transaction,
+    /// Whether a failure of the first statement means that the schema is missing or does not fit.
+    checks_schema: bool,
+}
+
+/// Finds the rows of one statement, as values of `T`, in the [`Results`] of the transaction that it was added to.
+pub(in crate::db) struct Handle<T> {
+    position: usize,
+    row: PhantomData<fn() -> T>,
+}
+
+/// What the statements of a transaction returned. Every method fails with [`DatabaseError::Shape`] if the statement has no result
+/// or a row does not fit.
+pub(in crate::db) struct Results(Vec<Rows>);
+
+impl TransactionBuilder {
+    /// A read. It needs no schema guard: its first statement fails if the database was never migrated.
+    pub(in crate::db) fn read() -> Self {
+        Self {
+            checks_schema: true,
+            ..Self::without_schema_guard(Mode::Read, Repeat::Safe)
+        }
+    }
+
+    /// A write that begins with the schema guard. It is not sent again after a lost answer.
+    pub(in crate::db) fn write() -> Self {
+        Self::with_schema_guard(Mode::Write, Repeat::Never)
+    }
+
+    /// A write that begins with the schema guard and is sent again after a lost answer. The caller's comment says why that is safe.
+    pub(in crate::db) fn repeatable_write() -> Self {
+        Self::with_schema_guard(Mode::Write, Repeat::Safe)
+    }
+
+    /// A transaction that begins with the schema guard.
+    pub(in crate::db) fn with_schema_guard(mode: Mode, repeat: Repeat) -> Self {
+        let mut builder = Self::without_schema_guard(mode, repeat);
+        builder.add(schema_guard());
+        builder
+    }
+
+    /// A transaction that does not check the schema, usually because an earlier one of the same invocation has.
+    pub(in crate::db) const fn without_schema_guard(mode: Mode, repeat: Repeat) -> Self {
+        Self {
+            transaction: Transaction {
+                mode,
+                repeat,
+                statements: Vec::new(),
+            },
+            checks_schema: false,
+        }
+    }
+
+    /// Adds a statement whose rows are not needed.
+    #[inline(never)]
+    pub(in crate::db) fn add(&mut self, mut statement: Statement) {
+        if core::mem::take(&mut self.checks_schema) {
+            statement.guard = Some(SCHEMA);
+        }
+        self.transaction.statements.push(statement);
+    }
+
+    /// Adds statements whose rows are not needed.
+    pub(in crate::db) fn add_all(&mut self, statements: Vec<Statement>) {
+        for statement in statements {
+            self.add(statement);
+        }
+    }
+
+    /// Adds a statement whose rows are read as `T`. Use `()` for rows that are only counted.
+    pub(in crate::db) fn fetch<T>(&mut self, statement: Statement) -> Handle<T> {
+        let position = self.transaction.statements.len();
+        self.add(statement);
+        Handle {
+            position,
+            row: PhantomData,
+        }
+    }
+
+    /// Adds a statement that may refuse the transaction. [`DatabaseError::refused_by`] then returns `name`.
+    pub(in crate::db) fn guard(&mut self, name: Guard, statement: Statement) {
+        self.add(statement.named(name));
+    }
+
+    /// Sends the transaction, in one round trip.
+    pub(in crate::db) async fn run(self, database: &impl Database) -> Result<Results, DatabaseError> {
+        database.run(self.transaction).await.map(Results).map_err(guarded)
+    }
+}
+
+impl Results {
+    /// All rows of the statement.
+    pub(in crate::db) fn all<T: FromRow>(&self, handle: &Handle<T>) -> Result<Vec<T>, DatabaseError> {
+        self.rows(handle.position)?.decode()
+    }
+
+    /// Its first row, if it has one.
+    pub(in crate::db) fn first<T: FromRow>(&self, handle: &Handle<T>) -> Result<Option<T>, DatabaseError> {
+        Ok(self.all(handle)?.into_iter().next())
+    }
+
+    /// The row of a statement that always returns one.
+    pub(in crate::db) fn one<T: FromRow>(&self, handle: &Handle<T>) -> Result<T, DatabaseError> {
+        self.first(handle)?.ok_or(DatabaseError::Shape)
+    }
+
+    /// How many rows it returned.
+    pub(in crate::db) fn count(&self, handle: &Handle<()>) -> Result<usize, DatabaseError> {
+        Ok(self.rows(handle.position)?.rows.len())
+    }
+
+    /// How many rows it changed, not counting triggers.
+    pub(in crate::db) fn affected(&self, handle: &Handle<()>) -> Result<u64, DatabaseError> {
+        Ok(self.rows(handle.position)?.affected)
+    }
+
+    fn rows(&self, position: usize) -> Result<&Rows, DatabaseError> {
+        self.0.get(position).ok_or(DatabaseError::Shape)
+    }
+}
+
+/// Runs one statement as a read, and returns all its rows.
+pub(in crate::db) async fn read_all<T: FromRow>(
+    database: &impl Database,
+    statement: Statement,
+) -> Result<Vec<T>, DatabaseError> {
+    read_rows(database, statement).await?.decode()
+}
+
+/// Runs one statement as a read, and returns its first row.
+pub(in crate::db) async fn read_first<T: FromRow>(
+    database: &impl Database,
+    statement: Statement,
+) -> Result<Option<T>, DatabaseError> {
+    Ok(read_rows(database, statement).await?.decode()?.into_iter().next())
+}
+
+/// Not generic over the row, so that the Worker has this future once and not once for each type of row.
+async fn read_rows(database: &impl Database, statement: Statement) -> Result<Rows, DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    transaction.add(statement);
+    let Results(results) = transaction.run(database).await?;
+    results.into_iter().next().ok_or(DatabaseError::Shape)
+}

@@ -1,0 +1,29 @@
+//! Growing waits for statements. Only the database knows how often a mail was published or a pause renewed, so Rust passes the
+//! wait for every count, and the statement picks one.
+
+use libsql::Value;
+
+use super::query::json;
+
+/// No wait is doubled more often than this.
+const DOUBLINGS_MAX: u32 = 20;
+
+/// The argument `:waits`: a JSON array of the waits after 0, 1, 2, ... doublings, in ms. Its last entry holds for all higher counts.
+pub(in crate::db) fn doubling_waits(base_ms: i64, cap_ms: i64) -> Value {
+    let wait = |doublings: u32| base_ms.saturating_mul(1_i64 << doublings).min(cap_ms);
+    let mut waits: Vec<i64> = (0..=DOUBLINGS_MAX).map(wait).collect();
+    waits.dedup();
+    json(&waits)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_waits_double_and_end_with_the_cap() {
+        for (base_ms, cap_ms, waits) in [(10, 50, "[10,20,40,50]"), (60, 50, "[50]"), (0, 50, "[0]")] {
+            assert_eq!(doubling_waits(base_ms, cap_ms), Value::Text(waits.to_owned()));
+        }
+    }
+}
