@@ -1,5 +1,4 @@
-//! Reads what the database has about some mails, as [`next_step`](crate::mail::next_step::next_step) needs it to decide:
-//! plain facts, no rules.
+//! Reads the facts that [`next_step`](crate::mail::next_step::next_step) needs about some mails. It applies no rules.
 
 use crate::db::query::json;
 use crate::db::row::row;

@@ -1,4 +1,4 @@
-//! Long texts as arguments: a list of letters or requests is cut into lists that the server takes.
+//! Cuts a list of long texts, such as letters or requests, into arguments that are short enough for the server.
 
 use libsql::Value;
 use serde::Serialize;
@@ -13,8 +13,8 @@ pub(super) fn lists<T: Serialize>(items: impl IntoIterator<Item = T>) -> Vec<Val
     let mut lists = Vec::new();
     let mut list = String::new();
     for item in items {
-        // Written at once, and not by way of a value: an item may have megabytes. Structs of texts and numbers always
-        // have a JSON form.
+        // The item is serialized directly, without a `Value` in between, because it may have megabytes. Structs of
+        // strings and numbers always serialize.
         let text = serde_json::to_string(&item).unwrap_or_default();
         if !list.is_empty() && list.len().saturating_add(text.len()) > LIST_BYTES_MAX {
             lists.push(closed(core::mem::take(&mut list)));

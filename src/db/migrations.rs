@@ -158,7 +158,7 @@ pub async fn migrate<T: Transport, C: Clock>(
     let known = migrations.last().map_or(0, |migration| migration.version);
     let found = applied(database).await?.last().map_or(0, |applied| applied.version);
     if found > known {
-        // What both know must be the same, or it is no newer program's but another's.
+        // The shared migrations must match. Otherwise the database belongs to another program, not to a newer one.
         for migration in migrations {
             is_applied(database, migration, &hex(&Sha256::digest(migration.script.as_bytes()))).await?;
         }
@@ -170,7 +170,7 @@ pub async fn migrate<T: Transport, C: Clock>(
         if !is_applied(database, migration, &sha256).await? {
             match database.run_script(&script(migration, &sha256, now)).await {
                 Ok(()) => migrated.applied.push(migration.name),
-                // Another runner may have been faster, or the answer was lost: the ledger knows.
+                // Another runner may have been faster, or the answer was lost. `schema_migrations` tells.
                 Err(error) => {
                     if !is_applied(database, migration, &sha256).await? {
                         return Err(why_failed(database, migration, error).await);
@@ -212,7 +212,7 @@ row!(Applied {
     applied_at
 });
 
-/// "How far is this database?" In order; none where nobody has migrated it.
+/// The migrations that the database has had, in order; none if it was never migrated.
 ///
 /// # Errors
 /// [`DatabaseError`].

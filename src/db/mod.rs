@@ -1,7 +1,7 @@
-//! Every SQL statement of the Worker, one named function per question.
+//! Every SQL statement of the Worker, behind named functions.
 //!
-//! Each function is one transaction and one round trip. Where statements may run twice because an answer was lost, the
-//! function's comment says why that is harmless.
+//! A function is one transaction and one round trip, unless its comment says otherwise. If statements may run twice
+//! because an answer was lost, the function's comment says why that is harmless.
 
 #[macro_use]
 mod query;

@@ -1,4 +1,4 @@
-//! The publisher's questions: which mails are owed to the queue, and which did it take.
+//! Publication: which mails are due for the queue, and which it has accepted.
 
 use serde::Serialize;
 
@@ -21,11 +21,11 @@ pub struct Reservation {
     pub claim_count: i64,
     /// Not to be delivered before (Unix ms); 0 where it is due.
     pub due_at: i64,
-    /// 1 for a bulk mail that the pace admits now. Nothing of it is written before the queue has it.
+    /// True for a bulk mail that the pace admits now. Nothing is written for it before the queue has accepted it.
     pub admitted: bool,
 }
 
-/// "The queue took these." pending, retry -> enqueued, for mails that nobody has moved since they were read.
+/// Marks mails that the queue has accepted: pending, retry -> enqueued, unless they have changed since they were read.
 ///
 /// Returns the ids that were marked. Repeatable: a second run finds nothing left to mark.
 ///
@@ -48,10 +48,10 @@ pub async fn mark_published(
     transaction.run(database).await?.all(&marked)
 }
 
-/// How long a dead letter rests before another version tries it, in ms: two versions that run side by side and can both
-/// not read it would otherwise hand it to each other at every tick, with an alarm each time.
+/// How long a dead letter rests before another version tries it, in ms. Otherwise two versions that run side by side,
+/// and both cannot read it, would pass it back and forth at every tick, with an alarm each time.
 const DRIVE_AGAIN_AFTER_MS: i64 = 600_000;
-/// Domains of each family of which bulk mails are looked at beside the first ones.
+/// The most domains whose first bulk mails are read, in addition to the first mails of each family.
 const DOMAINS_MAX: i64 = 40;
 
 /// What a page of the relay asks for.
@@ -104,7 +104,7 @@ pub struct Admitted {
     pub family: String,
     /// The domain of their recipients.
     pub domain_hash: Option<String>,
-    /// True where each goes out by itself.
+    /// True if each goes out by itself.
     pub goes_alone: bool,
     /// How many.
     pub mails: i64,
@@ -131,9 +131,9 @@ row!(Bucket { name, next_free_at });
 /// What a page of the relay brought.
 #[derive(Clone, Debug, Default)]
 pub struct Page {
-    /// Mails to publish: those that are delivered first, the most urgent of them, then the oldest.
+    /// The mails to publish, by the time at which they are due, then by priority, then by age.
     pub reserved: Vec<Reservation>,
-    /// Dead letters that this page drove again.
+    /// How many dead letters this page has put back to `retry`.
     pub moved: usize,
     /// Whether letters wait in the letterbox.
     pub letters: bool,
@@ -141,21 +141,20 @@ pub struct Page {
     pub waiting: Vec<Waiting>,
     /// Those that were admitted.
     pub admitted: Vec<Admitted>,
-    /// What of the pace has no room.
+    /// The buckets of the pace that have no room.
     pub full: Vec<Bucket>,
     /// All pauses.
     pub pauses: Vec<Pause>,
 }
 
-/// "Which mails are owed to the queue?" One page: unreadable ones that this version can read are driven again, the next ones are
-/// reserved, and all that decides about the admission of bulk mails is read. Whether a mail may still be sent is up to the
-/// consumer.
+/// Reserves the next page of mails for publication. It also retries dead letters that this version can read, and reads
+/// what the admission of bulk mails depends on. The consumer decides whether a mail may still be sent.
 ///
 /// Not repeated after a lost answer: the reserved mails would be skipped until their reservation ends, which is the
 /// same as losing this page; the next tick finds them.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
     struct Reserved {
         id: String,

@@ -1,6 +1,7 @@
 //! Rows as values: each member from the column of its name.
 //!
-//! Written by hand, because a derived reader for every shape of row is a tenth of the Worker.
+//! The readers come from a small macro, because derived ones for every type of row would be a tenth of the Worker's
+//! size.
 
 use libsql::Value;
 
@@ -21,7 +22,7 @@ pub trait Column: Sized {
     /// Whether the member takes bytes. For every other one a blob is null.
     const BYTES: bool = false;
 
-    /// The value as the member's type; `None` where it does not fit.
+    /// The value as the member's type; `None` if it does not fit.
     fn read(value: &Value) -> Option<Self>;
 }
 
@@ -94,7 +95,7 @@ macro_rules! row {
 }
 pub(crate) use row;
 
-/// Says that a column may hold the words of this enum: `words!(Name)`, of one whose `of` reads them.
+/// Lets a column be read as this enum, through its function `of`: `words!(Name)`.
 macro_rules! words {
     ($name:ty) => {
         impl $crate::db::row::Column for $name {

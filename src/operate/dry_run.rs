@@ -1,7 +1,8 @@
-//! The dry run of an order: it is read, judged and answered as ever, and the database keeps nothing of it.
+//! Dry runs and operation ids. A dry run is parsed, checked and answered like the real operation, and the database
+//! rolls it back.
 //!
-//! No endpoint knows of it. Whoever writes for an operator writes through this world, so that no guard of a dry run can differ
-//! from the order's own, and none can be forgotten.
+//! No endpoint knows about dry runs. Every operation writes through [`OperationWorld`], so a dry run has exactly the
+//! guards of the real operation.
 
 use core::cell::{Cell, RefCell};
 
@@ -16,35 +17,35 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Rows, Transaction};
 use crate::ports::{Clock as _, Field, Level, Log, World};
 
-/// Characters of an order's id.
+/// The allowed length of an operation's id.
 const ORDER_ID_CHARS: core::ops::RangeInclusive<usize> = 8..=100;
 
-/// The world in which operators' orders are carried out.
+/// The world in which operations run.
 pub(crate) struct OperationWorld<'a, W: World> {
     world: &'a W,
     database: OperationDatabase<'a, W::Database>,
     log: OperationLog<'a, W::Log>,
 }
 
-/// A database that takes back what it wrote, where this is a dry run, and does what has an id once.
+/// A database that rolls back a dry run, and runs an operation with an id at most once.
 pub(crate) struct OperationDatabase<'a, D> {
     database: &'a D,
     dry: bool,
     now: Millis,
-    /// The order's id, until its first transaction that writes.
+    /// The operation's id, until its first writing transaction takes it.
     id: RefCell<Option<String>>,
     was_known: Cell<bool>,
 }
 
-/// Notes tell what happened: a dry run leaves none.
+/// A log that drops the lines of a dry run, because nothing has happened.
 pub(crate) struct OperationLog<'a, L> {
     log: &'a L,
     dry: bool,
 }
 
 impl<'a, W: World> OperationWorld<'a, W> {
-    /// `is_one_write`: the order is one transaction, which its id can keep from running twice. One of several is made to be
-    /// given again until it is done.
+    /// `is_one_write`: the operation is a single transaction, so its id can keep it from running twice. An operation of
+    /// several transactions is meant to be repeated until it is done, and its id is ignored.
     pub(crate) fn new(world: &'a W, options: &Options, is_one_write: bool) -> Self {
         let dry = options.dry;
         Self {
@@ -60,7 +61,7 @@ impl<'a, W: World> OperationWorld<'a, W> {
         }
     }
 
-    /// Whether the order failed because it was carried out before.
+    /// Whether the operation failed because it was carried out before.
     pub(crate) fn was_known(&self) -> bool {
         self.database.was_known.get()
     }
@@ -132,23 +133,23 @@ impl<'a, W: World> World for OperationWorld<'a, W> {
     }
 }
 
-/// What an order says about itself.
+/// The options that every changing operation takes.
 #[derive(Default)]
 pub(crate) struct Options {
-    /// Whether nothing of it shall be kept.
+    /// Whether it is a dry run.
     pub(crate) dry: bool,
-    /// Under which id it shall be carried out once.
+    /// The id under which it runs at most once.
     pub(crate) id: Option<String>,
-    /// The order without these words; `None` where it has none of them, and stands as it came.
+    /// The request's body without these options; `None` if it has none of them.
     pub(crate) body: Option<Vec<u8>>,
 }
 
-/// Takes `dryRun` and `orderId` out of an order.
+/// Takes `dryRun` and `orderId` out of an operation's body.
 ///
 /// # Errors
-/// The answer to give where one of them is not what it should be.
+/// The refusal, if one of them is invalid.
 pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
-    // A body that is no such object is the endpoint's to refuse.
+    // The endpoint refuses a body that is not a JSON object.
     let order = request
         .body
         .filter(|_| request.method == "POST" && is_json(request.content_type))
@@ -177,7 +178,7 @@ pub(crate) fn options(request: &Request<'_>) -> Result<Options, Response> {
     })
 }
 
-/// Whether a text may name an order.
+/// Whether a text is a valid operation id.
 pub(crate) fn is_operation_id(text: &str) -> bool {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_');
     ORDER_ID_CHARS.contains(&text.len()) && text.bytes().all(legal)
@@ -190,7 +191,7 @@ fn invalid() -> Response {
     )
 }
 
-/// The answer to an order that was only tried: it says so, and nothing follows from it.
+/// Marks an answer as that of a dry run, and removes the work that would follow it.
 pub(crate) fn dry_run_answer(mut answer: Response) -> Response {
     answer.to_publish.clear();
     answer.sweeps = false;

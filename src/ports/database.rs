@@ -1,4 +1,4 @@
-//! What a path may ask of the database: one transaction, one round trip.
+//! The database port: one transaction in one round trip.
 
 use libsql::Value;
 
@@ -8,7 +8,7 @@ use crate::mail::time::Millis;
 /// One SQL statement with its arguments.
 #[derive(Clone, Debug)]
 pub struct Statement {
-    /// The text; the same text for the same question, so that a server may cache its plan.
+    /// The SQL. It is constant, so that a server may cache its plan.
     pub sql: &'static str,
     /// The names of the arguments (`:ids` is `ids`); none where they are positional (`?1`, `?2`, ...).
     pub names: &'static [&'static str],
@@ -116,7 +116,7 @@ pub enum Mode {
     Write,
     /// `BEGIN DEFERRED`: reads only. Always safe to repeat.
     Read,
-    /// As [`Mode::Write`], and taken back at its end: it says what would become of it. Always safe to repeat.
+    /// As [`Mode::Write`], but rolled back at the end. Always safe to repeat.
     DryRun,
 }
 
@@ -127,7 +127,7 @@ pub struct Transaction {
     pub mode: Mode,
     /// What a lost answer means.
     pub repeat: Repeat,
-    /// In the order they run; each runs only if all before it did.
+    /// In the order in which they run. Each runs only if all before it succeeded.
     pub statements: Vec<Statement>,
 }
 
@@ -138,24 +138,25 @@ pub struct Rows {
     pub columns: Vec<String>,
     /// The rows, in order; each as long as `columns`.
     pub rows: Vec<Vec<Value>>,
-    /// Rows changed by INSERT, UPDATE or DELETE, triggers not counted. Never used to decide: `RETURNING` and reads are.
+    /// Rows changed by INSERT, UPDATE or DELETE, not counting triggers. No decision about a mail depends on it: those
+    /// use `RETURNING` and reads.
     pub affected: u64,
 }
 
-/// Why a transaction did not (or may not) have taken effect.
+/// Why a transaction did not take effect, or may not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DatabaseError {
     /// Nothing ran: the write lock could not be had, or the server refused the connection for now.
     #[error("database_busy")]
     Busy,
-    /// Nothing was committed: the server refuses us (token, address, protocol), or takes no writes from anybody (quota,
-    /// disk). Ours to mend.
+    /// Nothing was committed: the server refuses us (token, address, protocol), or accepts no writes at all (quota,
+    /// disk). The operator has to fix it.
     #[error("database_refused")]
     Refused {
         /// HTTP status; 0 where the request could not be made, 200 where the answer itself says so.
         status: u16,
     },
-    /// Program and schema do not fit; nothing was written. Ours to mend: run the migrations, or deploy.
+    /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
     #[error("schema_mismatch")]
     SchemaMismatch,
     /// A constraint refused a statement; everything was rolled back.
@@ -173,7 +174,7 @@ pub enum DatabaseError {
     /// The answer was lost or unreadable: the transaction may have been committed.
     #[error("database_ambiguous")]
     Ambiguous,
-    /// The answer was read, but a row did not have the shape that its statement promises. Ours to mend.
+    /// The answer was read, but a row did not have the shape that its statement promises. The fault is on our side.
     #[error("database_row_shape")]
     Shape,
 }
@@ -242,8 +243,8 @@ impl Statement {
         }
     }
 
-    /// Whether the statement would open or end a transaction by itself, and so commit what must stand or fall with
-    /// the statements after it. Such a one is never sent.
+    /// Whether the statement would begin or end a transaction, and so break the atomicity of the one that it is in.
+    /// Such a statement is never sent.
     pub(crate) fn ends_a_transaction(&self) -> bool {
         const WORDS: [&str; 6] = ["begin", "commit", "end", "release", "rollback", "savepoint"];
         let text = after_comments(self.sql);
@@ -274,7 +275,7 @@ impl Transaction {
         }
     }
 
-    /// The same statements with the same guards, of which nothing is kept.
+    /// The same statements with the same guards, rolled back at the end.
     pub fn as_dry_run(self) -> Self {
         let mode = match self.mode {
             Mode::Write | Mode::DryRun => Mode::DryRun,

@@ -1,4 +1,4 @@
-//! The harness's own checks: what `cargo test --test simulation` runs, in the test runner's manner of speaking.
+//! The simulation's checks of itself. They print their results in the format of Rust's test runner.
 
 use std::panic::catch_unwind;
 

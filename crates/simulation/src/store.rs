@@ -101,7 +101,8 @@ pub struct Store {
     /// Empties every table.
     clearing: String,
     rewrites: Rewrites,
-    /// By the place of their text, which is a constant of the program: most are thousands of characters long.
+    /// Keyed by the address of their text, which is a constant of the program. Most texts are thousands of characters
+    /// long.
     prepared: RefCell<HashMap<(usize, usize), Prepared>>,
     /// Which rewrites found their text at least once.
     pub hits: RefCell<Vec<bool>>,
@@ -109,7 +110,8 @@ pub struct Store {
     targets: Targets,
 }
 
-/// What a letter says that loses it on its way into the database: as if its template needed more than when it was recorded.
+/// A letter with this `programme` loses that member on its way into the database, as if its template had come to need
+/// more data since it was recorded.
 pub const SOON_GONE: &str = "soon gone";
 
 fn outdated(transaction: &Transaction) -> Cow<'_, Transaction> {
@@ -254,7 +256,8 @@ impl Store {
     pub fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         let transaction = &outdated(transaction);
         if self.protocol {
-            // Runs with the protocol must equal those without, which so shows a cache that is wrong.
+            // Runs with the protocol must equal runs without it. Bypassing the cache here exposes a cache that is
+            // wrong.
             self.cache.forget(|_| true);
             let (answer, _) = engine::answer(self.connection, &transaction_request(transaction));
             return read_answer(answer.as_bytes(), transaction.statements.len()).outcome;

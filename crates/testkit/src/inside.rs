@@ -1,5 +1,5 @@
-//! Parts of the program's inside that a few tests still name. A test of what users see needs none of them: see
-//! [`super::TestWorld`]. Whoever replaces such a part changes this list and the tests that use it.
+//! Internals that a few tests use. A test of what users see needs none of them: see [`super::TestWorld`]. If you
+//! replace one, change this list and its tests.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

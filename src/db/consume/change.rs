@@ -1,4 +1,4 @@
-//! Where mails go: the list of changes that the program has decided on, written in one guarded step.
+//! Writes the changes of state that the consumer has decided on, guarded by its claim.
 
 use serde::Serialize;
 
@@ -10,12 +10,12 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
 
-/// Where a claimed mail goes, and what its attempt came to.
+/// The next state of a claimed mail, and the outcome of its attempt.
 #[derive(Clone, Debug, Serialize)]
 pub struct Change {
     /// The mail.
     pub id: String,
-    /// The attempt that is closed, where one was to be opened.
+    /// The attempt to close, if one was planned.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attempt: Option<String>,
     /// How it ended.
@@ -27,14 +27,14 @@ pub struct Change {
     /// The proof that the provider has accepted the mail.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_id: Option<String>,
-    /// Where the mail goes.
+    /// The mail's next state.
     pub status: Status,
     /// Why; a code of ours.
     pub cause: &'static str,
     /// What went wrong, where something did; a code of ours.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<&'static str>,
-    /// For `dead_letter`: whose.
+    /// For `dead_letter`: whose fault it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dead_class: Option<&'static str>,
     /// For `retry`: when (Unix ms).
@@ -43,7 +43,7 @@ pub struct Change {
     /// For `retry`: when the relay looks (Unix ms); later than the above where the queue still holds a message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
-    /// True where this counts against the family's limit.
+    /// True if this counts as a try against the family's limit.
     pub burns: bool,
     /// The version of the template that could not be rendered; a later one is tried again.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -51,7 +51,8 @@ pub struct Change {
     /// Why the frozen request of the mail is given up, where it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
-    /// Whether its call went to a provider that sends its family no more: it says nothing about the family's pauses.
+    /// Whether the call went to a provider that the family does not use any more. Such a call says nothing about the
+    /// family's pauses.
     #[serde(skip)]
     pub went_elsewhere: bool,
 }
@@ -60,17 +61,18 @@ pub struct Change {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GivesUp {
-    /// It would not do any more: its account, its sender or one of its mails.
+    /// It is out of date: its account, its sender or one of its mails has changed.
     Outdated,
-    /// The provider refused a list for the sake of some mail: each goes out by itself.
+    /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
     Refused,
 }
 
-/// The statements that write these changes, and where among them it is read how the mails stand then. They come first in their
-/// transaction. Each gets only the changes that it is about, and is left out where there are none.
+/// Adds the statements that write these changes, and returns the handle of the mails' new states; `None` without
+/// changes. They come first in their transaction. Each statement gets only the changes that concern it, and is left out
+/// if there are none.
 ///
-/// Repeatable: attempts close once by their own id, an accepted id is written where there is none, every other move names the
-/// claim, and what is returned is read afresh.
+/// Repeatable: an attempt is closed once by its own id, a message id is written only where there is none, every other
+/// change names the claim, and the states are read afresh.
 pub(in crate::db) fn add(
     transaction: &mut TransactionBuilder,
     token: &str,

@@ -1,4 +1,5 @@
-//! The consumer's first round trip: claim what is due, and read all that decides about it.
+//! The consumer's first round trip: it claims the mails that are due, and reads everything that decides their next
+//! step.
 
 use std::collections::BTreeMap;
 
@@ -11,45 +12,47 @@ use crate::mail::next_step::{Mail, Program, Surroundings};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Mails that one claim takes at most beyond its first request: what is claimed is settled in one transaction.
+/// The most mails that one claim takes, unless its first request alone has more. They are all settled in one
+/// transaction.
 const MAILS_MAX: i64 = 500;
 
 /// What a claim asks for.
 #[derive(Clone, Debug)]
 pub struct ClaimRequest<'a> {
-    /// The mails that the delivered envelopes point to, each once.
+    /// The mails that the dequeued messages point to, each once.
     pub ids: &'a [&'a str],
-    /// Proof of this claim, fresh and secret.
+    /// The claim's token, new and secret.
     pub token: &'a str,
     /// Now.
     pub now: Millis,
     /// When the claim ends by itself.
     pub expires_at: Millis,
-    /// When the relay looks at what was claimed and not settled: later, since clocks differ.
+    /// When the relay looks at mails that were claimed and not settled. It is after the claim's end, because clocks
+    /// differ.
     pub relay_at: Millis,
-    /// At most so many calls. A hundred mails of a family that goes out in lists are one.
+    /// The most calls that the claim may need. A hundred mails of a family with batch calls count as one.
     pub calls_max: usize,
-    /// At most so many where a mail that has to run alone is among the ids: it must fit into the invocation, too, or a steady
-    /// stream of others would keep it waiting for ever.
+    /// The same limit if a possible poison message is among the ids. That mail runs in isolation and must fit into the
+    /// invocation too, or a steady stream of other mails would keep it waiting for ever.
     pub calls_beside_suspects: usize,
     /// At most this many bytes of letters with their attachments and of requests; the first one may be larger.
     pub bytes_max: usize,
     /// Claims mails whose last claim ended without a settle, and only those.
     pub alone: bool,
-    /// JSON array of families whose mails go out together.
+    /// JSON array of the families whose mails go out in batch calls.
     pub list_families: &'a str,
 }
 
-/// What a claimed mail is to say.
+/// The stored letter of a claimed mail.
 #[derive(Clone, Debug)]
 pub struct StoredLetter {
     /// The mail.
     pub id: String,
     /// The letter as JSON; only where nothing is frozen yet.
     pub letter: Option<String>,
-    /// The recipient's time zone as the letter names it; empty where nobody can tell whether it names one.
+    /// The recipient's time zone in the letter; empty if the letter cannot be read.
     pub time_zone: Option<String>,
-    /// True where the letter names a sender.
+    /// True if the letter names a sender.
     pub own_sender: bool,
     /// The attachments as a JSON list; only where nothing is frozen yet, and there are some.
     pub attachments: Option<String>,
@@ -63,7 +66,7 @@ row!(StoredLetter {
     attachments
 });
 
-/// A request that is frozen, of which the claim holds every open mail.
+/// A frozen request whose open mails are all held by the claim.
 #[derive(Clone, Debug)]
 pub struct FrozenRequest {
     /// Its idempotency key.
@@ -74,9 +77,9 @@ pub struct FrozenRequest {
     pub body: String,
     /// When the provider may first have seen it (Unix ms).
     pub first_call_at: Option<i64>,
-    /// True where a mail of it is sent, or nobody knows: the provider may have accepted it.
+    /// True if one of its mails is sent or unknown, so that the provider may have accepted it.
     pub may_be_accepted: bool,
-    /// True where a mail of it has ended and was not sent: it must not go out any more.
+    /// True if one of its mails has ended without being sent. The request must not go out then.
     pub has_ended_mails: bool,
 }
 
@@ -89,12 +92,12 @@ row!(FrozenRequest {
     has_ended_mails
 });
 
-/// What the claim brought.
+/// The result of a claim.
 #[derive(Clone, Debug)]
 pub struct Claimed<'a> {
-    /// Ours now, the most urgent first. Being in this list is the one proof of the claim.
+    /// The claimed mails, the most urgent first. Only this list proves that a mail is claimed.
     pub mails: Vec<Mail>,
-    /// What decides about them.
+    /// What else decides their next step.
     pub surroundings: Surroundings<'a>,
     /// Their letters.
     pub letters: Vec<StoredLetter>,
@@ -102,16 +105,16 @@ pub struct Claimed<'a> {
     pub requests: Vec<FrozenRequest>,
     /// From when on each bucket of the pace has room (Unix ms).
     pub free_at: BTreeMap<String, i64>,
-    /// Where every mail of the ids stands that exists.
+    /// The state of every requested mail that exists.
     pub standings: Vec<MailState>,
 }
 
-/// "Which of these mails may I decide about, and what is there to know?"
+/// Claims those of the mails that are due, and reads everything that the consumer needs for them.
 ///
 /// Repeatable: a second run finds what the first one took by its token, and takes no more.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn claim<'a>(
     database: &impl Database,
     request: &ClaimRequest<'_>,

@@ -1,17 +1,17 @@
-//! The dead-letter queue's question: what does the row say that the exhausted message pointed to?
+//! What the consumer of the dead-letter queue does to the mails of exhausted queue messages.
 
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// "These messages ran out of deliveries." The queue's exhaustion alone never ends a row: one that waits goes back to
-/// `retry`; a claimed one keeps its claim, and the relay looks at its end; a settled one stays.
+/// Handles mails whose queue messages ran out of deliveries. That alone never ends a mail: a waiting one goes back to
+/// `retry`, a claimed one keeps its claim until the relay finds it expired, and a settled one stays as it is.
 ///
 /// Returns the ids that have a row. Repeatable: a second run only moves the time.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn return_to_retry(
     database: &impl Database,
     ids: &[&str],

@@ -1,4 +1,5 @@
-//! The consumer's middle round trips: write what was decided, freeze new requests, take slots of the pace, open attempts.
+//! The consumer's round trips before its calls: they write changes, freeze new requests, take slots of the pace and
+//! open attempts.
 
 use libsql::Value;
 use serde::Serialize;
@@ -21,7 +22,7 @@ pub struct Opening<'a> {
     pub provider: &'a str,
     /// The hash of its bytes.
     pub sha256: &'a str,
-    /// The bytes, where they are to be frozen now.
+    /// The body, if it is to be frozen now.
     pub body: Option<&'a str>,
     /// When it may be called (Unix ms).
     pub planned_at: i64,
@@ -55,22 +56,22 @@ pub struct Take {
     pub ms: i64,
 }
 
-/// What the middle round trip asks for.
+/// The input of [`open`].
 #[derive(Clone, Debug)]
 pub struct OpenRequest<'a> {
-    /// Proof of the claim.
+    /// The claim's token.
     pub token: &'a str,
     /// Now.
     pub now: Millis,
     /// When the answer to a probe is overdue, and another claim may make one.
     pub probe_ends: Millis,
-    /// The account at the providers, as it is written down with new requests.
+    /// The account at the providers, which is stored with new requests.
     pub provider_scope: &'a str,
-    /// What was decided about other mails, and what the calls before came to.
+    /// The changes of other mails, including the outcomes of earlier calls.
     pub changes: &'a [Change],
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
-    /// Pauses that have run out, and whose end the first of the mails tries.
+    /// The scopes of expired pauses that the first mail probes.
     pub tries_pauses: &'a [String],
     /// No call is planned later than this.
     pub latest: Millis,
@@ -87,14 +88,14 @@ pub struct OpenedAttempt {
 
 row!(OpenedAttempt { id, planned_at });
 
-/// What the middle round trip brought.
+/// The result of [`open`].
 #[derive(Clone, Debug, Default)]
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// Where the mails stand that were changed.
+    /// The states of the changed mails.
     pub changed: Vec<MailState>,
-    /// Where those stand that were to be opened.
+    /// The states of the mails for which attempts were to be opened.
     pub standings: Vec<MailState>,
 }
 
@@ -111,8 +112,8 @@ impl<'a> OpenRequest<'a> {
         self.openings.iter().flat_map(of_one)
     }
 
-    /// The same as the statements read it. What they ask of a request stands with each of its mails: the engine reads nested lists
-    /// far more slowly.
+    /// The same list as JSON for the statements. Each mail repeats its request's members, because the engine reads
+    /// nested lists far more slowly.
     fn mails_as_json(&self) -> Value {
         #[derive(Serialize)]
         struct Item<'a> {
@@ -154,10 +155,10 @@ impl<'a> OpenRequest<'a> {
     }
 }
 
-/// "Write this, freeze these, and which may I call now?"
+/// Writes the changes, freezes the new requests, and opens attempts for those that may be called.
 ///
-/// Repeatable: changes are, requests and attempts are inserted under their own ids, the rest names the claim, and the slots
-/// follow from the attempts that are there.
+/// Repeatable: the changes are, requests and attempts are inserted under their own ids, the other statements name the
+/// claim, and the slots follow from the stored attempts.
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was opened then, unless it is `Ambiguous`.

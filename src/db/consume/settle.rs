@@ -1,4 +1,4 @@
-//! The consumer's last round trip: what the calls came to, and the pause that follows from it.
+//! The consumer's last round trip: it writes the outcomes of the calls, and the pause that follows from them.
 
 use super::change::{self, Change};
 use super::standing::MailState;
@@ -12,8 +12,9 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::provider::code::passes;
 
-/// The wait after a probe that met a passing error, in ms. Each further one in a row adds as much: after a minute of errors
-/// the wait is a quarter of a minute, after an hour two minutes. Each round costs a claim or two for every waiting mail.
+/// The wait after a probe that met a transient error, in ms. Each further one in a row adds as much: after a minute of
+/// errors the wait is a quarter of a minute, after an hour two minutes. Each round costs a claim or two for every
+/// waiting mail.
 const PROBE_STEP_MS: i64 = 2_000;
 /// The longest such wait, in ms.
 const PROBE_WAIT_MS_MAX: i64 = 300_000;
@@ -25,7 +26,8 @@ pub struct NewPause {
     pub scopes: Vec<String>,
     /// A code of ours.
     pub reason: &'static str,
-    /// How long the provider asked for, in ms; doubled with each strike where the provider named no time.
+    /// The first length of the pause, in ms. It doubles with each strike up to `cap_ms`. If the provider named a time,
+    /// both are that time.
     pub base_ms: i64,
     /// No pause is longer, in ms.
     pub cap_ms: i64,
@@ -34,7 +36,7 @@ pub struct NewPause {
 /// What a settle found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settled {
-    /// Where each mail stands now.
+    /// The mails' states after the settle.
     pub standings: Vec<MailState>,
     /// What became of the pause that was asked for.
     pub pause: Option<PauseNow>,
@@ -42,8 +44,8 @@ pub struct Settled {
     pub alarms: Vec<Raised>,
 }
 
-/// A pause after a settle that asked for one. Only a new one is worth an alarm: who knows of a fault does not need
-/// to hear of it with every mail that tries whether it is over.
+/// Whether the pause that a settle asked for is new. Only a new one is worth an alarm: the operator need not be told
+/// again with every probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PauseNow {
     /// This settle began it.
@@ -58,9 +60,9 @@ pub enum PauseNow {
     },
 }
 
-/// "This is how the calls ended."
+/// Writes the outcomes of the calls, and sets or renews a pause.
 ///
-/// Repeatable, as changes are; a pause that others wrote in the same moment is not a second strike.
+/// Repeatable, as the changes are. A pause that another Worker wrote at the same moment is not a second strike.
 ///
 /// # Errors
 /// [`DatabaseError`]; the caller halves the list and tries again, or leaves the mails to their lease.
@@ -104,7 +106,7 @@ pub async fn settle(
             token = token
         ));
     }
-    // Every answer has had its say: a probe that is still this claim's has proved nothing.
+    // All answers are evaluated, so a probe that this claim still holds has proved nothing.
     let woken = change::update_pauses(&mut transaction, &[], token, now);
     let results = transaction.run(database).await?;
     let pause = match pause {

@@ -1,4 +1,4 @@
-//! Where mails stand, whoever holds them.
+//! The states of mails, whoever holds them.
 
 use crate::db::query::json;
 use crate::db::row::row;
@@ -6,7 +6,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
-/// Where a mail stands.
+/// A mail's state, as the consumer needs it to ack or retry its queue message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MailState {
     /// Its id.
@@ -21,13 +21,13 @@ pub struct MailState {
     pub provider_message_id: Option<String>,
     /// The request that is frozen for it.
     pub request_id: Option<String>,
-    /// True where the claim that asks holds it.
+    /// True if the claim that asks holds it.
     pub is_ours: bool,
     /// When its current claim ends (Unix ms).
     pub claim_expires_at: Option<i64>,
     /// When it may be tried again (Unix ms), the later of back-off and window.
     pub due_at: i64,
-    /// True where it must run alone, since a worker ended with it.
+    /// True if it may be a poison message: a Worker died while holding it, so it must run in isolation.
     pub is_suspect: bool,
 }
 
@@ -44,7 +44,7 @@ row!(MailState {
     is_suspect,
 });
 
-/// "Where do these stand?"
+/// The statement that reads the states of these mails.
 pub(in crate::db) fn of(ids: &[&str], token: &str, now: Millis) -> Statement {
     query!("consume/standing", ids = json(&ids), token = token, now = now)
 }

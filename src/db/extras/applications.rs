@@ -45,7 +45,7 @@ impl Decision {
 }
 words!(Decision);
 
-/// An application. No `Debug`: it is personal data.
+/// An application. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(
     missing_docs,
@@ -63,9 +63,9 @@ pub struct Application {
     pub round: u32,
     pub decided_at: Option<i64>,
     pub outbox_id: Option<String>,
-    /// Its place in the order of publication.
+    /// That mail's sequence number.
     pub mail_seq: Option<i64>,
-    /// Where the mail of the last decision stands.
+    /// The state of the last decision's mail.
     pub status: Option<Status>,
     /// What became of it after it was accepted.
     pub delivery: Option<String>,
@@ -89,13 +89,13 @@ row!(Application {
 });
 
 impl Application {
-    /// The mail of the last decision: its row, place and state.
+    /// The last decision's mail: its id, sequence number and state.
     pub fn mail(&self) -> Option<(String, i64, Status)> {
         Some((self.outbox_id.clone()?, self.mail_seq?, self.status?))
     }
 }
 
-/// "Which application is this?"
+/// Reads one application.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -104,7 +104,7 @@ pub async fn application(database: &impl Database, id: &str) -> Result<Option<Ap
     read_first(database, statement).await
 }
 
-/// "Who has applied?" The newest first, those before `before`; only those that wait for a decision where `open`.
+/// Lists applications before the sequence number `before`, the newest first. With `open`, only undecided ones.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -125,20 +125,20 @@ pub async fn list(
 /// What became of a decision.
 #[derive(Clone, Debug)]
 pub enum Decided {
-    /// It stands, and its mail is owed.
+    /// The decision is stored, and its mail is recorded.
     Committed(RecordedIntent),
     /// The application is no longer as it was read. Nothing was written.
     Changed,
 }
 
-/// "This is decided, and this mail is owed for it." `seen`: the application as it was read. The mail of a decision that this
-/// one takes back is called off where it still waits, as its producer could, and where it is being sent, should that fail.
+/// Stores a decision together with its mail. `seen` is the application as it was read. The mail of an earlier decision
+/// is canceled if it still waits. If it is being sent, it is canceled should that attempt fail.
 ///
-/// Never repeated after a lost answer: whoever decides is told, and repeats it themselves. A lock that could not be had is
-/// tried again, since nothing ran.
+/// Not repeated after a lost answer: the caller is told, and repeats it. It is repeated if the lock could not be had,
+/// since nothing ran.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn decide(
     database: &impl Database,
     seen: &Application,

@@ -1,4 +1,4 @@
-//! Forms that people fill in, with the business rows that they become and the mails that these owe: one transaction.
+//! Submitted forms. A form, its business rows and its mails are written in one transaction.
 
 use libsql::Value;
 
@@ -16,9 +16,9 @@ const TOO_MANY: Guard = Guard("too_many_forms");
 /// A form that was sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Submission<'a> {
-    /// The id that its page gave it: the same one twice is a double click.
+    /// The id that the page gave it. The same id twice is a double click.
     pub id: &'a str,
-    /// Whose address stands in it.
+    /// The address in it.
     pub email: &'a Address,
     /// The sender's name.
     pub name: &'a str,
@@ -61,23 +61,23 @@ pub enum Fact<'a> {
 pub enum Submitted {
     /// It is recorded, with its mails.
     Committed {
-        /// Whether it was before.
+        /// Whether it was recorded before.
         duplicate: bool,
         /// In the order of the intents.
         mails: Vec<RecordedIntent>,
     },
-    /// Another form has this id, or the same form with other words. Nothing was written.
+    /// The id is known with another form, or with other fields. Nothing was written.
     OtherMeaning,
-    /// So many forms have named this address lately that somebody may be made to send it mail. Nothing was written.
+    /// So many recent forms name this address that somebody may be flooding it. Nothing was written.
     TooMany,
 }
 
-/// "Record this form with everything that follows from it." A form that is known changes nothing.
+/// Records a form with its business rows and mails. A known form changes nothing.
 ///
 /// Repeatable: business rows are written only where the submission is not there yet, intents where their key is not.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
@@ -91,9 +91,9 @@ pub async fn submit(
         Fact::Pledge { .. } => "pledge",
     };
     let id = submission.id;
-    // Only mails can flood somebody: what owes none is taken as often as it comes.
+    // Only mails can flood somebody, so a form without mails has no limit.
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
-    // However it is written, and whatever tag it has, it is one person's.
+    // Spellings and tags of one address count as one person.
     let person = submission.email.counted_as();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.guard(
@@ -143,7 +143,7 @@ pub async fn submit(
     }
 }
 
-/// "Was a form recorded under this id?"
+/// Whether a form was recorded under this id.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -153,11 +153,11 @@ pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, Dat
         .is_some())
 }
 
-/// What counts as lately, in ms.
+/// The period in which forms are counted, in ms.
 const HOUR_MS: i64 = 3_600_000;
 
-/// How many forms that owe mails may name one address in that time, whoever relays them: more than one person needs, and too
-/// few to flood somebody with.
+/// How many forms with mails may name one address in that period, whoever submits them. It is more than one person
+/// needs, and too few to flood somebody.
 const HOURLY_MAX: i64 = 5;
 
 /// Only demo requests make leads; for the others this writes nothing.
@@ -178,7 +178,7 @@ fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement 
     )
 }
 
-/// What is recorded of the form beside itself.
+/// The statement that stores the form's application or pledge.
 fn row_of(submission: &Submission<'_>, fact: &Fact<'_>, intents: &[NewIntent], now: Millis) -> Option<Statement> {
     let (id, email, name) = (submission.id, submission.email.hash_input(), submission.name);
     match fact {

@@ -10,20 +10,20 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// One colleague who is invited. No `Debug`: it is personal data.
+/// One colleague who is invited. It has no `Debug`, because it is personal data.
 #[derive(Clone, Serialize)]
 pub struct Invited {
-    /// Made from programme and address by a secret.
+    /// A keyed hash of programme and address.
     pub id: String,
     /// In lower case.
     pub email: String,
-    /// Where it is known.
+    /// The name, if it is known.
     pub name: Option<String>,
     /// The business key of the mail.
     pub key: String,
 }
 
-/// Into what, and by whom.
+/// The programme, and who invites to it.
 #[derive(Clone, Copy, Debug)]
 pub struct Programme<'a> {
     /// The app's id of it.
@@ -34,13 +34,13 @@ pub struct Programme<'a> {
     pub inviter: &'a str,
 }
 
-/// "These are invited." Whoever was before keeps their invitation and gets no second mail, unless the intent is of a
-/// higher revision. Returns the mails in the order of `intents`.
+/// Stores invitations with their mails. Somebody who is invited already keeps that invitation and gets no second mail,
+/// unless the intent has a higher revision. Returns the mails in the order of `intents`.
 ///
 /// Repeatable: rows are inserted only where they are not there yet.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn invite(
     database: &impl Database,
     programme: Programme<'_>,
@@ -64,7 +64,7 @@ pub async fn invite(
     Ok(mails)
 }
 
-/// An invitation with its mail. No `Debug`: it is personal data.
+/// An invitation with its mail. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(
     missing_docs,
@@ -96,7 +96,8 @@ row!(Invitation {
     delivery,
 });
 
-/// "Who was invited to this, and where do their mails stand?" The newest first, those before `before`.
+/// Lists a programme's invitations before the sequence number `before`, the newest first, with the states of their
+/// mails.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -115,7 +116,7 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// "Whose invitation is this?" For the page behind the link.
+/// Reads one invitation, for the page behind its link.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -9,17 +9,17 @@ use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// Bytes of letters that one question brings back, unless a single one is longer: an answer escapes them, and a Worker
-/// has 128 MB.
+/// The most bytes of letters that one read returns, unless a single letter is longer. The answer escapes them, and a
+/// Worker has 128 MB.
 const LETTERS_BYTES_MAX: i64 = 2 * 1024 * 1024;
 
-/// A letter as the app wrote it. No `Debug`: it is personal data.
+/// A letter as the app wrote it. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 pub struct Letter {
     /// The app's id.
     pub id: String,
-    /// One intent as JSON, byte by byte: an app may write what is no text, and one such letter would make an answer with
-    /// a hundred others unreadable.
+    /// One intent as JSON. It is read as bytes, because an app may write invalid text, and one such letter would make
+    /// the whole answer unreadable.
     pub intent: Vec<u8>,
     /// Its place in the letterbox.
     pub seq: i64,
@@ -29,22 +29,23 @@ pub struct Letter {
 
 row!(Letter { id, intent, seq, edits });
 
-/// Letters that were refused because their family was unknown wait again where this version knows it. They had their time
-/// since: another version may still be refusing them. `known`: as the relay has it.
+/// Reopens letters that were refused because their family was unknown, if this version knows it. They rest first,
+/// because another version may still be refusing them. `known` is the relay's `known_templates`.
 pub(in crate::db) fn reopened(known: &str, now: Millis) -> Statement {
     let since = now.get().saturating_sub(REOPENED_AFTER_MS);
     query!("extras/reopen_letters", known_templates = known, refused_until = since)
 }
 
-/// How long a refused letter rests before another version may look at it, in ms: as for rows of unknown families.
+/// How long a refused letter rests before another version may look at it, in ms. Dead letters of unknown families rest
+/// as long.
 const REOPENED_AFTER_MS: i64 = 600_000;
 
-/// A row where letters wait.
+/// The statement that returns a row if letters wait.
 pub(in crate::db) fn any() -> Statement {
     query!("extras/any_letter")
 }
 
-/// "What has been put into the letterbox?" The oldest first.
+/// Reads the waiting letters, the oldest first.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -60,7 +61,8 @@ pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<Lett
     .await
 }
 
-/// "These letters, where they are not adopted yet." Refused ones too: another version may understand them.
+/// Reads those of these letters that are not adopted yet. Refused ones are included, because this version may
+/// understand them.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -81,7 +83,7 @@ pub struct Understood<'a> {
     pub position: usize,
 }
 
-/// A letter that cannot be one.
+/// A letter that cannot become an intent.
 #[derive(Clone, Debug, Serialize)]
 pub struct Refused<'a> {
     /// The letter.
@@ -90,16 +92,16 @@ pub struct Refused<'a> {
     pub code: &'static str,
 }
 
-/// "Adopt these, and park those." The transaction of the intake, but for a known key with another meaning, which refuses its own
-/// letter alone. Returns the rows of the intents, in their order, and the letters that became one; `None` where one of the
-/// letters is no longer as it was `seen`, because the app wrote it anew or took it out, or an operator discarded it, and nothing
-/// was written.
+/// Records the understood letters as mails, and parks the refused ones. Unlike in a plain intake, a known key with
+/// another meaning refuses only its own letter. Returns the mails in the order of the intents, and the ids of the
+/// adopted letters. Returns `None` and writes nothing if a letter is not as it was `seen`: the app has rewritten or
+/// removed it, or an operator has discarded it.
 ///
-/// Repeatable, as the intake is: a letter that was adopted or refused meanwhile stays as it is. Two who adopt one letter
-/// at once record one fact under one key.
+/// Repeatable, as the intake is: a letter that was adopted or refused meanwhile stays as it is. Two Workers that adopt
+/// one letter at once record one mail under one key.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn adopt(
     database: &impl Database,
     seen: &[Letter],

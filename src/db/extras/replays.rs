@@ -1,4 +1,4 @@
-//! Replays: what a backlog comes to, item by item, before it is recorded, while it is, and afterwards.
+//! Replays of a backlog: their dry run, their recording and their totals.
 
 use libsql::Value;
 
@@ -10,7 +10,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Where rows come from that no ordinary producer brings.
+/// The replay that a request belongs to.
 #[derive(Clone, Copy, Debug)]
 pub struct Replay<'a> {
     /// The name of the replay.
@@ -19,8 +19,8 @@ pub struct Replay<'a> {
     pub mode: ReplayMode,
 }
 
-/// "Record what is new of these, and say of each what it is." The transaction of the intake, but for a known key with
-/// another meaning, which keeps back its own intent alone.
+/// Records the intents that are new, and reports each one. Unlike in a plain intake, a known key with another meaning
+/// skips only its own intent.
 ///
 /// Repeatable, as the intake is.
 ///
@@ -67,11 +67,11 @@ pub struct Foreseen {
     pub position: usize,
     /// The row that its key, or its send's name, finds.
     pub id: Option<String>,
-    /// Where that row stands.
+    /// That row's state.
     pub status: Option<Status>,
-    /// 1: the key is known with another meaning.
+    /// True if the key is known with another meaning.
     pub changed: bool,
-    /// 1: a suppression of its recipient is in force.
+    /// True if a suppression of its recipient is in force.
     pub suppressed: bool,
 }
 
@@ -83,7 +83,7 @@ row!(Foreseen {
     suppressed,
 });
 
-/// "What would these come to?" It writes nothing.
+/// Predicts what recording these intents would do. It writes nothing.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -128,7 +128,7 @@ row!(Totals {
     last_at,
 });
 
-/// "What did this replay come to?" One entry for each mode that it was run in.
+/// The totals of one replay, with an entry for each mode that it ran in.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -136,7 +136,7 @@ pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>
     read_all(database, query!("extras/replay_totals", batch = batch)).await
 }
 
-/// "Which replays were there?" The newest first, an entry for each mode; of the last so many requests alone.
+/// The totals of the replays in the last [`REQUESTS_MAX`] requests, the newest first, with an entry for each mode.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -1,4 +1,4 @@
-//! Second thoughts of somebody who had unsubscribed.
+//! Resubscribing after an unsubscription.
 
 use crate::db::operate::suppressions::Subject;
 use crate::db::transaction::TransactionBuilder;
@@ -14,10 +14,10 @@ pub enum Subscriber<'a> {
     Of(Subject<'a>),
 }
 
-/// "Send me these mails again." Their own word is taken back, and nothing else: who complained, or whose mailbox is gone,
-/// stays suppressed. Returns the reason that still keeps mails of this family from them, if there is one.
+/// Lifts the recipient's own unsubscription and nothing else: a complaint or a permanent bounce still suppresses.
+/// Returns the reason of a suppression that still applies to this family, if there is one.
 ///
-/// Repeatable: the request is the same.
+/// Repeatable: a second run finds nothing to lift.
 ///
 /// # Errors
 /// [`DatabaseError`]; it is to be asked again.

@@ -1,4 +1,4 @@
-//! The recipient's own word: no more mails of this kind.
+//! A recipient unsubscribes from a family of mails.
 
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
@@ -6,8 +6,8 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Waiting rows that one click ends at most, so that a click stays one short transaction. What is left finds the
-/// suppression at its claim.
+/// The most waiting mails that one click ends, so that its transaction stays short. The others meet the suppression
+/// when they are claimed.
 const ENDED_MAX: i64 = 1_000;
 
 /// What a click did.
@@ -15,13 +15,14 @@ const ENDED_MAX: i64 = 1_000;
 pub struct Unsubscribed {
     /// Waiting rows that it ended.
     pub ended: usize,
-    /// Those among them that may have gone out: they ask for a person now.
+    /// Those among them that may have gone out. They are `unknown` now, and need an operator's verdict.
     pub unknown: Vec<String>,
 }
 
-/// "The recipient of this row wants no more mails of its family." `None` where there is no such row.
+/// Unsubscribes this mail's recipient from its family, and ends their waiting mails of that family. `None` if there is
+/// no such mail.
 ///
-/// Repeatable: the request is the same, and what waited has been ended.
+/// Repeatable: a second run writes the same suppression, and finds the waiting mails ended.
 ///
 /// # Errors
 /// [`DatabaseError`]; the recipient is told to try again.

@@ -20,7 +20,7 @@ pub(super) const BASE64: GeneralPurpose = GeneralPurpose::new(
 /// What went wrong with an answer, before anybody decides about repeating.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WireError {
-    /// The first step could not get its lock; nothing ran.
+    /// BEGIN could not get its lock, and nothing ran.
     BeginBusy,
     /// The server gave up a transaction that had not committed; nothing of it is left.
     Aborted,
@@ -28,7 +28,7 @@ pub enum WireError {
     Constraint(usize),
     /// The statement at this position failed for another reason, and everything was rolled back.
     Failed(usize),
-    /// A decided failure, as [`DatabaseError`] names it.
+    /// Any other failure, as [`DatabaseError`] names it.
     Database(DatabaseError),
 }
 
@@ -59,7 +59,7 @@ struct PipelineAnswer {
     results: Vec<StreamResult>,
 }
 
-/// Its kind says which of the two is there.
+/// `kind` says whether `response` or `error` is set.
 #[derive(Deserialize)]
 struct StreamResult {
     #[serde(rename = "type")]
@@ -119,7 +119,7 @@ struct StepError {
     message: String,
 }
 
-/// What a replica passes on from its primary: the cause stands in the message alone.
+/// The code of an error that a replica passes on from its primary. The cause is only in the message.
 const PASSED_ON: &str = "PROXY_ERROR";
 const CAUSES_PASSED_ON: [(&str, &str); 4] = [
     ("constraint", "SQLITE_CONSTRAINT"),
@@ -167,8 +167,8 @@ const REFUSED: WireError = WireError::Database(DatabaseError::Refused { status: 
 
 /// Reads the answer to a transaction of `count` statements.
 ///
-/// It is committed only if COMMIT's own result is there (a rehearsal is over only if that of its ROLLBACK is), and read as
-/// success only if every statement has its result.
+/// The transaction counts as committed only if COMMIT has a result (ROLLBACK, for a dry run), and as a success only if
+/// every statement has one.
 pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
     let Ok(answer) = serde_json::from_slice::<PipelineAnswer>(body) else {
         return TransactionResult {
@@ -185,7 +185,7 @@ pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
         // The batch as a whole was refused: unparsable SQL ran nothing, a response that grew too large rolls back
         // with the stream. Neither can have committed.
         Some(Err(error)) if error.is_lost_lock() => Err(WireError::Aborted),
-        // We opened the stream with this very request: when it went away, nobody says how far it had come.
+        // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
         Some(Err(error)) if error.is_refusal() => Err(REFUSED),
         Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
@@ -194,8 +194,8 @@ pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
     TransactionResult { outcome, leaked }
 }
 
-/// Reads the answer to [`sequence_request`]: whether it ran, and a stream that the server kept. A failing statement
-/// has no position here.
+/// Reads the answer to [`sequence_request`]: whether it ran, and a stream that the server kept open. The answer does
+/// not say which statement failed.
 pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<LeakedStream>) {
     let Ok(answer) = serde_json::from_slice::<PipelineAnswer>(body) else {
         return (Err(ambiguous()), None);

@@ -1,4 +1,4 @@
-//! When to send again, and when never to.
+//! The client, which decides when a transaction may be sent again.
 
 use core::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statem
 const BUSY_TRIES_MAX: u32 = 4;
 /// The pause before the first of those; it doubles. Long enough for another batch write to finish.
 const BUSY_PAUSE_MS: u64 = 50;
-/// How often a repeatable transaction is sent again after a lost answer: gateways hiccup once, rarely twice.
+/// How often a repeatable transaction is sent again after a lost answer. A gateway often fails once, and rarely twice.
 const LOST_TRIES_MAX: u32 = 2;
 
 /// Why no whole answer arrived. In both cases the server may have committed.
@@ -131,8 +131,8 @@ impl<T: Transport> Pipeline<T> {
         self.0.post(None, PIPELINE, body).await
     }
 
-    /// Gives a stream back that the server kept open (servers have few). Whatever comes of it, the answer we have
-    /// stands.
+    /// Closes a stream that the server kept open, because servers allow only a few. A failure here does not change the
+    /// transaction's result.
     async fn close(&self, stream: LeakedStream) {
         let body = close_request(&stream.baton);
         let _ = self.0.post(stream.base_url.as_deref(), PIPELINE, body).await;

@@ -99,8 +99,8 @@ pub fn transaction_request(transaction: &Transaction) -> String {
         .unwrap_or_default()
 }
 
-/// How long a request is, about. One that grows while it is written takes three times its memory for a moment, and that of a Worker
-/// never shrinks.
+/// An estimate of the request's length. A buffer that has to grow takes three times its size for a moment, and a
+/// Worker's memory never shrinks.
 fn about_bytes(transaction: &Transaction) -> usize {
     const STEP_BYTES: usize = 500;
     let texts = transaction.statements.iter().map(|statement| {
@@ -111,7 +111,7 @@ fn about_bytes(transaction: &Transaction) -> usize {
         args.fold(statement.sql.len().saturating_add(STEP_BYTES), usize::saturating_add)
     });
     let bytes = texts.fold(0, usize::saturating_add);
-    // Marks and line breaks are written as two characters.
+    // Quotation marks and line breaks are escaped as two characters.
     bytes.saturating_add(bytes / 8)
 }
 

@@ -1,5 +1,5 @@
-//! What statements need to tell whether an intent is known. The engine reads a whole item of a list for each member that it is
-//! asked for, so only the statement that inserts the rows gets all members.
+//! The members of an intent that tell whether it is known. The engine parses a whole list item for each member that it
+//! reads, so only the statement that inserts the mails gets all members.
 
 use libsql::Value;
 use serde::Serialize;
@@ -24,14 +24,14 @@ struct Identity<'a> {
     secret: Option<WithSecret<'a>>,
 }
 
-/// Of an intent that names its send.
+/// The members of an intent that names its send.
 #[derive(Serialize)]
 struct Named<'a> {
     send_id: &'a str,
     relay_at: Option<i64>,
 }
 
-/// Of an intent whose mail can have a secret.
+/// The members of an intent whose mail can have a secret.
 #[derive(Serialize)]
 struct WithSecret<'a> {
     facts: &'a [String],

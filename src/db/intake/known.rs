@@ -1,11 +1,11 @@
-//! Which intents of a request are recorded already: asked where the request as a whole was refused.
+//! Finds the known intents of a request that was refused as a whole.
 
 use super::record::NewIntent;
 use crate::db::query::json;
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
 
-/// "Which of these have a known key with another meaning?" Asked only after
+/// The positions of the intents whose key is known with another meaning. It is called only after
 /// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
 ///
 /// # Errors
@@ -17,7 +17,7 @@ pub async fn conflicting_positions(
     positions(database, query!("intake/other_meanings", intents = json(&intents))).await
 }
 
-/// "Which of these are recorded already?" Asked only where a template cannot write some of them.
+/// The positions of the intents that are recorded already. It is called only if some have invalid template data.
 ///
 /// # Errors
 /// [`DatabaseError`].

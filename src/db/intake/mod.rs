@@ -1,4 +1,4 @@
-//! Recording what is owed, once.
+//! The intake: it records each intent once.
 
 mod identities;
 pub mod known;

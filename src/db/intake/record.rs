@@ -1,4 +1,4 @@
-//! Intake's one round trip: the intents, their keys, their letters and their first events, or nothing of them.
+//! The intake's one round trip. It writes the mails with their keys, letters and first events, or nothing.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
 
-/// A row to insert, with the keys that any accepted secret makes of it.
+/// A mail to insert, with its key under each accepted secret.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewIntent {
     /// The id it gets if it is new.
@@ -27,29 +27,29 @@ pub struct NewIntent {
     pub template: Option<&'static str>,
     /// The producer's revision.
     pub revision: u32,
-    /// Of its meaning, by the first secret.
+    /// The hash of its meaning, under the first secret.
     pub fingerprint: String,
     /// The encoding of the fingerprint.
     pub fingerprint_version: u32,
     /// The secret of the fingerprint.
     pub fingerprint_secret_id: String,
-    /// By a secret of its own.
+    /// The hash of the recipient's address, under a secret of its own.
     pub recipient_hash: String,
-    /// By the same secret: which domain it goes to.
+    /// The hash of the recipient's domain, under the same secret.
     pub domain_hash: String,
-    /// The family's, 0 to 9; 0 goes first.
+    /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
-    /// True where the relay admits it to the queue.
+    /// True if the relay admits it to the queue.
     pub bulk: bool,
-    /// Goes to the provider.
+    /// The idempotency key that is sent to the provider.
     pub idempotency_key: String,
-    /// `pending`, `shadowed` for a family in shadow mode, or `expired` where its window lets it go out never.
+    /// `pending`, `shadowed` for a family in shadow mode, or `expired` if it can never go out within its window.
     pub status: Status,
     /// Why it is in that state.
     pub cause: &'static str,
     /// Its first reservation: when the relay may look (Unix ms). Absent for a row that is settled.
     pub relay_at: Option<i64>,
-    /// True where the intake itself publishes it.
+    /// 1 if the intake itself publishes it, otherwise 0.
     pub publish_count: u8,
     /// Not before (Unix ms).
     pub not_before: Option<i64>,
@@ -71,15 +71,15 @@ pub struct NewIntent {
     pub facts: Vec<String>,
     /// The codes and links of its letter as canonical JSON.
     pub secret: Option<String>,
-    /// How often the request says the very same once more.
+    /// How many exact copies of this intent follow in the request.
     pub copies: u32,
-    /// 1: the request states the fact before. It is answered, and never recorded.
+    /// True if an earlier intent of the request has the same fact. This one is answered, but never recorded.
     pub again: bool,
-    /// 1: it gives that fact another meaning there.
+    /// True if that earlier intent has another meaning.
     pub contradicts: bool,
 }
 
-/// One secret's view of an intent.
+/// An intent's key and fingerprint under one secret.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewKey {
     /// The business key.
@@ -90,7 +90,7 @@ pub struct NewKey {
     pub fingerprint: String,
 }
 
-/// Where an intent ended up: in a new row, or in the one that was there.
+/// The mail of an intent: a new one, or the one that was there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedIntent {
     /// Its position in the request.
@@ -101,9 +101,10 @@ pub struct RecordedIntent {
     pub seq: i64,
     /// Its state now.
     pub status: Status,
-    /// 1: its key is known; 0: only the name of its send is, and the fact itself has no row.
+    /// True if it was found by its key. Otherwise only the name of its send matched, and the fact has no mail of its
+    /// own.
     pub by_key: bool,
-    /// 1: its key is known with another meaning. Seen in replays alone; an intake writes nothing then.
+    /// True if its key is known with another meaning. Only replays report this; a plain intake is refused then.
     pub changed: bool,
     /// Whose codes and links its letter has: `stored` for the request's own, `reused` for those of an earlier one.
     pub secret: Option<String>,
@@ -126,21 +127,21 @@ pub enum Recorded {
     Committed(Vec<RecordedIntent>),
     /// A known key came with another meaning; nothing was written.
     MeaningConflict,
-    /// This guard of the business rows refused it; nothing was written.
+    /// Never returned. Callers with guards of their own use [`DatabaseError::refused_by`].
     Refused(usize),
 }
 
 /// Refuses a request in which a known key comes with another meaning.
 const OTHER_MEANING: Guard = Guard("other_meaning");
 
-/// "Record these." One batch of set statements; a fixed number, whatever the number of intents, and one more for
-/// every two megabytes of letters, and of attachments.
+/// Records the intents. The number of statements does not depend on the number of intents, except for one more for
+/// every two megabytes of letters or of attachments.
 ///
-/// Repeatable: the ids are chosen before, rows and keys are inserted only where no key is known, and the answer is read
-/// back by key, so that a second run finds the rows of the first under the same ids.
+/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
+/// read back by key. A second run so finds the mails of the first under the same ids.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn record(
     database: &impl Database,
     intents: &[NewIntent],

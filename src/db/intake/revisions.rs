@@ -16,7 +16,7 @@ pub struct RevisionKey {
     /// The same for all keys of one fact in a request.
     fact: usize,
     key: String,
-    /// Only of a fact key, which is stored with it.
+    /// Set only for a fact key, which is stored with it.
     #[serde(skip_serializing_if = "Option::is_none")]
     secret_id: Option<String>,
 }
@@ -41,7 +41,7 @@ impl RevisionKey {
     }
 }
 
-/// What an intake's transaction has to do once its mails have their keys. The replaced ones are called off as their producer could.
+/// The statements that cancel replaced revisions, as their producer could. They run once the new mails have their keys.
 ///
 /// Repeatable: a second run finds the same highest revision, and the others ended.
 pub(super) fn statements(keys: &[RevisionKey], now: Millis) -> Vec<Statement> {
@@ -52,7 +52,7 @@ pub(super) fn statements(keys: &[RevisionKey], now: Millis) -> Vec<Statement> {
     vec![
         query!("intake/cancel_replaced", keys = &keys, now = now, cause = BY_PRODUCER),
         query!("intake/call_off_replaced", keys = &keys, now = now),
-        // Last: until here the fact key finds the revision that was the highest before.
+        // This comes last, because the statements above need the fact key to find the previous highest revision.
         query!("intake/keep_highest", keys = &keys),
     ]
 }

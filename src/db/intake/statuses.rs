@@ -1,4 +1,4 @@
-//! Where many intents stand, in one question.
+//! Reads the states of many intents at once.
 
 use crate::db::query::json;
 use crate::db::row::row;
@@ -6,7 +6,7 @@ use crate::db::transaction::read_all;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Where one intent stands.
+/// The state of one intent.
 #[derive(Clone, Debug)]
 pub struct KnownStatus {
     /// The id that was asked for: a row's, or a letter's in the letterbox.
@@ -21,7 +21,7 @@ pub struct KnownStatus {
     pub cause: Option<String>,
     /// What became of it after it was accepted.
     pub delivery: Option<String>,
-    /// Of a letter: whose codes and links its mail says.
+    /// For a letter: whether its mail has the letter's own secret (`stored`) or an earlier one (`reused`).
     pub secret: Option<String>,
     /// When anything of it changed last (Unix ms).
     pub updated_at: i64,
@@ -38,7 +38,7 @@ row!(KnownStatus {
     updated_at,
 });
 
-/// "Where do these stand?" In the order of `ids`; one that is not known is left out.
+/// Reads the states in the order of `ids`. An unknown id is left out.
 ///
 /// # Errors
 /// [`DatabaseError`].

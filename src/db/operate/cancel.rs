@@ -1,4 +1,4 @@
-//! A second thought: this mail is no longer owed.
+//! Cancels a mail.
 
 use super::operator_log::Attribution;
 use crate::db::row::row;
@@ -7,17 +7,17 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// The cause of every row that its producer called off.
+/// The cause of a mail that its producer has canceled.
 pub(in crate::db) const BY_PRODUCER: &str = "canceled_by_producer";
-/// The cause of every row that an operator called off.
+/// The cause of a mail that an operator has canceled.
 const BY_OPERATOR: &str = "canceled_by_operator";
 
-/// Whether a row stands where it stands because somebody called it off.
+/// Whether this cause means that a producer or an operator has canceled the mail.
 pub fn is_called_off(cause: &str) -> bool {
     cause == BY_PRODUCER || cause == BY_OPERATOR
 }
 
-/// Where a row stands after somebody wanted its mail canceled.
+/// A mail's state after a request to cancel it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Canceled {
     /// The row.
@@ -26,9 +26,9 @@ pub struct Canceled {
     pub status: Status,
     /// Why; a code of ours.
     pub cause: String,
-    /// True where this request moved it.
+    /// True if this request moved it.
     pub moved: bool,
-    /// True where it is frozen together with others: it goes out with them, or not at all.
+    /// True if it is frozen in a batch request. It goes out with the other mails of that request, or not at all.
     pub together: bool,
 }
 
@@ -40,14 +40,14 @@ row!(Canceled {
     together
 });
 
-/// "This mail is no longer owed." The row, and what people had sent again in its place, the newest last; none where there
-/// is no such row. Only the newest can be open: nothing but an unknown row is sent again, and it stays unknown.
+/// Cancels a mail and its resends. Returns them all, the newest last; none if there is no such mail. Only the newest
+/// can be open, because only an unknown mail is sent again, and it stays unknown.
 ///
-/// An operator's `order` is written down, and not repeated by itself. A producer's is repeatable: a second run finds the
-/// rows as the first one left them.
+/// An operator's cancellation (`by`) is logged, and not repeated after a lost answer. A producer's is repeatable: a
+/// second run finds the mails as the first one left them.
 ///
 /// # Errors
-/// [`DatabaseError`]; whoever asked asks again.
+/// [`DatabaseError`]; the caller repeats its request.
 pub async fn cancel(
     database: &impl Database,
     id: &str,
@@ -74,8 +74,8 @@ pub async fn cancel(
     transaction.run(database).await?.all(&canceled)
 }
 
-/// The statements of a producer's [`cancel`], for a transaction that owes another mail instead. What a living claim holds is
-/// remembered: nobody is there to ask again.
+/// Adds the statements of a producer's [`cancel`] to a transaction that records another mail instead. A mail under a
+/// live claim is marked to be canceled later, because no caller will ask again.
 pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
     transaction.add(statement(id, now, BY_PRODUCER));
     transaction.add(query!("operate/call_off_held", id = id, now = now));

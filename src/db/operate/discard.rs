@@ -1,16 +1,16 @@
-//! Unreadable input that nobody needs: one entry, or the oldest ones of a kind. An entry that is a dead letter takes its mail
-//! with it.
+//! Discards unreadable input: one entry, or the oldest ones of a kind. Discarding the entry of a dead letter cancels
+//! its mail.
 
 use super::operator_log::Attribution;
 use super::unreadable::{Entry, State, Whole, whole_of};
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// "This is not needed." The body goes, the rest stays. Returns the entry and whether this order closed it; `None` where
-/// there is none.
+/// Discards an entry: its body is removed, and the rest stays. Returns the entry and whether this operation closed it;
+/// `None` if there is no such entry.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
@@ -34,7 +34,7 @@ pub async fn discard(
     Ok(results.first(&whole)?.map(|whole| (whole.entry, closed)))
 }
 
-/// What was put away for good must not go out with the next version that can read it, or with somebody's retry.
+/// Cancels the mails of discarded entries, so that neither a later version nor a retry sends them.
 fn called_off(by: &Attribution<'_>) -> Statement {
     query!("operate/cancel_discarded", now = by.now)
 }
@@ -48,7 +48,7 @@ pub struct EntryFilter<'a> {
     pub reason: Option<&'a str>,
 }
 
-/// What became of an order about many entries.
+/// The result of discarding many entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Discarded {
     /// The entries that it closed.
@@ -57,11 +57,11 @@ pub struct Discarded {
     pub more: bool,
 }
 
-/// "None of these are needed." The oldest open entries of this kind, each with a line of its own. An order whose answer
-/// was lost is given again: it closes the next ones.
+/// Discards the oldest open entries of this kind, and logs each one. If the operation is repeated after a lost answer,
+/// it discards the next ones.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn discard_many(
     database: &impl Database,
     kind: EntryFilter<'_>,

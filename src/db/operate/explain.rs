@@ -11,15 +11,15 @@ use crate::ports::database::{Database, DatabaseError};
 pub struct Known<'a> {
     /// The mail.
     pub mail: Mail,
-    /// What decides about it beside its own row.
+    /// What decides its next step, apart from its own row.
     pub surroundings: Surroundings<'a>,
     /// Every call that was planned for it.
     pub attempts: Vec<AttemptRow>,
-    /// What it was to say, where it is a dead letter.
+    /// Its letter, if it is a dead letter.
     pub letter: Option<String>,
 }
 
-/// "Where is this mail, what decides about it, and what did its attempts say?" `None` where there is no such mail.
+/// Reads a mail, what decides its next step, and its attempts. `None` if there is no such mail.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -1,4 +1,4 @@
-//! One person's personal data, removed at that person's request before its time.
+//! Removes one person's data at their request, before its retention ends.
 
 use serde::Serialize;
 
@@ -13,11 +13,11 @@ pub struct Person<'a> {
     pub recipient_hash: &'a str,
     /// The address, in lower case, as everything else has it.
     pub email: &'a str,
-    /// The address as forms are counted by: other people may have the same.
+    /// The address in the form by which submissions are counted. Other people's addresses may have the same form.
     pub counted_as: &'a str,
-    /// The hash of the team's address: mails to it say who sent a form.
+    /// The hash of the team's address. Mails to the team name the sender of a form.
     pub team_hash: &'a str,
-    /// Whether pledges stay, with the forms that they came by: books are kept for years.
+    /// Whether pledges and their forms stay, because accounts have to be kept for years.
     pub keeps_pledges: bool,
 }
 
@@ -37,22 +37,22 @@ pub struct Removed {
     pub form_submissions: usize,
 }
 
-/// What an order came to.
+/// The result of forgetting a person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Forgotten {
     /// What was removed.
     pub removed: Removed,
-    /// Mails to this person that are still owed, being sent, or to be decided about: their letters are still there.
+    /// Mails to this person that are open or need an operator. Their letters are kept.
     pub open: i64,
 }
 
-/// "Forget this person." What was said in mails that are over, what nobody understood, and the app's own rows. The mails
-/// themselves stay as ids, states and times, and the suppressions by hash, so that nobody writes to them again.
+/// Removes the content of finished mails, unreadable input, and the rows of the flows. The mails stay as ids, states
+/// and times. The suppressions stay by hash, so that they still apply.
 ///
-/// An order whose answer was lost is given again: it finds what has come since.
+/// The operation can be repeated after a lost answer. It then removes what has arrived since.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn forget(
     database: &impl Database,
     person: Person<'_>,
@@ -77,7 +77,7 @@ pub async fn forget(
         team_hash = person.team_hash,
         email = person.email
     ));
-    // The last one: the letters to the team tell which they are.
+    // The letters go last, because the statements above search the letters to the team.
     let letters = transaction.fetch(query!(
         "operate/forget_letters",
         recipient_hash = person.recipient_hash,

@@ -1,4 +1,4 @@
-//! Questions that change nothing: one intent's story, and how the pipeline is doing.
+//! Reads one mail's history, and the pipeline's health.
 
 use super::pauses::Pause;
 use crate::db::row::row;
@@ -11,7 +11,7 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 /// The most attempts and events that one answer shows: the newest ones.
 const STORY_ROWS_MAX: i64 = 200;
 
-/// A row without anything personal.
+/// A mail's row, without personal data.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -121,7 +121,7 @@ row!(EventRow {
     at
 });
 
-/// One thing that the provider said about it.
+/// One event from the provider. `news` is the event type.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -141,7 +141,7 @@ row!(ReceiptRow {
     received_at
 });
 
-/// One intent's story.
+/// One mail's history.
 #[derive(Clone, Debug)]
 pub struct Story {
     /// The row.
@@ -150,11 +150,11 @@ pub struct Story {
     pub attempts: Vec<AttemptRow>,
     /// Its changes of state, oldest first.
     pub events: Vec<EventRow>,
-    /// What the provider said about it, oldest first.
+    /// The provider's events about it, oldest first.
     pub receipts: Vec<ReceiptRow>,
 }
 
-/// "What happened to this one?"
+/// Reads one mail's history; `None` if there is no such mail.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -192,9 +192,9 @@ pub struct Health {
     pub last_tick_at: Option<i64>,
     /// What the queue last refused with, while a mail that is due waits for it; a code of ours.
     pub broker_error: Option<String>,
-    /// Since when the mail is owed that has been for the longest (Unix ms).
+    /// Since when the longest-waiting mail has been owed (Unix ms).
     pub oldest_due_at: Option<i64>,
-    /// When the bulk row became due that waits for its admission the longest (Unix ms).
+    /// When the longest-waiting bulk mail became due for admission (Unix ms).
     pub bulk_due_at: Option<i64>,
     /// Bulk rows that wait for their admission, counted up to 1000.
     pub bulk_waiting: i64,
@@ -208,7 +208,7 @@ pub struct Health {
     pub letter_at: Option<i64>,
     /// Inputs that wait for a person, counted up to 1000.
     pub parked: i64,
-    /// Rows of which nobody knows what became, and nobody has decided about; counted up to 1000.
+    /// Unresolved mails with an unknown outcome, counted up to 1000.
     pub unknown: i64,
 }
 
@@ -228,7 +228,7 @@ row!(Health {
     unknown,
 });
 
-/// "How is the pipeline doing, and what is paused?" By indexes and single rows alone.
+/// Reads the pipeline's health and all pauses, from indexes and single rows only.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -8,12 +8,11 @@ use crate::ports::database::{Database, DatabaseError};
 /// Which mails are meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// Owed, and not gone out as far as anybody knows; the one that the relay looks at first comes first.
+    /// Open mails, in the order in which the relay looks at them.
     Waiting,
     /// The provider took them. The newest first.
     Sent,
-    /// Nothing is owed any more, and the recipient has nothing: refused, sent back, kept from them, too late. The newest
-    /// first.
+    /// Mails that ended without reaching the recipient: refused, bounced, suppressed or expired. The newest first.
     Unreached,
 }
 
@@ -70,7 +69,7 @@ row!(Latest {
     created_at
 });
 
-/// Before every place of this list.
+/// The cursor before the first mail of this list.
 pub const fn beginning(which: Which) -> (i64, i64) {
     match which {
         Which::Waiting => (i64::MIN, 0),
@@ -83,7 +82,7 @@ pub const fn beginning(which: Which) -> (i64, i64) {
 pub struct Of<'a> {
     /// Of this family alone.
     pub family: Option<&'a str>,
-    /// Of those that wait: kept by this cause alone, or by what their last try met.
+    /// For waiting mails: only those with this cause or last error.
     pub cause: Option<&'a str>,
     /// Settled at or after this time alone.
     pub from: Option<Millis>,
@@ -91,7 +90,7 @@ pub struct Of<'a> {
     pub until: Option<Millis>,
 }
 
-/// "Which mails are these?" After this place. What waits has no time at which it was settled.
+/// Lists mails after the cursor. The period does not apply to waiting mails, which are not settled.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -1,4 +1,4 @@
-//! What may be done once: orders by the ids that their givers chose, and sessions that were ended.
+//! Things that happen once: operations with an id chosen by their caller, and the end of a dashboard session.
 
 use crate::db::guard::SCHEMA;
 use crate::db::transaction::{TransactionBuilder, read_first};
@@ -37,10 +37,10 @@ pub async fn run_once(
     Ok(results)
 }
 
-/// "This is over." Repeatable.
+/// Records that this id is over. Repeatable.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/end_once", id = id, now = now));
@@ -48,7 +48,7 @@ pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), 
     Ok(())
 }
 
-/// "Is this over?"
+/// Whether [`end`] has recorded this id.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -1,4 +1,4 @@
-//! What people did: one line for each order, written in the transaction of the order itself.
+//! The operator log: a line for each operation, written in the operation's own transaction.
 
 use libsql::Value;
 
@@ -8,14 +8,14 @@ use crate::mail::proof::chain::{BEGINNING, Line, link};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Who gives an order, and why.
+/// Who runs an operation, and why.
 #[derive(Clone, Copy, Debug)]
 pub struct Attribution<'a> {
     /// The beginning of the token's hash.
     pub operator: &'a str,
-    /// What the operator wrote beside it; at most [`NOTE_CHARS_MAX`] characters.
+    /// The operator's note; at most [`NOTE_CHARS_MAX`] characters.
     pub note: Option<&'a str>,
-    /// How the rows were chosen, as JSON, where the order names none.
+    /// The filter that chose the rows, as JSON, if the operation names no ids.
     pub selection: Option<&'a str>,
     /// Now.
     pub now: Millis,
@@ -24,7 +24,8 @@ pub struct Attribution<'a> {
 /// The longest note; the column refuses a longer one.
 pub const NOTE_CHARS_MAX: usize = 1_000;
 
-/// The line of an order about a mail, behind what the order did. `subject` is an id or a hash of ours, `result` a code.
+/// Logs an operation on a mail. It runs after the operation's change. `subject` is an id or a hash of ours, and
+/// `result` is a code.
 pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
         "operate/line",
@@ -37,7 +38,7 @@ pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &
     )
 }
 
-/// Lines that one tick links at most: ten orders of a hundred rows.
+/// The most lines that one tick adds to the hash chain: ten operations of a hundred rows.
 const LINKS_MAX: i64 = 1_000;
 
 row!(Line {
@@ -70,12 +71,13 @@ impl FromRow for Linked {
     }
 }
 
-/// The statement that finds what is to be linked, behind the last line that is.
+/// The statement that reads the last linked line and the unlinked ones after it.
 pub(in crate::db) fn unlinked() -> Statement {
     query!("operate/unlinked_lines", rows_max = LINKS_MAX)
 }
 
-/// "These follow each other." Repeatable, and harmless where two ticks do it: both find the same links.
+/// Adds these lines to the hash chain. Repeatable, and harmless if two ticks do it, because both compute the same
+/// hashes.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick links them.
@@ -103,7 +105,7 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
     Ok(())
 }
 
-/// "Who did what?" The newest first, before this number, or the oldest first, after it.
+/// Lists lines before `after_seq`, the newest first, or after it, the oldest first.
 ///
 /// # Errors
 /// [`DatabaseError`].

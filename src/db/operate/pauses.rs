@@ -1,11 +1,12 @@
-//! Pauses: what must not be sent for a while. A fault sets one of everything, people set them for everything or for one
-//! family. A pause that has run out lets a single mail through first, its probe; what the provider says to that one lifts the
-//! pause, renews it, or has the probe repeated (`queries/consume/try_pauses.sql`, `lift_pauses.sql`, `pause.sql`,
-//! `repeat_probe.sql`).
+//! Pauses stop sending for a while. A fault pauses everything, or the families that it affects; an operator pauses
+//! everything or one family. An expired pause first lets a single mail through, its probe. The provider's answer to the
+//! probe lifts the pause, renews it, or has the probe repeated (`start_probe.sql`, `lift_pauses.sql`, `pause.sql` and
+//! `repeat_probe.sql` in `queries/consume/`).
 //!
-//! Rows that a pause keeps back have the cause `paused`, those that ran into its fault themselves too, and sleep until it
-//! should end. It may end before: so each transaction that can end one, and each tick, wakes rows that no pause keeps any
-//! more (`woken`). None depends on the time that it was given, and none on those that still have to wait.
+//! Mails that a pause holds back, including those that met its fault, have the cause `paused` and sleep until the pause
+//! should end. A pause may end earlier, so each tick and each transaction that can end one wakes the mails that no
+//! pause holds back any more (`wake`). Waking depends neither on the time that a mail was given, nor on the mails that
+//! still have to wait.
 
 use libsql::Value;
 
@@ -17,8 +18,8 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::code::{ProviderCode, passes};
 
-/// Rows that one transaction wakes: each is an update with an event. The next tick wakes the next ones, which is more a
-/// minute than any pace we know drains.
+/// The most mails that one transaction wakes; each costs an update and an event. The next tick wakes the next ones, and
+/// no pace that we know sends as many in a minute.
 pub const WAKE_ROWS_MAX: i64 = 1_000;
 
 /// A pause.
@@ -34,11 +35,11 @@ pub struct Pause {
     pub strikes: i64,
     /// `system` or `operator`.
     pub set_by: String,
-    /// True while a single mail tries whether it may end.
+    /// True while a probe is in flight.
     pub probing: bool,
     /// When it began (Unix ms).
     pub created_at: i64,
-    /// True where a longer one of the same scope is in force: it goes on when that one is lifted.
+    /// True if a longer pause of the same scope is in force. This one takes over when that one is lifted.
     pub behind: bool,
 }
 
@@ -53,8 +54,8 @@ row!(Pause {
     behind
 });
 
-/// "What is paused?" All of them: at most one for each family and one for everything, and for each reason one behind it. One
-/// that has run out stands there until a probe has lifted it.
+/// Lists all pauses. At most one is in force for each family and one for everything, with at most one for each reason
+/// waiting behind it. An expired pause is listed until a probe has lifted it.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -62,7 +63,7 @@ pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError>
     read_all(database, all()).await
 }
 
-/// The reasons of pauses that end without a person, as statements read them.
+/// The argument `:passing`: the reasons of pauses for transient faults, which end without an operator.
 pub(in crate::db) fn passing() -> Value {
     let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
     let reasons = codes.chain(["provider_rate_limited"]);
@@ -74,12 +75,11 @@ pub(in crate::db) fn all() -> Statement {
     query!("operate/list_pauses")
 }
 
-/// "Send nothing of this until then." What is in force and lasts longer stays as it is, and this one stands behind it: each
-/// reason holds until it is lifted itself. Returns the pause, and how many mails a worker holds, which may still go out;
-/// counted up to a thousand.
+/// Pauses a scope until then. A longer pause that is in force stays, and this one waits behind it, so each reason holds
+/// until it is lifted itself. Returns the pause, and how many claimed mails may still go out, counted up to a thousand.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn set(
     database: &impl Database,
     scope: &str,
@@ -119,7 +119,7 @@ pub async fn set(
     Ok((results.one(&pause)?, results.first(&under_way)?.unwrap_or(0)))
 }
 
-/// What is in force does not stand behind itself, and what is over stands nowhere.
+/// Removes waiting pauses that have expired, or that have the reason of the pause in force.
 fn in_front(scope: &str, now: Millis) -> Statement {
     query!("operate/pause_in_front", scope = scope, now = now)
 }
@@ -128,23 +128,23 @@ fn one(scope: &str) -> Statement {
     query!("operate/one_pause", scope = scope)
 }
 
-/// What an order to lift came to.
+/// The result of lifting a pause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lifted {
-    /// The pause as it stands now; `None` where there is none.
+    /// The pause as it stands now; `None` if there is none.
     pub pause: Option<Pause>,
     /// Rows that it woke.
     pub woken: usize,
-    /// Rows that this pause kept back and no other one keeps, which are still to be woken; counted up to a thousand.
+    /// Mails that only this pause held back and that are still to be woken, counted up to a thousand.
     pub remaining: i64,
 }
 
-/// "This may be sent again." The pause runs out now, so that a probe goes first, and rows that were kept back by it
-/// are due: the next ones of them with each order and each tick. A probe that is under way counts no more. Where
-/// people paused it for another reason, too, that pause goes on, and nobody is woken.
+/// Lifts a pause. It expires now, so a probe goes first, and the mails that it held back become due, a page with each
+/// lift and each tick. A probe in flight does not count any more. If an operator has paused the scope for another
+/// reason too, that pause takes over and no mail is woken.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     let now = by.now;
     let mut transaction = TransactionBuilder::write();
@@ -185,8 +185,8 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     })
 }
 
-/// Wakes rows that no pause keeps back any more, the most urgent families first. `lifted`: the scope that a person has
-/// lifted in this transaction, for its rows alone; NULL otherwise.
+/// Wakes mails that no pause holds back any more, the most urgent families first. With `lifted`, the scope that an
+/// operator has lifted in this transaction, only mails of that scope are woken.
 ///
 /// Repeatable: a second run finds the next ones.
 pub(in crate::db) fn wake(lifted: Option<&str>, now: Millis) -> Statement {

@@ -1,4 +1,4 @@
-//! Mails that are not owed any more, many at once.
+//! Cancels many mails at once.
 
 use serde::{Deserialize, Serialize};
 
@@ -63,17 +63,18 @@ pub struct Purged {
     pub kinds: Vec<PurgedGroup>,
     /// Rows that match and are still there, counted up to [`COUNT_MAX`].
     pub remaining: i64,
-    /// Open rows of the same selection that it may not take, counted up to [`COUNT_MAX`]: they go on.
+    /// Open mails of the same selection that it may not cancel, counted up to [`COUNT_MAX`]. They go on.
     pub passed_over: i64,
 }
 
-/// "Nobody needs these any more." The first that match, each with a line of its own in the operator log. An order
-/// whose answer was lost is given again: it takes the next ones.
+/// Cancels the first mails that match, and logs each one. If the operation is repeated after a lost answer, it cancels
+/// the next ones.
 ///
-/// They are looked for before anybody has to wait for it, and taken where nothing has become of them since.
+/// It takes two round trips. A read finds the mails without blocking writers, and a write cancels those that still
+/// qualify.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution<'_>) -> Result<Purged, DatabaseError> {
     struct Found {
         id: String,

@@ -10,11 +10,11 @@ use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Whose dead letter. The words are those of the database column.
+/// Whose fault a dead letter is. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum DeadClass {
-    /// Ours to mend.
+    /// The fault is in the pipeline, and the operator has to fix it.
     Pipeline,
     /// The provider declined this mail until its tries were used up.
     Recipient,
@@ -78,7 +78,7 @@ row!(DeadLetter {
     updated_at
 });
 
-/// "Which mails cannot go on?" Oldest first, after this sequence number.
+/// Lists dead letters after this sequence number, the oldest first.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -112,7 +112,7 @@ pub struct Chosen {
 
 row!(Chosen { id, seq });
 
-/// "Which of them are next?" Of the dead letters after `after_seq`, the [`COUNT_MAX`] oldest are looked at.
+/// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -135,7 +135,7 @@ pub async fn next_dead(
     read_all(database, next).await
 }
 
-/// "Which mail has this number?"
+/// The id of the mail with this sequence number.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -154,14 +154,15 @@ pub struct Retried {
     pub result: &'static str,
     /// Why, as a cause; for `not_dead` the state.
     pub why: &'static str,
-    /// Where it goes; `None` where it stays.
+    /// Its next state; `None` if it stays as it is.
     pub status: Option<Status>,
 }
 
-/// "Try these once more." Returns the ids of the mails that were moved: one that was no dead letter any more is not among them.
+/// Writes what was decided for these dead letters. Returns the ids of the changed mails; one that had stopped being a
+/// dead letter is not among them.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn retry_dead(
     database: &impl Database,
     decisions: &[Retried],

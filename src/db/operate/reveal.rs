@@ -1,14 +1,13 @@
-//! Who a mail is for, shown to a person who asked, and written down.
+//! Shows an operator who a mail is for, and logs that.
 
 use super::operator_log::Attribution;
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError};
 
-/// "Who is it for?" The letter as it is stored; `None` where it is gone, or there is no such row, and then nothing is
-/// written down.
+/// Returns the stored letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reveal(database: &impl Database, id: &str, by: &Attribution<'_>) -> Result<Option<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(

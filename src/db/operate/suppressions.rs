@@ -1,4 +1,4 @@
-//! Who must not be written to: what operators ask and order. The claim itself looks into the same table.
+//! Operators read, set and lift suppressions. The claim reads the same table.
 
 use super::mails::Latest;
 use super::operator_log::Attribution;
@@ -9,7 +9,7 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most changes of one recipient's history that one answer shows: the newest ones.
 const HISTORY_ROWS_MAX: i64 = 200;
-/// The most mails of one recipient that one answer shows: who misses one speaks of these days.
+/// The most mails of one recipient that one answer shows. Somebody who misses a mail usually means a recent one.
 const MAILS_MAX: i64 = 20;
 
 /// One recipient, for one family or for all.
@@ -39,7 +39,7 @@ row!(Entry {
 });
 
 impl Entry {
-    /// Whether it keeps mails back now. The claim asks the same in SQL.
+    /// Whether it is in force now. Statements use the fragment `suppression_in_force`.
     pub fn in_force(&self, now: Millis) -> bool {
         self.lifted_at.is_none() && self.until.is_none_or(|until| until > now.get())
     }
@@ -69,7 +69,7 @@ row!(Change {
     at
 });
 
-/// Whom an order is about.
+/// The recipient and family of an operation.
 #[derive(Clone, Copy, Debug)]
 pub struct Subject<'a> {
     /// The recipient's hash.
@@ -78,7 +78,7 @@ pub struct Subject<'a> {
     pub family: &'a str,
 }
 
-/// "Who is suppressed?" By hash and family, after that of the page before; those in force, or all.
+/// Lists suppressions by hash and family, after the last one of the previous page: those in force, or all.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -107,7 +107,7 @@ pub async fn list(
     .await
 }
 
-/// "What do we know of this recipient?" Every entry, the newest changes, oldest first, and the latest mails, newest first.
+/// Reads a recipient's suppressions, their newest changes (oldest first), and the latest mails (newest first).
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -131,11 +131,11 @@ pub async fn look_up(
     Ok((results.all(&entries)?, results.all(&history)?, results.all(&mails)?))
 }
 
-/// "Do not write to this one." What is in force already and lasts as long stays as it is, with its reason: a complaint
-/// does not become a note of ours that ends tomorrow. Returns the entry.
+/// Suppresses a recipient, and returns the entry. A suppression that is in force and lasts as long stays with its
+/// reason, so a complaint does not turn into a manual entry that ends tomorrow.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn suppress(
     database: &impl Database,
     subject: Subject<'_>,
@@ -174,22 +174,22 @@ fn entry_of(subject: Subject<'_>) -> Statement {
     )
 }
 
-/// What became of an order to lift.
+/// The result of lifting a suppression.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Lifted {
-    /// It is lifted: by this order, or by one before it that meant the same suppression.
+    /// It is lifted, by this operation or by an earlier one that meant the same suppression.
     Done(Entry),
-    /// Another suppression stands there than the one that the order means. It stays.
+    /// The stored suppression is not the one that the operation means. It stays.
     Changed,
     /// None is in force.
     NotThere,
 }
 
-/// "This one may be written to again." With `created_at` (Unix ms) only that one suppression is meant: the order can be
-/// given again, and never takes a newer one away.
+/// Lifts a suppression. With `created_at`, only that very suppression is lifted, so the operation can be repeated and
+/// never lifts a newer one.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn lift(
     database: &impl Database,
     subject: Subject<'_>,

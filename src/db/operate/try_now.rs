@@ -1,4 +1,4 @@
-//! Mails that wait for their next try, tried at once: an outage is over, and nobody wants to wait for the hour to be full.
+//! Makes mails due that wait for their next try, so that they need not sit out their backoff after an outage.
 
 use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
@@ -7,7 +7,7 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::explain::KEPT_BACK;
 use crate::ports::database::{Database, DatabaseError};
 
-/// What an order came to.
+/// The result of [`try_now`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Woken {
     /// Mails that are due now.
@@ -16,11 +16,11 @@ pub struct Woken {
     pub remaining: i64,
 }
 
-/// "Try these now." Those of this family, of these ids, or all; the mails of a batch together. Neither a pause nor a window
-/// nor the pace is passed over, and no mail loses a try by it.
+/// Makes the mails of this family, those with these ids, or all mails due now. The mails of a batch request become due
+/// together. Pauses, windows and the pace still apply, and no mail loses a try.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn try_now(
     database: &impl Database,
     family: Option<&str>,

@@ -1,4 +1,4 @@
-//! Where input goes that nobody understood, until somebody decides.
+//! The parking: unreadable input waits here for an operator.
 
 use libsql::Value;
 use serde::Serialize;
@@ -9,7 +9,7 @@ use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Something that nobody understood.
+/// Input that the program could not read.
 #[derive(Clone, Debug, Serialize)]
 pub struct UnreadableInput {
     /// SHA-256 of source, reason and whole body, in hex: the same input twice is one entry.
@@ -26,13 +26,13 @@ pub struct UnreadableInput {
     pub body_bytes: usize,
 }
 
-/// "Keep these for a person." One statement for all. What was decided before is asked again.
+/// Parks these inputs in one statement. An entry that was closed is reopened.
 ///
 /// Repeatable: the counter of sightings may then count one sighting twice, and nothing depends on it.
 ///
 /// # Errors
-/// [`DatabaseError`]; then the input must not be acknowledged. `SchemaMismatch` where program and schema do not fit:
-/// the program that does may well understand the input.
+/// [`DatabaseError`]; the input must not be acknowledged then. `SchemaMismatch` if program and schema do not fit: a
+/// program that does fit may be able to read the input.
 pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Millis) -> Result<(), DatabaseError> {
     let list = Value::Text(serde_json::json!(parked).to_string());
     let mut transaction = TransactionBuilder::repeatable_write();
@@ -41,7 +41,7 @@ pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Mil
     Ok(())
 }
 
-/// Where an entry stands. The words are those of the database column.
+/// An entry's state. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum State {
@@ -88,7 +88,7 @@ pub struct Entry {
     pub reason: String,
     pub origin: Option<String>,
     pub body_bytes: usize,
-    /// True where there was a body that is no longer kept.
+    /// True if there was a body that is no longer kept.
     pub body_gone: bool,
     pub times: i64,
     pub first_seen_at: i64,
@@ -129,8 +129,8 @@ impl FromRow for Whole {
     }
 }
 
-/// "What waits for a person?" By first sighting and hash, after that of the page before. Or what has been decided: by
-/// the time of that and hash.
+/// Lists entries after the cursor: open ones by first sighting and hash, closed ones by the time of their closing and
+/// hash.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -156,10 +156,10 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// "What is in this one?" The only question that brings a body back, besides a replay; it is written down.
+/// Reads an entry with its body, and logs that. Apart from a replay, nothing else returns a body.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<Option<Whole>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
@@ -175,7 +175,7 @@ pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) ->
     transaction.run(database).await?.first(&whole)
 }
 
-/// "What was it, before it is replayed?"
+/// Reads an entry with its body, in order to replay it.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -187,10 +187,10 @@ pub(in crate::db) fn whole_of(hash: &str) -> Statement {
     query!("operate/parked_whole", hash = hash)
 }
 
-/// "This is read again": written down before it is, for an entry that its own source closes.
+/// Logs a replay before it runs, for an entry that its own source closes.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn note_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/parking_line",
@@ -207,12 +207,12 @@ pub async fn note_replay(database: &impl Database, hash: &str, by: &Attribution<
     Ok(())
 }
 
-/// "This was an envelope of ours after all, and it points to this row." A row that waits is due for the relay as soon as
-/// its own times allow; a claimed or a settled one stays. Returns the entry where there is such a row, and where the
-/// entry was still open.
+/// Replays an entry that has turned out to be a queue message for this mail. A waiting mail becomes due for the relay
+/// as soon as its own times allow; a claimed or settled one stays as it is. Returns the entry if the mail exists and
+/// the entry was still open.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn replay_envelope(
     database: &impl Database,
     hash: &str,
@@ -235,10 +235,10 @@ pub async fn replay_envelope(
     transaction.run(database).await?.first(&entry)
 }
 
-/// "This was understood after all, and its effects are written." Returns the entry where it was still open.
+/// Closes an entry whose event has been recorded after all. Returns the entry if it was still open.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn understood(
     database: &impl Database,
     hash: &str,

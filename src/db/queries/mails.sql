@@ -1,8 +1,9 @@
--- What the database has about these mails, and about those that a claim holds, the most urgent first.
+-- The mails with these ids and those that a claim holds, the most urgent first. `doubts` counts ambiguous attempts, and
+-- `lone_deaths` crashes in isolation.
 SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.idempotency_key, o.status,
   o.cause, o.delivery, iif(o.claim_token IS :token, NULL, o.claim_expires_at) AS claim_expires_at,
   o.next_attempt_at, o.not_before, o.not_after, o.called_off_at, o.resolved_at, o.bulk, o.goes_alone,
-  -- A claim that ended counts as soon as it has.
+  -- An expired claim in isolation counts as a crash at once.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
   o.attempt_count, max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
   o.claim_count, o.doubts, o.window_anchor_at,

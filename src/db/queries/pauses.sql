@@ -1,2 +1,2 @@
--- All pauses. One that has run out stands there until a mail has proved that it is over.
+-- All pauses. An expired pause stays until a probe has proved that its fault is gone.
 SELECT scope, reason, until, probe_token IS NOT NULL AS probing FROM pauses

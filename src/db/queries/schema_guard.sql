@@ -1,4 +1,4 @@
--- Ends the transaction unless the schema is at least ours and still serves us.
+-- Guard: refuses the transaction unless the schema is at least ours and still serves this program.
 INSERT INTO guards (broken)
 SELECT 'schema'
 WHERE NOT EXISTS (SELECT 1 FROM (

@@ -1,4 +1,4 @@
-//! What did not add up on one day, thing by thing.
+//! The details behind a day's reconciliation.
 
 use super::reconciliations::DAY_MS;
 use crate::db::operate::mails::ListedMail;
@@ -17,7 +17,7 @@ pub struct Gap {
 
 row!(Gap { first, last });
 
-/// An event that belongs to no mail.
+/// An event that belongs to no mail. `news` is the event type.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 pub struct Stray {
@@ -28,21 +28,21 @@ pub struct Stray {
 
 row!(Stray { message_id, news, at });
 
-/// All of one day; of each list the first ones.
+/// One day's differences; the first entries of each list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Differences {
     /// Numbers without a row.
     pub missing: Vec<Gap>,
     /// Mails that were owed by the end of that day, and still are or may be.
     pub owed: Vec<ListedMail>,
-    /// Mails that the provider took on that day, and of which it has said nothing.
+    /// Mails that the provider accepted on that day, and about which no event has arrived.
     pub silent: Vec<ListedMail>,
-    /// What it said on that day of mails that nobody here knows.
+    /// That day's events that belong to no mail here.
     pub strays: Vec<Stray>,
 }
 
-/// "What is it that does not add up?" As it stands now: what was settled since the day was reckoned is gone from the lists.
-/// `None` where that day was never reckoned.
+/// Reads a day's differences as they are now, so mails that were settled since its reconciliation are not listed.
+/// `None` if the day was never reconciled.
 ///
 /// # Errors
 /// [`DatabaseError`].

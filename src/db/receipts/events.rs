@@ -1,9 +1,9 @@
-//! What the provider's events change: which row they belong to, what they prove, where the mail is, and who must not be
-//! written to any more.
+//! Records the provider's events and their effects: the mail that they belong to, proof of its acceptance, its
+//! delivery, and suppressions.
 //!
-//! The effects are set statements over the receipts that have a row and are not processed. The event is recorded, its
-//! effects are written and it is marked as processed in one transaction, so that the set is empty outside of one, and no
-//! mark stands without its effects.
+//! The effects are set statements over the receipts that have a mail and are not processed. One transaction stores the
+//! event, writes its effects and marks it as processed. The set is therefore empty between transactions, and no receipt
+//! is marked without its effects.
 
 use std::sync::OnceLock;
 
@@ -18,7 +18,8 @@ use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
 
 /// How far back the relay looks for receipts that may have found their row meanwhile, in ms.
 const WAITED_MS_MAX: i64 = 86_400_000;
-/// Receipts that one tick looks at again, the newest: those of other programs on the same account wait for ever.
+/// How many of the newest receipts without a mail one tick looks at. Those of other programs on the same account never
+/// find one.
 const WAITING_ROWS_MAX: i64 = 200;
 
 /// An event to record.
@@ -26,7 +27,7 @@ const WAITING_ROWS_MAX: i64 = 200;
 pub struct NewReceipt<'a> {
     /// The event's id: the same for every repetition of it.
     pub event_id: &'a str,
-    /// What it says.
+    /// The event type.
     pub news: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
@@ -51,14 +52,14 @@ pub enum About<'a> {
     Recipient(&'a str),
     /// Nobody is named: the one recipient of the row.
     TheRow,
-    /// Several are named, and it is not said which: nobody is suppressed by guess.
+    /// The event names several recipients and does not say which one is meant. Nobody is suppressed on a guess.
     Unclear,
 }
 
-/// Mails of one recipient that are compared with an event: more that are in doubt are no case for a program.
+/// The most mails of one recipient that are compared with an event. More ambiguous mails than that need an operator.
 const CANDIDATES_MAX: i64 = 20;
 
-/// A mail that an event may be about, of which only the provider knows the id.
+/// A mail that an event may be about, and whose message id we never learned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
     /// The mail.
@@ -78,7 +79,7 @@ row!(Candidate {
     subject
 });
 
-/// "Whose mail may this be?" For events that name a message id alone, which nobody here knows.
+/// Finds the mails that an event may be about, if it has only a message id and that id is not known here.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -100,20 +101,20 @@ pub async fn candidates(
     transaction.run(database).await?.all(&candidates)
 }
 
-/// What an event came to.
+/// The result of recording an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heard {
     /// The row, where there is one.
     pub outbox_id: Option<String>,
     /// The row's state now.
     pub status: Option<Status>,
-    /// True where this event proved that the mail was accepted, and nobody had known.
+    /// True if this event proved that the mail was accepted, and nobody had known.
     pub proved: bool,
-    /// True where it proved a second mail for the row.
+    /// True if it proved a second mail for the row.
     pub second_mail: bool,
-    /// True where its message id belongs to another row.
+    /// True if its message id belongs to another row.
     pub conflict: bool,
-    /// True where it was known already.
+    /// True if it was known already.
     pub known: bool,
 }
 
@@ -126,7 +127,8 @@ row!(Heard {
     known
 });
 
-/// "This happened." One batch: the receipt, what it proves, the delivery, the suppression, and its mark.
+/// Records an event in one transaction: the receipt, what it proves, the delivery, the suppression, and its mark as
+/// processed.
 ///
 /// Repeatable: the event's id is there once, and every effect is taken from receipts that are not processed yet.
 ///
@@ -158,14 +160,14 @@ pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Milli
     transaction.run(database).await?.one(&result)
 }
 
-/// The statements by which receipts that came before their mail's id find their row, once a settle has written the id.
+/// The statements that link and process receipts which arrived before a settle wrote their mail's message id.
 pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("receipts/join_settled", changes = &settlements)];
     statements.extend(consequences(now));
     statements
 }
 
-/// The statements by which the relay joins receipts to rows that got their message id in another way.
+/// The statements with which the relay links and processes receipts whose mail got its message id in another way.
 pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "receipts/join_late",
@@ -188,7 +190,7 @@ fn effects(now: Millis) -> Vec<Statement> {
     statements
 }
 
-/// What follows for a mail that is known to be sent, and the mark that it followed.
+/// Updates delivery and suppressions for mails that are known to be sent, and marks their receipts as processed.
 fn consequences(now: Millis) -> [Statement; 3] {
     [
         query!("receipts/delivery", now = now, ranks = ranks()),

@@ -1,4 +1,4 @@
-//! What was heard of mails afterwards, and what nobody knows.
+//! The provider's events, unknown outcomes, and the daily reconciliation.
 
 pub mod differences;
 pub mod events;

@@ -1,4 +1,5 @@
-//! The day's reckoning: what was recorded against what is there, and what was sent against what was heard.
+//! The daily reconciliation compares the mails that were recorded with those that exist, and the mails that were sent
+//! with those that have events.
 
 use crate::db::operate::operator_log::Attribution;
 use crate::db::row::row;
@@ -8,10 +9,10 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Milliseconds of a day.
 pub(in crate::db) const DAY_MS: i64 = 86_400_000;
-/// The reckoning of a day waits so long after it, in ms: news of its last mails is still on its way.
+/// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
 
-/// One day.
+/// One day's figures. `heard` counts the sent mails that have an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 pub struct Reconciliation {
@@ -46,16 +47,16 @@ fn last_day(now: Millis) -> [i64; 2] {
     [today.saturating_sub(DAY_MS), today]
 }
 
-/// The statement that tells whether a day waits to be reckoned. One before the first row has nothing to reckon.
+/// The statement that returns a row if a day is due for reconciliation. A day before the first mail is not.
 pub(in crate::db) fn due(now: Millis) -> Statement {
     let [day, end] = last_day(now);
     query!("receipts/reconciliation_due", day = day, end = end)
 }
 
-/// "Did the last day add up?" Once for each day. It is the one question that looks at every row, by the narrowest index, and
-/// so it counts in a transaction that only reads: no claim and no settle waits for it.
+/// Reconciles the last day, once. Counting reads every row, by the narrowest index, so it has a read transaction of its
+/// own and blocks no claim or settle. A second transaction stores the figures.
 ///
-/// Repeatable: a day that is reckoned stays as it is.
+/// Repeatable: a day that is reconciled stays as it is.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick asks again.
@@ -80,11 +81,11 @@ pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), Databas
     Ok(())
 }
 
-/// "We know what became of the rows that were missing on that day." Returns how many; `None` where none was that nobody had
-/// accepted before, or the day is not reckoned.
+/// Records that an operator has accounted for a day's missing rows. Returns their number; `None` if all were accepted
+/// before, or the day is not reconciled.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),
@@ -105,7 +106,7 @@ pub async fn accept(
     transaction.run(database).await?.first(&accepted)
 }
 
-/// "Did everything add up?" The newest days first.
+/// Lists the reconciliations, the newest day first.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -113,7 +114,7 @@ pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconci
     read_all(database, query!("receipts/days", rows_max = rows_max)).await
 }
 
-/// A mail that the provider took, and of which nothing final was heard.
+/// A mail that the provider accepted, and that has no final event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 pub struct Undelivered {
@@ -134,8 +135,8 @@ row!(Undelivered {
     provider_message_id
 });
 
-/// "Which mails were taken before this time, and have not arrived as far as anybody knows?" The oldest first, after this
-/// place in the order.
+/// Lists the mails that were accepted until this time and are not known to have arrived, after the cursor, the oldest
+/// first.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -1,7 +1,7 @@
-//! The quarantine of unknown outcomes, and what a person may say of a row in it.
+//! Mails with an unknown outcome, and operators' verdicts about them.
 //!
-//! Each verdict is one transaction that begins by making sure that the row still asks, and that holds the operator's
-//! line. None is repeated after a lost answer: the order is given again, and finds what the first one did.
+//! Each verdict is one transaction that checks that the mail is still unknown and unresolved, and writes the operator
+//! log. It is not repeated after a lost answer: the operator repeats the operation, which finds what the first one did.
 
 use super::events::joined_by;
 use crate::db::operate::operator_log::{Attribution, line};
@@ -12,7 +12,8 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
 
-/// A row whose outcome nobody knows, without anything personal. Times are Unix ms.
+/// A mail with an unknown outcome, without personal data. Times are Unix ms, and `doubts` counts its ambiguous
+/// attempts.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -46,7 +47,7 @@ row!(UnknownRow {
     resend_of
 });
 
-/// "Which outcomes does nobody know?" In the order of their recording, after `after`, at most `limit`.
+/// Lists the unresolved unknown mails after the sequence number `after`, in the order of their recording.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -59,7 +60,7 @@ pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Res
 pub enum Judged {
     /// It was carried out now.
     Done,
-    /// The row no longer asked; it stands where [`standing`] says. Nothing was written.
+    /// The mail needs no verdict; [`standing`] reads its state. Nothing was written.
     NotUnknown,
     /// The message id belongs to another row. Nothing was written.
     MessageIdConflict,
@@ -67,7 +68,7 @@ pub enum Judged {
     LetterGone,
     /// The provider has taken a mail of this row, under whatever id. Nothing was written.
     ProofExists,
-    /// Somebody called the mail off while it may have been accepted. Nothing was written.
+    /// Somebody canceled the mail when it may already have been accepted. Nothing was written.
     CalledOff,
 }
 
@@ -91,10 +92,11 @@ pub struct Account<'a> {
     pub scope: &'a str,
 }
 
-/// "The provider has it, under this id." unknown -> sent. A row that was never frozen takes `account`.
+/// The verdict that the provider has the mail under this id: unknown -> sent. A mail that was never frozen gets
+/// `account`.
 ///
 /// # Errors
-/// [`DatabaseError`]; `Ambiguous` leaves open whether it was carried out, and the same order given again finds out.
+/// [`DatabaseError`]. After `Ambiguous`, repeating the operation shows whether it was carried out.
 pub async fn judge_sent(
     database: &impl Database,
     id: &str,
@@ -124,8 +126,8 @@ pub async fn judge_sent(
         .map_or_else(refusal, |_| Ok(Judged::Done))
 }
 
-/// "Nothing went out." unknown -> failed. The attempts that may have been accepted are ruled out; proof that comes later still
-/// lifts the row to `sent`.
+/// The verdict that nothing went out: unknown -> failed. The ambiguous attempts are ruled out. Later proof still
+/// changes the mail to `sent`.
 ///
 /// # Errors
 /// As for [`judge_sent`].
@@ -161,9 +163,9 @@ row!(Resend {
     publish_count
 });
 
-/// "Send it again, although it may have arrived." (new) -> pending, for a row of its own under the next key; the old row
-/// stays unknown and no longer asks. `new_id`: chosen before; `relay_at`: until when the publication is the endpoint's. That of
-/// a bulk row is the relay's, which admits it as the pace drains.
+/// The verdict to send the mail again although it may have arrived. It creates a `pending` mail with the id `new_id`
+/// under the next idempotency key; the old mail stays unknown and is resolved. The endpoint has until `relay_at` to
+/// publish the new mail. A bulk mail is left to the relay, which admits it at the pace.
 ///
 /// # Errors
 /// As for [`judge_sent`].
@@ -215,7 +217,7 @@ fn refusal(error: DatabaseError) -> Result<Judged, DatabaseError> {
     }
 }
 
-/// Where a row stands that no longer asks.
+/// The state of a mail that needs no verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// Its state.
@@ -232,7 +234,7 @@ row!(Verdict {
     provider_message_id
 });
 
-/// "Where does this row stand, and what was made to be sent again in its place?" `None` where there is no such row.
+/// Reads a mail's state and its resend. `None` if there is no such mail.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -1,11 +1,11 @@
-//! What this version or this account must not send is kept back for an hour. Its reason may be gone sooner: another version
-//! runs in which the family is live, or `PROVIDER_SCOPE` names the account again. The relay's tick looks for both.
+//! A mail that this version or this account must not send is held for an hour. The reason may be gone sooner: a version
+//! runs in which the family is live, or `PROVIDER_SCOPE` names the account again. The relay's tick checks both.
 
 use crate::db::operate::pauses::WAKE_ROWS_MAX;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
-/// Who this version sends for, and through which account.
+/// The families, providers and account that this version sends for.
 #[derive(Clone, Copy, Debug)]
 pub struct Sender<'a> {
     /// JSON object of the known families, 1 for one that is not live.
@@ -16,7 +16,8 @@ pub struct Sender<'a> {
     pub provider_scope: &'a str,
 }
 
-/// Wakes rows that nothing of this version keeps back any more: so many of each kind at most, the next tick the next ones.
+/// Wakes the mails that this version does not hold back, up to a limit for each reason. The next tick wakes the next
+/// ones.
 ///
 /// Repeatable: a second run finds the next ones.
 pub(in crate::db) fn released(by: &Sender<'_>, now: Millis) -> Statement {

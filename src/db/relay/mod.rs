@@ -1,4 +1,4 @@
-//! What waits for the queue, and what each tick of the schedule does.
+//! What each tick of the relay writes after publishing.
 
 pub mod kept_back;
 pub mod prune;

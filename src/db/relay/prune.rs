@@ -1,9 +1,9 @@
-//! What goes when a row has been settled for long enough: letter, attachments, attempts, and all events but the last. The row and
-//! its keys stay as a tombstone without personal data, so that a replay in a year is still a duplicate. Rows that are open, or
-//! that ask for a person, are never touched. Receipts go by their own age: what they said stands in the rows and in the
-//! suppressions, which stay; those of a mail that somebody has to decide about are evidence, and wait for that. Unreadable input
-//! goes once it has been decided about for as long; what waits for a person stays, but an event of the provider, which names
-//! people, loses its body after the same time.
+//! Retention. A mail that has been settled for long enough loses its letter, attachments, attempts and all events but
+//! the last. Its row and keys stay without personal data, so a replay a year later is still a duplicate. Mails that are
+//! open or need an operator are never pruned. Receipts are pruned by their own age, because their effects stay in the
+//! mails and suppressions; those of an unresolved unknown mail are evidence, and stay. Closed parking entries are
+//! pruned after the same time. Open ones stay, but an unreadable event names people, so it loses its body after that
+//! time.
 
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::time::Millis;
@@ -13,16 +13,17 @@ use crate::ports::database::{Database, DatabaseError};
 const ROWS_MAX: i64 = 100;
 /// Receipts that one transaction prunes at most: a mail has several.
 const RECEIPTS_MAX: i64 = 1_000;
-/// Closed entries of the unreadable input that one transaction prunes at most: ten orders that discard as many as one may.
+/// The most closed parking entries that one transaction prunes: as many as ten operations can discard.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
 const PARKED_BODIES_MAX: i64 = 200;
-/// How long an order's id is known, in ms: whoever repeats an order does so at once, and a session ends after eight hours.
+/// How long an operation's id is kept, in ms. An operation is repeated at once if at all, and a session ends after
+/// eight hours.
 const ORDER_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
 const GRAVE_NEWS_MS: i64 = 90 * 86_400_000;
 
-/// "Prune the next rows." Returns whether more may be due.
+/// Prunes the next mails. Returns whether more may be due.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
@@ -46,8 +47,8 @@ impl Pruned {
     }
 }
 
-/// The statements that prune the next rows which were settled at or before `settled_until`. They belong into one
-/// transaction, in this order: the last one takes the rows out of the page of all.
+/// Adds the statements that prune the next mails settled at or before `settled_until`. Their order matters:
+/// `mark_pruned` and `mark_letters_gone` take the mails out of the selection that the statements before them share.
 ///
 /// Repeatable: a second run prunes the next rows.
 pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) -> Pruned {

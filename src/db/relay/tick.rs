@@ -1,4 +1,4 @@
-//! What the relay writes at the end of each tick: that it ran, and everything that is done a little at a time.
+//! The transaction at the end of each tick: it records the tick, and does a portion of all housekeeping.
 
 use super::kept_back::{self, Sender};
 use super::prune;
@@ -12,7 +12,7 @@ use crate::mail::alarm::Alarm;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// What a tick leaves behind.
+/// What a tick records.
 #[derive(Clone, Copy, Debug)]
 pub struct TickRecord<'a> {
     /// Rows handed to the queue.
@@ -36,9 +36,9 @@ pub struct TickSeen {
     pub remaining: i64,
     /// Whether more rows may be past their retention.
     pub more_to_prune: bool,
-    /// Whether a day waits to be reckoned.
+    /// Whether a day is due for reconciliation.
     pub day_is_over: bool,
-    /// Alarms that must be said now, and those that the other system has not taken yet.
+    /// Alarms that are new, and those that `ALARM_URL` has not accepted yet.
     pub alarms: Vec<Raised>,
     /// Alarms that are over.
     pub over: Vec<Alarm>,
@@ -46,8 +46,8 @@ pub struct TickSeen {
     pub unlinked: Vec<Linked>,
 }
 
-/// "The relay ran." One row, overwritten; the next settled rows are
-/// pruned, buckets that have been full for long are removed, and the next rows are woken that nothing keeps back any more.
+/// Overwrites the relay's health row. It also links waiting receipts, prunes old mails and idle buckets, wakes mails
+/// that nothing holds back any more, takes a sample and checks the alarms.
 ///
 /// Repeatable: it writes the same row, and prunes the next ones.
 ///
@@ -91,7 +91,8 @@ pub async fn record_tick(
     })
 }
 
-/// How long a bucket has been full before it goes, in ms: longer than any clock is behind, so that no slot is given twice.
+/// How long a bucket of the pace is idle before it is deleted, in ms. It is longer than any clock is behind, so that no
+/// slot is given twice.
 const FULL_FOR_MS: i64 = 3_600_000;
 /// Buckets that one tick removes at most: a tick's mails have fewer domains.
 const BUCKETS_MAX: i64 = 1_000;

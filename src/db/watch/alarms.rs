@@ -1,4 +1,4 @@
-//! What asks for a person, as it stands in the database. It is looked at in the transaction that ends a tick.
+//! The stored alarms. The transaction at the end of each tick checks them.
 
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
@@ -12,8 +12,8 @@ use crate::provider::code::OUT_OF_ORDER;
 
 words!(Alarm);
 
-/// An alarm is said again after so long, in ms, if nothing has become of it and it has not grown: once a day is enough to be
-/// remembered, and too little to be ignored.
+/// An unchanged alarm is reported again after this time, in ms. Once a day is often enough to be remembered, and too
+/// seldom to be ignored.
 const AGAIN_MS: i64 = 86_400_000;
 
 /// One alarm.
@@ -25,9 +25,9 @@ pub struct Raised {
     pub figure: i64,
     /// Since when (Unix ms).
     pub since: i64,
-    /// When it was last told (Unix ms): to the log, or to `ALARM_URL` once that has taken it.
+    /// When it was last reported (Unix ms): to the log, or to `ALARM_URL` once that has accepted it.
     pub told_at: Option<i64>,
-    /// True where the log does not have it yet.
+    /// True if the log does not have it yet.
     pub is_new: bool,
     /// Whether `ALARM_URL` has it: see [`Raised::is_to_be_posted`] and [`Raised::reached_nobody`].
     pub unheard: i64,
@@ -51,7 +51,7 @@ const NOT_TAKEN: i64 = 1;
 const NOT_POSTED: i64 = 2;
 
 impl Raised {
-    /// Whether `ALARM_URL` has not taken its last telling.
+    /// Whether `ALARM_URL` has yet to accept its last report.
     pub const fn is_to_be_posted(&self) -> bool {
         matches!(self.unheard, NOT_TAKEN | NOT_POSTED)
     }
@@ -151,7 +151,7 @@ impl PauseAlarm {
     }
 }
 
-/// "What asks for a person now?" All of them.
+/// Lists the raised alarms.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -159,12 +159,13 @@ pub async fn raised(database: &impl Database) -> Result<Vec<Raised>, DatabaseErr
     read_all(database, all(None)).await
 }
 
-/// Lists the alarms; those that were told at `now` are new.
+/// The statement that lists the alarms. Those reported at `now` are new.
 fn all(now: Option<Millis>) -> Statement {
     query!("watch/alarms", now = now)
 }
 
-/// "These were posted." What was not taken is posted again by the next tick, and the log is not told twice.
+/// Records the result of posting these alarms. The next tick posts them again if the post failed, without logging them
+/// again.
 ///
 /// # Errors
 /// [`DatabaseError`]; then the next tick posts them again, taken or not.

@@ -1,4 +1,4 @@
-//! Why mails do not go out: those that are owed, paused or on hold, dead letters, and those of which nobody knows.
+//! Why mails do not go out: they are late, failing, paused or held, dead letters, or unknown.
 
 use core::time::Duration;
 
@@ -9,9 +9,9 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider::code::OUT_OF_ORDER;
 
-/// Mails that each part counts at most: it is asked every few seconds while somebody looks.
+/// The most mails that each part counts. An open dashboard asks every few seconds.
 pub const CAUSE_ROWS_MAX: i64 = 1_000;
-/// A mail that has met no error is named when it has been owed for so long: two ticks of the relay. Before that it is on its way.
+/// A mail without an error is listed once it has been owed for this long, which is two ticks of the relay.
 const LATE: Duration = Duration::from_secs(120);
 
 /// Mails that one cause keeps.
@@ -35,7 +35,7 @@ pub struct Kept {
     pub example: Option<String>,
     /// Their family, where it is one.
     pub family: Option<String>,
-    /// True where the provider has answered to another mail since the last of these failed.
+    /// True if the provider has answered to another mail since the last of these failed.
     pub answers_again: Option<bool>,
 }
 
@@ -52,7 +52,7 @@ row!(Kept {
     answers_again
 });
 
-/// "What keeps mails from going out?" The oldest cause first.
+/// Lists what keeps mails from going out, the oldest cause first.
 ///
 /// # Errors
 /// [`DatabaseError`].

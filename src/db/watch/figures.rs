@@ -11,7 +11,7 @@ pub const COUNT_MAX: i64 = 10_000;
 /// What waits, in figures; each at most [`COUNT_MAX`], and one more where there is more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stats {
-    /// Open rows that were looked at for the next four: those that the relay looks at first.
+    /// The open mails that the next figures were counted from: those that the relay looks at first.
     pub open: i64,
     /// Rows that are due and that nobody has claimed.
     pub ready: i64,
@@ -19,15 +19,15 @@ pub struct Stats {
     pub in_flight: i64,
     /// Rows that wait for their time: back-off, pause, hold, `notBefore`.
     pub delayed: i64,
-    /// Since when the mail is owed that has been for the longest (Unix ms).
+    /// Since when the longest-waiting mail has been owed (Unix ms).
     pub oldest_owed_at: Option<i64>,
     /// Dead letters that were looked at for the next two: the oldest ones.
     pub dead: i64,
-    /// Dead letters that are ours to mend.
+    /// Dead letters whose fault is in the pipeline.
     pub dead_pipeline: i64,
     /// Dead letters whose mail was declined.
     pub dead_recipient: i64,
-    /// Rows of which nobody knows what became, and nobody has decided about.
+    /// Unresolved mails with an unknown outcome.
     pub unknown: i64,
     /// Inputs that wait for a person; dead letters, which are parked too, are counted above.
     pub parked: i64,
@@ -58,7 +58,7 @@ row!(Stats {
     suppressed,
 });
 
-/// What of one family is due and not claimed.
+/// One family's mails that are due and not claimed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     /// The family.
@@ -71,7 +71,7 @@ pub struct Waiting {
 
 row!(Waiting { family, ready, since });
 
-/// "How much waits, and where?" And of which families, the one that has waited the longest first.
+/// Reads the queue's figures, and the waiting mails by family, the longest-waiting family first.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -5,8 +5,8 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
-/// Rows that one figure looks at at most: it is asked for several times a minute, and the newest settles, or the open rows
-/// that the relay looks at first, tell the same story as all of them.
+/// The most rows that one figure reads. Metrics are collected several times a minute, and the newest settles, or the
+/// open mails that the relay looks at first, are a good sample of all.
 pub const METRIC_ROWS_MAX: i64 = 1_000;
 
 /// The figures that stand for the whole.
@@ -14,16 +14,16 @@ pub const METRIC_ROWS_MAX: i64 = 1_000;
 pub struct Figures {
     /// Rows that were ever recorded: none is ever removed.
     pub minted: i64,
-    /// Rows of which nobody knows what became, and nobody has decided about; at most [`METRIC_ROWS_MAX`].
+    /// Unresolved mails with an unknown outcome; at most [`METRIC_ROWS_MAX`].
     pub quarantine: i64,
     /// Of the newest [`METRIC_ROWS_MAX`] claims that ended in a sent or failed row, those whose beginning is not pruned.
     pub gaps: i64,
     /// The gap between claim and settle that 99 of 100 of them did not exceed, in ms.
     pub gap_p99_ms: Option<i64>,
-    /// Since when the mail is owed that has been for the longest (Unix ms). Bulk rows count from their admission on: before
-    /// it they wait for the pace, as they should.
+    /// Since when the longest-waiting mail has been owed (Unix ms). Bulk mails count from their admission, because they
+    /// wait for the pace on purpose before it.
     pub waiting_since: Option<i64>,
-    /// When the bulk row became due that waits for its admission the longest (Unix ms).
+    /// When the longest-waiting bulk mail became due for admission (Unix ms).
     pub bulk_waiting_since: Option<i64>,
 }
 
@@ -49,7 +49,8 @@ pub struct Tally {
 
 row!(Tally { name, family, value });
 
-/// "How many, how late, and how many unknown?" `held`: JSON object of the known families, 1 for one that waits on purpose.
+/// Reads the figures and the tallies. `held` is a JSON object of the known families, with 1 for a family that waits on
+/// purpose.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -30,7 +30,7 @@ row!(Sample {
     sent
 });
 
-/// The statements that a tick adds: what happened since the last one, and the points that are too old.
+/// Adds a tick's statements: they sample what happened since the last tick, and delete old samples.
 pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
     transaction.add(query!(
         "watch/take_sample",
@@ -44,7 +44,7 @@ pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
     ));
 }
 
-/// "How did it go since then?" In order.
+/// Reads the samples since this time, in order.
 ///
 /// # Errors
 /// [`DatabaseError`].

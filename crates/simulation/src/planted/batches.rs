@@ -1,4 +1,4 @@
-//! Bugs of mails that go out together.
+//! Bugs of batch calls.
 
 use sealpost::ports::MailAnswer;
 
@@ -12,7 +12,7 @@ pub const ALL: [&Planted; 4] = [
     &REPEATED_FOR_THE_SUPPRESSED,
 ];
 
-/// What a repetition carries no longer: the first mail of the list.
+/// Drops the first mail from some repetitions of a batch request.
 fn without_the_first(key: &str, body: &str, invocation: u64) -> (String, String) {
     let shorter = serde_json::from_str::<Vec<serde_json::Value>>(body)
         .ok()
@@ -29,8 +29,8 @@ static REPEATED_WITHOUT_A_MEMBER: Planted = Planted {
     ..BASE
 };
 
-/// The program takes the attempts of a list for refused, whatever they came to, and gives the list up. The guards of the
-/// statement and of the schema are taken out with it.
+/// The program takes every attempt of a batch request for refused, and gives the request up. The guards in the
+/// statement and in the schema are removed too.
 static GIVEN_UP_IN_DOUBT: Planted = Planted {
     name: "a list that may have been accepted is given up",
     breaks: Invariant::I5,
@@ -78,7 +78,7 @@ fn turned_around(answer: MailAnswer) -> MailAnswer {
     }
 }
 
-/// The ids of a batch are given to its mails in another order than the list has.
+/// The message ids of a batch call are assigned to its mails in the wrong order.
 static IDS_IN_ANOTHER_ORDER: Planted = Planted {
     name: "the ids of a batch are given in another order",
     breaks: Invariant::I4,
@@ -86,7 +86,7 @@ static IDS_IN_ANOTHER_ORDER: Planted = Planted {
     ..BASE
 };
 
-/// Only single mails are held against the suppressions.
+/// Only single mails are checked against the suppressions.
 static REPEATED_FOR_THE_SUPPRESSED: Planted = Planted {
     name: "a list is repeated for the suppressed",
     breaks: Invariant::I7,

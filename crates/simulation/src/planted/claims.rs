@@ -27,7 +27,7 @@ pub const ALL: [&Planted; 14] = [
     &SUPPRESSED_AT_INTAKE_ONLY,
 ];
 
-/// Mails whose claim ended run alone, which is a second guard.
+/// Removes a second guard: mails whose claim has expired run in isolation.
 const CLAIMED_LIKE_OTHERS: (&str, &str) = (
     "o.suspect = 1 OR o.status = 'processing' AS is_suspect",
     "o.suspect = 1 AS is_suspect",
@@ -47,8 +47,7 @@ static LIVE_CLAIM_IGNORED: Planted = Planted {
     ..BASE
 };
 
-/// Only what is recorded from then on keeps to the mode of its family: what was recorded before goes out beside the system
-/// that sends it now.
+/// Only new mails follow their family's mode. Mails recorded earlier go out, although another system sends them now.
 static NOT_LIVE: Planted = Planted {
     name: "a family that is not live is sent all the same",
     breaks: Invariant::I6,
@@ -65,7 +64,7 @@ static NOT_LIVE: Planted = Planted {
     ..BASE
 };
 
-/// Only what waits is claimed: who dies with a claim leaves a row that nobody touches.
+/// Only waiting mails are claimed, so the mail of a Worker that died is never touched again.
 static ENDED_CLAIM_KEPT: Planted = Planted {
     name: "a claim that ended is never taken over",
     breaks: Invariant::I1,
@@ -73,7 +72,7 @@ static ENDED_CLAIM_KEPT: Planted = Planted {
     ..BASE
 };
 
-/// Only what is settled counts as a try: a row that kills its worker is tried for ever.
+/// Only a settled attempt counts as a try, so a poison message is tried for ever.
 static DEATHS_UNCOUNTED: Planted = Planted {
     name: "tries count when they are settled only",
     breaks: Invariant::I1,
@@ -84,8 +83,8 @@ static DEATHS_UNCOUNTED: Planted = Planted {
     ..BASE
 };
 
-/// A row whose claim ended is claimed with the others again. It takes them along each time, and since nobody can tell
-/// which of them it was, no death counts.
+/// A poison message is claimed together with other mails again. They crash with it each time, and no crash is counted,
+/// because nobody can tell which mail caused it.
 static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     name: "a row that kills its worker does not run alone",
     breaks: Invariant::I1,
@@ -93,8 +92,8 @@ static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     ..BASE
 };
 
-/// The settle names the row and nothing else. The claim's token and the state that it expects are two guards: with the
-/// state alone, a late settle hits only a row that another works on in that very moment.
+/// The settle finds the mail by its id alone. The claim's token and the expected state are two guards: with the state
+/// alone, a late settle would hit only a mail that another Worker holds at that moment.
 static SETTLED_WITHOUT_TOKEN: Planted = Planted {
     name: "settled by the row alone, without claim and state",
     breaks: Invariant::I9,
@@ -116,7 +115,7 @@ static CLOSED_BY_ROW: Planted = Planted {
     ..BASE
 };
 
-/// The dead-letter queue takes a row from the one who works on it.
+/// The dead-letter queue takes a mail away from the Worker that holds it.
 static RETURNED_FROM_A_CLAIM: Planted = Planted {
     name: "a dead letter takes a row from its claim",
     breaks: Invariant::I9,
@@ -141,7 +140,7 @@ static SAME_RANDOMNESS: Planted = Planted {
     ..BASE
 };
 
-/// The lease is shorter than one call, which the start would refuse, and the look before the call asks for a shorter
+/// The lease is shorter than one call, which the start-up check would refuse, and the check before a call asks for less
 /// time than the client allows.
 static LEASE_UNCHECKED: Planted = Planted {
     name: "the lease is short and not looked at before a call",
@@ -154,7 +153,7 @@ static LEASE_UNCHECKED: Planted = Planted {
     ..BASE
 };
 
-/// The message comes when it is sent, and the claim does not look at the mail's own window.
+/// The queue message has no delay, and the claim does not check the mail's window.
 static TOO_EARLY: Planted = Planted {
     name: "notBefore is left to the queue's delay, which is lost",
     breaks: Invariant::I6,
@@ -199,7 +198,7 @@ static OTHER_ACCOUNT: Planted = Planted {
     ..BASE
 };
 
-/// Who was suppressed after the intake gets the mail all the same.
+/// A recipient who was suppressed after the intake still gets the mail.
 static SUPPRESSED_AT_INTAKE_ONLY: Planted = Planted {
     name: "suppressions are not looked at by the claim",
     breaks: Invariant::I7,

@@ -1,5 +1,5 @@
-//! The two designs without an outbox: what is owed and the message are written one after the other, and nobody looks
-//! again at what was recorded and not published. Everything behind the first publication is the program as it is.
+//! The two dual-write designs: the mail and its queue message are written one after the other, and no relay publishes
+//! what was only recorded. Everything after the first publication is the real program.
 
 use std::pin::Pin;
 
@@ -26,8 +26,8 @@ const NO_RELAY_OF_NEW_ROWS: Rewrites = &[(
      ORDER BY relay_at, seq LIMIT :rows_max)",
 )];
 
-/// The row is written, the caller is answered, the message is sent. Who dies in between has promised a mail that
-/// nobody will send.
+/// The mail is recorded, the caller is answered, and the queue message is sent. A Worker that dies in between has
+/// promised a mail that nobody will send.
 static SAVE_THEN_PUBLISH: Planted = Planted {
     name: "dual write: save, then publish",
     breaks: Invariant::I1,
@@ -36,8 +36,8 @@ static SAVE_THEN_PUBLISH: Planted = Planted {
     ..BASE
 };
 
-/// The message is sent, and then the row is written. A message that is faster than its row finds nothing; the row that
-/// comes after it has nobody left.
+/// The queue message is sent before the mail is recorded. A message that arrives first finds nothing, and the mail then
+/// has no message left.
 static PUBLISH_THEN_SAVE: Planted = Planted {
     name: "dual write: publish, then save",
     breaks: Invariant::I1,

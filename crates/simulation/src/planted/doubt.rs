@@ -1,4 +1,4 @@
-//! Bugs of the rule of doubt and of the provider's window.
+//! Bugs of ambiguous attempts and of the provider's idempotency window.
 
 use core::time::Duration;
 
@@ -19,7 +19,7 @@ pub const ALL: [&Planted; 6] = [
 
 const DOUBTS: &str = "(a.outcome IS NULL OR a.outcome IN ('ambiguous', 'in_progress', 'payload_conflict'))";
 
-/// An attempt that was closed is no doubt, however it was closed.
+/// A closed attempt never counts as ambiguous, whatever its outcome.
 static DOUBT_ENDS_WITH_THE_ATTEMPT: Planted = Planted {
     name: "an ambiguous answer leaves no doubt",
     breaks: Invariant::I3,
@@ -27,7 +27,7 @@ static DOUBT_ENDS_WITH_THE_ATTEMPT: Planted = Planted {
     ..BASE
 };
 
-/// An attempt whose worker died is no doubt.
+/// An attempt whose Worker died does not count as ambiguous.
 static OPEN_IS_NO_DOUBT: Planted = Planted {
     name: "an attempt that was never closed leaves no doubt",
     breaks: Invariant::I3,
@@ -35,7 +35,8 @@ static OPEN_IS_NO_DOUBT: Planted = Planted {
     ..BASE
 };
 
-/// Doubts are counted, and nothing that ends a mail asks for them. The schema would refuse each such end.
+/// Ambiguous attempts are counted, but no statement that ends a mail checks them. The schema's CHECK, which would
+/// refuse each such end, is removed too.
 static DOUBT_DECIDES_NOTHING: Planted = Planted {
     name: "a mail that may have been accepted ends like any other",
     breaks: Invariant::I3,
@@ -49,8 +50,8 @@ static DOUBT_DECIDES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// Attempts are closed in one transaction and their rows are moved in the next. Who dies in between leaves a mail that
-/// was accepted, no doubt, and a row that knows nothing of it and may end as if nothing had gone out.
+/// Attempts are closed in one transaction and their mails are changed in the next. A Worker that dies in between leaves
+/// an accepted mail with no ambiguous attempt, which may end as if nothing had gone out.
 static CLOSED_APART: Planted = Planted {
     name: "attempts are closed before their rows are moved",
     breaks: Invariant::I3,
@@ -64,7 +65,7 @@ fn closed_apart(transaction: &Transaction) -> Option<Parts> {
     Some(vec![vec![close], rest])
 }
 
-/// A claim that ended is taken over whenever it is found, and what is in doubt is called again for ever.
+/// An expired claim is taken over however late it is found, and an ambiguous attempt is repeated for ever.
 static WINDOW_NEVER_CLOSES: Planted = Planted {
     name: "a doubtful mail is repeated after the window",
     breaks: Invariant::I6,

@@ -33,8 +33,8 @@ static KEY_OF_THE_ROW: Planted = Planted {
     ..BASE
 };
 
-/// The key of de-duplication is written first, in a transaction of its own, and whoever finds a key takes its row for
-/// recorded. Who dies in between has promised what is not there.
+/// The deduplication key is written first, in its own transaction, and a key alone counts as a recorded mail. A Worker
+/// that dies in between has promised a mail that does not exist.
 static KEY_BEFORE_ROW: Planted = Planted {
     name: "the key is written before its row",
     breaks: Invariant::I1,
@@ -86,8 +86,8 @@ static FRESH_KEY: Planted = Planted {
     ..BASE
 };
 
-/// The frozen request is not read, so that each claim renders again, perhaps as another version. The first request is not
-/// overwritten, and no attempt is opened for other bytes: both guards are out, and the schema's own.
+/// The frozen request is not read, so each claim renders again, perhaps with another version. Three guards are removed:
+/// the first request is never overwritten, no attempt is opened for other bytes, and the schema's trigger.
 static RENDERED_AGAIN: Planted = Planted {
     name: "rendered again on each retry",
     breaks: Invariant::I5,
@@ -113,7 +113,7 @@ static RENDERED_AGAIN: Planted = Planted {
     ..BASE
 };
 
-/// A mail is whole for whoever renders it where any of its attachments is there.
+/// A mail counts as complete if any of its attachments is there.
 static WITHOUT_A_FILE: Planted = Planted {
     name: "a mail goes out without its second attachment",
     breaks: Invariant::I1,

@@ -44,7 +44,7 @@ static NAME_OUTRANKS_KEY: Planted = Planted {
     ..BASE
 };
 
-/// A later revision says the link that its own request brought.
+/// A later revision carries the link from its own request.
 static LINK_MINTED_AGAIN: Planted = Planted {
     name: "a resend mints a new link",
     breaks: Invariant::I5,
@@ -52,7 +52,7 @@ static LINK_MINTED_AGAIN: Planted = Planted {
     ..BASE
 };
 
-/// A later revision says the link of the fact's first mail, whoever that went to.
+/// A later revision carries the link of the fact's first mail, whoever that went to.
 static LINK_LEAKED: Planted = Planted {
     name: "a link reaches another recipient",
     breaks: Invariant::I5,

@@ -5,7 +5,7 @@ use crate::report::Invariant;
 
 pub const ALL: [&Planted; 2] = [&NOBODY_LOOKS, &NOBODY_IS_TOLD];
 
-/// The relay never opens the letterbox: only those who wake the program are served.
+/// The relay never checks the letterbox, so letters are adopted only if the app wakes the Worker.
 static NOBODY_LOOKS: Planted = Planted {
     name: "nobody looks into the letterbox",
     breaks: Invariant::I1,

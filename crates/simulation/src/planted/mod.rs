@@ -66,7 +66,7 @@ pub struct Planted {
     pub publish: fn(&Sim, Vec<QueueMessage>) -> Vec<QueueMessage>,
     /// What the program reads of the queue's answer.
     pub broker: fn(Result<(), BrokerError>) -> Result<(), BrokerError>,
-    /// What the queue is told about a batch.
+    /// Ack or retry for each message of a queue batch.
     pub decisions: fn(Vec<AckOrRetry>) -> Vec<AckOrRetry>,
     /// The queue takes a batch for done when it is delivered.
     pub acknowledges_first: bool,
@@ -76,7 +76,7 @@ pub struct Planted {
     pub parts: fn(&Transaction) -> Option<Parts>,
     /// Rows go into the queue before they are written.
     pub publishes_first: bool,
-    /// Every invocation has the same.
+    /// A seed that every invocation's random source gets.
     pub randomness: Option<u64>,
     /// What the program reads of a zone's offset at an instant, in seconds.
     pub zones: fn(&Sim, Who, Millis, Option<i32>) -> Option<i32>,

@@ -1,4 +1,4 @@
-//! Bugs of what is heard from the provider, and of what people decide: proof, delivery, suppression, verdicts.
+//! Bugs of the provider's events and of operators' verdicts: proof, delivery, suppression.
 
 use sealpost::ports::database::Transaction;
 
@@ -24,8 +24,8 @@ pub const ALL: [&Planted; 16] = [
     &DOUBT_FORGOTTEN,
 ];
 
-/// The event is recorded and marked as processed before its effects are written. Who dies in between has forgotten them:
-/// the event's repetition is known, and nothing is left to do.
+/// The event is recorded and marked as processed before its effects are written. If the Worker dies in between, the
+/// effects are lost, because the event's repetition counts as known.
 static MARKED_FIRST: Planted = Planted {
     name: "an event is marked before its effects are written",
     breaks: Invariant::I3,
@@ -43,7 +43,7 @@ fn marked_first(transaction: &Transaction) -> Option<Parts> {
     Some(vec![vec![record, mark], rest])
 }
 
-/// A row that nobody knows about stays so, whatever proves it.
+/// An unknown mail stays unknown, whatever proves it.
 static PROOF_SPARES_UNKNOWN: Planted = Planted {
     name: "an event does not prove an unknown mail",
     breaks: Invariant::I3,
@@ -79,7 +79,7 @@ static LAST_WORD: Planted = Planted {
     ..BASE
 };
 
-/// Later news counts, however bad the news before was.
+/// The later event counts, however bad the earlier one was.
 static BETTER_NEWS: Planted = Planted {
     name: "delivered undoes bounced",
     breaks: Invariant::I10,
@@ -90,7 +90,8 @@ static BETTER_NEWS: Planted = Planted {
     ..BASE
 };
 
-/// What came before its mail's id is never looked at again. The relay's join stands behind the settle's.
+/// An event that arrived before its mail's message id is never linked. The relay's join is a second guard behind the
+/// settle's, and both are removed.
 static NEVER_JOINED: Planted = Planted {
     name: "an event that waits is never joined",
     breaks: Invariant::I1,
@@ -128,7 +129,7 @@ static OTHER_ENVIRONMENT: Planted = Planted {
     ..BASE
 };
 
-/// An old event, told once more, brings back what somebody has lifted.
+/// An old event that is sent again brings back a lifted suppression.
 static LIFTED_IN_VAIN: Planted = Planted {
     name: "an old event undoes a lift",
     breaks: Invariant::I7,
@@ -165,7 +166,8 @@ static CLICK_TAKES_ALL: Planted = Planted {
     ..BASE
 };
 
-/// An event without a label proves the mail in doubt that it fits, though it is about another one, whose id is known.
+/// An event without our tag proves an ambiguous mail that it matches, although its message id is known to be another
+/// mail's.
 static OF_ANOTHER_MAIL: Planted = Planted {
     name: "an event about a known mail proves another to the same person",
     breaks: Invariant::I4,
@@ -176,7 +178,7 @@ static OF_ANOTHER_MAIL: Planted = Planted {
     ..BASE
 };
 
-/// The bounce that an absence note causes outranks the delivery.
+/// The bounce that an out-of-office reply causes outranks the delivery.
 static ABSENCE_NOTE: Planted = Planted {
     name: "a transient bounce undoes delivered",
     breaks: Invariant::I1,
@@ -195,7 +197,7 @@ static ONLY_THIS_ACCOUNT: Planted = Planted {
     ..BASE
 };
 
-/// An event during a repetition is taken for the usual course, though an earlier answer was lost.
+/// An event during a repetition is taken for the early event of a first attempt, although an earlier answer was lost.
 static DOUBT_FORGOTTEN: Planted = Planted {
     name: "a mail in doubt ends as accepted by an event",
     breaks: Invariant::I10,

@@ -126,7 +126,7 @@ static NO_PROBE: Planted = Planted {
     ..BASE
 };
 
-/// Whoever lifts a pause wakes nobody: each row sleeps until the time that the pause had.
+/// Lifting a pause wakes no mail: each sleeps until the pause would have ended.
 static LIFT_WAKES_NOTHING: Planted = Planted {
     name: "a lift wakes nothing",
     breaks: Invariant::P3,
@@ -134,7 +134,7 @@ static LIFT_WAKES_NOTHING: Planted = Planted {
     ..BASE
 };
 
-/// The probe ends, with an answer or without a call, and whoever waited for it sleeps on.
+/// The probe ends, with an answer or without a call, and the mails that waited for it sleep on.
 static PROOF_WAKES_NOTHING: Planted = Planted {
     name: "the end of a pause wakes nothing",
     breaks: Invariant::P3,
@@ -156,7 +156,7 @@ static PROBE_WITHOUT_A_CALL: Planted = Planted {
     ..BASE
 };
 
-/// One passing error after a lift stops everything for five minutes.
+/// One transient error after a lift stops everything for five minutes.
 static PROBE_REPEATED_LATE: Planted = Planted {
     name: "a probe without a result is repeated minutes later",
     breaks: Invariant::P4,

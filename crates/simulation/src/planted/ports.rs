@@ -64,7 +64,7 @@ static SUCCESS_WITHOUT_ID: Planted = Planted {
     ..BASE
 };
 
-/// No answer is taken for a no.
+/// A missing answer is taken for a refusal.
 static TIMEOUT_IS_REFUSAL: Planted = Planted {
     name: "a timeout is taken for a refusal",
     breaks: Invariant::I3,
@@ -95,7 +95,7 @@ static ACKNOWLEDGED_FIRST: Planted = Planted {
     ..BASE
 };
 
-/// One good message carries the whole batch away.
+/// One acknowledged message acknowledges the whole queue batch.
 static BATCH_ACKNOWLEDGED: Planted = Planted {
     name: "a batch is acknowledged when one message was done",
     breaks: Invariant::I11,
@@ -145,7 +145,7 @@ static NOT_PARKED: Planted = Planted {
     ..BASE
 };
 
-/// An answer that never came is an empty one.
+/// A lost answer of the database is taken for an empty one.
 static LOST_ANSWER_IS_SUCCESS: Planted = Planted {
     name: "a lost answer of the database is taken for success",
     breaks: Invariant::I11,

@@ -15,7 +15,7 @@ pub const ALL: [&Planted; 9] = [
     &EVENTS_PRUNED,
 ];
 
-/// What is in the queue is the queue's: nobody watches it. The schema would refuse such a row.
+/// Removes the schema's rule that every open mail has a time at which the relay looks at it.
 const ENQUEUED_IS_UNWATCHED: (&str, &str) = (
     "((status IN ('pending', 'enqueued', 'processing', 'retry')) = (relay_at IS NOT NULL))",
     "(status <> 'pending' OR relay_at IS NOT NULL)",
@@ -129,8 +129,8 @@ static ROWS_PRUNED: Planted = Planted {
     ..BASE
 };
 
-/// Retention takes rows and keys: a replay is a new fact, when the provider has forgotten the old one. The key of the
-/// request, unique among the rows, is a second guard as long as the row stays.
+/// Retention deletes mails and keys, so a replay is a new fact once the provider has forgotten the old one. While the
+/// row stays, its unique idempotency key is a second guard.
 static KEYS_PRUNED: Planted = Planted {
     name: "retention deletes the keys",
     breaks: Invariant::I2,

@@ -5,7 +5,7 @@ use crate::report::Invariant;
 
 pub const ALL: [&Planted; 3] = [&NO_EVENT, &OLD_CAUSE, &LETTER_IN_THE_ERROR];
 
-/// One arrow writes no event.
+/// One change of state writes no event.
 static NO_EVENT: Planted = Planted {
     name: "no event where a row is published",
     breaks: Invariant::I10,

@@ -9,7 +9,7 @@ use crate::report::Invariant;
 
 pub const ALL: [&Planted; 3] = [&HOURS_UNCHECKED_BEFORE_THE_CALL, &HOURS_IN_UTC, &FAMILY_WINDOW_IGNORED];
 
-/// Whoever looks at the hours when the attempt is open finds that it is noon.
+/// Once the attempt is open, the check of quiet hours always sees noon.
 static HOURS_UNCHECKED_BEFORE_THE_CALL: Planted = Planted {
     name: "quiet hours are not looked at before the call",
     breaks: Invariant::I6,

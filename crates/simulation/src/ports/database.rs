@@ -1,4 +1,5 @@
-//! The wire to the database: what it does to a request, and what a death around it leaves.
+//! The simulated connection to the database: its faults, and what a Worker's death before or after a request leaves
+//! behind.
 
 use std::rc::Rc;
 
@@ -80,7 +81,7 @@ fn execute(sim: &Rc<Sim>, who: Who, transaction: &Transaction) -> Result<Vec<Row
     result
 }
 
-/// The first words of a transaction's statements that say something.
+/// The first words of a transaction's statements, without the guards, for the trace.
 fn shape(transaction: &Transaction) -> String {
     let words = |sql: &str| {
         let words: Vec<&str> = sql.split_whitespace().take(3).collect();
@@ -107,7 +108,7 @@ fn outcome(result: &Result<Vec<Rows>, WireError>) -> String {
     }
 }
 
-/// Whether a transaction freezes the bytes of the row that kills.
+/// Whether a transaction freezes the request of the poison message.
 fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
     !poison.by_call
         && transaction.statements.iter().any(|statement| {
@@ -131,7 +132,8 @@ impl Exchange for SimDatabase {
 }
 
 impl SimDatabase {
-    /// Two awaits: who dies at the first never reached the server, who dies at the second never read its answer.
+    /// There are two awaits. A Worker that dies at the first never reaches the server; one that dies at the second
+    /// never reads the answer.
     async fn exchange(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
         const AMBIGUOUS: WireError = WireError::Database(DatabaseError::Ambiguous);
         let sim = &self.sim;

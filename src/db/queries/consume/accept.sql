@@ -1,6 +1,5 @@
--- any state without a message id -> sent. Proof of acceptance outranks every claim. OR IGNORE leaves out a
--- mail whose message id another one has; the next statement finds it.
--- The list holds only the changes of mails that were accepted.
+-- Any state without a message id -> sent. Proof of acceptance counts whoever holds the claim. OR IGNORE skips a mail
+-- whose message id belongs to another mail; accept_conflict handles that one. :changes lists accepted mails only.
 UPDATE OR IGNORE outbox SET
   status = 'sent', cause = 'accepted', provider_message_id = c.value ->> 'message_id',
   settled_at = coalesce(settled_at, :now), dead_class = NULL, last_error = NULL,

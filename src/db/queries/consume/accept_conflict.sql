@@ -1,5 +1,5 @@
--- open, dead_letter, failed, ... -> unknown: accepted, but under an id that proves another mail.
--- The list holds only the changes of mails that were accepted.
+-- open, dead_letter, failed, ... -> unknown: the mail was accepted, but under a message id that belongs to another
+-- mail. :changes lists accepted mails only.
 UPDATE outbox SET
   status = 'unknown', cause = 'message_id_conflict', last_error = 'message_id_conflict', settled_at = NULL,
   pruned_at = NULL, dead_class = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0,

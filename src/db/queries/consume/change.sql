@@ -1,7 +1,7 @@
--- processing -> where the program has decided. Only for the claim that holds the mail; one that may have been
--- accepted ends as unknown, whatever else would have ended it. What was given back without an attempt runs
--- alone again if it did. A claim that ends in a pause makes no later wait longer.
--- The list holds only the changes of mails that were not accepted.
+-- processing -> the state that the program has decided, only for the claim that holds the mail. A mail that may have
+-- been accepted ends as unknown, whatever else would have ended it. A poison message (`suspect`) that is released
+-- without an attempt stays one. A claim that ends in a pause does not lengthen later waits. :changes lists only mails
+-- that were not accepted.
 UPDATE outbox SET
   status = change.status, cause = change.cause, last_error = coalesce(change.error, last_error),
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),

@@ -1,5 +1,6 @@
--- Claims the delivered mails that are due and that nobody holds, the most urgent first. What is frozen in one
--- request is taken whole or not at all. A repetition finds what the first run took, and takes no more.
+-- Claims the dequeued mails that are due and unclaimed, the most urgent first. The mails of one frozen request are
+-- claimed together or not at all. A repetition finds what the first run claimed, and claims no more. A possible poison
+-- message (`is_suspect`) is claimed only with :alone; `lone_deaths` counts its crashes in isolation.
 WITH mails AS MATERIALIZED (
   SELECT o.id, o.priority, o.seq, coalesce(o.request_id, o.id) AS unit,
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,

@@ -1,4 +1,4 @@
--- Attempts are closed by their own id, whoever holds the mail now.
+-- Closes attempts by their own id, whoever holds the mail by now.
 UPDATE attempts SET
   closed_at = :now, outcome = c.value ->> 'outcome', http_status = c.value ->> 'http_status',
   error = c.value ->> 'error',

@@ -1,4 +1,5 @@
--- Gives mails their new request, all that it carries or none of them: each is held by this claim, and has none yet.
+-- Assigns mails to their new request, either all mails of the request or none. Each must be held by this claim and have
+-- no request yet.
 UPDATE outbox SET
   request_id = new.value ->> 'request', request_position = new.value ->> 'position',
   request_sha256 = new.value ->> 'sha256', request_bytes = new.value ->> 'bytes',

@@ -1,4 +1,4 @@
--- The bytes of new requests.
+-- Stores the bodies of new requests.
 INSERT INTO provider_requests (id, mails, body, created_at)
 SELECT b.value ->> 'id', b.value ->> 'mails', b.value ->> 'body', :now
 FROM json_each(:bodies) b

@@ -1,7 +1,7 @@
--- Frozen requests that are worth nothing any more are given up, where none of their mails may have been
--- accepted: the mails are frozen anew, under another key. Nobody can say whether the provider remembers the
--- old one. Only what this very list has changed just now: a repetition that comes late finds other requests.
--- The list holds only the changes of mails that give up their request.
+-- Gives up frozen requests that cannot be used any more, if none of their mails may have been accepted. The mails are
+-- frozen again under a new idempotency key, because the provider may remember the old one. Only mails that this very
+-- list has just changed are affected: a late repetition would find other requests. :changes lists only mails that give
+-- up their request.
 UPDATE outbox SET
   request_id = NULL, request_position = NULL, request_sha256 = NULL, request_bytes = NULL, template_version = NULL,
   provider = NULL, provider_scope = NULL, window_anchor_at = NULL, updated_at = :now,

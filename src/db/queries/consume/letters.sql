@@ -1,6 +1,6 @@
--- What the mails that a claim holds are to say. Of one that is frozen only the zone is needed, and whose
--- sender it has. One that ended too many workers brings nothing: that may be what ended them. Attachments are
--- JSON already: a list of them is their texts with commas between.
+-- The letters of the mails that a claim holds. For a frozen mail only the time zone is needed, and whether it names its
+-- own sender. A mail with too many crashes in isolation is left out, because reading it may be what crashed the
+-- Workers. Attachments are stored as JSON, so joining them with commas makes a JSON list.
 SELECT o.id, iif(o.request_sha256 IS NULL, l.body, NULL) AS letter,
   iif(json_valid(l.body), CAST(l.body ->> '$.timeZone' AS TEXT), '') AS time_zone,
   iif(json_valid(l.body), l.body ->> '$.content.from' IS NOT NULL, 0) AS own_sender,

@@ -1,5 +1,5 @@
--- A mail that went out to try whether a pause is over got an answer that proves that the account works: key
--- and account were passed before the provider looked at the mail. The pause is gone.
+-- Removes a pause whose probe got an answer which proves that the account works: the provider checks key and account
+-- before it looks at the mail.
 DELETE FROM pauses WHERE probe_token = :token
   AND EXISTS (SELECT 1 FROM json_each(:changes) c JOIN outbox proof ON proof.id = c.value ->> 'id'
     WHERE pauses.scope IN ('*', proof.family)

@@ -1,7 +1,7 @@
--- Opens the attempts of requests whose bytes are frozen, whose open mails this claim holds, and that no pause
--- keeps back: one that has run out holds for all but the claim that tries whether it is over. Where others
--- have taken slots of the pace since it was read, all calls come so much later; those that come too late stay
--- closed. CROSS JOIN keeps the order: the list is read once.
+-- Opens attempts for requests that are frozen, whose open mails this claim holds, and that no pause holds back. An
+-- expired pause still holds back every claim but the one that probes it. If other Workers have taken slots of the pace
+-- since it was read, all calls move back by that much, and those that would come too late are not opened. CROSS JOIN
+-- fixes the join order, so that the list is read once.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id)
 SELECT m.value ->> 'attempt', o.id, :token, :now, (m.value ->> 'planned_at') + late.ms, o.request_id
 FROM (SELECT max(0, coalesce(max(p.next_free_at - (t.value ->> 'begins_at')), 0)) AS ms

@@ -1,4 +1,4 @@
--- Those of these attempts that are open, with their slots. CROSS JOIN keeps the order: the list is read once.
+-- Which of these attempts are open, with their slots. CROSS JOIN fixes the join order, so that the list is read once.
 SELECT a.id, a.planned_at
 FROM json_each(:mails) m CROSS JOIN attempts a ON a.id = m.value ->> 'attempt'
   CROSS JOIN outbox o ON o.id = a.outbox_id

@@ -1,4 +1,4 @@
--- From when on each bucket of the pace has room, of those that the mails of a claim take from.
+-- When each bucket of the pace that the claim's mails use has room again.
 SELECT p.name, p.next_free_at
 FROM (SELECT value AS name FROM json_each(:providers)
     UNION SELECT 'family:' || family FROM outbox WHERE claim_token = :token

@@ -1,6 +1,8 @@
--- Pauses everything, or some families: anew, or again where this claim made the probe. A pause that others wrote
--- in the same moment is not a second strike, and after a lift only the probe counts: other calls began before it.
--- Strikes and age begin anew where a passing fault follows a lasting one or an operator's pause, or the reverse.
+-- Pauses everything or some families. An existing pause is renewed if this claim made its probe, or if it has expired
+-- without being lifted. A pause that another Worker wrote at the same moment is not a second strike. After a lift only
+-- the probe counts, because other calls began before the lift. Strikes and age start again when a transient fault
+-- follows a lasting one or an operator's pause, or the reverse. :waits has the length of the pause for each number of
+-- strikes.
 INSERT INTO pauses (scope, reason, until, strikes, created_at)
 SELECT value, :reason, :now + (:waits ->> 0), 1, :now FROM json_each(:scopes) WHERE true
 ON CONFLICT (scope) DO UPDATE SET

@@ -1,6 +1,6 @@
--- The probe of this claim met a passing error, which says nothing about the fault behind the pause. That error is
--- the reason from now on, and the next probe follows soon: one step later for each such error in a row, and not
--- before a mail that was throttled may be called again.
+-- This claim's probe met a transient error, which says nothing about the fault behind the pause. That error becomes the
+-- pause's reason, and the next probe follows soon: one step later for each such error in a row, and not before a
+-- throttled mail may be tried again.
 UPDATE pauses SET
   reason = probe.error, set_by = 'system', probe_token = NULL,
   (strikes, until, created_at) = (

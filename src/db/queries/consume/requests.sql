@@ -1,4 +1,4 @@
--- The frozen requests of the mails that a claim holds, and what became of others that they carry.
+-- The frozen requests of the mails that a claim holds, and what became of the other mails in them.
 SELECT r.id, r.mails, r.body, min(m.window_anchor_at) AS first_call_at,
   max(m.status IN ('sent', 'unknown')) AS may_be_accepted,
   max(m.relay_at IS NULL AND m.status <> 'sent') AS has_ended_mails

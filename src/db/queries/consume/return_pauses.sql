@@ -1,5 +1,5 @@
--- A probe that has proved nothing is given back: the next mail may try. It is kept while the claim holds its
--- mail, and where one of these mails was called: the settle says what that answer means.
+-- Gives back a probe that has proved nothing, so that the next mail may probe. The claim keeps the probe while it holds
+-- a mail of the pause's scope, or if the provider was called for one of these mails: the settle evaluates that answer.
 UPDATE pauses SET probe_token = NULL, until = :now
 WHERE probe_token = :token
   AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.claim_token = :token AND pauses.scope IN ('*', o.family))

@@ -1,5 +1,5 @@
--- pending, enqueued, retry -> retry; never earlier than its window opens. One that waits for a later time has
--- gone on without its message: it keeps that time, and why it waits, by which the end of a pause finds it.
+-- pending, enqueued, retry -> retry, never before the mail's window opens. A mail that already waits for a later time
+-- does not depend on this queue message. It keeps its time and its cause, by which the end of a pause finds it.
 UPDATE outbox
 SET status = 'retry', cause = 'queue_exhausted', next_attempt_at = max(:next_attempt_at, coalesce(not_before, 0)),
   relay_at = max(:next_attempt_at, coalesce(not_before, 0)), updated_at = :now

@@ -1,6 +1,5 @@
--- A second message id for a mail that is sent already: the mail stays as it is, and the fact is written down
--- once.
--- The list holds only the changes of mails that were accepted.
+-- Records once that the provider gave a second message id to a mail that is already sent. The mail does not change.
+-- :changes lists accepted mails only.
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT o.id, o.status, o.status, 'duplicate_seen', :now
 FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'

@@ -1,5 +1,5 @@
--- Where these mails stand. One that is frozen with others is due when all that are open are, and runs alone as they
--- do.
+-- The states of these mails. A mail in a batch request is due when all open mails of the request are, and runs in
+-- isolation if one of them has to.
 WITH requests (id, claim_expires_at, due_at, is_suspect) AS MATERIALIZED (
   SELECT m.request_id, max(m.claim_expires_at), max(max(coalesce(m.next_attempt_at, 0), coalesce(m.not_before, 0))),
     max(m.suspect = 1 OR coalesce(m.claim_expires_at <= :now, 0))

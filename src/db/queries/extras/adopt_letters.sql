@@ -1,4 +1,5 @@
--- By key; else by the name of the send, as the answer of an intake.
+-- Links each letter to its mail and empties it. The mail is found as for the intake's answer: by key, or else by the
+-- name of the send.
 UPDATE letterbox
 SET closed_at = :now, refused = NULL, intent = '', outbox_id = found.id,
   secret = (SELECT CASE WHEN l.body -> '$.secret' = json(found.own_secret) THEN 'stored' ELSE 'reused' END

@@ -1,5 +1,5 @@
--- pending, enqueued, retry, processing (its claim ended) -> suppressed (unknown where it may have been
--- accepted). What a living claim holds is its worker's.
+-- pending, enqueued, retry, processing (claim expired) -> suppressed, or -> unknown after an ambiguous attempt. A mail
+-- under a live claim is left to its Worker.
 UPDATE outbox
 SET status = iif(doubts > 0, 'unknown', 'suppressed'), cause = 'unsubscribed', last_error = 'unsubscribed',
   settled_at = iif(doubts = 0, :now, NULL), claim_token = NULL, claim_expires_at = NULL, suspect = 0,

@@ -1,7 +1,7 @@
--- pending, enqueued, retry, processing (its claim ended), dead_letter -> external: it was recorded here as
--- well, and has not gone out. So does what a person had sent again in its place. What a living claim holds and
--- what may have gone out stays; of mails that are frozen together, all of them where that is so of one.
--- Otherwise the next claim gives up their request, and the others go on without it.
+-- pending, enqueued, retry, processing (claim expired), dead_letter -> external: another system has sent a mail that is
+-- recorded here too and has not gone out. Mails that operators had sent again in its place end the same way. A mail
+-- stays as it is if it, or any mail of its request, is under a live claim or may have gone out. Otherwise the next
+-- claim gives up the request, and its other mails go on without this one.
 WITH RECURSIVE mail (id) AS (SELECT known.outbox_id
   FROM json_each(:intents) j, json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
   UNION SELECT again.id FROM mail JOIN outbox again ON again.resend_of = mail.id)

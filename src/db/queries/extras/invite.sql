@@ -1,4 +1,4 @@
--- The mail of an invitation is the last one.
+-- Stores invitations. An invitation that exists is linked to its newest mail.
 INSERT INTO invitations (id, programme_id, programme, email, name, inviter_name, invited_at, outbox_id)
 SELECT j.value ->> 'id', :programme_id, :programme, j.value ->> 'email', j.value ->> 'name', :inviter, :now,
   known.outbox_id

@@ -1,4 +1,4 @@
--- What somebody left out does not take away what they said before.
+-- Stores or updates a lead. A field that the form leaves out keeps its earlier value.
 INSERT INTO leads (email, name, organisation, phone, first_seen_at, last_seen_at)
 SELECT :email, :name, :organisation, :phone, :now, :now
 WHERE :is_lead = 1 AND NOT EXISTS (SELECT 1 FROM form_submissions WHERE id = :id)

@@ -1,4 +1,5 @@
--- One that was adopted meanwhile stays as it is.
+-- Guard: refuses the adoption if a letter was rewritten or removed since it was read. A letter that was adopted
+-- meanwhile does not count as changed.
 INSERT INTO guards (broken)
 SELECT 'letter'
 FROM json_each(:seen) l LEFT JOIN letterbox ON letterbox.id = l.value ->> 0

@@ -1,4 +1,4 @@
--- Refuses another form under a known id.
+-- Guard: refuses a different form under a known id.
 INSERT INTO guards (broken)
 SELECT 'submission'
 FROM form_submissions

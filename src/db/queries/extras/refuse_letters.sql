@@ -1,4 +1,4 @@
--- Letters that cannot be mails.
+-- Closes letters that cannot become mails, each with its code.
 UPDATE letterbox
 SET closed_at = :now, refused = r.value ->> 'code'
 FROM json_each(:refused) r

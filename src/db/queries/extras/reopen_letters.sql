@@ -1,4 +1,4 @@
--- Letters that were refused because their family was unknown wait again where this version knows it.
+-- Reopens letters that were refused because their family was unknown, if this version knows the family.
 UPDATE letterbox
 SET closed_at = NULL, refused = NULL
 WHERE seq IN (SELECT seq FROM letterbox INDEXED BY letterbox_unknown

@@ -1,4 +1,5 @@
--- A request that is repeated has its line. A copy of what is changed is changed, too.
+-- Logs what one request of a replay came to. A repeated request keeps its first line. Copies of a changed intent count
+-- as changed.
 INSERT INTO replays (request, batch, mode, fresh, known, changed, at)
 WITH page AS MATERIALIZED (SELECT o.id IS NOT NULL AS is_new, j.value ->> 'copies' AS copies,
     o.id IS NULL AND {other_meaning} AS changed

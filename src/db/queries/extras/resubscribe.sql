@@ -1,4 +1,4 @@
--- Takes back what the recipient said themselves, of one mail or by hash and family. Nothing else is lifted.
+-- Lifts the recipient's own unsubscription, found by a mail's id or by hash and family. Other suppressions stay.
 UPDATE suppressions
 SET lifted_at = :now
 FROM (

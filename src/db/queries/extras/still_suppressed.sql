@@ -1,4 +1,4 @@
--- What still keeps mails of this family from the recipient.
+-- The reason of a suppression that still applies to this recipient and family.
 SELECT s.reason
 FROM (
   SELECT recipient_hash, family FROM outbox WHERE id = :id UNION ALL SELECT :recipient_hash, :family

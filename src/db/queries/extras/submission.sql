@@ -1,4 +1,4 @@
--- The form itself.
+-- Stores the submitted form.
 INSERT INTO form_submissions (id, form, email, fields, received_at, request)
 VALUES (:id, :form, :email, :fields, :now, :request)
 ON CONFLICT (id) DO NOTHING

@@ -1,2 +1,2 @@
--- Whether the form was recorded before: by another request than this one.
+-- Whether another request has recorded this form before.
 SELECT request <> :request AS duplicate FROM form_submissions WHERE id = :id

@@ -1,4 +1,5 @@
--- A form that is known counts once, and an application never: its mail is a person's decision.
+-- Guard: refuses a new form if too many recent forms name the same address. Applications do not count, because their
+-- mail is sent only after a person's decision.
 INSERT INTO guards (broken)
 SELECT 'address'
 WHERE NOT EXISTS (SELECT 1 FROM form_submissions WHERE id = :id)

@@ -1,6 +1,5 @@
--- The recipient's wish, for this family alone: a suppression of every family stands beside it untouched. One
--- that is in force for good stays as it is, with the reason that it has; one that was lifted, or would end by
--- itself, is renewed.
+-- Suppresses the mail's family for its recipient. A suppression of all families is another row and stays untouched. A
+-- permanent suppression that is in force keeps its reason; one that was lifted or has an end is renewed.
 INSERT INTO suppressions (recipient_hash, family, reason, fact_at, outbox_id, created_at)
 SELECT o.recipient_hash, o.family, 'unsubscribed', :now, o.id, :now
 FROM outbox o

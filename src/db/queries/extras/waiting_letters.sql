@@ -1,4 +1,4 @@
--- What is no JSON need not travel.
+-- The oldest waiting letters, up to :rows_max rows and :bytes_max bytes. A text that is not JSON is returned empty.
 SELECT id, iif(json_valid(intent), CAST(intent AS BLOB), x'') AS intent, seq, edits
 FROM (SELECT seq, id, intent, edits, sum(length(CAST(intent AS BLOB))) OVER (ORDER BY seq) AS bytes
   FROM letterbox INDEXED BY letterbox_waiting WHERE closed_at IS NULL AND seq > 0

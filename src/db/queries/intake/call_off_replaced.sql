@@ -1,4 +1,3 @@
--- As operate/call_off_held, for the mails that a higher revision replaces: a Worker may be sending one. If it does
--- not, the next claim ends the row.
+-- Marks the mails that a higher revision replaces and that a Worker may be sending.
 WITH RECURSIVE {replaced_mails}
 {call_off}

@@ -1,4 +1,7 @@
--- A row is new where it has the id that was chosen for it.
+-- Adds to the tallies what the rows cannot tell later: duplicates, and mails that a family in shadow mode would not
+-- have sent. Triggers count expired and suppressed mails in the same table. A row is new if it has the id that was
+-- chosen for it. Nothing is written if there is nothing to count. A tally remembers the last request that it counted,
+-- so a repetition adds nothing.
 INSERT INTO tallies (name, family, value, request)
 WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
 SELECT page.name, page.family, sum(page.times), :intents ->> '$[0].id'

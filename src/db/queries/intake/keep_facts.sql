@@ -1,4 +1,4 @@
--- New rows that bring a secret, or that have to say one.
+-- Links new mails to their facts, if they bring a secret or have to repeat an earlier one.
 INSERT INTO letter_secrets (fact, outbox_id)
 SELECT k.value, own.id
 FROM json_each(:intents) j JOIN outbox own ON own.id = j.value ->> 'id', json_each(j.value, '$.facts') k

@@ -1,4 +1,5 @@
--- Each fact key names the mail of the highest revision. Beside max(), SQLite takes o.id from the row that has it.
+-- Points each fact key at the mail of the highest revision. With max(), SQLite takes o.id from the row that has the
+-- maximum.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
 WITH page AS MATERIALIZED (SELECT j.value ->> 'fact' AS fact, o.id, max(o.revision)
     FROM json_each(:keys) j CROSS JOIN intent_keys known ON known.key = j.value ->> 'key'

@@ -1,4 +1,4 @@
--- As for the letters.
+-- Stores the attachments of new mails. Those of a duplicate find no row with their id, and are dropped.
 INSERT INTO attachments (outbox_id, position, body)
 SELECT o.id, j.value ->> 'position', j.value ->> 'body'
 FROM json_each(:attachments) j JOIN outbox o ON o.id = j.value ->> 'id'

@@ -1,5 +1,5 @@
--- Where a send's name kept an intent from being recorded, none of its keys is. Keys of new rows, and keys that
--- a newly accepted secret makes of rows that were known by another.
+-- Stores the keys of new mails, and the keys that a newly accepted secret makes for mails known under another secret.
+-- An intent that was not recorded because of its send's name gets no keys.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
 SELECT k.value ->> 'key', k.value ->> 'secret_id', o.id
 FROM json_each(:intents) j, json_each(j.value, '$.keys') k

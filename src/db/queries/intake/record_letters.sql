@@ -1,4 +1,4 @@
--- Letters of rows that were new; a known fact's letter finds no row of its id.
+-- Stores the letters of new mails. The letter of a duplicate finds no row with its id, and is dropped.
 INSERT INTO letters (outbox_id, body)
 SELECT o.id, j.value ->> 'letter'
 FROM json_each(:letters) j JOIN outbox o ON o.id = j.value ->> 'id'

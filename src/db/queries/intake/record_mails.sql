@@ -1,6 +1,6 @@
--- A key that is known outranks a send's name. Of new intents with one name only the first is recorded, and
--- none while a row of that name is open; what this very request recorded before, in a run whose answer was
--- lost, counts as open. One that is over before it began keeps back none that can still go out.
+-- Inserts the intents that are new. A known key takes precedence over the name of a send. Of new intents with the same
+-- name only the first is recorded, and none while a mail of that name is open. A mail that this request recorded in an
+-- earlier run, whose answer was lost, counts as open. An expired mail does not hold the name of a send.
 INSERT INTO outbox (id, family, template, revision, fingerprint, fingerprint_version, fingerprint_secret_id,
   recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before, not_after, letter_bytes,
   created_at, updated_at, settled_at, send_id, replay_batch, priority, bulk, domain_hash)

@@ -1,4 +1,4 @@
--- By key; else by the name of the send, of an open row or of one that this very request recorded.
+-- The mail of each intent: found by key, or else by the name of the send among open mails and those of this request.
 SELECT j.key AS position, o.id, o.seq, o.status,
   EXISTS (SELECT 1 FROM intent_keys own WHERE own.key = j.value ->> '$.keys[0].key') AS by_key,
   :replay IS NOT NULL AND {other_meaning} AS changed,

@@ -1,4 +1,4 @@
--- Refuses the request where a known key comes with another meaning, as other_meanings has it.
+-- Guard: refuses the request if a known key comes with another meaning.
 INSERT INTO guards (broken)
 SELECT 'meaning'
 FROM json_each(:intents) j, json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'

@@ -1,5 +1,5 @@
--- New letters say what the first one says that binds them. A letter that was claimed stays as it was read: a
--- second run may find that an earlier mail went out after all.
+-- Gives new letters the secret of the earliest mail of the same fact that the recipient has got or may still get. A
+-- letter that was claimed is not changed, even if a second run finds that an earlier mail went out after all.
 UPDATE letters
 SET body = json_set(letters.body, '$.secret', json(page.secret))
 FROM (SELECT own.id,

@@ -1,4 +1,4 @@
--- Where these mails stand, in their order; by the id of a mail, or of a letter in the letterbox.
+-- The states of these mails, in the order asked. An id may be a mail's or that of a letter in the letterbox.
 SELECT j.value AS asked, o.id, o.family, o.status, coalesce(o.cause, l.refused) AS cause, o.delivery, l.secret,
   coalesce(o.updated_at, l.closed_at, l.created_at) AS updated_at
 FROM json_each(:ids) j LEFT JOIN letterbox l ON l.id = j.value

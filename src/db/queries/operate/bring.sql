@@ -1,4 +1,4 @@
--- Never earlier than the row may be tried, never later than it would be anyway; the state stays.
+-- Makes a waiting mail due for the relay: never before it may be tried, and never later than it was. Its state stays.
 UPDATE outbox
 SET relay_at = min(relay_at, max(:now, coalesce(next_attempt_at, 0), coalesce(not_before, 0))), updated_at = :now
 WHERE id = :id AND status IN ('pending', 'enqueued', 'retry')

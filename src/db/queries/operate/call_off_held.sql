@@ -1,3 +1,3 @@
--- Its worker may be sending it. If it does not, the next claim ends the row.
+-- Marks a mail and its resends if a Worker may be sending them.
 WITH RECURSIVE {mail_and_resends}
 {call_off}

@@ -1,4 +1,5 @@
--- dead_letter -> canceled. The mails whose entries this transaction has closed; none of them can have gone out.
+-- dead_letter -> canceled, for the mails whose parking entries this transaction has discarded. None of them can have
+-- gone out.
 UPDATE outbox
 SET status = 'canceled', cause = 'discarded', last_error = NULL, dead_class = NULL, settled_at = :now, suspect = 0,
   updated_at = :now

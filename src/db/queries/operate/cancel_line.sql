@@ -1,4 +1,4 @@
--- Of every row that was called off.
+-- Writes a line into the operator log for each mail that this transaction has canceled.
 WITH RECURSIVE {mail_and_resends}
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'intent_canceled', o.id,

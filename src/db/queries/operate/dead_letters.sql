@@ -1,4 +1,4 @@
--- Mails that cannot go on, the oldest first.
+-- Dead letters, the oldest first.
 SELECT id, seq, family, dead_class, cause, last_error, attempt_count, updated_at
 FROM outbox
 WHERE status = 'dead_letter' AND seq > :after_seq AND (:class IS NULL OR dead_class = :class)

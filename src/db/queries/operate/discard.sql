@@ -1,3 +1,3 @@
--- An entry that nobody needs: its body goes.
+-- Closes a parking entry as discarded, and removes its body.
 UPDATE parking SET state = 'discarded', closed_at = :now, body = '' WHERE hash = :hash
   AND state = 'parked' RETURNING hash

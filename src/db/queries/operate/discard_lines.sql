@@ -1,4 +1,4 @@
--- One line for each entry of the page that is discarded, ahead of it.
+-- Logs each entry that discard_many is about to discard.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note, selection)
 SELECT :now, :operator, 'parking_discarded', page.hash, 'parked', 'discarded', :note, :selection
 FROM (SELECT hash FROM parking

@@ -1,4 +1,4 @@
--- The same page, because nothing of it was changed in between.
+-- Discards the entries that discard_lines has logged. Nothing changes in between, so both select the same ones.
 UPDATE parking
 SET state = 'discarded', closed_at = :now, body = ''
 WHERE hash IN (SELECT hash FROM parking

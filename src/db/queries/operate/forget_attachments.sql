@@ -1,4 +1,4 @@
--- The attachments of mails that are over, and that are to this person or tell the team of them.
+-- Deletes the attachments of finished mails that are to this person, or that tell the team about them.
 DELETE FROM attachments
 WHERE outbox_id IN (SELECT o.id FROM outbox o
   WHERE o.recipient_hash IN (:recipient_hash, :team_hash) AND (o.settled_at IS NOT NULL OR o.resolved_at IS NOT NULL)

@@ -1,2 +1,2 @@
--- What this person asked for as a lead.
+-- Deletes this person's lead.
 DELETE FROM leads WHERE email = :email RETURNING 1

@@ -1,4 +1,4 @@
--- Letters that were refused; their text goes with their entry.
+-- Discards the parking entries of refused letters that name this person. A letter's text is removed with its entry.
 UPDATE parking
 SET state = 'discarded', closed_at = :now
 WHERE state = 'parked' AND source = 'letterbox'

@@ -1,5 +1,5 @@
--- The letters of mails that are over, and that are to this person or tell the team of them. Behind everything
--- that asks them which they are.
+-- Deletes the letters of finished mails that are to this person, or that tell the team about them. It runs after the
+-- statements that search these letters.
 DELETE FROM letters
 WHERE outbox_id IN (SELECT o.id FROM outbox o
   WHERE o.recipient_hash IN (:recipient_hash, :team_hash) AND (o.settled_at IS NOT NULL OR o.resolved_at IS NOT NULL)

@@ -1,4 +1,4 @@
--- The codes of mails that are over, and that are to this person or tell the team of them.
+-- Deletes the links to secrets of finished mails that are to this person, or that tell the team about them.
 DELETE FROM letter_secrets
 WHERE outbox_id IN (SELECT o.id FROM outbox o
   WHERE o.recipient_hash IN (:recipient_hash, :team_hash) AND (o.settled_at IS NOT NULL OR o.resolved_at IS NOT NULL)

@@ -1,4 +1,4 @@
--- How the pipeline is doing, by indexes and single rows alone.
+-- The pipeline's health, read from indexes and single rows only.
 WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM bulk_waiting)
   UNION ALL SELECT (SELECT min(family) FROM bulk_waiting WHERE family > waiting.family) FROM waiting
   WHERE waiting.family IS NOT NULL)

@@ -1,2 +1,2 @@
--- Whether it is over.
+-- Returns a row if this id is recorded as over.
 SELECT 1 FROM operator_orders WHERE id = :id

@@ -1,4 +1,4 @@
--- The entry stays, with the time from which older facts no longer count.
+-- Lifts a suppression. The row stays, with the time of the lift: older facts do not bring it back.
 UPDATE suppressions
 SET lifted_at = :now
 WHERE recipient_hash = :recipient_hash AND family = :family AND {suppression_in_force}

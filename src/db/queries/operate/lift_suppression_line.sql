@@ -1,4 +1,4 @@
--- The operators' log, only where there is something to lift.
+-- Logs the lifting of a suppression, if there is one to lift.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'suppression_lifted', recipient_hash, reason, family, :note
 FROM suppressions

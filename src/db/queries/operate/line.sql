@@ -1,4 +1,4 @@
--- A line about a mail, with its state before a change of this moment, or as it is where nothing moved it.
+-- Logs an operation on a mail, with the state that the mail had before a change at :now, or else its present state.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, :subject,
   coalesce((SELECT from_status FROM events WHERE outbox_id = :subject AND at = :now AND from_status IS NOT to_status

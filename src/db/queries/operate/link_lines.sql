@@ -1,4 +1,4 @@
--- Writes the chain of these lines, which is never written twice.
+-- Stores the hash chain of these lines. A line's hash is never overwritten.
 UPDATE operator_log
 SET chain = links.value
 FROM json_each(:links) links

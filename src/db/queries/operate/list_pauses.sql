@@ -1,4 +1,4 @@
--- All pauses, with those that stand behind another one.
+-- All pauses, including those that wait behind a longer one.
 SELECT scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind
 FROM pauses
 UNION ALL SELECT scope, reason, until, 1, 'operator', 0, created_at, 1

@@ -1,4 +1,4 @@
--- Who must not be written to, by hash and family.
+-- One page of suppressions, by hash and family: those in force, or all.
 SELECT recipient_hash, family, reason, until, lifted_at, created_at, outbox_id
 FROM suppressions
 WHERE (recipient_hash, family) > (:after_hash, :after_family)

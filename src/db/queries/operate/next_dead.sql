@@ -1,5 +1,5 @@
--- The next dead letters of this selection, the oldest first. Those that this version cannot write come last,
--- or they would stand before all others for good.
+-- The next dead letters of this selection, the oldest first. Those that this version cannot render come last, or they
+-- would block all others for ever.
 SELECT id, seq FROM (SELECT id, seq, family, template, request_sha256 FROM outbox
   WHERE status = 'dead_letter' AND seq > :after_seq AND (:class IS NULL OR dead_class = :class)
     AND (:family IS NULL OR family = :family)

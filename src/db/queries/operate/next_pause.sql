@@ -1,4 +1,4 @@
--- Another reason still holds.
+-- After a lift, puts the longest pause that waited behind the lifted one in its place.
 UPDATE pauses
 SET reason = behind.reason, until = behind.until, created_at = behind.created_at, set_by = 'operator', strikes = 1
 FROM (

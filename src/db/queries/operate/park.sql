@@ -1,4 +1,4 @@
--- A body that was emptied when its entry was closed is kept again.
+-- Parks unreadable input. Input that is seen again reopens its entry and restores a body that was removed.
 INSERT INTO parking (hash, source, reason, origin, body, body_bytes, first_seen_at, last_seen_at)
 SELECT j.value ->> 'hash', j.value ->> 'source', j.value ->> 'reason', j.value ->> 'origin', j.value ->> 'body',
   j.value ->> 'body_bytes', :now, :now

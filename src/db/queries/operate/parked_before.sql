@@ -1,4 +1,4 @@
--- Input that was decided about, by the time of that.
+-- Closed parking entries, by the time of their closing.
 SELECT hash, source, reason, origin, body_bytes, body = '' AND body_bytes > 0 AS body_gone, times, first_seen_at,
   last_seen_at, state, closed_at
 FROM parking

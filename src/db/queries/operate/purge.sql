@@ -1,5 +1,5 @@
--- pending, enqueued, retry, dead_letter -> canceled. The same rows, because nothing of them was changed in
--- between.
+-- pending, enqueued, retry, dead_letter -> canceled, for the mails that purge_lines has logged. Nothing changes in
+-- between, so both select the same ones.
 UPDATE outbox
 SET status = 'canceled', cause = 'purged', last_error = NULL, dead_class = NULL, settled_at = :now, suspect = 0,
   next_attempt_at = NULL, relay_at = NULL, updated_at = :now

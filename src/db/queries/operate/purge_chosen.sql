@@ -1,4 +1,5 @@
--- Of a family that is named, bulk rows are found by their own index: there may be a million of another one.
+-- The mails that a purge would cancel. The bulk mails of a named family are found by their own index, because another
+-- family may have a million.
 WITH matching AS MATERIALIZED (SELECT *
   FROM (SELECT id, seq, relay_at FROM outbox
     WHERE :waiting AND :family IS NULL AND relay_at IS NOT NULL

@@ -1,4 +1,4 @@
--- What these mails are, of those that may still be taken.
+-- Counts, by family and state, those of these mails that may still be purged.
 SELECT family, iif(status = 'dead_letter', status, 'waiting') AS was, count(*) AS count
 FROM (SELECT o.id, o.status, o.family FROM json_each(:ids) j CROSS JOIN outbox o ON o.id = j.value
   WHERE status IN ('pending', 'enqueued', 'retry', 'dead_letter') AND doubts = 0

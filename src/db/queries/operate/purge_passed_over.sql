@@ -1,6 +1,6 @@
--- What is being sent or may have been accepted stands in the index of single rows. Bulk rows that are frozen
--- with others and not accepted are looked for among the first that wait: when a purge finds nothing more to
--- take, no others are left before them.
+-- Counts the open mails of the selection that a purge may not cancel. Mails that are being sent or may have been
+-- accepted are in the index outbox_due_single. Unaccepted bulk mails in a batch request are looked for among the first
+-- waiting ones only: once a purge finds nothing more to cancel, no others are ahead of them.
 SELECT count(*) AS passed_over
 FROM (SELECT *
   FROM (SELECT 1 FROM outbox INDEXED BY outbox_due_single

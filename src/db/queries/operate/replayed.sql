@@ -1,4 +1,4 @@
--- What was understood does not need its body any more.
+-- Closes a parking entry as replayed if the mail that it points to exists, and removes its body.
 UPDATE parking
 SET state = 'replayed', closed_at = :now, body = '', origin = :id
 WHERE hash = :hash AND state = 'parked' AND EXISTS (SELECT 1 FROM outbox WHERE id = :id)

@@ -1,5 +1,5 @@
--- dead_letter -> retry, or the end that was decided. The budget of tries is a new one; what a mail died of is
--- shown until its next attempt, and its frozen request stays with it.
+-- dead_letter -> retry, or the final state that was decided. The mail gets a new budget of tries. It keeps its frozen
+-- request, and shows its last error until the next attempt.
 UPDATE outbox SET
   status = decided.status, cause = decided.cause, dead_class = NULL, updated_at = :now,
   last_error = iif(decided.status = 'retry', last_error, decided.cause),

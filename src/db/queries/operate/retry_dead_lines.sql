@@ -1,4 +1,4 @@
--- One line for each dead letter that an operator wanted retried, ahead of what became of it.
+-- Logs each dead letter that an operator wants retried. It runs before the change.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note, selection)
 SELECT :now, :operator, 'dead_letter_retried', o.id, o.status, d.value ->> 'result', :note, :selection
 FROM json_each(:decisions) d JOIN outbox o ON o.id = d.value ->> 'id'

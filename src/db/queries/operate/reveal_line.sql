@@ -1,4 +1,4 @@
--- Written down where there is a letter to show.
+-- Logs that a recipient is revealed, if there is a letter to show.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, 'recipient_revealed', id, status, 'shown', :note
 FROM outbox

@@ -1,4 +1,4 @@
--- The newest mails that the provider took in a time.
+-- The mails that the provider accepted in a period, the newest first.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place
 FROM outbox
 WHERE status = 'sent' AND (settled_at, seq) < (:after, :after_seq) AND settled_at BETWEEN :from AND :until

@@ -1,5 +1,5 @@
--- A probe that is under way goes on: its answer no longer lifts anything. Until the probe's end others may
--- sleep, so that the pause is no shorter.
+-- Sets an operator's pause. A probe in flight goes on, but its answer lifts nothing. Other mails may sleep until the
+-- probe's end, so the pause does not end before that.
 INSERT INTO pauses (scope, reason, until, strikes, set_by, created_at)
 VALUES (:scope, :reason, :until, 1, 'operator', :now)
 ON CONFLICT (scope) DO UPDATE SET

@@ -1,4 +1,5 @@
--- The shorter one of two: what is in force and will be replaced, or what is wanted now.
+-- When two pauses with different reasons meet, keeps the shorter one waiting behind the longer. The shorter one is
+-- either the operator's pause that is being replaced, or the new one.
 INSERT INTO pauses_behind (scope, reason, until, created_at)
 SELECT scope, iif(until < :until, reason, :reason), min(until, :until), iif(until < :until, created_at, :now)
 FROM pauses

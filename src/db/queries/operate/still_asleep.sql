@@ -1,5 +1,4 @@
--- How many mails the order to lift leaves asleep. A pause that is in force behind it is another one, whose
--- mails wait for its end.
+-- Counts the mails that a lift has not woken yet. Mails that another pause holds back are not counted.
 WITH RECURSIVE aside (family) AS (
   SELECT min(family) FROM paused_mails
   UNION ALL SELECT (SELECT min(family) FROM paused_mails WHERE family > aside.family) FROM aside

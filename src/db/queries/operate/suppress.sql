@@ -1,4 +1,4 @@
--- A person's order counts as a fact of now.
+-- Suppresses a recipient for an operator, as a fact of :now. A suppression that is in force and lasts as long stays.
 INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at)
 VALUES (:recipient_hash, :family, :reason, :until, :now, :now)
 ON CONFLICT (recipient_hash, family) DO UPDATE SET

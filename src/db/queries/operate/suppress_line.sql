@@ -1,5 +1,5 @@
--- With what was in force already; the result is the family. One that lasts as long stays, and then nothing
--- happened.
+-- Logs a suppression, with the reason of the one in force; the result is the family. Nothing is logged if the one in
+-- force lasts as long, because nothing changes then.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, :recipient_hash,
   (SELECT reason FROM suppressions

@@ -1,4 +1,4 @@
--- retry -> retry: due now. What made the wait grow is forgotten; tries that were used up stay used up.
+-- retry -> retry, due now. The backoff starts again, but used tries stay used.
 WITH chosen AS MATERIALIZED (SELECT id, request_id FROM outbox INDEXED BY outbox_tries
   WHERE status = 'retry' AND next_attempt_at > :now AND coalesce(not_before, 0) <= :now
     AND cause NOT IN (SELECT value FROM json_each(:kept_back)) AND (:family IS NULL OR family = :family)

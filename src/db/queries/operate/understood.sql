@@ -1,4 +1,4 @@
--- The body is not needed any more.
+-- Closes a parking entry as replayed, and removes its body.
 UPDATE parking
 SET state = 'replayed', closed_at = :now, body = ''
 WHERE hash = :hash AND state = 'parked'

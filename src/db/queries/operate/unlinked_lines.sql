@@ -1,4 +1,4 @@
--- The last linked line has its chain.
+-- The lines of the operator log that are not in the hash chain yet, preceded by the last one that is.
 SELECT seq, at, operator, action, subject, was, result, selection, note, chain
 FROM operator_log
 WHERE seq >= (SELECT coalesce((SELECT max(seq) FROM operator_log WHERE seq < first.seq), first.seq)

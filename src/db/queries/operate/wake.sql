@@ -1,6 +1,7 @@
--- retry -> retry: due now. Families are asked for, and not mails: however many one has that must wait, they
--- cost one look and keep nobody else asleep. A pause that stands there still has run out, and a single mail
--- tries first whether it is over; otherwise it was lifted, by such a mail or just now by a person.
+-- retry -> retry, due now, for paused mails that no pause holds back any more. The statement goes by families, not
+-- mails: a family that is still paused costs one lookup however many mails it has, and does not delay the others. If an
+-- expired pause is still there, one mail probes it first (pause_ran_out). Otherwise a probe or, just now, an operator
+-- has lifted it (pause_lifted).
 WITH RECURSIVE aside (family) AS (
   SELECT min(family) FROM paused_mails
   UNION ALL SELECT (SELECT min(family) FROM paused_mails WHERE family > aside.family) FROM aside

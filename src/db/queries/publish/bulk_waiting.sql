@@ -1,5 +1,5 @@
--- The bulk mails that may be admitted next: the first of each family, and the first of so many domains,
--- beginning with another one each time: however many mails of a busy domain wait, those of others are seen.
+-- The bulk mails that may be admitted next: the first of each family, and the first of up to :domains_max domains. The
+-- caller starts at another domain each time, so a busy domain cannot hide the others.
 WITH RECURSIVE families (family) AS (
   SELECT min(family) FROM bulk_waiting
   UNION ALL SELECT (SELECT min(family) FROM bulk_waiting WHERE family > families.family) FROM families

@@ -1,5 +1,5 @@
--- dead_letter -> retry: a version runs that knows the family, or has another version of the template that
--- failed. The old version is forgotten, so that a mail which fails again is kept with the new one and rests.
+-- dead_letter -> retry, if this version knows the family or has another version of the template that failed. The old
+-- template version is cleared, so a mail that fails again is stored with the new one and not retried.
 UPDATE outbox SET
   status = 'retry', cause = 'readable_again', dead_class = NULL, claims_before = claim_count - attempt_count,
   template_version = NULL, next_attempt_at = :now, relay_at = :now, updated_at = :now

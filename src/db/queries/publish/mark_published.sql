@@ -1,6 +1,6 @@
--- pending, retry -> enqueued, for mails that nobody has moved since they were read. One that waits for longer
--- than was read is kept back since: its message found it paused. A bulk mail was admitted: it is owed from
--- its turn on.
+-- pending, retry -> enqueued, for mails that have not changed since they were read. A mail that is due later than was
+-- read is skipped: its queue message has found it paused meanwhile. An admitted bulk mail counts as owed from its slot
+-- on.
 UPDATE outbox SET
   status = 'enqueued', cause = 'published', publish_count = publish_count + (r.value ->> 'admitted'),
   next_attempt_at = NULL, relay_at = :relay_at + max(0, (r.value ->> 'due_at') - :now), updated_at = :now,

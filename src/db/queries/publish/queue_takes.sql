@@ -1,2 +1,2 @@
--- The queue works again, whoever noticed it.
+-- Clears the queue's last error, whichever path has published successfully.
 UPDATE relay_health SET broker_error = NULL WHERE id = 1 AND broker_error IS NOT NULL

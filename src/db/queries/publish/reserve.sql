@@ -1,6 +1,6 @@
--- Reserves the next mails that are owed to the queue. The state stays; the reservation backs off, so that a
--- queue that refuses, or a mail whose messages vanish, is tried less and less often. A bulk mail is among them
--- where the pace has admitted it before, and where its window has closed: the consumer ends it.
+-- Reserves the next mails that are due for publication. Their state stays. The reservation grows with each publication
+-- (:waits), so a queue that refuses, or a mail whose messages vanish, is tried less and less often. A bulk mail is
+-- included if it was admitted before, or if its window has closed and the consumer has to end it.
 UPDATE outbox SET publish_count = publish_count + 1,
   relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]'), updated_at = :now
 WHERE seq IN (

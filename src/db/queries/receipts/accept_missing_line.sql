@@ -1,4 +1,4 @@
--- With how many were missing.
+-- Logs the acceptance of missing rows, with their number.
 INSERT INTO operator_log (at, operator, action, subject, was, result, note)
 SELECT :now, :operator, :action, :subject,
   (SELECT recorded - counted || ' missing' FROM reconciliations WHERE day = :day),

@@ -1,4 +1,4 @@
--- Whether a day adds up. The one question that looks at every row, by the narrowest index.
+-- The figures of a day's reconciliation. It is the only regular statement that reads every row, by the narrowest index.
 SELECT :day AS day, :now AS at, coalesce((SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), 0) AS recorded,
   (SELECT count(*) FROM outbox) AS counted,
   (SELECT count(*) FROM outbox WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL

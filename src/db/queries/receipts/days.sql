@@ -1,2 +1,2 @@
--- The reckoning of the newest days.
+-- The reconciliations of the newest days.
 SELECT day, at, recorded, counted, sent, heard, strays, owed FROM reconciliations ORDER BY day DESC LIMIT :rows_max

@@ -1,9 +1,8 @@
--- Where the mail is, by all that was said of it, so that the order of arrival does not matter. What its row says
--- counts as well: old receipts are removed. Bad news outranks good news; otherwise the later counts, and at the same
--- time the one that says more.
--- An absence note comes back as a bounce. So a transient bounce does not count for a mail that was delivered, nor an
--- undetermined one for a mail that was opened.
--- The ids are asked for again at the end: without that, the planner walks the whole outbox.
+-- Computes a mail's delivery from all its events, so that their order of arrival does not matter. The delivery in its
+-- row counts too, because old receipts are pruned. A bad event outranks a good one. Otherwise the later one counts, and
+-- at the same time the one of higher rank. An out-of-office reply arrives as a bounce, so a transient bounce does not
+-- count for a delivered mail, nor an undetermined one for an opened mail. The last condition on the ids is redundant,
+-- but without it the planner scans the whole outbox.
 WITH said (id, news, at, detail) AS (
   SELECT r.outbox_id, r.news, r.at, r.detail
   FROM receipts r JOIN outbox o ON o.id = r.outbox_id AND o.provider_message_id = r.message_id

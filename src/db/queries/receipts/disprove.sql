@@ -1,5 +1,5 @@
--- sent -> unknown: a person named this message id, and an event says that it is another mail's. Nothing else
--- was known of the row. The account is that of the other mail: PROVIDER_SCOPE may have changed since.
+-- sent -> unknown: an operator gave this mail a message id, an event shows that the id is another mail's, and nothing
+-- else is known about this mail. The account compared is the other mail's, because PROVIDER_SCOPE may have changed.
 UPDATE outbox
 SET status = 'unknown', cause = 'verdict_disproved', last_error = 'verdict_disproved', provider_message_id = NULL,
   settled_at = NULL, pruned_at = NULL, updated_at = :now

@@ -1,4 +1,4 @@
--- What came of an event.
+-- What recording an event has changed.
 SELECT r.outbox_id, o.status, r.received_at <> :now AS known,
   coalesce(o.cause = 'proved_by_receipt' AND o.settled_at IS NOT NULL AND EXISTS (
       SELECT 1 FROM events e WHERE e.outbox_id = o.id AND e.cause = 'proved_by_receipt' AND e.at = :now),

@@ -1,5 +1,5 @@
--- unknown, failed -> sent: proof of acceptance. From failed only where a person ruled the doubt out meanwhile.
--- OR IGNORE leaves out a row whose message id another row has.
+-- unknown, failed -> sent: a look-up has proved acceptance. The mail is failed only if an operator has ruled out its
+-- ambiguous attempts meanwhile. OR IGNORE skips a mail whose message id belongs to another mail.
 UPDATE OR IGNORE outbox
 SET status = 'sent', cause = 'look_up_found', provider_message_id = j.value ->> 'message_id',
   settled_at = coalesce(settled_at, :now), last_error = NULL, updated_at = :now

@@ -1,2 +1,2 @@
--- Whether that day was reckoned.
+-- Returns a row if that day has been reconciled.
 SELECT 1 FROM reconciliations WHERE day = :day

@@ -1,4 +1,4 @@
--- Receipts that waited, the newest ones, and have a row now. It is found as in record_event.sql.
+-- Links the newest receipts without a mail to their mail, if it can be found by now.
 WITH RECURSIVE event AS MATERIALIZED (
   SELECT * FROM receipts WHERE outbox_id IS NULL AND received_at > :since ORDER BY received_at DESC LIMIT :rows_max),
 {accounts}

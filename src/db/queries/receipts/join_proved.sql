@@ -1,4 +1,4 @@
--- What was said of a mail before anybody knew whose it is, now that an event has told.
+-- Links waiting receipts to a mail whose message id an event has just proved.
 UPDATE receipts
 SET outbox_id = proved.id
 FROM (SELECT DISTINCT o.id, o.provider, o.provider_message_id

@@ -1,4 +1,5 @@
--- Receipts that waited for a message id which this settle has written, under whichever account they were heard.
+-- Links waiting receipts to the mails whose message ids this transaction has written, whichever account they came
+-- under.
 UPDATE receipts
 SET outbox_id = o.id
 FROM json_each(:changes) j JOIN outbox o ON o.id = j.value ->> 'id'

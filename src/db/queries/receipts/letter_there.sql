@@ -1,2 +1,2 @@
--- Refuses the verdict where there is no letter to send any more.
+-- Guard: refuses the verdict if the mail's letter is gone.
 INSERT INTO guards (broken) SELECT 'letter' WHERE NOT EXISTS (SELECT 1 FROM letters WHERE outbox_id = :id)

@@ -1,5 +1,5 @@
--- Unknown mails of these providers that it is time to look up: those that never were come first, and those that
--- were so often are left out.
+-- The unknown mails of these providers that are due for a look-up. Those never looked up come first, and those looked
+-- up :look_ups_max times are left out.
 SELECT id
 FROM (SELECT *
   FROM (SELECT id, look_up_at, seq FROM outbox

@@ -1,4 +1,4 @@
--- Every row is looked at, and only where the day's figures say that some are missing.
+-- The gaps in the outbox's sequence numbers. It reads every row, but only if the day's figures show missing rows.
 SELECT before.seq + 1 AS first,
   coalesce((SELECT min(seq) FROM outbox WHERE seq > before.seq), day.recorded + 1) - 1 AS last
 FROM reconciliations day CROSS JOIN (SELECT 0 AS seq UNION ALL SELECT seq FROM outbox WHERE seq > 0) AS before

@@ -1,5 +1,4 @@
--- An answer with a message id, or an event of the mail, is proof that it went out: nobody's word stands
--- against it.
+-- Guard: refuses the verdict not_sent if an answer with a message id, or an event, proves that the mail went out.
 INSERT INTO guards (broken)
 SELECT 'proof'
 WHERE EXISTS (SELECT 1 FROM attempts WHERE outbox_id = :id AND outcome = 'accepted')

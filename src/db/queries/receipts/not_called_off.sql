@@ -1,4 +1,4 @@
--- Whoever called it off was told that nothing sends it again.
+-- Guard: refuses to send a canceled mail again. Whoever canceled it was told that it would not be.
 INSERT INTO guards (broken)
 SELECT 'called off'
 WHERE EXISTS (SELECT 1 FROM outbox

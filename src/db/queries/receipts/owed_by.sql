@@ -1,4 +1,4 @@
--- What waits, is under way, or may have gone out.
+-- The mails that were owed by the end of a day, and still wait, are being sent or are unknown.
 SELECT *, NULL AS waits_until, seq AS place
 FROM (SELECT id, seq, family, status, cause, delivery, created_at, settled_at FROM outbox INDEXED BY outbox_due
   WHERE relay_at IS NOT NULL AND created_at < :end AND coalesce(not_before, 0) < :end

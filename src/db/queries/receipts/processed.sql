@@ -1,2 +1,2 @@
--- The effects of these events are written.
+-- Marks the receipts whose effects this transaction has written.
 UPDATE receipts SET processed_at = :now WHERE outbox_id IS NOT NULL AND processed_at IS NULL

@@ -1,8 +1,7 @@
--- any state without a message id -> sent. An event of the mail proves that it was accepted, whoever holds the
--- row and whatever was thought of it; a message id that a person named, and that nothing has confirmed, gives
--- way to it. OR IGNORE leaves out a row whose message id another row has.
--- An event often comes before the answer is written down. Where the running claim's call is the only one that can
--- have been accepted, nothing was in doubt: the mail ends as that answer would have ended it.
+-- Any state without a message id -> sent. An event proves that the mail was accepted, whatever its state and whoever
+-- holds it. The event's message id replaces one that an operator gave and nothing has confirmed. OR IGNORE skips a mail
+-- whose message id belongs to another mail. An event often arrives before the provider's answer is settled. If the live
+-- claim's attempt is the only one that can have been accepted, the mail ends as that answer would have ended it.
 UPDATE OR IGNORE outbox
 SET status = 'sent', cause = iif(proof.is_early, 'accepted', 'proved_by_receipt'),
   attempt_count = attempt_count + proof.is_early, provider_message_id = proof.message_id,

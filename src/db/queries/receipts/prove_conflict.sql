@@ -1,5 +1,5 @@
--- open, dead_letter, failed, ... -> unknown: accepted, but under an id that proves another mail. A row that is
--- unknown already says so from now on.
+-- open, dead_letter, failed, ... -> unknown: the mail was accepted, but under a message id that belongs to another
+-- mail. A mail that is unknown already, and not resolved, gets this cause too.
 UPDATE outbox
 SET status = 'unknown', cause = 'message_id_conflict', last_error = 'message_id_conflict', settled_at = NULL,
   pruned_at = NULL, dead_class = NULL, claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0,

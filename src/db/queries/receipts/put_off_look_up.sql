@@ -1,4 +1,4 @@
--- Puts the mails off that are looked up now, so that nobody else does.
+-- Postpones the next look-up of the mails that are being looked up, so that no other Worker takes them.
 UPDATE outbox
 SET look_up_at = :look_up_at
 WHERE id IN (SELECT o.id FROM json_each(:ids) j JOIN outbox o ON o.id = j.value

@@ -1,6 +1,5 @@
--- By the id that the mail carries, otherwise by the provider's id: in the present account, then in former ones.
--- Nothing where the event is known, unless it still waits for a row and there is one now.
--- The index of message ids begins with the account, so the accounts are listed first, each with one look into it.
+-- Stores an event with its mail, if that can be found. A known event changes nothing, unless it had no mail and has one
+-- now.
 WITH RECURSIVE event (provider, provider_scope, message_id, tagged_id) AS (
   SELECT :provider, :provider_scope, :message_id, :tagged_id),
 {accounts}

@@ -1,4 +1,4 @@
--- The triggers count the doubts anew: none is left.
+-- Rules out the mail's ambiguous attempts. The triggers then set their count (`doubts`) to 0.
 UPDATE attempts
 SET ruled_out_at = :now
 WHERE outbox_id = :id AND ruled_out_at IS NULL

@@ -1,4 +1,4 @@
--- An event of a mail that carries the row's id under another message id: a second mail, written down once.
+-- Records once that an event carries a mail's id under another message id, which means that a second mail went out.
 INSERT INTO events (outbox_id, from_status, to_status, cause, at)
 SELECT DISTINCT o.id, o.status, o.status, 'duplicate_seen', :now
 FROM receipts r JOIN outbox o ON o.id = r.outbox_id

@@ -1,6 +1,6 @@
--- (new) -> pending: the same mail under the next key, which the provider has never seen. Its letter is
--- rendered and frozen anew, and the claim checks suppressions and windows as for any other row. The business
--- keys stay with the first row: an intake that is repeated finds that one.
+-- (new) -> pending: the same mail under the next idempotency key, which the provider has never seen. Its letter is
+-- rendered and frozen anew, and the claim checks suppressions and windows as usual. The business keys stay with the
+-- first mail, so a repeated intake finds that one.
 INSERT INTO outbox (id, family, template, revision, resend, resend_of, fingerprint, fingerprint_version,
   fingerprint_secret_id, recipient_hash, idempotency_key, status, cause, publish_count, relay_at, not_before,
   not_after, letter_bytes, created_at, updated_at, priority, bulk, domain_hash)

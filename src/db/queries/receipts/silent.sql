@@ -1,4 +1,4 @@
--- Mails that the provider took on a day, and of which it has said nothing.
+-- Mails that the provider accepted on a day, and about which no event has arrived.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, seq AS place
 FROM outbox
 WHERE status = 'sent' AND pruned_at IS NULL AND delivery IS NULL AND settled_at >= :day AND settled_at < :end

@@ -1,4 +1,4 @@
--- What the provider said on a day of mails that nobody here knows.
+-- A day's events that belong to no mail here.
 SELECT message_id, news, at
 FROM receipts
 WHERE outbox_id IS NULL AND received_at >= :day AND received_at < :end

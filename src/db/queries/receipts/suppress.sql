@@ -1,6 +1,5 @@
--- A permanent bounce or a complaint suppresses the one recipient that it is about, for good. News that the
--- entry does not know of renews one that somebody has lifted or given an end; news that it knows of, told once
--- more, does not.
+-- A permanent bounce or a complaint suppresses its recipient permanently. An event that is newer than those the
+-- suppression knows (`news_at`) renews one that was lifted or given an end. A repeated or older event does not.
 INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fact_at, news_at, outbox_id)
 SELECT news.recipient_hash, '*', iif(max(news.complained), 'complained', 'bounced'), NULL, :now,
   max(news.at), max(news.at), min(news.outbox_id)

@@ -1,4 +1,4 @@
--- Nothing is taken where the first slot is too far away.
+-- Takes slots of the pace for look-ups, unless the first slot is too far away.
 INSERT INTO pace (name, next_free_at)
 SELECT asked.provider, max(:now, coalesce(p.next_free_at, 0)) + asked.calls * :interval_ms
 FROM (SELECT min(o.provider) AS provider, count(*) * :calls_max AS calls

@@ -1,4 +1,4 @@
--- Mails that were taken before a time and have not arrived as far as anybody knows, the oldest first.
+-- Mails that were accepted before a time and are not known to have arrived, the oldest first.
 SELECT id, seq, family, settled_at, delivery, provider_message_id
 FROM outbox
 WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))

@@ -1,4 +1,4 @@
--- unknown -> failed, by a person's word.
+-- unknown -> failed, by an operator's verdict.
 UPDATE outbox
 SET status = 'failed', cause = 'verdict_not_sent', last_error = 'verdict_not_sent', settled_at = :now,
   updated_at = :now

@@ -1,5 +1,5 @@
--- unknown -> sent, by a person's word. A message id that another row has is refused by the index, so the
--- account has to stand there.
+-- unknown -> sent, by an operator's verdict. The unique index refuses a message id that another mail has. That index
+-- includes provider and account, so both are set.
 UPDATE outbox
 SET status = 'sent', cause = 'verdict_sent', provider_message_id = :message_id,
   provider = coalesce(provider, :provider),

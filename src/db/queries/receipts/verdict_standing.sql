@@ -1,2 +1,2 @@
--- Where a mail stands that no longer asks for a verdict.
+-- The state of a mail that needs no verdict any more.
 SELECT status, cause, provider_message_id FROM outbox WHERE id = :id

@@ -1,4 +1,4 @@
--- With the last letter that it carries goes a frozen request.
+-- Marks the letters of resolved mails as gone. A frozen request is deleted with the last of its letters.
 UPDATE outbox
 SET letter_gone = 1
 WHERE id IN (SELECT id

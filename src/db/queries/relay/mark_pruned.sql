@@ -1,4 +1,4 @@
--- Takes them out of the page, so it comes last.
+-- Marks the mails as pruned. That takes them out of the selection, so it runs after the statements that share it.
 UPDATE outbox
 SET pruned_at = :now
 WHERE id IN (

@@ -1,4 +1,4 @@
--- The entry stays and still asks; the same event again brings its body back.
+-- Removes the bodies of old unreadable events. The entry stays open, and the same event brings its body back.
 UPDATE parking
 SET body = ''
 WHERE hash IN (SELECT hash FROM parking WHERE state = 'parked' AND source = 'receipts' AND body <> ''

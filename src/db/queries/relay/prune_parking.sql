@@ -1,4 +1,4 @@
--- Their bodies went when they were closed.
+-- Deletes old closed parking entries. Their bodies were removed when they were closed.
 DELETE FROM parking
 WHERE hash IN (
   SELECT hash FROM parking WHERE state <> 'parked' AND closed_at <= :closed_until

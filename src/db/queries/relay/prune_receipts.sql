@@ -1,5 +1,5 @@
--- What the provider said, by its own age. What waits for its mail is kept longer where it is grave, and
--- evidence about a mail that nobody knows the outcome of until somebody has decided.
+-- Deletes receipts by their own age. A complaint or permanent bounce without a mail is kept longer. The receipts of an
+-- unknown mail are evidence, and are kept until it is resolved.
 DELETE FROM receipts
 WHERE event_id IN (SELECT event_id FROM receipts
   WHERE received_at <= :received_until

@@ -1,4 +1,4 @@
--- As their letters.
+-- Deletes the attachments of resolved unknown mails that are past their retention.
 DELETE FROM attachments
 WHERE outbox_id IN (SELECT id FROM outbox WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL
   AND letter_gone = 0

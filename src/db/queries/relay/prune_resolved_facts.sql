@@ -1,4 +1,4 @@
--- With the letter goes its secret, and what found it there.
+-- Deletes the links from facts to the secrets in the letters of resolved unknown mails.
 DELETE FROM letter_secrets
 WHERE outbox_id IN (SELECT id FROM outbox WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL
   AND letter_gone = 0

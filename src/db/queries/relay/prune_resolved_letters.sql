@@ -1,4 +1,4 @@
--- Mails that stay unknown although a person has decided about them: what is personal goes after the same time.
+-- Deletes the letters of mails that an operator has resolved and that stay unknown, after the same retention.
 DELETE FROM letters
 WHERE outbox_id IN (SELECT id FROM outbox WHERE resolved_at <= :settled_until AND resolved_at IS NOT NULL
   AND letter_gone = 0

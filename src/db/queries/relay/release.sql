@@ -1,5 +1,5 @@
--- retry -> retry: due now. Families and accounts are asked for, and not rows: those that still have to wait
--- cost nothing.
+-- retry -> retry, due now, for mails whose family is live again or whose account is configured again. The statement
+-- goes by families and accounts, so mails that still have to wait cost nothing.
 UPDATE outbox
 SET cause = 'released', next_attempt_at = :now, relay_at = min(relay_at, :now), updated_at = :now
 WHERE seq IN (SELECT seq

@@ -1,5 +1,5 @@
--- What is still due is counted up to 1000: more than a thousand is the same news. A tick that handed nothing
--- over knows nothing of the queue: what it refused with last stays until it takes something.
+-- Records the tick. Mails that are still due are counted up to 1000, which is enough to show a backlog. The queue's
+-- last error stays until a publication succeeds, because a tick that published nothing knows nothing about the queue.
 INSERT INTO relay_health (id, last_tick_at, published, settled, remaining, broker_error)
 SELECT 1, :now, :published, :moved,
   (SELECT count(*)

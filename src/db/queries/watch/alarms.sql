@@ -1,4 +1,4 @@
--- What asks for a person now. The alarm of a pause is over with the pause's reason, before a tick has seen that.
+-- The raised alarms. A pause's alarm is left out as soon as the pause's reason is gone, even before the next tick.
 SELECT code, figure, since, told_at, coalesce(told_at = :now, 0) AS is_new, unheard,
   (SELECT reason FROM pauses WHERE alarms.code = 'sending_paused' AND set_by = 'system' AND strikes > 0
     ORDER BY created_at LIMIT 1) AS reason

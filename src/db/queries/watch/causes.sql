@@ -1,6 +1,6 @@
--- What keeps mails from going out, by cause. Each part reads so many rows of one index at most. A mail that met an
--- error of the provider counts by it, whatever it waits for now; any other is named once it is late.
--- A pause without strikes was lifted: its reason is not known to hold.
+-- What keeps mails from going out, by cause. Each part reads at most :rows_max rows of one index. A mail that met an
+-- error of the provider counts under that error, whatever it waits for now; any other mail counts once it is late. A
+-- pause without strikes was lifted, and is left out.
 WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) AS (
   SELECT iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
     iif(fails, coalesce(window_anchor_at, owed_since), owed_since), iif(cause = last_error, updated_at, NULL)

@@ -1,4 +1,4 @@
--- The figures that a monitoring system collects, of so many rows at most each.
+-- The figures for a monitoring system. Each reads at most :rows_max rows.
 WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM bulk_waiting)
   UNION ALL SELECT (SELECT min(family) FROM bulk_waiting WHERE family > waiting.family) FROM waiting
   WHERE waiting.family IS NOT NULL),

@@ -1,2 +1,2 @@
--- Points that are too old for the picture.
+-- Deletes samples that are too old for the dashboard's chart.
 DELETE FROM samples WHERE at < :before

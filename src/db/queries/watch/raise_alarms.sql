@@ -1,4 +1,4 @@
--- Raises what asks for a person; `looked_at` in src/db/watch/alarms.rs has the rules.
+-- Raises and updates alarms. `AlarmCheck::add` in src/db/watch/alarms.rs explains the rules.
 WITH found (code, figure) AS MATERIALIZED (
   SELECT 'rows_late', :now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :late_since
     ORDER BY owed_since LIMIT 1)

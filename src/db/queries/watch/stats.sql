@@ -1,4 +1,4 @@
--- Every part reads as many rows of one index at most as it counts.
+-- The queue's figures. Each part reads at most :rows_max rows of one index.
 SELECT open.*, dead.*, suppressed.*,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_owed_at,
   (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL

@@ -1,4 +1,4 @@
--- Two ticks at once may count a mail twice, which a picture survives.
+-- Adds this tick to the current sample. Two ticks at once may count a mail twice, which is good enough for a chart.
 INSERT INTO samples (at, seen_at, late_ms, sent)
 SELECT :at, :now,
   coalesce(:now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1), 0),
