@@ -1,10 +1,12 @@
-//! Every SQL statement of the Worker, one named function per question.
+//! Every SQL statement of the Worker, behind named functions.
 //!
-//! Each function is one transaction and one round trip. Where statements may run twice because an answer was lost, the
-//! function's comment says why that is harmless.
+//! A function is one transaction and one round trip, unless its comment says otherwise. If statements may run twice
+//! because an answer was lost, the function's comment says why that is harmless.
 
 #[macro_use]
 mod query;
+
+pub use query::statement_text;
 
 pub mod consume;
 pub mod extras;
@@ -19,4 +21,6 @@ pub mod publish;
 pub mod receipts;
 pub mod relay;
 pub mod row;
+mod transaction;
+mod waits;
 pub mod watch;

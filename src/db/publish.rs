@@ -1,13 +1,14 @@
-//! The publisher's questions: which mails are owed to the queue, and which did it take.
+//! Publication: which mails are due for the queue, and which it has accepted.
 
 use serde::Serialize;
 
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
+use crate::db::waits::doubling_waits;
 use crate::mail::next_step::Pause;
 use crate::mail::time::Millis;
-use crate::ports::database::{Argument as _, Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// A mail that is to be published.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -20,11 +21,11 @@ pub struct Reservation {
     pub claim_count: i64,
     /// Not to be delivered before (Unix ms); 0 where it is due.
     pub due_at: i64,
-    /// 1 for a bulk mail that the pace admits now. Nothing of it is written before the queue has it.
+    /// True for a bulk mail that the pace admits now. Nothing is written for it before the queue has accepted it.
     pub admitted: bool,
 }
 
-/// "The queue took these." pending, retry -> enqueued, for mails that nobody has moved since they were read.
+/// Marks mails that the queue has accepted: pending, retry -> enqueued, unless they have changed since they were read.
 ///
 /// Returns the ids that were marked. Repeatable: a second run finds nothing left to mark.
 ///
@@ -36,31 +37,21 @@ pub async fn mark_published(
     now: Millis,
     relay_at: Millis,
 ) -> Result<Vec<String>, DatabaseError> {
-    struct Marked {
-        id: String,
-    }
-    row!(Marked { id });
-    let results = database
-        .run(Transaction::repeatable_write(vec![
-            query!(
-                "relay/mark_published",
-                reservations = json(&reservations),
-                now = now,
-                relay_at = relay_at
-            ),
-            query!("relay/queue_takes"),
-        ]))
-        .await?;
-    Ok(rows_at::<Marked>(&results, 0)?
-        .into_iter()
-        .map(|marked| marked.id)
-        .collect())
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    let marked = transaction.fetch(query!(
+        "publish/mark_published",
+        reservations = json(&reservations),
+        now = now,
+        relay_at = relay_at
+    ));
+    transaction.add(query!("publish/queue_takes"));
+    transaction.run(database).await?.all(&marked)
 }
 
-/// How long a dead letter rests before another version tries it, in ms: two versions that run side by side and can both
-/// not read it would otherwise hand it to each other at every tick, with an alarm each time.
+/// How long a dead letter rests before another version tries it, in ms. Otherwise two versions that run side by side,
+/// and both cannot read it, would pass it back and forth at every tick, with an alarm each time.
 const DRIVE_AGAIN_AFTER_MS: i64 = 600_000;
-/// Domains of each family of which bulk mails are looked at beside the first ones.
+/// The most domains whose first bulk mails are read, in addition to the first mails of each family.
 const DOMAINS_MAX: i64 = 40;
 
 /// What a page of the relay asks for.
@@ -113,7 +104,7 @@ pub struct Admitted {
     pub family: String,
     /// The domain of their recipients.
     pub domain_hash: Option<String>,
-    /// True where each goes out by itself.
+    /// True if each goes out by itself.
     pub goes_alone: bool,
     /// How many.
     pub mails: i64,
@@ -140,9 +131,9 @@ row!(Bucket { name, next_free_at });
 /// What a page of the relay brought.
 #[derive(Clone, Debug, Default)]
 pub struct Page {
-    /// Mails to publish: those that are delivered first, the most urgent of them, then the oldest.
+    /// The mails to publish, by the time at which they are due, then by priority, then by age.
     pub reserved: Vec<Reservation>,
-    /// Dead letters that this page drove again.
+    /// How many dead letters this page has put back to `retry`.
     pub moved: usize,
     /// Whether letters wait in the letterbox.
     pub letters: bool,
@@ -150,24 +141,21 @@ pub struct Page {
     pub waiting: Vec<Waiting>,
     /// Those that were admitted.
     pub admitted: Vec<Admitted>,
-    /// What of the pace has no room.
+    /// The buckets of the pace that have no room.
     pub full: Vec<Bucket>,
     /// All pauses.
     pub pauses: Vec<Pause>,
 }
 
-/// "Which mails are owed to the queue?" One page: unreadable ones that this version can read are driven again, the next ones are
-/// reserved, and all that decides about the admission of bulk mails is read. Whether a mail may still be sent is up to the
-/// consumer.
+/// Reserves the next page of mails for publication. It also retries dead letters that this version can read, and reads
+/// what the admission of bulk mails depends on. The consumer decides whether a mail may still be sent.
 ///
 /// Not repeated after a lost answer: the reserved mails would be skipped until their reservation ends, which is the
 /// same as losing this page; the next tick finds them.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
-    struct Moved {}
-    row!(Moved {});
     struct Reserved {
         id: String,
         seq: i64,
@@ -190,37 +178,34 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         "{:02x}",
         now.get().div_euclid(60_000).saturating_mul(37).rem_euclid(256)
     );
-    let statements = vec![
-        schema_guard(),
-        query!(
-            "relay/drive_again",
-            known_templates = request.known_templates,
-            now = now,
-            dead_since = now.get().saturating_sub(DRIVE_AGAIN_AFTER_MS),
-            rows_max = request.rows_max
-        ),
-        query!(
-            "relay/reserve",
-            now = now,
-            rows_max = request.rows_max,
-            republish_base_ms = request.republish_base_ms,
-            republish_cap_ms = request.republish_cap_ms
-        ),
-        crate::db::extras::letterbox::reopened(request.known_templates.to_value(), now),
-        crate::db::extras::letterbox::any(),
-        query!(
-            "relay/bulk_waiting",
-            now = now,
-            rows_max = request.bulk_rows_max,
-            domains_max = DOMAINS_MAX,
-            first_domain = first_domain.as_str()
-        ),
-        query!("relay/bulk_admitted"),
-        query!("relay/full_buckets", now = now),
-        query!("pauses"),
-    ];
-    let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;
-    let mut reserved: Vec<Reserved> = rows_at(&results, 2)?;
+    let mut transaction = TransactionBuilder::write();
+    let moved = transaction.fetch(query!(
+        "publish/drive_again",
+        known_templates = request.known_templates,
+        now = now,
+        dead_since = now.get().saturating_sub(DRIVE_AGAIN_AFTER_MS),
+        rows_max = request.rows_max
+    ));
+    let reserved = transaction.fetch::<Reserved>(query!(
+        "publish/reserve",
+        now = now,
+        rows_max = request.rows_max,
+        waits = doubling_waits(request.republish_base_ms, request.republish_cap_ms)
+    ));
+    transaction.add(crate::db::extras::letterbox::reopened(request.known_templates, now));
+    let letters = transaction.fetch(crate::db::extras::letterbox::any());
+    let waiting = transaction.fetch(query!(
+        "publish/bulk_waiting",
+        now = now,
+        rows_max = request.bulk_rows_max,
+        domains_max = DOMAINS_MAX,
+        first_domain = first_domain.as_str()
+    ));
+    let admitted = transaction.fetch(query!("publish/bulk_admitted"));
+    let full = transaction.fetch(query!("publish/full_buckets", now = now));
+    let pauses = transaction.fetch(query!("pauses"));
+    let results = transaction.run(database).await?;
+    let mut reserved = results.all(&reserved)?;
     reserved.sort_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
     let reserved = reserved.into_iter().map(|mail| Reservation {
         id: mail.id,
@@ -231,11 +216,11 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     });
     Ok(Page {
         reserved: reserved.collect(),
-        moved: rows_at::<Moved>(&results, 1)?.len(),
-        letters: !rows_at::<Moved>(&results, 4)?.is_empty(),
-        waiting: rows_at(&results, 5)?,
-        admitted: rows_at(&results, 6)?,
-        full: rows_at(&results, 7)?,
-        pauses: rows_at(&results, 8)?,
+        moved: results.count(&moved)?,
+        letters: results.count(&letters)? > 0,
+        waiting: results.all(&waiting)?,
+        admitted: results.all(&admitted)?,
+        full: results.all(&full)?,
+        pauses: results.all(&pauses)?,
     })
 }

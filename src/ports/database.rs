@@ -1,4 +1,4 @@
-//! What a path may ask of the database: one transaction, one round trip.
+//! The database port: one transaction in one round trip.
 
 use libsql::Value;
 
@@ -8,13 +8,19 @@ use crate::mail::time::Millis;
 /// One SQL statement with its arguments.
 #[derive(Clone, Debug)]
 pub struct Statement {
-    /// The text; the same text for the same question, so that a server may cache its plan.
+    /// The SQL. It is constant, so that a server may cache its plan.
     pub sql: &'static str,
     /// The names of the arguments (`:ids` is `ids`); none where they are positional (`?1`, `?2`, ...).
-    pub names: Vec<&'static str>,
+    pub names: &'static [&'static str],
     /// The arguments, in the order of their names.
     pub args: Vec<Value>,
+    /// The name under which its failure is reported, if the caller has to tell that failure from others.
+    pub guard: Option<Guard>,
 }
+
+/// The name of a statement that may refuse its transaction on purpose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Guard(pub &'static str);
 
 /// What may be an argument of a statement.
 pub trait Argument {
@@ -110,7 +116,7 @@ pub enum Mode {
     Write,
     /// `BEGIN DEFERRED`: reads only. Always safe to repeat.
     Read,
-    /// As [`Mode::Write`], and taken back at its end: it says what would become of it. Always safe to repeat.
+    /// As [`Mode::Write`], but rolled back at the end. Always safe to repeat.
     DryRun,
 }
 
@@ -121,7 +127,7 @@ pub struct Transaction {
     pub mode: Mode,
     /// What a lost answer means.
     pub repeat: Repeat,
-    /// In the order they run; each runs only if all before it did.
+    /// In the order in which they run. Each runs only if all before it succeeded.
     pub statements: Vec<Statement>,
 }
 
@@ -132,47 +138,57 @@ pub struct Rows {
     pub columns: Vec<String>,
     /// The rows, in order; each as long as `columns`.
     pub rows: Vec<Vec<Value>>,
-    /// Rows changed by INSERT, UPDATE or DELETE, triggers not counted. Never used to decide: `RETURNING` and reads are.
+    /// Rows changed by INSERT, UPDATE or DELETE, not counting triggers. No decision about a mail depends on it: those
+    /// use `RETURNING` and reads.
     pub affected: u64,
 }
 
-/// Why a transaction did not (or may not) have taken effect.
+/// Why a transaction did not take effect, or may not have.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DatabaseError {
     /// Nothing ran: the write lock could not be had, or the server refused the connection for now.
     #[error("database_busy")]
     Busy,
-    /// Nothing was committed: the server refuses us (token, address, protocol), or takes no writes from anybody (quota,
-    /// disk). Ours to mend.
+    /// Nothing was committed: the server refuses us (token, address, protocol), or accepts no writes at all (quota,
+    /// disk). The operator has to fix it.
     #[error("database_refused")]
     Refused {
         /// HTTP status; 0 where the request could not be made, 200 where the answer itself says so.
         status: u16,
     },
-    /// Program and schema do not fit; nothing was written. Ours to mend: run the migrations, or deploy.
+    /// Program and schema do not fit, and nothing was written. The operator has to run the migrations, or deploy.
     #[error("schema_mismatch")]
     SchemaMismatch,
     /// A constraint refused a statement; everything was rolled back.
     #[error("database_constraint")]
     Constraint {
-        /// Position of the statement in [`Transaction::statements`]; their number where it was COMMIT.
-        statement: usize,
+        /// The statement's name, if it has one.
+        guard: Option<Guard>,
     },
     /// A statement failed for another reason; everything was rolled back.
     #[error("database_statement_failed")]
     Failed {
-        /// Position of the statement in [`Transaction::statements`]; their number where it was none of them.
-        statement: usize,
+        /// The statement's name, if it has one.
+        guard: Option<Guard>,
     },
     /// The answer was lost or unreadable: the transaction may have been committed.
     #[error("database_ambiguous")]
     Ambiguous,
-    /// The answer was read, but a row did not have the shape that its statement promises. Ours to mend.
+    /// The answer was read, but a row did not have the shape that its statement promises. The fault is on our side.
     #[error("database_row_shape")]
     Shape,
 }
 
 impl DatabaseError {
+    /// The guard that refused the transaction, if one did.
+    pub const fn refused_by(&self) -> Option<Guard> {
+        if let Self::Constraint { guard } = self {
+            *guard
+        } else {
+            None
+        }
+    }
+
     /// The code of the answer.
     pub const fn refusal(&self) -> RefusalCode {
         match self {
@@ -210,12 +226,25 @@ pub trait Database {
 impl Statement {
     /// A statement with its positional arguments.
     pub fn new(sql: &'static str, args: Vec<Value>) -> Self {
-        let names = Vec::new();
-        Self { sql, names, args }
+        Self {
+            sql,
+            names: &[],
+            args,
+            guard: None,
+        }
     }
 
-    /// Whether the statement would open or end a transaction by itself, and so commit what must stand or fall with
-    /// the statements after it. Such a one is never sent.
+    /// The same statement, with a name under which its failure is reported.
+    #[must_use]
+    pub fn named(self, guard: Guard) -> Self {
+        Self {
+            guard: Some(guard),
+            ..self
+        }
+    }
+
+    /// Whether the statement would begin or end a transaction, and so break the atomicity of the one that it is in.
+    /// Such a statement is never sent.
     pub(crate) fn ends_a_transaction(&self) -> bool {
         const WORDS: [&str; 6] = ["begin", "commit", "end", "release", "rollback", "savepoint"];
         let text = after_comments(self.sql);
@@ -246,7 +275,7 @@ impl Transaction {
         }
     }
 
-    /// The same statements with the same guards, of which nothing is kept.
+    /// The same statements with the same guards, rolled back at the end.
     pub fn as_dry_run(self) -> Self {
         let mode = match self.mode {
             Mode::Write | Mode::DryRun => Mode::DryRun,

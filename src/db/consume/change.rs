@@ -1,21 +1,21 @@
-//! Where mails go: the list of changes that the program has decided on, written in one guarded step.
+//! Writes the changes of state that the consumer has decided on, guarded by its claim.
 
 use serde::Serialize;
 
 use super::standing::{self, MailState};
 use crate::db::query::json;
-use crate::db::row::rows_at;
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{DatabaseError, Rows, Statement};
+use crate::ports::database::DatabaseError;
 
-/// Where a claimed mail goes, and what its attempt came to.
+/// The next state of a claimed mail, and the outcome of its attempt.
 #[derive(Clone, Debug, Serialize)]
 pub struct Change {
     /// The mail.
     pub id: String,
-    /// The attempt that is closed, where one was to be opened.
+    /// The attempt to close, if one was planned.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attempt: Option<String>,
     /// How it ended.
@@ -27,14 +27,14 @@ pub struct Change {
     /// The proof that the provider has accepted the mail.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_id: Option<String>,
-    /// Where the mail goes.
+    /// The mail's next state.
     pub status: Status,
     /// Why; a code of ours.
     pub cause: &'static str,
     /// What went wrong, where something did; a code of ours.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<&'static str>,
-    /// For `dead_letter`: whose.
+    /// For `dead_letter`: whose fault it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub dead_class: Option<&'static str>,
     /// For `retry`: when (Unix ms).
@@ -43,7 +43,7 @@ pub struct Change {
     /// For `retry`: when the relay looks (Unix ms); later than the above where the queue still holds a message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
-    /// True where this counts against the family's limit.
+    /// True if this counts as a try against the family's limit.
     pub burns: bool,
     /// The version of the template that could not be rendered; a later one is tried again.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -51,7 +51,8 @@ pub struct Change {
     /// Why the frozen request of the mail is given up, where it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
-    /// Whether its call went to a provider that sends its family no more: it says nothing about the family's pauses.
+    /// Whether the call went to a provider that the family does not use any more. Such a call says nothing about the
+    /// family's pauses.
     #[serde(skip)]
     pub went_elsewhere: bool,
 }
@@ -60,60 +61,73 @@ pub struct Change {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GivesUp {
-    /// It would not do any more: its account, its sender or one of its mails.
+    /// It is out of date: its account, its sender or one of its mails has changed.
     Outdated,
-    /// The provider refused a list for the sake of some mail: each goes out by itself.
+    /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
     Refused,
 }
 
-/// The statements that write these changes, and where among them it is read how the mails stand then. They come first in their
-/// transaction. Each gets only the changes that it is about, and is left out where there are none.
+/// Adds the statements that write these changes, and returns the handle of the mails' new states; `None` without
+/// changes. They come first in their transaction. Each statement gets only the changes that concern it, and is left out
+/// if there are none.
 ///
-/// Repeatable: attempts close once by their own id, an accepted id is written where there is none, every other move names the
-/// claim, and what is returned is read afresh.
-pub(in crate::db) fn statements(token: &str, now: Millis, changes: &[Change]) -> (Vec<Statement>, Option<usize>) {
+/// Repeatable: an attempt is closed once by its own id, a message id is written only where there is none, every other
+/// change names the claim, and the states are read afresh.
+pub(in crate::db) fn add(
+    transaction: &mut TransactionBuilder,
+    token: &str,
+    now: Millis,
+    changes: &[Change],
+) -> Option<Handle<MailState>> {
     let those = |is_meant: fn(&Change) -> bool| {
         let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
         (!meant.is_empty()).then(|| json(&meant))
     };
-    let Some(all) = those(|_| true) else {
-        return (Vec::new(), None);
-    };
+    let all = those(|_| true)?;
     let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
-    let mut statements = vec![query!("consume/close_attempts", changes = &all, now = now)];
+    transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {
-        statements.extend([
-            query!("consume/accept", changes = accepted, now = now),
-            query!("consume/accept_conflict", changes = accepted, now = now),
-            query!("consume/second_mail", changes = accepted, now = now),
-        ]);
+        transaction.add(query!("consume/accept", changes = accepted, now = now));
+        transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
+        transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
     if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
-        statements.push(query!("consume/change", changes = others, token = token, now = now));
+        transaction.add(query!("consume/change", changes = others, token = token, now = now));
     }
     if let Some(given_up) = those(|change| change.gives_up.is_some()) {
-        statements.push(query!("consume/give_up", changes = given_up, now = now));
+        transaction.add(query!("consume/give_up", changes = given_up, now = now));
     }
-    let standing_at = statements.len();
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
-    statements.push(standing::of(&ids, token, now));
+    let states = transaction.fetch(standing::of(&ids, token, now));
     if let Some(accepted) = &accepted {
-        statements.extend(crate::db::receipts::events::joined_by(accepted, now));
+        transaction.add_all(crate::db::receipts::events::joined_by(accepted, now));
     }
-    statements.push(query!("consume/lift_pauses", changes = all, token = token));
-    (statements, Some(standing_at))
+    transaction.add(query!("consume/lift_pauses", changes = all, token = token));
+    Some(states)
 }
 
-/// Reads the answer to [`statements`]: where the mails stand now.
-pub(in crate::db) fn read(results: &[Rows], standing_at: Option<usize>) -> Result<Vec<MailState>, DatabaseError> {
-    standing_at.map_or(Ok(Vec::new()), |at| rows_at(results, at))
+/// Reads the mails' states after the changes of [`add`].
+pub(in crate::db) fn read(
+    results: &Results,
+    states: Option<&Handle<MailState>>,
+) -> Result<Vec<MailState>, DatabaseError> {
+    states.map_or(Ok(Vec::new()), |states| results.all(states))
 }
 
-/// What follows for the pauses when a claim has given mails back. Last in its transaction: a pause that begins in it keeps its
-/// mails. `ids`: mails whose answers a later settle still has to judge.
-pub(in crate::db) fn pauses_after(ids: &[&str], token: &str, now: Millis) -> [Statement; 2] {
-    [
-        query!("consume/return_pauses", ids = json(&ids), token = token, now = now),
-        crate::db::operate::pauses::woken(libsql::Value::Null, libsql::Value::Integer(now.get())),
-    ]
+/// Gives back the claim's unused probes, and wakes the mails that no pause holds any more. Returns the handle of their ids. This
+/// comes last in its transaction, so that a pause that begins in it keeps its mails. `ids`: the mails whose answers a later settle
+/// still has to evaluate.
+pub(in crate::db) fn update_pauses(
+    transaction: &mut TransactionBuilder,
+    ids: &[&str],
+    token: &str,
+    now: Millis,
+) -> Handle<String> {
+    transaction.add(query!(
+        "consume/return_pauses",
+        ids = json(&ids),
+        token = token,
+        now = now
+    ));
+    transaction.fetch(crate::db::operate::pauses::wake(None, now))
 }

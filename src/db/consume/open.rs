@@ -1,4 +1,5 @@
-//! The consumer's middle round trips: write what was decided, freeze new requests, take slots of the pace, open attempts.
+//! The consumer's round trips before its calls: they write changes, freeze new requests, take slots of the pace and
+//! open attempts.
 
 use libsql::Value;
 use serde::Serialize;
@@ -7,9 +8,10 @@ use super::change::{self, Change};
 use super::standing::{self, MailState};
 use crate::db::lists::lists;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// A request that is about to be sent.
 #[derive(Clone, Debug)]
@@ -20,7 +22,7 @@ pub struct Opening<'a> {
     pub provider: &'a str,
     /// The hash of its bytes.
     pub sha256: &'a str,
-    /// The bytes, where they are to be frozen now.
+    /// The body, if it is to be frozen now.
     pub body: Option<&'a str>,
     /// When it may be called (Unix ms).
     pub planned_at: i64,
@@ -54,22 +56,22 @@ pub struct Take {
     pub ms: i64,
 }
 
-/// What the middle round trip asks for.
+/// The input of [`open`].
 #[derive(Clone, Debug)]
 pub struct OpenRequest<'a> {
-    /// Proof of the claim.
+    /// The claim's token.
     pub token: &'a str,
     /// Now.
     pub now: Millis,
     /// When the answer to a probe is overdue, and another claim may make one.
     pub probe_ends: Millis,
-    /// The account at the providers, as it is written down with new requests.
+    /// The account at the providers, which is stored with new requests.
     pub provider_scope: &'a str,
-    /// What was decided about other mails, and what the calls before came to.
+    /// The changes of other mails, including the outcomes of earlier calls.
     pub changes: &'a [Change],
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
-    /// Pauses that have run out, and whose end the first of the mails tries.
+    /// The scopes of expired pauses that the first mail probes.
     pub tries_pauses: &'a [String],
     /// No call is planned later than this.
     pub latest: Millis,
@@ -86,14 +88,14 @@ pub struct OpenedAttempt {
 
 row!(OpenedAttempt { id, planned_at });
 
-/// What the middle round trip brought.
+/// The result of [`open`].
 #[derive(Clone, Debug, Default)]
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// Where the mails stand that were changed.
+    /// The states of the changed mails.
     pub changed: Vec<MailState>,
-    /// Where those stand that were to be opened.
+    /// The states of the mails for which attempts were to be opened.
     pub standings: Vec<MailState>,
 }
 
@@ -110,8 +112,8 @@ impl<'a> OpenRequest<'a> {
         self.openings.iter().flat_map(of_one)
     }
 
-    /// The same as the statements read it. What they ask of a request stands with each of its mails: the engine reads nested lists
-    /// far more slowly.
+    /// The same list as JSON for the statements. Each mail repeats its request's members, because the engine reads
+    /// nested lists far more slowly.
     fn mails_as_json(&self) -> Value {
         #[derive(Serialize)]
         struct Item<'a> {
@@ -153,10 +155,10 @@ impl<'a> OpenRequest<'a> {
     }
 }
 
-/// "Write this, freeze these, and which may I call now?"
+/// Writes the changes, freezes the new requests, and opens attempts for those that may be called.
 ///
-/// Repeatable: changes are, requests and attempts are inserted under their own ids, the rest names the claim, and the slots
-/// follow from the attempts that are there.
+/// Repeatable: the changes are, requests and attempts are inserted under their own ids, the other statements name the
+/// claim, and the slots follow from the stored attempts.
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was opened then, unless it is `Ambiguous`.
@@ -179,8 +181,9 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
     let changed = request.changes.iter().map(|change| change.id.as_str());
     let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
-    let (mut statements, standing_at) = change::statements(token, now, request.changes);
-    statements.push(query!(
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    let changed = change::add(&mut transaction, token, now, request.changes);
+    transaction.add(query!(
         "consume/freeze",
         mails = &mails,
         token = token,
@@ -188,7 +191,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         provider_scope = request.provider_scope
     ));
     for bodies in bodies {
-        statements.push(query!(
+        transaction.add(query!(
             "consume/freeze_bodies",
             bodies = bodies,
             token = token,
@@ -197,33 +200,30 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     }
     if !request.tries_pauses.is_empty() {
         let scopes = json(&request.tries_pauses);
-        statements.push(query!(
-            "consume/try_pauses",
+        transaction.add(query!(
+            "consume/start_probe",
             scopes = scopes,
             token = token,
             now = now,
             probe_ends = request.probe_ends
         ));
     }
-    let opened_at = statements.len().saturating_add(2);
-    statements.extend([
-        query!(
-            "consume/open_attempts",
-            mails = &mails,
-            takes = &takes,
-            token = token,
-            now = now,
-            latest = request.latest
-        ),
-        query!("consume/take_slots", takes = takes),
-        query!("consume/opened", mails = mails, token = token),
-        standing::of(&opened, token, now),
-    ]);
-    statements.extend(change::pauses_after(&all, token, now));
-    let results = database.run(Transaction::repeatable_write(statements)).await?;
+    transaction.add(query!(
+        "consume/open_attempts",
+        mails = &mails,
+        takes = &takes,
+        token = token,
+        now = now,
+        latest = request.latest
+    ));
+    transaction.add(query!("consume/take_slots", takes = takes));
+    let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
+    let standings = transaction.fetch(standing::of(&opened, token, now));
+    change::update_pauses(&mut transaction, &all, token, now);
+    let results = transaction.run(database).await?;
     Ok(Opened {
-        attempts: rows_at(&results, opened_at)?,
-        changed: change::read(&results, standing_at)?,
-        standings: rows_at(&results, opened_at.saturating_add(1))?,
+        attempts: results.all(&attempts)?,
+        changed: change::read(&results, changed.as_ref())?,
+        standings: results.all(&standings)?,
     })
 }

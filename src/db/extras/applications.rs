@@ -1,13 +1,16 @@
 //! Applications, and what was decided about them. A decision and its mail are one transaction.
 
 use super::forms::key_of;
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::operate::cancel::call_off;
-use crate::db::row::{row, rows_at, words};
+use crate::db::row::{row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard};
+
+/// Refuses a decision about an application that has changed since it was read.
+const NOT_AS_SEEN: Guard = Guard("application_not_as_seen");
 
 /// What can be decided. The words are those of the column, and of the mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +45,7 @@ impl Decision {
 }
 words!(Decision);
 
-/// An application. No `Debug`: it is personal data.
+/// An application. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(
     missing_docs,
@@ -60,9 +63,9 @@ pub struct Application {
     pub round: u32,
     pub decided_at: Option<i64>,
     pub outbox_id: Option<String>,
-    /// Its place in the order of publication.
+    /// That mail's sequence number.
     pub mail_seq: Option<i64>,
-    /// Where the mail of the last decision stands.
+    /// The state of the last decision's mail.
     pub status: Option<Status>,
     /// What became of it after it was accepted.
     pub delivery: Option<String>,
@@ -86,26 +89,22 @@ row!(Application {
 });
 
 impl Application {
-    /// The mail of the last decision: its row, place and state.
+    /// The last decision's mail: its id, sequence number and state.
     pub fn mail(&self) -> Option<(String, i64, Status)> {
         Some((self.outbox_id.clone()?, self.mail_seq?, self.status?))
     }
 }
 
-/// "Which application is this?"
+/// Reads one application.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn application(database: &impl Database, id: &str) -> Result<Option<Application>, DatabaseError> {
     let statement = query!("extras/application", id = id);
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 0)?.into_iter().next())
+    read_first(database, statement).await
 }
 
-/// "Who has applied?" The newest first, those before `before`; only those that wait for a decision where `open`.
+/// Lists applications before the sequence number `before`, the newest first. With `open`, only undecided ones.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -120,30 +119,26 @@ pub async fn list(
     } else {
         query!("extras/applications", before = before, rows_max = rows_max)
     };
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
 /// What became of a decision.
 #[derive(Clone, Debug)]
 pub enum Decided {
-    /// It stands, and its mail is owed.
+    /// The decision is stored, and its mail is recorded.
     Committed(RecordedIntent),
     /// The application is no longer as it was read. Nothing was written.
     Changed,
 }
 
-/// "This is decided, and this mail is owed for it." `seen`: the application as it was read. The mail of a decision that this
-/// one takes back is called off where it still waits, as its producer could, and where it is being sent, should that fail.
+/// Stores a decision together with its mail. `seen` is the application as it was read. The mail of an earlier decision
+/// is canceled if it still waits. If it is being sent, it is canceled should that attempt fail.
 ///
-/// Never repeated after a lost answer: whoever decides is told, and repeats it themselves. A lock that could not be had is
-/// tried again, since nothing ran.
+/// Not repeated after a lost answer: the caller is told, and repeats it. It is repeated if the lock could not be had,
+/// since nothing ran.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn decide(
     database: &impl Database,
     seen: &Application,
@@ -152,32 +147,30 @@ pub async fn decide(
     now: Millis,
 ) -> Result<Decided, DatabaseError> {
     let intents = core::slice::from_ref(intent);
-    let business = Business {
-        guards: vec![query!(
-            "extras/application_not_as_seen",
-            id = &seen.id,
-            round = seen.round
-        )],
-        rows: seen
-            .outbox_id
-            .iter()
-            .flat_map(|before| call_off(before, now))
-            .chain([query!(
-                "extras/decide",
-                id = &seen.id,
-                decision = decision.as_str(),
-                now = now,
-                key = key_of(intents)
-            )])
-            .collect(),
-        repeat: Repeat::Never,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(mails), _) => mails
+    let mut transaction = TransactionBuilder::write();
+    transaction.guard(
+        NOT_AS_SEEN,
+        query!("extras/application_not_as_seen", id = &seen.id, round = seen.round),
+    );
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    if let Some(before) = &seen.outbox_id {
+        call_off(&mut transaction, before, now);
+    }
+    transaction.add(query!(
+        "extras/decide",
+        id = &seen.id,
+        decision = decision.as_str(),
+        now = now,
+        key = key_of(intents)
+    ));
+    match recording.commit(transaction, database).await {
+        Ok((mails, _)) => mails
             .into_iter()
             .next()
             .map(Decided::Committed)
             .ok_or(DatabaseError::Shape),
-        (Recorded::Refused(_) | Recorded::MeaningConflict, _) => Ok(Decided::Changed),
+        Err(error) if error.refused_by() == Some(NOT_AS_SEEN) => Ok(Decided::Changed),
+        Err(error) => Err(error),
     }
 }

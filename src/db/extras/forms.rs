@@ -1,20 +1,24 @@
-//! Forms that people fill in, with the business rows that they become and the mails that these owe: one transaction.
+//! Submitted forms. A form, its business rows and its mails are written in one transaction.
 
 use libsql::Value;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
-use crate::db::row::{row, rows_at};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::transaction::{TransactionBuilder, read_first};
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard, Statement};
+
+/// Refuses another form under a known id.
+const OTHER_SUBMISSION: Guard = Guard("other_submission");
+/// Refuses a form whose address has reached [`HOURLY_MAX`].
+const TOO_MANY: Guard = Guard("too_many_forms");
 
 /// A form that was sent.
 #[derive(Clone, Copy, Debug)]
 pub struct Submission<'a> {
-    /// The id that its page gave it: the same one twice is a double click.
+    /// The id that the page gave it. The same id twice is a double click.
     pub id: &'a str,
-    /// Whose address stands in it.
+    /// The address in it.
     pub email: &'a Address,
     /// The sender's name.
     pub name: &'a str,
@@ -57,23 +61,23 @@ pub enum Fact<'a> {
 pub enum Submitted {
     /// It is recorded, with its mails.
     Committed {
-        /// Whether it was before.
+        /// Whether it was recorded before.
         duplicate: bool,
         /// In the order of the intents.
         mails: Vec<RecordedIntent>,
     },
-    /// Another form has this id, or the same form with other words. Nothing was written.
+    /// The id is known with another form, or with other fields. Nothing was written.
     OtherMeaning,
-    /// So many forms have named this address lately that somebody may be made to send it mail. Nothing was written.
+    /// So many recent forms name this address that somebody may be flooding it. Nothing was written.
     TooMany,
 }
 
-/// "Record this form with everything that follows from it." A form that is known changes nothing.
+/// Records a form with its business rows and mails. A known form changes nothing.
 ///
 /// Repeatable: business rows are written only where the submission is not there yet, intents where their key is not.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
@@ -81,84 +85,79 @@ pub async fn submit(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Submitted, DatabaseError> {
-    struct Seen {
-        duplicate: bool,
-    }
-    row!(Seen { duplicate });
     let form = match fact {
         Fact::Lead { .. } => "demo_request",
         Fact::Application { .. } => "application",
         Fact::Pledge { .. } => "pledge",
     };
     let id = submission.id;
-    // Only mails can flood somebody: what owes none is taken as often as it comes.
+    // Only mails can flood somebody, so a form without mails has no limit.
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
-    // However it is written, and whatever tag it has, it is one person's.
+    // Spellings and tags of one address count as one person.
     let person = submission.email.counted_as();
-    let business = Business {
-        guards: vec![
-            query!(
-                "extras/other_submission",
-                id = id,
-                form = form,
-                fields = submission.fields
-            ),
-            query!(
-                "extras/too_many_forms",
-                id = id,
-                email = &person,
-                since = now.get().saturating_sub(HOUR_MS),
-                most = forms_max
-            ),
-        ],
-        rows: vec![
-            // First, because it asks whether the submission is new.
-            lead(submission, fact, now),
-            query!(
-                "extras/submission",
-                id = id,
-                form = form,
-                email = &person,
-                fields = submission.fields,
-                now = now,
-                request = submission.request
-            ),
-            query!("extras/submission_seen", id = id, request = submission.request),
-        ]
-        .into_iter()
-        .chain(row_of(submission, fact, intents, now))
-        .collect(),
-        repeat: Repeat::Safe,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(mails), results) => Ok(Submitted::Committed {
-            duplicate: rows_at::<Seen>(&results, 2)?.iter().any(|seen| seen.duplicate),
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.guard(
+        OTHER_SUBMISSION,
+        query!(
+            "extras/other_submission",
+            id = id,
+            form = form,
+            fields = submission.fields
+        ),
+    );
+    transaction.guard(
+        TOO_MANY,
+        query!(
+            "extras/too_many_forms",
+            id = id,
+            email = &person,
+            since = now.get().saturating_sub(HOUR_MS),
+            most = forms_max
+        ),
+    );
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    // The lead comes before the submission, because its statement asks whether the submission is new.
+    transaction.add(lead(submission, fact, now));
+    transaction.add(query!(
+        "extras/submission",
+        id = id,
+        form = form,
+        email = &person,
+        fields = submission.fields,
+        now = now,
+        request = submission.request
+    ));
+    let duplicate = transaction.fetch(query!("extras/submission_seen", id = id, request = submission.request));
+    if let Some(row) = row_of(submission, fact, intents, now) {
+        transaction.add(row);
+    }
+    match recording.commit(transaction, database).await {
+        Ok((mails, results)) => Ok(Submitted::Committed {
+            duplicate: results.first(&duplicate)?.unwrap_or(false),
             mails,
         }),
-        (Recorded::Refused(0) | Recorded::MeaningConflict, _) => Ok(Submitted::OtherMeaning),
-        (Recorded::Refused(_), _) => Ok(Submitted::TooMany),
+        Err(error) if error.refused_by() == Some(OTHER_SUBMISSION) => Ok(Submitted::OtherMeaning),
+        Err(error) if error.refused_by() == Some(TOO_MANY) => Ok(Submitted::TooMany),
+        Err(error) => Err(error),
     }
 }
 
-/// "Was a form recorded under this id?"
+/// Whether a form was recorded under this id.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
-    struct Known {}
-    row!(Known {});
-    let results = database
-        .run(Transaction::read(vec![query!("extras/submission_of", id = id)]))
-        .await
-        .map_err(guarded)?;
-    Ok(!rows_at::<Known>(&results, 0)?.is_empty())
+    Ok(read_first::<()>(database, query!("extras/submission_of", id = id))
+        .await?
+        .is_some())
 }
 
-/// What counts as lately, in ms.
+/// The period in which forms are counted, in ms.
 const HOUR_MS: i64 = 3_600_000;
 
-/// How many forms that owe mails may name one address in that time, whoever relays them: more than one person needs, and too
-/// few to flood somebody with.
+/// How many forms with mails may name one address in that period, whoever submits them. It is more than one person
+/// needs, and too few to flood somebody.
 const HOURLY_MAX: i64 = 5;
 
 /// Only demo requests make leads; for the others this writes nothing.
@@ -179,7 +178,7 @@ fn lead(submission: &Submission<'_>, fact: &Fact<'_>, now: Millis) -> Statement 
     )
 }
 
-/// What is recorded of the form beside itself.
+/// The statement that stores the form's application or pledge.
 fn row_of(submission: &Submission<'_>, fact: &Fact<'_>, intents: &[NewIntent], now: Millis) -> Option<Statement> {
     let (id, email, name) = (submission.id, submission.email.hash_input(), submission.name);
     match fact {

@@ -2,28 +2,28 @@
 
 use serde::Serialize;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, Business, NewIntent, Recorded, RecordedIntent, record_with};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Repeat, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
-/// One colleague who is invited. No `Debug`: it is personal data.
+/// One colleague who is invited. It has no `Debug`, because it is personal data.
 #[derive(Clone, Serialize)]
 pub struct Invited {
-    /// Made from programme and address by a secret.
+    /// A keyed hash of programme and address.
     pub id: String,
     /// In lower case.
     pub email: String,
-    /// Where it is known.
+    /// The name, if it is known.
     pub name: Option<String>,
     /// The business key of the mail.
     pub key: String,
 }
 
-/// Into what, and by whom.
+/// The programme, and who invites to it.
 #[derive(Clone, Copy, Debug)]
 pub struct Programme<'a> {
     /// The app's id of it.
@@ -34,13 +34,13 @@ pub struct Programme<'a> {
     pub inviter: &'a str,
 }
 
-/// "These are invited." Whoever was before keeps their invitation and gets no second mail, unless the intent is of a
-/// higher revision. Returns the mails in the order of `intents`.
+/// Stores invitations with their mails. Somebody who is invited already keeps that invitation and gets no second mail,
+/// unless the intent has a higher revision. Returns the mails in the order of `intents`.
 ///
 /// Repeatable: rows are inserted only where they are not there yet.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn invite(
     database: &impl Database,
     programme: Programme<'_>,
@@ -48,26 +48,23 @@ pub async fn invite(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
-    let business = Business {
-        // Nothing can contradict an invitation: it is one person and one programme.
-        guards: Vec::new(),
-        rows: vec![query!(
-            "extras/invite",
-            invited = json(&invited),
-            programme_id = programme.id,
-            programme = programme.name,
-            inviter = programme.inviter,
-            now = now
-        )],
-        repeat: Repeat::Safe,
-    };
-    match record_with(database, intents, now, Beside::Business(business)).await? {
-        (Recorded::Committed(mails), _) => Ok(mails),
-        (Recorded::MeaningConflict | Recorded::Refused(_), _) => Err(DatabaseError::Shape),
-    }
+    // An invitation needs no guard: it is one person and one programme, so nothing can contradict it.
+    let mut transaction = TransactionBuilder::repeatable_write();
+    let recording = Recording::new(intents, now, Options::default());
+    recording.insert(&mut transaction);
+    transaction.add(query!(
+        "extras/invite",
+        invited = json(&invited),
+        programme_id = programme.id,
+        programme = programme.name,
+        inviter = programme.inviter,
+        now = now
+    ));
+    let (mails, _) = recording.commit(transaction, database).await?;
+    Ok(mails)
 }
 
-/// An invitation with its mail. No `Debug`: it is personal data.
+/// An invitation with its mail. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(
     missing_docs,
@@ -99,7 +96,8 @@ row!(Invitation {
     delivery,
 });
 
-/// "Who was invited to this, and where do their mails stand?" The newest first, those before `before`.
+/// Lists a programme's invitations before the sequence number `before`, the newest first, with the states of their
+/// mails.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -115,22 +113,14 @@ pub async fn list(
         before = before,
         rows_max = rows_max
     );
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
-/// "Whose invitation is this?" For the page behind the link.
+/// Reads one invitation, for the page behind its link.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn invitation(database: &impl Database, id: &str) -> Result<Option<Invitation>, DatabaseError> {
     let statement = query!("extras/invitation", id = id);
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 0)?.into_iter().next())
+    read_first(database, statement).await
 }

@@ -1,16 +1,16 @@
-//! Replays: what a backlog comes to, item by item, before it is recorded, while it is, and afterwards.
+//! Replays of a backlog: their dry run, their recording and their totals.
 
 use libsql::Value;
 
-use crate::db::guard::guarded;
-use crate::db::intake::record::{Beside, NewIntent, Recorded, RecordedIntent, record_with};
-use crate::db::row::{row, rows_at};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::intent::ReplayMode;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
-/// Where rows come from that no ordinary producer brings.
+/// The replay that a request belongs to.
 #[derive(Clone, Copy, Debug)]
 pub struct Replay<'a> {
     /// The name of the replay.
@@ -19,29 +19,8 @@ pub struct Replay<'a> {
     pub mode: ReplayMode,
 }
 
-impl Replay<'_> {
-    /// The line of the request in the list of replays.
-    pub(in crate::db) fn line(&self, list: &Value, now: Millis) -> Statement {
-        query!(
-            "extras/replay_line",
-            intents = &list,
-            batch = self.batch,
-            mode = self.mode.as_str(),
-            now = now
-        )
-    }
-
-    /// What ends because another system has sent it; nothing where these are to be sent here.
-    pub(in crate::db) fn ended_elsewhere(&self, list: &Value, now: Millis) -> Option<Statement> {
-        match self.mode {
-            ReplayMode::Backfill => Some(query!("extras/ended_elsewhere", intents = &list, now = now)),
-            ReplayMode::Send => None,
-        }
-    }
-}
-
-/// "Record what is new of these, and say of each what it is." The transaction of the intake, but for a known key with
-/// another meaning, which keeps back its own intent alone.
+/// Records the intents that are new, and reports each one. Unlike in a plain intake, a known key with another meaning
+/// skips only its own intent.
 ///
 /// Repeatable, as the intake is.
 ///
@@ -53,11 +32,32 @@ pub async fn record_replay(
     now: Millis,
     replay: &Replay<'_>,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
-    match record_with(database, intents, now, Beside::Replay(replay)).await? {
-        (Recorded::Committed(recorded), _) => Ok(recorded),
-        // Nothing in this transaction refuses it.
-        (Recorded::MeaningConflict | Recorded::Refused(_), _) => Err(DatabaseError::Shape),
+    let is_backfill = replay.mode == ReplayMode::Backfill;
+    let options = Options {
+        replay_batch: Some(replay.batch),
+        // Facts that another system has sent are no mails that were held back, so they are not counted.
+        skips_tallies: is_backfill,
+        ..Options::default()
+    };
+    let recording = Recording::new(intents, now, options);
+    let mut transaction = TransactionBuilder::repeatable_write();
+    recording.insert(&mut transaction);
+    if is_backfill {
+        transaction.add(query!(
+            "extras/ended_elsewhere",
+            intents = recording.identities(),
+            now = now
+        ));
     }
+    transaction.add(query!(
+        "extras/replay_line",
+        intents = recording.identities(),
+        batch = replay.batch,
+        mode = replay.mode.as_str(),
+        now = now
+    ));
+    let (recorded, _) = recording.commit(transaction, database).await?;
+    Ok(recorded)
 }
 
 /// What one intent of a replay would come to.
@@ -67,11 +67,11 @@ pub struct Foreseen {
     pub position: usize,
     /// The row that its key, or its send's name, finds.
     pub id: Option<String>,
-    /// Where that row stands.
+    /// That row's state.
     pub status: Option<Status>,
-    /// 1: the key is known with another meaning.
+    /// True if the key is known with another meaning.
     pub changed: bool,
-    /// 1: a suppression of its recipient is in force.
+    /// True if a suppression of its recipient is in force.
     pub suppressed: bool,
 }
 
@@ -83,7 +83,7 @@ row!(Foreseen {
     suppressed,
 });
 
-/// "What would these come to?" It writes nothing.
+/// Predicts what recording these intents would do. It writes nothing.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -93,15 +93,7 @@ pub async fn foresee(
     now: Millis,
 ) -> Result<Vec<Foreseen>, DatabaseError> {
     let list = Value::Text(serde_json::json!(intents).to_string());
-    let results = database
-        .run(Transaction::read(vec![query!(
-            "extras/foresee",
-            intents = list,
-            now = now
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("extras/foresee", intents = list, now = now)).await
 }
 
 /// What the requests of one replay came to.
@@ -136,29 +128,21 @@ row!(Totals {
     last_at,
 });
 
-/// "What did this replay come to?" One entry for each mode that it was run in.
+/// The totals of one replay, with an entry for each mode that it ran in.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!("extras/replay_totals", batch = batch)]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("extras/replay_totals", batch = batch)).await
 }
 
-/// "Which replays were there?" The newest first, an entry for each mode; of the last so many requests alone.
+/// The totals of the replays in the last [`REQUESTS_MAX`] requests, the newest first, with an entry for each mode.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn latest(database: &impl Database) -> Result<Vec<Totals>, DatabaseError> {
     let statement = query!("extras/latest_replays", requests_max = REQUESTS_MAX);
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
 /// Requests that the list of replays looks back over: a backlog of half a million facts.

@@ -20,11 +20,15 @@ pub(super) const BASE64: GeneralPurpose = GeneralPurpose::new(
 /// What went wrong with an answer, before anybody decides about repeating.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WireError {
-    /// The first step could not get its lock; nothing ran.
+    /// BEGIN could not get its lock, and nothing ran.
     BeginBusy,
     /// The server gave up a transaction that had not committed; nothing of it is left.
     Aborted,
-    /// A decided failure, as [`DatabaseError`] names it.
+    /// A constraint refused the statement at this position, and everything was rolled back.
+    Constraint(usize),
+    /// The statement at this position failed for another reason, and everything was rolled back.
+    Failed(usize),
+    /// Any other failure, as [`DatabaseError`] names it.
     Database(DatabaseError),
 }
 
@@ -55,7 +59,7 @@ struct PipelineAnswer {
     results: Vec<StreamResult>,
 }
 
-/// Its kind says which of the two is there.
+/// `kind` says whether `response` or `error` is set.
 #[derive(Deserialize)]
 struct StreamResult {
     #[serde(rename = "type")]
@@ -115,7 +119,7 @@ struct StepError {
     message: String,
 }
 
-/// What a replica passes on from its primary: the cause stands in the message alone.
+/// The code of an error that a replica passes on from its primary. The cause is only in the message.
 const PASSED_ON: &str = "PROXY_ERROR";
 const CAUSES_PASSED_ON: [(&str, &str); 4] = [
     ("constraint", "SQLITE_CONSTRAINT"),
@@ -163,8 +167,8 @@ const REFUSED: WireError = WireError::Database(DatabaseError::Refused { status: 
 
 /// Reads the answer to a transaction of `count` statements.
 ///
-/// It is committed only if COMMIT's own result is there (a rehearsal is over only if that of its ROLLBACK is), and read as
-/// success only if every statement has its result.
+/// The transaction counts as committed only if COMMIT has a result (ROLLBACK, for a dry run), and as a success only if
+/// every statement has one.
 pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
     let Ok(answer) = serde_json::from_slice::<PipelineAnswer>(body) else {
         return TransactionResult {
@@ -181,17 +185,17 @@ pub fn read_answer(body: &[u8], count: usize) -> TransactionResult {
         // The batch as a whole was refused: unparsable SQL ran nothing, a response that grew too large rolls back
         // with the stream. Neither can have committed.
         Some(Err(error)) if error.is_lost_lock() => Err(WireError::Aborted),
-        // We opened the stream with this very request: when it went away, nobody says how far it had come.
+        // This request opened the stream. If the stream is gone, we cannot know how far the transaction got.
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
         Some(Err(error)) if error.is_refusal() => Err(REFUSED),
-        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { statement: count })),
+        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
         None => Err(ambiguous()),
     };
     TransactionResult { outcome, leaked }
 }
 
-/// Reads the answer to [`sequence_request`]: whether it ran, and a stream that the server kept. A failing statement
-/// has no position here.
+/// Reads the answer to [`sequence_request`]: whether it ran, and a stream that the server kept open. The answer does
+/// not say which statement failed.
 pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<LeakedStream>) {
     let Ok(answer) = serde_json::from_slice::<PipelineAnswer>(body) else {
         return (Err(ambiguous()), None);
@@ -208,9 +212,9 @@ pub(super) fn read_sequence(body: &[u8]) -> (Result<(), WireError>, Option<Leake
         Some(Err(error)) if error.starts_with("STREAM_") => Err(ambiguous()),
         Some(Err(error)) if error.is_refusal() => Err(REFUSED),
         Some(Err(error)) if error.starts_with("SQLITE_CONSTRAINT") => {
-            Err(WireError::Database(DatabaseError::Constraint { statement: 0 }))
+            Err(WireError::Database(DatabaseError::Constraint { guard: None }))
         }
-        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { statement: 0 })),
+        Some(Err(_)) => Err(WireError::Database(DatabaseError::Failed { guard: None })),
         None => Err(ambiguous()),
     };
     (outcome, leaked)
@@ -261,14 +265,12 @@ fn first_failure(batch: &BatchResult, count: usize) -> WireError {
     match step.checked_sub(1) {
         None if error.is_lost_lock() => WireError::BeginBusy,
         None if error.is_refusal() => REFUSED,
-        None => WireError::Database(DatabaseError::Failed { statement: count }),
+        None => WireError::Database(DatabaseError::Failed { guard: None }),
         Some(_) if error.is_lost_lock() => WireError::Aborted,
         Some(statement) if statement >= count => commit_failure(batch, count, error),
         Some(_) if error.is_refusal() => REFUSED,
-        Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => {
-            WireError::Database(DatabaseError::Constraint { statement })
-        }
-        Some(statement) => WireError::Database(DatabaseError::Failed { statement }),
+        Some(statement) if error.starts_with("SQLITE_CONSTRAINT") => WireError::Constraint(statement),
+        Some(statement) => WireError::Failed(statement),
     }
 }
 
@@ -282,9 +284,9 @@ fn commit_failure(batch: &BatchResult, count: usize, error: &StepError) -> WireE
         // ROLLBACK alone has an error: the answer does not say what became of COMMIT.
         ambiguous()
     } else if error.starts_with("SQLITE_CONSTRAINT") {
-        WireError::Database(DatabaseError::Constraint { statement: count })
+        WireError::Database(DatabaseError::Constraint { guard: None })
     } else if rolled_back {
-        WireError::Database(DatabaseError::Failed { statement: count })
+        WireError::Database(DatabaseError::Failed { guard: None })
     } else {
         ambiguous()
     }

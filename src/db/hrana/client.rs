@@ -1,4 +1,4 @@
-//! When to send again, and when never to.
+//! The client, which decides when a transaction may be sent again.
 
 use core::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statem
 const BUSY_TRIES_MAX: u32 = 4;
 /// The pause before the first of those; it doubles. Long enough for another batch write to finish.
 const BUSY_PAUSE_MS: u64 = 50;
-/// How often a repeatable transaction is sent again after a lost answer: gateways hiccup once, rarely twice.
+/// How often a repeatable transaction is sent again after a lost answer. A gateway often fails once, and rarely twice.
 const LOST_TRIES_MAX: u32 = 2;
 
 /// Why no whole answer arrived. In both cases the server may have committed.
@@ -120,7 +120,7 @@ impl<T: Transport, C: Clock> Hrana<T, C> {
                         .await;
                     busy = busy.saturating_add(1);
                 }
-                Err(error) => return Err(decided(error)),
+                Err(error) => return Err(database_error(error, &[])),
             }
         }
     }
@@ -131,8 +131,8 @@ impl<T: Transport> Pipeline<T> {
         self.0.post(None, PIPELINE, body).await
     }
 
-    /// Gives a stream back that the server kept open (servers have few). Whatever comes of it, the answer we have
-    /// stands.
+    /// Closes a stream that the server kept open, because servers allow only a few. A failure here does not change the
+    /// transaction's result.
     async fn close(&self, stream: LeakedStream) {
         let body = close_request(&stream.baton);
         let _ = self.0.post(stream.base_url.as_deref(), PIPELINE, body).await;
@@ -161,8 +161,8 @@ impl<T: Transport> Exchange for Pipeline<T> {
 
 impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError> {
-        if let Some(statement) = transaction.statements.iter().position(Statement::ends_a_transaction) {
-            return Err(DatabaseError::Failed { statement });
+        if transaction.statements.iter().any(Statement::ends_a_transaction) {
+            return Err(DatabaseError::Failed { guard: None });
         }
         let repeatable = match transaction.mode {
             Mode::Read | Mode::DryRun => true,
@@ -188,10 +188,10 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
                     lost = lost.saturating_add(1);
                     repeatable && lost <= LOST_TRIES_MAX
                 }
-                WireError::Database(_) => false,
+                WireError::Constraint(_) | WireError::Failed(_) | WireError::Database(_) => false,
             };
             if !again {
-                return Err(decided(error));
+                return Err(database_error(error, &transaction.statements));
             }
             let doublings = busy.saturating_add(lost).saturating_sub(1);
             self.clock
@@ -201,8 +201,12 @@ impl<E: Exchange, C: Clock> Database for Repeating<E, C> {
     }
 }
 
-fn decided(error: WireError) -> DatabaseError {
+/// The error that callers see. The protocol reports a failed statement by its position, and callers get its name.
+fn database_error(error: WireError, statements: &[Statement]) -> DatabaseError {
+    let name = |position: usize| statements.get(position).and_then(|statement| statement.guard);
     match error {
+        WireError::Constraint(position) => DatabaseError::Constraint { guard: name(position) },
+        WireError::Failed(position) => DatabaseError::Failed { guard: name(position) },
         WireError::BeginBusy | WireError::Aborted => DatabaseError::Busy,
         WireError::Database(error) => error,
     }

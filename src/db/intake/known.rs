@@ -1,11 +1,11 @@
-//! Which intents of a request are recorded already: asked where the request as a whole was refused.
+//! Finds the known intents of a request that was refused as a whole.
 
 use super::record::NewIntent;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::db::transaction::TransactionBuilder;
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
 
-/// "Which of these have a known key with another meaning?" Asked only after
+/// The positions of the intents whose key is known with another meaning. It is called only after
 /// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
 ///
 /// # Errors
@@ -17,7 +17,7 @@ pub async fn conflicting_positions(
     positions(database, query!("intake/other_meanings", intents = json(&intents))).await
 }
 
-/// "Which of these are recorded already?" Asked only where a template cannot write some of them.
+/// The positions of the intents that are recorded already. It is called only if some have invalid template data.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -26,10 +26,7 @@ pub async fn known_positions(database: &impl Database, intents: &[NewIntent]) ->
 }
 
 async fn positions(database: &impl Database, question: Statement) -> Result<Vec<usize>, DatabaseError> {
-    struct At {
-        position: usize,
-    }
-    row!(At { position });
-    let results = database.run(Transaction::read(vec![question])).await?;
-    Ok(rows_at::<At>(&results, 0)?.into_iter().map(|at| at.position).collect())
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Read, Repeat::Safe);
+    let positions = transaction.fetch(question);
+    transaction.run(database).await?.all(&positions)
 }

@@ -1,9 +1,8 @@
-//! Recording what is owed, once.
+//! The intake: it records each intent once.
 
 mod identities;
 pub mod known;
 pub mod record;
 pub mod revisions;
-pub(in crate::db) mod send_secrets;
+mod send_secrets;
 pub mod statuses;
-pub(in crate::db) mod tallies;

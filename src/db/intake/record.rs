@@ -1,4 +1,4 @@
-//! Intake's one round trip: the intents, their keys, their letters and their first events, or nothing of them.
+//! The intake's one round trip. It writes the mails with their keys, letters and first events, or nothing.
 
 use std::sync::Arc;
 
@@ -7,17 +7,16 @@ use serde::Serialize;
 
 use super::identities::identities;
 use super::revisions::{self, RevisionKey};
-use super::{send_secrets, tallies};
-use crate::db::extras::replays::Replay;
-use crate::db::guard::{guarded, schema_guard};
+use super::send_secrets;
 use crate::db::lists::lists;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{Results, TransactionBuilder};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Guard};
 
-/// A row to insert, with the keys that any accepted secret makes of it.
+/// A mail to insert, with its key under each accepted secret.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewIntent {
     /// The id it gets if it is new.
@@ -28,29 +27,29 @@ pub struct NewIntent {
     pub template: Option<&'static str>,
     /// The producer's revision.
     pub revision: u32,
-    /// Of its meaning, by the first secret.
+    /// The hash of its meaning, under the first secret.
     pub fingerprint: String,
     /// The encoding of the fingerprint.
     pub fingerprint_version: u32,
     /// The secret of the fingerprint.
     pub fingerprint_secret_id: String,
-    /// By a secret of its own.
+    /// The hash of the recipient's address, under a secret of its own.
     pub recipient_hash: String,
-    /// By the same secret: which domain it goes to.
+    /// The hash of the recipient's domain, under the same secret.
     pub domain_hash: String,
-    /// The family's, 0 to 9; 0 goes first.
+    /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
-    /// True where the relay admits it to the queue.
+    /// True if the relay admits it to the queue.
     pub bulk: bool,
-    /// Goes to the provider.
+    /// The idempotency key that is sent to the provider.
     pub idempotency_key: String,
-    /// `pending`, `shadowed` for a family in shadow mode, or `expired` where its window lets it go out never.
+    /// `pending`, `shadowed` for a family in shadow mode, or `expired` if it can never go out within its window.
     pub status: Status,
     /// Why it is in that state.
     pub cause: &'static str,
     /// Its first reservation: when the relay may look (Unix ms). Absent for a row that is settled.
     pub relay_at: Option<i64>,
-    /// True where the intake itself publishes it.
+    /// 1 if the intake itself publishes it, otherwise 0.
     pub publish_count: u8,
     /// Not before (Unix ms).
     pub not_before: Option<i64>,
@@ -72,15 +71,15 @@ pub struct NewIntent {
     pub facts: Vec<String>,
     /// The codes and links of its letter as canonical JSON.
     pub secret: Option<String>,
-    /// How often the request says the very same once more.
+    /// How many exact copies of this intent follow in the request.
     pub copies: u32,
-    /// 1: the request states the fact before. It is answered, and never recorded.
+    /// True if an earlier intent of the request has the same fact. This one is answered, but never recorded.
     pub again: bool,
-    /// 1: it gives that fact another meaning there.
+    /// True if that earlier intent has another meaning.
     pub contradicts: bool,
 }
 
-/// One secret's view of an intent.
+/// An intent's key and fingerprint under one secret.
 #[derive(Clone, Debug, Serialize)]
 pub struct NewKey {
     /// The business key.
@@ -91,7 +90,7 @@ pub struct NewKey {
     pub fingerprint: String,
 }
 
-/// Where an intent ended up: in a new row, or in the one that was there.
+/// The mail of an intent: a new one, or the one that was there.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordedIntent {
     /// Its position in the request.
@@ -102,9 +101,10 @@ pub struct RecordedIntent {
     pub seq: i64,
     /// Its state now.
     pub status: Status,
-    /// 1: its key is known; 0: only the name of its send is, and the fact itself has no row.
+    /// True if it was found by its key. Otherwise only the name of its send matched, and the fact has no mail of its
+    /// own.
     pub by_key: bool,
-    /// 1: its key is known with another meaning. Seen in replays alone; an intake writes nothing then.
+    /// True if its key is known with another meaning. Only replays report this; a plain intake is refused then.
     pub changed: bool,
     /// Whose codes and links its letter has: `stored` for the request's own, `reused` for those of an earlier one.
     pub secret: Option<String>,
@@ -127,152 +127,148 @@ pub enum Recorded {
     Committed(Vec<RecordedIntent>),
     /// A known key came with another meaning; nothing was written.
     MeaningConflict,
-    /// This guard of the business rows refused it; nothing was written.
+    /// Never returned. Callers with guards of their own use [`DatabaseError::refused_by`].
     Refused(usize),
 }
 
-/// The position of the statement that refuses another meaning under a known key, and of the first guard of business rows.
-const MEANING_AT: usize = 1;
+/// Refuses a request in which a known key comes with another meaning.
+const OTHER_MEANING: Guard = Guard("other_meaning");
 
-/// "Record these." One batch of set statements; a fixed number, whatever the number of intents, and one more for
-/// every two megabytes of letters, and of attachments.
+/// Records the intents. The number of statements does not depend on the number of intents, except for one more for
+/// every two megabytes of letters or of attachments.
 ///
-/// Repeatable: the ids are chosen before, rows and keys are inserted only where no key is known, and the answer is read
-/// back by key, so that a second run finds the rows of the first under the same ids.
+/// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
+/// read back by key. A second run so finds the mails of the first under the same ids.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn record(
     database: &impl Database,
     intents: &[NewIntent],
     revisions: &[RevisionKey],
     now: Millis,
 ) -> Result<Recorded, DatabaseError> {
-    let (recorded, _) = record_with(database, intents, now, Beside::Revisions(revisions)).await?;
-    Ok(recorded)
+    let recording = Recording::new(
+        intents,
+        now,
+        Options {
+            revisions,
+            ..Options::default()
+        },
+    );
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.guard(
+        OTHER_MEANING,
+        query!("intake/refuse_other_meaning", intents = recording.identities()),
+    );
+    recording.insert(&mut transaction);
+    match recording.commit(transaction, database).await {
+        Ok((recorded, _)) => Ok(Recorded::Committed(recorded)),
+        Err(error) if error.refused_by() == Some(OTHER_MEANING) => Ok(Recorded::MeaningConflict),
+        Err(error) => Err(error),
+    }
 }
 
-/// What stands or falls with the intents of a transaction.
-pub(in crate::db) enum Beside<'a> {
-    /// The end of revisions that are replaced, if any; a known key with another meaning refuses the whole.
-    Revisions(&'a [RevisionKey]),
-    /// A line in the list of replays; a known key with another meaning keeps back its own intent alone.
-    Replay(&'a Replay<'a>),
-    /// Business rows.
-    Business(Business),
+/// How one recording differs from a plain one.
+#[derive(Default)]
+pub(in crate::db) struct Options<'a> {
+    /// The keys of facts whose lower revisions are to be canceled.
+    pub(in crate::db) revisions: &'a [RevisionKey],
+    /// The value of `replay_batch` in new rows. With it, [`RecordedIntent::changed`] is reported.
+    pub(in crate::db) replay_batch: Option<&'a str>,
+    /// Leaves the tallies alone.
+    pub(in crate::db) skips_tallies: bool,
 }
 
-/// Business rows, and what has to be true of them. A key that is known is known, whatever its letter says: the guard
-/// compares what was asked for.
-pub(in crate::db) struct Business {
-    /// Each breaks the transaction where something is not as it has to be.
-    pub(in crate::db) guards: Vec<Statement>,
-    /// Run once the intents have their rows and keys; each writes once, however often it runs.
-    pub(in crate::db) rows: Vec<Statement>,
-    /// Whether a lost answer is asked again.
-    pub(in crate::db) repeat: Repeat,
-}
-
-/// The transaction of every recording. A replay keeps back what is known with another meaning, item by item; everything
-/// else is refused as a whole. Returns what the statements of business rows returned, too.
-pub(in crate::db) async fn record_with(
-    database: &impl Database,
-    intents: &[NewIntent],
+/// The intake's part of a transaction. The caller adds its guards, calls [`insert`](Self::insert), adds its extra statements, and
+/// calls [`commit`](Self::commit). An intent whose key is known is a duplicate, whatever its letter says, unless a guard of the
+/// caller refuses it.
+pub(in crate::db) struct Recording<'a> {
+    intents: &'a [NewIntent],
+    identities: Value,
     now: Millis,
-    beside: Beside<'_>,
-) -> Result<(Recorded, Vec<Rows>), DatabaseError> {
-    #[derive(Serialize)]
-    struct Letter<'a> {
-        id: &'a str,
-        letter: &'a str,
+    options: Options<'a>,
+}
+
+#[derive(Serialize)]
+struct Letter<'a> {
+    id: &'a str,
+    letter: &'a str,
+}
+
+#[derive(Serialize)]
+struct Attached<'a> {
+    id: &'a str,
+    position: usize,
+    body: &'a str,
+}
+
+impl<'a> Recording<'a> {
+    pub(in crate::db) fn new(intents: &'a [NewIntent], now: Millis, options: Options<'a>) -> Self {
+        Self {
+            intents,
+            identities: identities(intents),
+            now,
+            options,
+        }
     }
-    #[derive(Serialize)]
-    struct Attached<'a> {
-        id: &'a str,
-        position: usize,
-        body: &'a str,
+
+    /// The argument `:intents` for statements that only need to tell whether an intent is known.
+    pub(in crate::db) const fn identities(&self) -> &Value {
+        &self.identities
     }
-    let list = identities(intents);
-    let recorded = || intents.iter().filter(|intent| !intent.again);
-    let letters = lists(
-        recorded()
+
+    /// Adds the statements that insert the new mails with their keys, letters and attachments.
+    pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
+        let (intents, now) = (self.intents, self.now);
+        let recorded = || intents.iter().filter(|intent| !intent.again);
+        let letters = recorded()
             .filter(|intent| !intent.letter.is_empty())
             .map(|intent| Letter {
                 id: &intent.id,
                 letter: &intent.letter,
-            }),
-    );
-    let attached = recorded().flat_map(|intent| {
-        let bodies = intent.attachments.iter().enumerate();
-        bodies.map(|(position, body)| Attached {
-            id: &intent.id,
-            position,
-            body,
-        })
-    });
-    let mut statements = vec![schema_guard()];
-    let mut replaced = Vec::new();
-    let (replay, business, repeat) = match beside {
-        Beside::Revisions(keys) => {
-            replaced = revisions::statements(keys, now);
-            statements.push(query!("intake/refuse_other_meaning", intents = &list));
-            (None, None, Repeat::Safe)
-        }
-        Beside::Replay(replay) => (Some(replay), None, Repeat::Safe),
-        Beside::Business(business) => {
-            statements.extend(business.guards);
-            (None, Some(business.rows), business.repeat)
-        }
-    };
-    let (guards_end, has_business) = (statements.len(), business.is_some());
-    let batch = replay.map_or(Value::Null, |replay| Value::Text(replay.batch.to_owned()));
-    statements.extend([
-        query!(
+            });
+        let attached = recorded().flat_map(|intent| {
+            let bodies = intent.attachments.iter().enumerate();
+            bodies.map(|(position, body)| Attached {
+                id: &intent.id,
+                position,
+                body,
+            })
+        });
+        transaction.add(query!(
             "intake/record_mails",
             intents = json(&intents),
             now = now,
-            replay = &batch
-        ),
-        query!("intake/record_keys", intents = &list),
-    ]);
-    statements.extend(
-        letters
-            .into_iter()
-            .map(|letters| query!("intake/record_letters", letters = letters)),
-    );
-    statements.extend(
-        lists(attached)
-            .into_iter()
-            .map(|attached| query!("intake/record_attachments", attachments = attached)),
-    );
-    // Before the secrets: a correction need not repeat the link of a mail that never goes out.
-    statements.extend(replaced);
-    statements.extend(send_secrets::statements(intents, &list));
-    statements.extend(tallies::count(&list, now, replay));
-    statements.extend(replay.and_then(|replay| replay.ended_elsewhere(&list, now)));
-    statements.extend(replay.map(|replay| replay.line(&list, now)));
-    let business_at = statements.len();
-    statements.extend(business.into_iter().flatten());
-    let read_back_at = statements.len();
-    statements.push(query!("intake/recorded", intents = list, replay = batch));
-    let transaction = Transaction {
-        mode: Mode::Write,
-        repeat,
-        statements,
-    };
-    match database.run(transaction).await {
-        Ok(results) => {
-            let business = results.get(business_at..read_back_at).unwrap_or_default().to_vec();
-            Ok((Recorded::Committed(rows_at(&results, read_back_at)?), business))
+            replay = self.options.replay_batch
+        ));
+        transaction.add(query!("intake/record_keys", intents = &self.identities));
+        for letters in lists(letters) {
+            transaction.add(query!("intake/record_letters", letters = letters));
         }
-        Err(DatabaseError::Constraint { statement })
-            if has_business && (MEANING_AT..guards_end).contains(&statement) =>
-        {
-            Ok((Recorded::Refused(statement.saturating_sub(MEANING_AT)), Vec::new()))
+        for attached in lists(attached) {
+            transaction.add(query!("intake/record_attachments", attachments = attached));
         }
-        Err(DatabaseError::Constraint { statement: MEANING_AT }) if replay.is_none() && !has_business => {
-            Ok((Recorded::MeaningConflict, Vec::new()))
+        // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
+        transaction.add_all(revisions::statements(self.options.revisions, now));
+        transaction.add_all(send_secrets::statements(intents, &self.identities));
+        if !self.options.skips_tallies {
+            transaction.add(query!("intake/count_duplicates", intents = &self.identities, now = now));
         }
-        Err(error) => Err(guarded(error)),
+    }
+
+    /// Runs the transaction. Returns the row of each intent, and the results of the caller's extra statements.
+    pub(in crate::db) async fn commit(
+        self,
+        mut transaction: TransactionBuilder,
+        database: &impl Database,
+    ) -> Result<(Vec<RecordedIntent>, Results), DatabaseError> {
+        let recorded = transaction.fetch(query!(
+            "intake/recorded",
+            intents = self.identities,
+            replay = self.options.replay_batch
+        ));
+        let results = transaction.run(database).await?;
+        Ok((results.all(&recorded)?, results))
     }
 }

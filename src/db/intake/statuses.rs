@@ -1,12 +1,12 @@
-//! Where many intents stand, in one question.
+//! Reads the states of many intents at once.
 
-use crate::db::guard::guarded;
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::read_all;
 use crate::mail::status::Status;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
-/// Where one intent stands.
+/// The state of one intent.
 #[derive(Clone, Debug)]
 pub struct KnownStatus {
     /// The id that was asked for: a row's, or a letter's in the letterbox.
@@ -21,7 +21,7 @@ pub struct KnownStatus {
     pub cause: Option<String>,
     /// What became of it after it was accepted.
     pub delivery: Option<String>,
-    /// Of a letter: whose codes and links its mail says.
+    /// For a letter: whether its mail has the letter's own secret (`stored`) or an earlier one (`reused`).
     pub secret: Option<String>,
     /// When anything of it changed last (Unix ms).
     pub updated_at: i64,
@@ -38,15 +38,11 @@ row!(KnownStatus {
     updated_at,
 });
 
-/// "Where do these stand?" In the order of `ids`; one that is not known is left out.
+/// Reads the states in the order of `ids`. An unknown id is left out.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn standings(database: &impl Database, ids: &[&str]) -> Result<Vec<KnownStatus>, DatabaseError> {
     let statement = query!("intake/statuses", ids = json(&ids));
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }

@@ -1,11 +1,10 @@
-//! One person's personal data, removed at that person's request before its time.
+//! Removes one person's data at their request, before its retention ends.
 
 use serde::Serialize;
 
 use super::operator_log::{Attribution, line};
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
-use crate::ports::database::{Database, DatabaseError, Rows, Transaction};
+use crate::db::transaction::TransactionBuilder;
+use crate::ports::database::{Database, DatabaseError};
 
 /// Who is meant.
 #[derive(Clone, Copy, Debug)]
@@ -14,11 +13,11 @@ pub struct Person<'a> {
     pub recipient_hash: &'a str,
     /// The address, in lower case, as everything else has it.
     pub email: &'a str,
-    /// The address as forms are counted by: other people may have the same.
+    /// The address in the form by which submissions are counted. Other people's addresses may have the same form.
     pub counted_as: &'a str,
-    /// The hash of the team's address: mails to it say who sent a form.
+    /// The hash of the team's address. Mails to the team name the sender of a form.
     pub team_hash: &'a str,
-    /// Whether pledges stay, with the forms that they came by: books are kept for years.
+    /// Whether pledges and their forms stay, because accounts have to be kept for years.
     pub keeps_pledges: bool,
 }
 
@@ -38,98 +37,89 @@ pub struct Removed {
     pub form_submissions: usize,
 }
 
-/// What an order came to.
+/// The result of forgetting a person.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Forgotten {
     /// What was removed.
     pub removed: Removed,
-    /// Mails to this person that are still owed, being sent, or to be decided about: their letters are still there.
+    /// Mails to this person that are open or need an operator. Their letters are kept.
     pub open: i64,
 }
 
-/// "Forget this person." What was said in mails that are over, what nobody understood, and the app's own rows. The mails
-/// themselves stay as ids, states and times, and the suppressions by hash, so that nobody writes to them again.
+/// Removes the content of finished mails, unreadable input, and the rows of the flows. The mails stay as ids, states
+/// and times. The suppressions stay by hash, so that they still apply.
 ///
-/// An order whose answer was lost is given again: it finds what has come since.
+/// The operation can be repeated after a lost answer. It then removes what has arrived since.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn forget(
     database: &impl Database,
     person: Person<'_>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Forgotten, DatabaseError> {
-    struct Open {
-        open: i64,
-    }
-    row!(Open { open });
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/forget_attachments",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            query!(
-                "operate/forget_secrets",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            query!(
-                "operate/forget_requests",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            // The last one: the letters to the team tell which they are.
-            query!(
-                "operate/forget_letters",
-                recipient_hash = person.recipient_hash,
-                team_hash = person.team_hash,
-                email = person.email
-            ),
-            query!("operate/forget_parked", email = person.email, now = order.now),
-            query!("operate/forget_letterbox", email = person.email, now = order.now),
-            query!("operate/forget_lead", email = person.email),
-            query!("operate/forget_invitations", email = person.email),
-            query!(
-                "operate/forget_applications",
-                email = person.email,
-                counted_as = person.counted_as
-            ),
-            query!(
-                "operate/forget_pledges",
-                email = person.email,
-                counted_as = person.counted_as,
-                keeps_pledges = person.keeps_pledges
-            ),
-            query!(
-                "operate/forget_forms",
-                email = person.email,
-                counted_as = person.counted_as,
-                keeps_pledges = person.keeps_pledges
-            ),
-            query!("operate/still_owed_to", recipient_hash = person.recipient_hash),
-            line(order, "person_forgotten", person.recipient_hash, "forgotten"),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let count = |at: usize| results.get(at).map_or(0, |rows: &Rows| rows.rows.len());
+    let mut transaction = TransactionBuilder::write();
+    let attachments = transaction.fetch(query!(
+        "operate/forget_attachments",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    transaction.add(query!(
+        "operate/forget_secrets",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    transaction.add(query!(
+        "operate/forget_requests",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    // The letters go last, because the statements above search the letters to the team.
+    let letters = transaction.fetch(query!(
+        "operate/forget_letters",
+        recipient_hash = person.recipient_hash,
+        team_hash = person.team_hash,
+        email = person.email
+    ));
+    let parked = transaction.fetch(query!("operate/forget_parked", email = person.email, now = by.now));
+    let letterbox = transaction.fetch(query!("operate/forget_letterbox", email = person.email, now = by.now));
+    let leads = transaction.fetch(query!("operate/forget_lead", email = person.email));
+    let invitations = transaction.fetch(query!("operate/forget_invitations", email = person.email));
+    let applications = transaction.fetch(query!(
+        "operate/forget_applications",
+        email = person.email,
+        counted_as = person.counted_as
+    ));
+    let pledges = transaction.fetch(query!(
+        "operate/forget_pledges",
+        email = person.email,
+        counted_as = person.counted_as,
+        keeps_pledges = person.keeps_pledges
+    ));
+    let form_submissions = transaction.fetch(query!(
+        "operate/forget_forms",
+        email = person.email,
+        counted_as = person.counted_as,
+        keeps_pledges = person.keeps_pledges
+    ));
+    let open = transaction.fetch(query!("operate/still_owed_to", recipient_hash = person.recipient_hash));
+    transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
+    let results = transaction.run(database).await?;
     Ok(Forgotten {
         removed: Removed {
-            letters: count(4),
-            attachments: count(1),
-            parked: count(5),
-            letterbox: count(6),
-            leads: count(7),
-            invitations: count(8),
-            applications: count(9),
-            pledges: count(10),
-            form_submissions: count(11),
+            letters: results.count(&letters)?,
+            attachments: results.count(&attachments)?,
+            parked: results.count(&parked)?,
+            letterbox: results.count(&letterbox)?,
+            leads: results.count(&leads)?,
+            invitations: results.count(&invitations)?,
+            applications: results.count(&applications)?,
+            pledges: results.count(&pledges)?,
+            form_submissions: results.count(&form_submissions)?,
         },
-        open: rows_at::<Open>(&results, 12)?.first().map_or(0, |row| row.open),
+        open: results.first(&open)?.unwrap_or(0),
     })
 }

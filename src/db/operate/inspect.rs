@@ -1,19 +1,17 @@
-//! Questions that change nothing: one intent's story, and how the pipeline is doing.
-
-use libsql::Value;
+//! Reads one mail's history, and the pipeline's health.
 
 use super::pauses::Pause;
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most attempts and events that one answer shows: the newest ones.
 const STORY_ROWS_MAX: i64 = 200;
 
-/// A row without anything personal.
+/// A mail's row, without personal data.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -123,7 +121,7 @@ row!(EventRow {
     at
 });
 
-/// One thing that the provider said about it.
+/// One event from the provider. `news` is the event type.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
@@ -143,7 +141,7 @@ row!(ReceiptRow {
     received_at
 });
 
-/// One intent's story.
+/// One mail's history.
 #[derive(Clone, Debug)]
 pub struct Story {
     /// The row.
@@ -152,35 +150,29 @@ pub struct Story {
     pub attempts: Vec<AttemptRow>,
     /// Its changes of state, oldest first.
     pub events: Vec<EventRow>,
-    /// What the provider said about it, oldest first.
+    /// The provider's events about it, oldest first.
     pub receipts: Vec<ReceiptRow>,
 }
 
-/// "What happened to this one?"
+/// Reads one mail's history; `None` if there is no such mail.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn story(database: &impl Database, id: &str) -> Result<Option<Story>, DatabaseError> {
-    let attempts = attempts_of(id);
-    let id = Value::Text(id.to_owned());
-    let limit = Value::Integer(STORY_ROWS_MAX);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("operate/intent", id = &id),
-            attempts,
-            query!("operate/events", id = &id, rows_max = &limit),
-            query!("operate/receipts", id = id, rows_max = limit),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let Some(intent) = rows_at::<IntentRow>(&results, 0)?.into_iter().next() else {
+    let mut transaction = TransactionBuilder::read();
+    let intent = transaction.fetch(query!("operate/intent", id = id));
+    let attempts = transaction.fetch(attempts_of(id));
+    let events = transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX));
+    let receipts = transaction.fetch(query!("operate/receipts", id = id, rows_max = STORY_ROWS_MAX));
+    let results = transaction.run(database).await?;
+    let Some(intent) = results.first(&intent)? else {
         return Ok(None);
     };
     Ok(Some(Story {
         intent,
-        attempts: rows_at(&results, 1)?,
-        events: rows_at(&results, 2)?,
-        receipts: rows_at(&results, 3)?,
+        attempts: results.all(&attempts)?,
+        events: results.all(&events)?,
+        receipts: results.all(&receipts)?,
     }))
 }
 
@@ -200,9 +192,9 @@ pub struct Health {
     pub last_tick_at: Option<i64>,
     /// What the queue last refused with, while a mail that is due waits for it; a code of ours.
     pub broker_error: Option<String>,
-    /// Since when the mail is owed that has been for the longest (Unix ms).
+    /// Since when the longest-waiting mail has been owed (Unix ms).
     pub oldest_due_at: Option<i64>,
-    /// When the bulk row became due that waits for its admission the longest (Unix ms).
+    /// When the longest-waiting bulk mail became due for admission (Unix ms).
     pub bulk_due_at: Option<i64>,
     /// Bulk rows that wait for their admission, counted up to 1000.
     pub bulk_waiting: i64,
@@ -216,7 +208,7 @@ pub struct Health {
     pub letter_at: Option<i64>,
     /// Inputs that wait for a person, counted up to 1000.
     pub parked: i64,
-    /// Rows of which nobody knows what became, and nobody has decided about; counted up to 1000.
+    /// Unresolved mails with an unknown outcome, counted up to 1000.
     pub unknown: i64,
 }
 
@@ -236,18 +228,14 @@ row!(Health {
     unknown,
 });
 
-/// "How is the pipeline doing, and what is paused?" By indexes and single rows alone.
+/// Reads the pipeline's health and all pauses, from indexes and single rows only.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn health(database: &impl Database, now: Millis) -> Result<(Health, Vec<Pause>), DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![
-            query!("operate/health", now = now),
-            super::pauses::all(),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let health = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    Ok((health, rows_at(&results, 1)?))
+    let mut transaction = TransactionBuilder::read();
+    let health = transaction.fetch(query!("operate/health", now = now));
+    let pauses = transaction.fetch(super::pauses::all());
+    let results = transaction.run(database).await?;
+    Ok((results.one(&health)?, results.all(&pauses)?))
 }

@@ -1,21 +1,21 @@
-//! What people did: one line for each order, written in the transaction of the order itself.
+//! The operator log: a line for each operation, written in the operation's own transaction.
 
 use libsql::Value;
 
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::{FromRow, Row, row};
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::proof::chain::{BEGINNING, Line, link};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Who gives an order, and why.
+/// Who runs an operation, and why.
 #[derive(Clone, Copy, Debug)]
 pub struct Attribution<'a> {
     /// The beginning of the token's hash.
     pub operator: &'a str,
-    /// What the operator wrote beside it; at most [`NOTE_CHARS_MAX`] characters.
+    /// The operator's note; at most [`NOTE_CHARS_MAX`] characters.
     pub note: Option<&'a str>,
-    /// How the rows were chosen, as JSON, where the order names none.
+    /// The filter that chose the rows, as JSON, if the operation names no ids.
     pub selection: Option<&'a str>,
     /// Now.
     pub now: Millis,
@@ -24,20 +24,21 @@ pub struct Attribution<'a> {
 /// The longest note; the column refuses a longer one.
 pub const NOTE_CHARS_MAX: usize = 1_000;
 
-/// The line of an order about a mail, behind what the order did. `subject` is an id or a hash of ours, `result` a code.
-pub(in crate::db) fn line(order: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
+/// Logs an operation on a mail. It runs after the operation's change. `subject` is an id or a hash of ours, and
+/// `result` is a code.
+pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &str, result: &str) -> Statement {
     query!(
         "operate/line",
-        now = order.now,
-        operator = order.operator,
+        now = by.now,
+        operator = by.operator,
         action = action,
         subject = subject,
         result = result,
-        note = order.note
+        note = by.note
     )
 }
 
-/// Lines that one tick links at most: ten orders of a hundred rows.
+/// The most lines that one tick adds to the hash chain: ten operations of a hundred rows.
 const LINKS_MAX: i64 = 1_000;
 
 row!(Line {
@@ -61,8 +62,8 @@ pub struct Linked {
     pub chain: Option<String>,
 }
 
-impl crate::db::row::FromRow for Linked {
-    fn from_row(row: crate::db::row::Row<'_>) -> Result<Self, DatabaseError> {
+impl FromRow for Linked {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
         Ok(Self {
             line: Line::from_row(row)?,
             chain: row.get("chain")?,
@@ -70,20 +71,13 @@ impl crate::db::row::FromRow for Linked {
     }
 }
 
-/// The statement that finds what is to be linked, behind the last line that is.
+/// The statement that reads the last linked line and the unlinked ones after it.
 pub(in crate::db) fn unlinked() -> Statement {
     query!("operate/unlinked_lines", rows_max = LINKS_MAX)
 }
 
-/// The lines at this position, as [`unlinked`] found them.
-///
-/// # Errors
-/// [`DatabaseError::Shape`].
-pub(in crate::db) fn found(results: &[Rows], position: usize) -> Result<Vec<Linked>, DatabaseError> {
-    rows_at(results, position)
-}
-
-/// "These follow each other." Repeatable, and harmless where two ticks do it: both find the same links.
+/// Adds these lines to the hash chain. Repeatable, and harmless if two ticks do it, because both compute the same
+/// hashes.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick links them.
@@ -102,21 +96,16 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
     if links.is_empty() {
         return Ok(());
     }
-    let statements = vec![
-        schema_guard(),
-        query!(
-            "operate/link_lines",
-            links = Value::Text(serde_json::Value::Object(links).to_string())
-        ),
-    ];
-    database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "operate/link_lines",
+        links = Value::Text(serde_json::Value::Object(links).to_string())
+    ));
+    transaction.run(database).await?;
     Ok(())
 }
 
-/// "Who did what?" The newest first, before this number, or the oldest first, after it.
+/// Lists lines before `after_seq`, the newest first, or after it, the oldest first.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -131,6 +120,5 @@ pub async fn lines(
     } else {
         query!("operate/oldest_lines", after_seq = after_seq, rows_max = rows_max)
     };
-    let results = database.run(Transaction::read(vec![list])).await.map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, list).await
 }

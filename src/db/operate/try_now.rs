@@ -1,14 +1,13 @@
-//! Mails that wait for their next try, tried at once: an outage is over, and nobody wants to wait for the hour to be full.
+//! Makes mails due that wait for their next try, so that they need not sit out their backoff after an outage.
 
 use super::operator_log::Attribution;
 use super::pauses::WAKE_ROWS_MAX;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::explain::KEPT_BACK;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
-/// What an order came to.
+/// The result of [`try_now`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Woken {
     /// Mails that are due now.
@@ -17,58 +16,46 @@ pub struct Woken {
     pub remaining: i64,
 }
 
-/// "Try these now." Those of this family, of these ids, or all; the mails of a batch together. Neither a pause nor a window
-/// nor the pace is passed over, and no mail loses a try by it.
+/// Makes the mails of this family, those with these ids, or all mails due now. The mails of a batch request become due
+/// together. Pauses, windows and the pace still apply, and no mail loses a try.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn try_now(
     database: &impl Database,
     family: Option<&str>,
     ids: Option<&[String]>,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Woken, DatabaseError> {
-    struct Id {}
-    row!(Id {});
-    struct Remaining {
-        remaining: i64,
-    }
-    row!(Remaining { remaining });
     let ids = ids.map(|ids| json(&ids));
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/try_now",
-                now = order.now,
-                rows_max = WAKE_ROWS_MAX,
-                family = family,
-                ids = ids.as_ref(),
-                kept_back = json(&KEPT_BACK)
-            ),
-            query!(
-                "operate/try_now_line",
-                now = order.now,
-                operator = order.operator,
-                subject = family.unwrap_or("*"),
-                note = order.note,
-                selection = order.selection
-            ),
-            query!(
-                "operate/still_waiting",
-                now = order.now,
-                rows_max = WAKE_ROWS_MAX,
-                family = family,
-                ids = ids.as_ref(),
-                kept_back = json(&KEPT_BACK)
-            ),
-        ]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::write();
+    let woken = transaction.fetch(query!(
+        "operate/try_now",
+        now = by.now,
+        rows_max = WAKE_ROWS_MAX,
+        family = family,
+        ids = ids.as_ref(),
+        kept_back = json(&KEPT_BACK)
+    ));
+    transaction.add(query!(
+        "operate/try_now_line",
+        now = by.now,
+        operator = by.operator,
+        subject = family.unwrap_or("*"),
+        note = by.note,
+        selection = by.selection
+    ));
+    let remaining = transaction.fetch(query!(
+        "operate/still_waiting",
+        now = by.now,
+        rows_max = WAKE_ROWS_MAX,
+        family = family,
+        ids = ids.as_ref(),
+        kept_back = json(&KEPT_BACK)
+    ));
+    let results = transaction.run(database).await?;
     Ok(Woken {
-        woken: rows_at::<Id>(&results, 1)?.len(),
-        remaining: rows_at::<Remaining>(&results, 3)?
-            .first()
-            .map_or(0, |row| row.remaining),
+        woken: results.count(&woken)?,
+        remaining: results.first(&remaining)?.unwrap_or(0),
     })
 }

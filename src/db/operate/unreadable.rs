@@ -1,15 +1,15 @@
-//! Where input goes that nobody understood, until somebody decides.
+//! The parking: unreadable input waits here for an operator.
 
 use libsql::Value;
 use serde::Serialize;
 
 use super::operator_log::Attribution;
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{FromRow, Row, row, rows_at, words};
+use crate::db::row::{FromRow, Row, row, words};
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Something that nobody understood.
+/// Input that the program could not read.
 #[derive(Clone, Debug, Serialize)]
 pub struct UnreadableInput {
     /// SHA-256 of source, reason and whole body, in hex: the same input twice is one entry.
@@ -26,26 +26,22 @@ pub struct UnreadableInput {
     pub body_bytes: usize,
 }
 
-/// "Keep these for a person." One statement for all. What was decided before is asked again.
+/// Parks these inputs in one statement. An entry that was closed is reopened.
 ///
 /// Repeatable: the counter of sightings may then count one sighting twice, and nothing depends on it.
 ///
 /// # Errors
-/// [`DatabaseError`]; then the input must not be acknowledged. `SchemaMismatch` where program and schema do not fit:
-/// the program that does may well understand the input.
+/// [`DatabaseError`]; the input must not be acknowledged then. `SchemaMismatch` if program and schema do not fit: a
+/// program that does fit may be able to read the input.
 pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Millis) -> Result<(), DatabaseError> {
     let list = Value::Text(serde_json::json!(parked).to_string());
-    database
-        .run(Transaction::repeatable_write(vec![
-            schema_guard(),
-            query!("operate/park", parked = list, now = now),
-        ]))
-        .await
-        .map(|_| ())
-        .map_err(guarded)
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("operate/park", parked = list, now = now));
+    transaction.run(database).await?;
+    Ok(())
 }
 
-/// Where an entry stands. The words are those of the database column.
+/// An entry's state. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum State {
@@ -92,7 +88,7 @@ pub struct Entry {
     pub reason: String,
     pub origin: Option<String>,
     pub body_bytes: usize,
-    /// True where there was a body that is no longer kept.
+    /// True if there was a body that is no longer kept.
     pub body_gone: bool,
     pub times: i64,
     pub first_seen_at: i64,
@@ -133,8 +129,8 @@ impl FromRow for Whole {
     }
 }
 
-/// "What waits for a person?" By first sighting and hash, after that of the page before. Or what has been decided: by
-/// the time of that and hash.
+/// Lists entries after the cursor: open ones by first sighting and hash, closed ones by the time of their closing and
+/// hash.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -157,135 +153,107 @@ pub async fn list(
             )
         }
     };
-    let results = database
-        .run(Transaction::read(vec![statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, statement).await
 }
 
-/// "What is in this one?" The only question that brings a body back, besides a replay; it is written down.
+/// Reads an entry with its body, and logs that. Apart from a replay, nothing else returns a body.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn show(
-    database: &impl Database,
-    hash: &str,
-    order: &Attribution<'_>,
-) -> Result<Option<Whole>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/parking_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_shown",
-                result = "shown",
-                note = order.note
-            ),
-            whole_of(hash),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 2)?.into_iter().next())
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
+pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<Option<Whole>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/parking_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_shown",
+        result = "shown",
+        note = by.note
+    ));
+    let whole = transaction.fetch(whole_of(hash));
+    transaction.run(database).await?.first(&whole)
 }
 
-/// "What was it, before it is replayed?"
+/// Reads an entry with its body, in order to replay it.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn whole(database: &impl Database, hash: &str) -> Result<Option<Whole>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![whole_of(hash)]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 0)?.into_iter().next())
+    read_first(database, whole_of(hash)).await
 }
 
 pub(in crate::db) fn whole_of(hash: &str) -> Statement {
     query!("operate/parked_whole", hash = hash)
 }
 
-/// "This is read again": written down before it is, for an entry that its own source closes.
+/// Logs a replay before it runs, for an entry that its own source closes.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn note_replay(database: &impl Database, hash: &str, order: &Attribution<'_>) -> Result<(), DatabaseError> {
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
+pub async fn note_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/parking_line",
         hash = hash,
-        now = order.now,
-        operator = order.operator,
+        now = by.now,
+        operator = by.operator,
         action = "parking_replayed",
         result = "read_again",
-        note = order.note
+        note = by.note
     );
-    database
-        .run(Transaction::write(vec![schema_guard(), line]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(line);
+    transaction.run(database).await?;
     Ok(())
 }
 
-/// "This was an envelope of ours after all, and it points to this row." A row that waits is due for the relay as soon as
-/// its own times allow; a claimed or a settled one stays. Returns the entry where there is such a row, and where the
-/// entry was still open.
+/// Replays an entry that has turned out to be a queue message for this mail. A waiting mail becomes due for the relay
+/// as soon as its own times allow; a claimed or settled one stays as it is. Returns the entry if the mail exists and
+/// the entry was still open.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn replay_envelope(
     database: &impl Database,
     hash: &str,
     outbox_id: &str,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/replayed_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_replayed",
-                result = State::Replayed.as_str(),
-                note = order.note,
-                id = outbox_id
-            ),
-            query!("operate/bring", id = outbox_id, now = order.now, hash = hash),
-            query!("operate/replayed", hash = hash, now = order.now, id = outbox_id),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 3)?.into_iter().next())
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/replayed_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = State::Replayed.as_str(),
+        note = by.note,
+        id = outbox_id
+    ));
+    transaction.add(query!("operate/bring", id = outbox_id, now = by.now, hash = hash));
+    let entry = transaction.fetch(query!("operate/replayed", hash = hash, now = by.now, id = outbox_id));
+    transaction.run(database).await?.first(&entry)
 }
 
-/// "This was understood after all, and its effects are written." Returns the entry where it was still open.
+/// Closes an entry whose event has been recorded after all. Returns the entry if it was still open.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn understood(
     database: &impl Database,
     hash: &str,
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<Entry>, DatabaseError> {
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "operate/understood_line",
-                hash = hash,
-                now = order.now,
-                operator = order.operator,
-                action = "parking_replayed",
-                result = State::Replayed.as_str(),
-                note = order.note
-            ),
-            query!("operate/understood", hash = hash, now = order.now),
-        ]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at(&results, 2)?.into_iter().next())
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/understood_line",
+        hash = hash,
+        now = by.now,
+        operator = by.operator,
+        action = "parking_replayed",
+        result = State::Replayed.as_str(),
+        note = by.note
+    ));
+    let entry = transaction.fetch(query!("operate/understood", hash = hash, now = by.now));
+    transaction.run(database).await?.first(&entry)
 }

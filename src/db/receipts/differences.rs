@@ -1,11 +1,11 @@
-//! What did not add up on one day, thing by thing.
+//! The details behind a day's reconciliation.
 
 use super::reconciliations::DAY_MS;
-use crate::db::guard::guarded;
 use crate::db::operate::mails::ListedMail;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Rows that were recorded and are not there: the first and the last number of a gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub struct Gap {
 
 row!(Gap { first, last });
 
-/// An event that belongs to no mail.
+/// An event that belongs to no mail. `news` is the event type.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 pub struct Stray {
@@ -28,21 +28,21 @@ pub struct Stray {
 
 row!(Stray { message_id, news, at });
 
-/// All of one day; of each list the first ones.
+/// One day's differences; the first entries of each list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Differences {
     /// Numbers without a row.
     pub missing: Vec<Gap>,
     /// Mails that were owed by the end of that day, and still are or may be.
     pub owed: Vec<ListedMail>,
-    /// Mails that the provider took on that day, and of which it has said nothing.
+    /// Mails that the provider accepted on that day, and about which no event has arrived.
     pub silent: Vec<ListedMail>,
-    /// What it said on that day of mails that nobody here knows.
+    /// That day's events that belong to no mail here.
     pub strays: Vec<Stray>,
 }
 
-/// "What is it that does not add up?" As it stands now: what was settled since the day was reckoned is gone from the lists.
-/// `None` where that day was never reckoned.
+/// Reads a day's differences as they are now, so mails that were settled since its reconciliation are not listed.
+/// `None` if the day was never reconciled.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -51,26 +51,21 @@ pub async fn differences(
     day: Millis,
     rows_max: i64,
 ) -> Result<Option<Differences>, DatabaseError> {
-    struct Day {}
-    row!(Day {});
     let end = day.get().saturating_add(DAY_MS);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("receipts/is_reckoned", day = day),
-            query!("receipts/missing", day = day, rows_max = rows_max),
-            query!("receipts/owed_by", end = end, rows_max = rows_max),
-            query!("receipts/silent", day = day, end = end, rows_max = rows_max),
-            query!("receipts/strays", day = day, end = end, rows_max = rows_max),
-        ]))
-        .await
-        .map_err(guarded)?;
-    if rows_at::<Day>(&results, 0)?.is_empty() {
+    let mut transaction = TransactionBuilder::read();
+    let reconciled = transaction.fetch(query!("receipts/is_reconciled", day = day));
+    let missing = transaction.fetch(query!("receipts/missing", day = day, rows_max = rows_max));
+    let owed = transaction.fetch(query!("receipts/owed_by", end = end, rows_max = rows_max));
+    let silent = transaction.fetch(query!("receipts/silent", day = day, end = end, rows_max = rows_max));
+    let strays = transaction.fetch(query!("receipts/strays", day = day, end = end, rows_max = rows_max));
+    let results = transaction.run(database).await?;
+    if results.count(&reconciled)? == 0 {
         return Ok(None);
     }
     Ok(Some(Differences {
-        missing: rows_at(&results, 1)?,
-        owed: rows_at(&results, 2)?,
-        silent: rows_at(&results, 3)?,
-        strays: rows_at(&results, 4)?,
+        missing: results.all(&missing)?,
+        owed: results.all(&owed)?,
+        silent: results.all(&silent)?,
+        strays: results.all(&strays)?,
     }))
 }

@@ -1,24 +1,25 @@
-//! What the provider's events change: which row they belong to, what they prove, where the mail is, and who must not be
-//! written to any more.
+//! Records the provider's events and their effects: the mail that they belong to, proof of its acceptance, its
+//! delivery, and suppressions.
 //!
-//! The effects are set statements over the receipts that have a row and are not processed. The event is recorded, its
-//! effects are written and it is marked as processed in one transaction, so that the set is empty outside of one, and no
-//! mark stands without its effects.
+//! The effects are set statements over the receipts that have a mail and are not processed. One transaction stores the
+//! event, writes its effects and marks it as processed. The set is therefore empty between transactions, and no receipt
+//! is marked without its effects.
 
 use std::sync::OnceLock;
 
 use libsql::Value;
 
-use crate::db::guard::{guarded, schema_guard};
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{BounceKind, EventKind};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
 
 /// How far back the relay looks for receipts that may have found their row meanwhile, in ms.
 const WAITED_MS_MAX: i64 = 86_400_000;
-/// Receipts that one tick looks at again, the newest: those of other programs on the same account wait for ever.
+/// How many of the newest receipts without a mail one tick looks at. Those of other programs on the same account never
+/// find one.
 const WAITING_ROWS_MAX: i64 = 200;
 
 /// An event to record.
@@ -26,7 +27,7 @@ const WAITING_ROWS_MAX: i64 = 200;
 pub struct NewReceipt<'a> {
     /// The event's id: the same for every repetition of it.
     pub event_id: &'a str,
-    /// What it says.
+    /// The event type.
     pub news: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
@@ -51,14 +52,14 @@ pub enum About<'a> {
     Recipient(&'a str),
     /// Nobody is named: the one recipient of the row.
     TheRow,
-    /// Several are named, and it is not said which: nobody is suppressed by guess.
+    /// The event names several recipients and does not say which one is meant. Nobody is suppressed on a guess.
     Unclear,
 }
 
-/// Mails of one recipient that are compared with an event: more that are in doubt are no case for a program.
+/// The most mails of one recipient that are compared with an event. More ambiguous mails than that need an operator.
 const CANDIDATES_MAX: i64 = 20;
 
-/// A mail that an event may be about, of which only the provider knows the id.
+/// A mail that an event may be about, and whose message id we never learned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
     /// The mail.
@@ -78,7 +79,7 @@ row!(Candidate {
     subject
 });
 
-/// "Whose mail may this be?" For events that name a message id alone, which nobody here knows.
+/// Finds the mails that an event may be about, if it has only a message id and that id is not known here.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -95,27 +96,25 @@ pub async fn candidates(
         message_id = message_id,
         rows_max = CANDIDATES_MAX
     );
-    let results = database
-        .run(Transaction::read(vec![schema_guard(), statement]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 1)
+    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
+    let candidates = transaction.fetch(statement);
+    transaction.run(database).await?.all(&candidates)
 }
 
-/// What an event came to.
+/// The result of recording an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heard {
     /// The row, where there is one.
     pub outbox_id: Option<String>,
     /// The row's state now.
     pub status: Option<Status>,
-    /// True where this event proved that the mail was accepted, and nobody had known.
+    /// True if this event proved that the mail was accepted, and nobody had known.
     pub proved: bool,
-    /// True where it proved a second mail for the row.
+    /// True if it proved a second mail for the row.
     pub second_mail: bool,
-    /// True where its message id belongs to another row.
+    /// True if its message id belongs to another row.
     pub conflict: bool,
-    /// True where it was known already.
+    /// True if it was known already.
     pub known: bool,
 }
 
@@ -128,7 +127,8 @@ row!(Heard {
     known
 });
 
-/// "This happened." One batch: the receipt, what it proves, the delivery, the suppression, and its mark.
+/// Records an event in one transaction: the receipt, what it proves, the delivery, the suppression, and its mark as
+/// processed.
 ///
 /// Repeatable: the event's id is there once, and every effect is taken from receipts that are not processed yet.
 ///
@@ -140,44 +140,34 @@ pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Milli
         About::TheRow => (None, true),
         About::Unclear => (None, false),
     };
-    let mut statements = vec![
-        schema_guard(),
-        query!(
-            "receipts/record_event",
-            event_id = receipt.event_id,
-            news = receipt.news.as_str(),
-            detail = receipt.bounce.map(BounceKind::as_str),
-            at = receipt.at,
-            now = now,
-            provider = receipt.provider,
-            provider_scope = receipt.provider_scope,
-            message_id = receipt.message_id,
-            tagged_id = receipt.tagged_id,
-            recipient_hash = recipient,
-            of_the_row = of_the_row
-        ),
-    ];
-    statements.extend(effects(now));
-    let heard_at = statements.len();
-    statements.push(query!("receipts/heard", event_id = receipt.event_id, now = now));
-    let results = database
-        .run(Transaction::repeatable_write(statements))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, heard_at)?
-        .into_iter()
-        .next()
-        .ok_or(DatabaseError::Shape)
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!(
+        "receipts/record_event",
+        event_id = receipt.event_id,
+        news = receipt.news.as_str(),
+        detail = receipt.bounce.map(BounceKind::as_str),
+        at = receipt.at,
+        now = now,
+        provider = receipt.provider,
+        provider_scope = receipt.provider_scope,
+        message_id = receipt.message_id,
+        tagged_id = receipt.tagged_id,
+        recipient_hash = recipient,
+        of_the_row = of_the_row
+    ));
+    transaction.add_all(effects(now));
+    let result = transaction.fetch(query!("receipts/event_result", event_id = receipt.event_id, now = now));
+    transaction.run(database).await?.one(&result)
 }
 
-/// The statements by which receipts that came before their mail's id find their row, once a settle has written the id.
+/// The statements that link and process receipts which arrived before a settle wrote their mail's message id.
 pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("receipts/join_settled", changes = &settlements)];
-    statements.extend(consequences(&Value::Integer(now.get())));
+    statements.extend(consequences(now));
     statements
 }
 
-/// The statements by which the relay joins receipts to rows that got their message id in another way.
+/// The statements with which the relay links and processes receipts whose mail got its message id in another way.
 pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!(
         "receipts/join_late",
@@ -189,24 +179,23 @@ pub(in crate::db) fn joined_late(now: Millis) -> Vec<Statement> {
 }
 
 fn effects(now: Millis) -> Vec<Statement> {
-    let now = Value::Integer(now.get());
     let mut statements = vec![
-        query!("receipts/disprove", now = &now),
-        query!("receipts/prove", now = &now),
-        query!("receipts/prove_conflict", now = &now),
-        query!("receipts/second_mail_heard", now = &now),
+        query!("receipts/disprove", now = now),
+        query!("receipts/prove", now = now),
+        query!("receipts/prove_conflict", now = now),
+        query!("receipts/second_mail", now = now),
         query!("receipts/join_proved"),
     ];
-    statements.extend(consequences(&now));
+    statements.extend(consequences(now));
     statements
 }
 
-/// What follows for a mail that is known to be sent, and the mark that it followed.
-fn consequences(now: &Value) -> [Statement; 3] {
+/// Updates delivery and suppressions for mails that are known to be sent, and marks their receipts as processed.
+fn consequences(now: Millis) -> [Statement; 3] {
     [
-        query!("receipts/delivery", now = &now, ranks = ranks()),
-        query!("receipts/suppress_heard", now = &now),
-        query!("receipts/processed", now = &now),
+        query!("receipts/delivery", now = now, ranks = ranks()),
+        query!("receipts/suppress", now = now),
+        query!("receipts/processed", now = now),
     ]
 }
 

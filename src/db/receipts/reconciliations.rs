@@ -1,17 +1,18 @@
-//! The day's reckoning: what was recorded against what is there, and what was sent against what was heard.
+//! The daily reconciliation compares the mails that were recorded with those that exist, and the mails that were sent
+//! with those that have events.
 
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::operate::operator_log::Attribution;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Milliseconds of a day.
 pub(in crate::db) const DAY_MS: i64 = 86_400_000;
-/// The reckoning of a day waits so long after it, in ms: news of its last mails is still on its way.
+/// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
 
-/// One day.
+/// One day's figures. `heard` counts the sent mails that have an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 pub struct Reconciliation {
@@ -46,24 +47,23 @@ fn last_day(now: Millis) -> [i64; 2] {
     [today.saturating_sub(DAY_MS), today]
 }
 
-/// The statement that tells whether a day waits to be reckoned. One before the first row has nothing to reckon.
+/// The statement that returns a row if a day is due for reconciliation. A day before the first mail is not.
 pub(in crate::db) fn due(now: Millis) -> Statement {
     let [day, end] = last_day(now);
-    query!("receipts/reckoning_due", day = day, end = end)
+    query!("receipts/reconciliation_due", day = day, end = end)
 }
 
-/// "Did the last day add up?" Once for each day. It is the one question that looks at every row, by the narrowest index, and
-/// so it counts in a transaction that only reads: no claim and no settle waits for it.
+/// Reconciles the last day, once. Counting reads every row, by the narrowest index, so it has a read transaction of its
+/// own and blocks no claim or settle. A second transaction stores the figures.
 ///
-/// Repeatable: a day that is reckoned stays as it is.
+/// Repeatable: a day that is reconciled stays as it is.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick asks again.
 pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
     let counted = query!("receipts/count_day", day = day, end = end, now = now);
-    let results = database.run(Transaction::read(vec![counted])).await.map_err(guarded)?;
-    let day: Reconciliation = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
+    let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
     let kept = query!(
         "receipts/keep_day",
         day = day.day,
@@ -75,61 +75,46 @@ pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), Databas
         strays = day.strays,
         owed = day.owed
     );
-    database
-        .run(Transaction::repeatable_write(vec![schema_guard(), kept]))
-        .await
-        .map_err(guarded)?;
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(kept);
+    transaction.run(database).await?;
     Ok(())
 }
 
-/// "We know what became of the rows that were missing on that day." Returns how many; `None` where none was that nobody had
-/// accepted before, or the day is not reckoned.
+/// Records that an operator has accounted for a day's missing rows. Returns their number; `None` if all were accepted
+/// before, or the day is not reconciled.
 ///
 /// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),
-    order: &Attribution<'_>,
+    by: &Attribution<'_>,
 ) -> Result<Option<i64>, DatabaseError> {
-    struct Accepted {
-        accepted: i64,
-    }
-    row!(Accepted { accepted });
-    let results = database
-        .run(Transaction::write(vec![
-            schema_guard(),
-            query!(
-                "receipts/accept_missing_line",
-                now = order.now,
-                operator = order.operator,
-                action = "missing_accepted",
-                subject = name,
-                result = "accepted",
-                note = order.note,
-                day = day
-            ),
-            query!("receipts/accept_missing", day = day),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let accepted: Option<Accepted> = rows_at(&results, 2)?.into_iter().next();
-    Ok(accepted.map(|row| row.accepted))
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "receipts/accept_missing_line",
+        now = by.now,
+        operator = by.operator,
+        action = "missing_accepted",
+        subject = name,
+        result = "accepted",
+        note = by.note,
+        day = day
+    ));
+    let accepted = transaction.fetch(query!("receipts/accept_missing", day = day));
+    transaction.run(database).await?.first(&accepted)
 }
 
-/// "Did everything add up?" The newest days first.
+/// Lists the reconciliations, the newest day first.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!("receipts/days", rows_max = rows_max)]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+    read_all(database, query!("receipts/days", rows_max = rows_max)).await
 }
 
-/// A mail that the provider took, and of which nothing final was heard.
+/// A mail that the provider accepted, and that has no final event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 pub struct Undelivered {
@@ -150,8 +135,8 @@ row!(Undelivered {
     provider_message_id
 });
 
-/// "Which mails were taken before this time, and have not arrived as far as anybody knows?" The oldest first, after this
-/// place in the order.
+/// Lists the mails that were accepted until this time and are not known to have arrived, after the cursor, the oldest
+/// first.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -161,15 +146,15 @@ pub async fn undelivered(
     (after_at, after_seq): (i64, i64),
     rows_max: i64,
 ) -> Result<Vec<Undelivered>, DatabaseError> {
-    let results = database
-        .run(Transaction::read(vec![query!(
+    read_all(
+        database,
+        query!(
             "receipts/undelivered",
             taken_until = taken_until,
             after_at = after_at,
             after_seq = after_seq,
             rows_max = rows_max
-        )]))
-        .await
-        .map_err(guarded)?;
-    rows_at(&results, 0)
+        ),
+    )
+    .await
 }

@@ -1,118 +1,128 @@
-//! What goes when a row has been settled for long enough: letter, attachments, attempts, and all events but the last. The row and
-//! its keys stay as a tombstone without personal data, so that a replay in a year is still a duplicate. Rows that are open, or
-//! that ask for a person, are never touched. Receipts go by their own age: what they said stands in the rows and in the
-//! suppressions, which stay; those of a mail that somebody has to decide about are evidence, and wait for that. Unreadable input
-//! goes once it has been decided about for as long; what waits for a person stays, but an event of the provider, which names
-//! people, loses its body after the same time.
+//! Retention. A mail that has been settled for long enough loses its letter, attachments, attempts and all events but
+//! the last. Its row and keys stay without personal data, so a replay a year later is still a duplicate. Mails that are
+//! open or need an operator are never pruned. Receipts are pruned by their own age, because their effects stay in the
+//! mails and suppressions; those of an unresolved unknown mail are evidence, and stay. Closed parking entries are
+//! pruned after the same time. Open ones stay, but an unreadable event names people, so it loses its body after that
+//! time.
 
-use crate::db::guard::{guarded, schema_guard};
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Rows, Statement, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// Rows that one transaction prunes at most: other writers wait for it, and each row may have megabytes of attachments.
 const ROWS_MAX: i64 = 100;
 /// Receipts that one transaction prunes at most: a mail has several.
 const RECEIPTS_MAX: i64 = 1_000;
-/// Closed entries of the unreadable input that one transaction prunes at most: ten orders that discard as many as one may.
+/// The most closed parking entries that one transaction prunes: as many as ten operations can discard.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
 const PARKED_BODIES_MAX: i64 = 200;
-/// How long an order's id is known, in ms: whoever repeats an order does so at once, and a session ends after eight hours.
+/// How long an operation's id is kept, in ms. An operation is repeated at once if at all, and a session ends after
+/// eight hours.
 const ORDER_KNOWN_MS: i64 = 2 * 86_400_000;
 /// How long a complaint or a permanent bounce waits for its mail, in ms: a person may say weeks later which mail it was.
 const GRAVE_NEWS_MS: i64 = 90 * 86_400_000;
 
-/// The places among [`statements`] of those that count the pruned rows and receipts, each with its limit.
-const COUNTED: [(usize, i64); 2] = [(5, ROWS_MAX), (6, RECEIPTS_MAX)];
-
-/// "Prune the next rows." Returns whether more may be due.
+/// Prunes the next mails. Returns whether more may be due.
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick goes on.
 pub async fn prune(database: &impl Database, now: Millis, settled_until: Millis) -> Result<bool, DatabaseError> {
-    let mut all = vec![schema_guard()];
-    all.extend(statements(now, settled_until));
-    let results = database.run(Transaction::write(all)).await.map_err(guarded)?;
-    Ok(has_more(&results, 1))
+    let mut transaction = TransactionBuilder::write();
+    let pruned = add(&mut transaction, now, settled_until);
+    pruned.has_more(&transaction.run(database).await?)
 }
 
-/// Whether the [`statements`] that begin at this place pruned as much as they may.
-pub(super) fn has_more(results: &[Rows], begins_at: usize) -> bool {
-    COUNTED.iter().any(|(place, limit)| {
-        let pruned = results.get(begins_at.saturating_add(*place));
-        pruned.is_some_and(|pruned| pruned.affected >= limit.unsigned_abs())
-    })
+/// The handles of the two statements that tell whether more is due.
+pub(super) struct Pruned {
+    mails: Handle<()>,
+    receipts: Handle<()>,
 }
 
-/// The statements that prune the next rows which were settled at or before `settled_until`. They belong into one
-/// transaction, in this order: the last one takes the rows out of the page of all.
+impl Pruned {
+    /// Whether either statement reached its limit.
+    pub(super) fn has_more(&self, results: &Results) -> Result<bool, DatabaseError> {
+        Ok(results.affected(&self.mails)? >= ROWS_MAX.unsigned_abs()
+            || results.affected(&self.receipts)? >= RECEIPTS_MAX.unsigned_abs())
+    }
+}
+
+/// Adds the statements that prune the next mails settled at or before `settled_until`. Their order matters:
+/// `mark_pruned` and `mark_letters_gone` take the mails out of the selection that the statements before them share.
 ///
 /// Repeatable: a second run prunes the next rows.
-pub(in crate::db) fn statements(now: Millis, settled_until: Millis) -> Vec<Statement> {
-    vec![
-        query!(
-            "relay/prune_letters",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!("relay/prune_facts", settled_until = settled_until, rows_max = ROWS_MAX),
-        query!(
-            "relay/prune_attachments",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_attempts",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!("relay/prune_events", settled_until = settled_until, rows_max = ROWS_MAX),
-        query!(
-            "relay/mark_pruned",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX,
-            now = now
-        ),
-        query!(
-            "relay/prune_receipts",
-            received_until = settled_until,
-            rows_max = RECEIPTS_MAX,
-            grave_until = now.get().saturating_sub(GRAVE_NEWS_MS)
-        ),
-        query!(
-            "relay/prune_resolved_letters",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_resolved_attachments",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_resolved_facts",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/mark_letters_gone",
-            settled_until = settled_until,
-            rows_max = ROWS_MAX
-        ),
-        query!(
-            "relay/prune_parking",
-            closed_until = settled_until,
-            rows_max = CLOSED_ENTRIES_MAX
-        ),
-        query!(
-            "relay/prune_parked_bodies",
-            seen_until = settled_until,
-            rows_max = PARKED_BODIES_MAX
-        ),
-        query!(
-            "relay/prune_orders",
-            given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
-            rows_max = CLOSED_ENTRIES_MAX
-        ),
-    ]
+pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) -> Pruned {
+    transaction.add(query!(
+        "relay/prune_letters",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_facts",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_attachments",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_attempts",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_events",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    let mails = transaction.fetch(query!(
+        "relay/mark_pruned",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX,
+        now = now
+    ));
+    let receipts = transaction.fetch(query!(
+        "relay/prune_receipts",
+        received_until = settled_until,
+        rows_max = RECEIPTS_MAX,
+        grave_until = now.get().saturating_sub(GRAVE_NEWS_MS)
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_letters",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_attachments",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_resolved_facts",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/mark_letters_gone",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_parking",
+        closed_until = settled_until,
+        rows_max = CLOSED_ENTRIES_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_parked_bodies",
+        seen_until = settled_until,
+        rows_max = PARKED_BODIES_MAX
+    ));
+    transaction.add(query!(
+        "relay/prune_operations",
+        given_until = now.get().saturating_sub(ORDER_KNOWN_MS),
+        rows_max = CLOSED_ENTRIES_MAX
+    ));
+    Pruned { mails, receipts }
 }

@@ -1,9 +1,9 @@
 //! How much waits, and where, as an operator asks for it.
 
-use crate::db::guard::guarded;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError};
 
 /// No figure counts further, so that a full table costs no more than a page of it.
 pub const COUNT_MAX: i64 = 10_000;
@@ -11,7 +11,7 @@ pub const COUNT_MAX: i64 = 10_000;
 /// What waits, in figures; each at most [`COUNT_MAX`], and one more where there is more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stats {
-    /// Open rows that were looked at for the next four: those that the relay looks at first.
+    /// The open mails that the next figures were counted from: those that the relay looks at first.
     pub open: i64,
     /// Rows that are due and that nobody has claimed.
     pub ready: i64,
@@ -19,15 +19,15 @@ pub struct Stats {
     pub in_flight: i64,
     /// Rows that wait for their time: back-off, pause, hold, `notBefore`.
     pub delayed: i64,
-    /// Since when the mail is owed that has been for the longest (Unix ms).
+    /// Since when the longest-waiting mail has been owed (Unix ms).
     pub oldest_owed_at: Option<i64>,
     /// Dead letters that were looked at for the next two: the oldest ones.
     pub dead: i64,
-    /// Dead letters that are ours to mend.
+    /// Dead letters whose fault is in the pipeline.
     pub dead_pipeline: i64,
     /// Dead letters whose mail was declined.
     pub dead_recipient: i64,
-    /// Rows of which nobody knows what became, and nobody has decided about.
+    /// Unresolved mails with an unknown outcome.
     pub unknown: i64,
     /// Inputs that wait for a person; dead letters, which are parked too, are counted above.
     pub parked: i64,
@@ -58,7 +58,7 @@ row!(Stats {
     suppressed,
 });
 
-/// What of one family is due and not claimed.
+/// One family's mails that are due and not claimed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     /// The family.
@@ -71,19 +71,15 @@ pub struct Waiting {
 
 row!(Waiting { family, ready, since });
 
-/// "How much waits, and where?" And of which families, the one that has waited the longest first.
+/// Reads the queue's figures, and the waiting mails by family, the longest-waiting family first.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn stats(database: &impl Database, now: Millis) -> Result<(Stats, Vec<Waiting>), DatabaseError> {
     let looked_at = COUNT_MAX.saturating_add(1);
-    let results = database
-        .run(Transaction::read(vec![
-            query!("watch/stats", now = now, rows_max = looked_at),
-            query!("watch/waiting_by_family", now = now, rows_max = looked_at),
-        ]))
-        .await
-        .map_err(guarded)?;
-    let stats = rows_at(&results, 0)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    Ok((stats, rows_at(&results, 1)?))
+    let mut transaction = TransactionBuilder::read();
+    let stats = transaction.fetch(query!("watch/stats", now = now, rows_max = looked_at));
+    let families = transaction.fetch(query!("watch/waiting_by_family", now = now, rows_max = looked_at));
+    let results = transaction.run(database).await?;
+    Ok((results.one(&stats)?, results.all(&families)?))
 }

@@ -15,7 +15,7 @@ pub const ALL: [&Planted; 9] = [
     &EVENTS_PRUNED,
 ];
 
-/// What is in the queue is the queue's: nobody watches it. The schema would refuse such a row.
+/// Removes the schema's rule that every open mail has a time at which the relay looks at it.
 const ENQUEUED_IS_UNWATCHED: (&str, &str) = (
     "((status IN ('pending', 'enqueued', 'processing', 'retry')) = (relay_at IS NOT NULL))",
     "(status <> 'pending' OR relay_at IS NOT NULL)",
@@ -41,11 +41,10 @@ static MARKED_BEFORE: Planted = Planted {
     name: "marked before it is published",
     breaks: Invariant::I1,
     sql: &[(
-        "relay_at = :now + min(:republish_base_ms << min(publish_count, 20), :republish_cap_ms)",
+        "relay_at = :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]')",
         "status = CASE WHEN status = 'processing' THEN status ELSE 'enqueued' END,
          cause = CASE WHEN status = 'processing' THEN cause ELSE 'published' END, next_attempt_at = NULL,
-         relay_at = CASE WHEN status = 'processing' THEN :now + min(:republish_base_ms << min(publish_count, 20),
-           :republish_cap_ms) END",
+         relay_at = CASE WHEN status = 'processing' THEN :now + coalesce(:waits ->> publish_count, :waits ->> '$[#-1]') END",
     )],
     schema: &[ENQUEUED_IS_UNWATCHED],
     ..BASE
@@ -130,8 +129,8 @@ static ROWS_PRUNED: Planted = Planted {
     ..BASE
 };
 
-/// Retention takes rows and keys: a replay is a new fact, when the provider has forgotten the old one. The key of the
-/// request, unique among the rows, is a second guard as long as the row stays.
+/// Retention deletes mails and keys, so a replay is a new fact once the provider has forgotten the old one. While the
+/// row stays, its unique idempotency key is a second guard.
 static KEYS_PRUNED: Planted = Planted {
     name: "retention deletes the keys",
     breaks: Invariant::I2,

@@ -1,4 +1,7 @@
--- A row is new where it has the id that was chosen for it.
+-- Adds to the tallies what the rows cannot tell later: duplicates, and mails that a family in shadow mode would not
+-- have sent. Triggers count expired and suppressed mails in the same table. A row is new if it has the id that was
+-- chosen for it. Nothing is written if there is nothing to count. A tally remembers the last request that it counted,
+-- so a repetition adds nothing.
 INSERT INTO tallies (name, family, value, request)
 WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
 SELECT page.name, page.family, sum(page.times), :intents ->> '$[0].id'
@@ -9,22 +12,12 @@ FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
     j.value ->> 'family' AS family, (j.value ->> 'copies') + (o.id IS NULL) AS times
   FROM intents j LEFT JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE (o.id IS NULL OR (j.value ->> 'copies') > 0)
-    AND NOT (j.value ->> 'contradicts'
-        AND NOT EXISTS (
-          SELECT 1 FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key')
-        OR EXISTS (SELECT 1
-          FROM json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
-            JOIN outbox before ON before.id = known.outbox_id
-          WHERE before.fingerprint_version = j.value ->> 'fingerprint_version'
-            AND EXISTS (SELECT 1 FROM json_each(j.value, '$.keys') s
-              WHERE s.value ->> 'secret_id' = before.fingerprint_secret_id
-                AND s.value ->> 'fingerprint' <> before.fingerprint)))
+    AND NOT {other_meaning}
   UNION ALL SELECT 'shadow_recipient_suppressed', o.family, 1
   FROM intents j CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed'
     AND EXISTS (SELECT 1 FROM suppressions s
-      WHERE s.recipient_hash = o.recipient_hash AND s.family IN ('*', o.family) AND s.lifted_at IS NULL
-        AND (s.until IS NULL OR s.until > :now))
+      WHERE s.recipient_hash = o.recipient_hash AND s.family IN ('*', o.family) AND {suppression_in_force})
   UNION ALL SELECT 'shadow_window_closed', o.family, 1 FROM intents j
     CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now) AS page

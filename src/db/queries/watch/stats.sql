@@ -1,4 +1,4 @@
--- Every part reads as many rows of one index at most as it counts.
+-- The queue's figures. Each part reads at most :rows_max rows of one index.
 SELECT open.*, dead.*, suppressed.*,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_owed_at,
   (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL
@@ -18,7 +18,6 @@ FROM (SELECT count(*) AS open, count(*) FILTER (WHERE status <> 'processing' AND
     FROM (SELECT dead_class FROM outbox WHERE status = 'dead_letter' AND seq > 0
       ORDER BY seq LIMIT :rows_max)) AS dead,
   (SELECT count(*) AS suppressions,
-      count(DISTINCT recipient_hash) FILTER (WHERE lifted_at IS NULL
-        AND (until IS NULL OR until > :now)) AS suppressed
+      count(DISTINCT recipient_hash) FILTER (WHERE {suppression_in_force}) AS suppressed
     FROM (SELECT recipient_hash, lifted_at, until FROM suppressions s
       ORDER BY recipient_hash, family LIMIT :rows_max)) AS suppressed

@@ -1,0 +1,2 @@
+-- Returns a row if this id is recorded as over.
+SELECT 1 FROM operator_orders WHERE id = :id

@@ -1,0 +1,2 @@
+-- Returns a row if that day has been reconciled.
+SELECT 1 FROM reconciliations WHERE day = :day
