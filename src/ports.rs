@@ -192,9 +192,19 @@ pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -
 pub trait Log {
     /// Writes one note under a stable code.
     fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
+}
 
-    /// Carries alarms to another system, as JSON: one request, bounded in time. Whether it was taken.
-    async fn carry(&self, _url: &str, _alarms: &str) -> bool {
+/// The way to the system behind `ALARM_URL`, such as a chat.
+pub trait AlarmSink {
+    /// Posts `body`, which is JSON, in one request that is bounded in time. Returns whether the system accepted it.
+    async fn post(&self, url: &str, body: &str) -> bool;
+}
+
+/// The sink of a world that reaches no other system: it accepts every alarm and drops it.
+struct NoAlarmSink;
+
+impl AlarmSink for NoAlarmSink {
+    async fn post(&self, _url: &str, _body: &str) -> bool {
         true
     }
 }
@@ -258,6 +268,11 @@ pub trait World {
     fn zones(&self) -> &Self::Zones;
     /// Visitors.
     fn gate(&self) -> &Self::Gate;
+
+    /// Where alarms are posted.
+    fn alarm_sink(&self) -> &impl AlarmSink {
+        &NoAlarmSink
+    }
 
     /// Whether nothing of what is written here is kept: then nobody outside is asked either.
     fn is_dry_run(&self) -> bool {

@@ -6,9 +6,10 @@ use crate::config::Config;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::failure::database_failed;
-use crate::pipeline::receipts::{HEADER_NAMES, SignatureError, SignatureHeaders, receive, verify};
+use crate::pipeline::receipts::receive;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::Provider;
+use crate::provider::webhook::Webhook;
 
 /// Bytes of an event that are read; a real one has a few thousand.
 const EVENT_BYTES_MAX: usize = 256 * 1024;
@@ -23,42 +24,20 @@ pub(crate) async fn answer<W: World>(
     let Some(body) = request.body.filter(|body| body.len() <= EVENT_BYTES_MAX) else {
         return Response::problem(RefusalCode::BodyTooLarge, "An event holds 256 KiB.");
     };
-    let event = match verify(&config.webhooks, signature(request), body, world.clock().now()) {
+    let webhook = Webhook {
+        headers: request.headers,
+        body,
+    };
+    let event = match provider.verify_webhook(&config.webhooks, webhook, world.clock().now()) {
         Ok(event) => event,
-        Err(error) => return refused(world, error),
+        Err(refusal) => {
+            let fields = [("error", Field::Code(refusal.code.as_str()))];
+            world.log().note(Level::Warn, LogCode::ReceiptRefused, &fields);
+            return Response::problem(refusal.code, refusal.detail);
+        }
     };
     match receive(world, config, provider, &event, body).await {
         Ok(reception) => Response::json(200, json!({ "result": reception.code() })),
         Err(error) => database_failed(world, &error),
-    }
-}
-
-/// The headers of the signature, under the first names under which all of them are there.
-fn signature<'a>(request: &Request<'a>) -> SignatureHeaders<'a> {
-    let named = HEADER_NAMES.map(|names| names.map(|name| request.header(name)));
-    let whole = named.iter().find(|headers| headers.iter().all(Option::is_some));
-    let [id, timestamp, signature] = whole.or(named.first()).copied().unwrap_or_default();
-    SignatureHeaders {
-        id,
-        timestamp,
-        signature,
-    }
-}
-
-/// Who cannot show that they are the provider learns why, and nothing is written.
-fn refused<W: World>(world: &W, error: SignatureError) -> Response {
-    let code = error.refusal();
-    world.log().note(
-        Level::Warn,
-        LogCode::ReceiptRefused,
-        &[("error", Field::Code(code.as_str()))],
-    );
-    match error {
-        SignatureError::DoorClosed => Response::problem(code, "No secret is configured for this endpoint."),
-        SignatureError::SecretInvalid => Response::problem(code, "The secret of this endpoint cannot be read."),
-        SignatureError::Missing => Response::problem(code, "Send the id, the timestamp and the signature as headers."),
-        SignatureError::Malformed => Response::problem(code, "The headers of the signature cannot be read."),
-        SignatureError::Expired => Response::problem(code, "The event was signed more than five minutes from now."),
-        SignatureError::Invalid => Response::problem(code, "No signature fits this body."),
     }
 }

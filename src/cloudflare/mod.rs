@@ -1,5 +1,6 @@
 //! Everything that touches Cloudflare. The only module that may import `worker`; it decides nothing.
 
+mod alarms;
 mod binding;
 mod broker;
 mod charset;

@@ -28,16 +28,16 @@ pub async fn queue(batch: MessageBatch, env: Env, _context: Context) -> Result<J
         .iter()
         .map(|message| message.unchecked_into::<Message>())
         .collect();
-    let deliveries: Vec<ReceivedMessage> = messages.iter().map(delivery).collect();
+    let received: Vec<ReceivedMessage> = messages.iter().map(read_message).collect();
     let name = batch.queue().map(String::from).unwrap_or_default();
-    let decisions = decide(&name, &env, &deliveries).await;
+    let decisions = route_batch(&name, &env, &received).await;
     for (message, decision) in messages.iter().zip(decisions) {
-        apply(message, decision);
+        ack_or_retry(message, decision);
     }
     Ok(JsValue::UNDEFINED)
 }
 
-async fn decide(name: &str, env: &Env, deliveries: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let config = match Config::read(&settings::of(env)) {
         Ok(config) => config,
         Err(error) => {
@@ -48,35 +48,35 @@ async fn decide(name: &str, env: &Env, deliveries: &[ReceivedMessage]) -> Vec<Ac
                     ("error", Field::Code(error.code())),
                     (
                         "messages",
-                        Field::Number(i64::try_from(deliveries.len()).unwrap_or(i64::MAX)),
+                        Field::Number(i64::try_from(received.len()).unwrap_or(i64::MAX)),
                     ),
                 ],
             );
-            return retry_all(deliveries);
+            return retry_all(received);
         }
     };
     let world = EdgeWorld::new(&config, env);
     if name == config.queue_name {
-        consume(&world, &config, deliveries).await
+        consume(&world, &config, received).await
     } else if name == config.dead_letter_queue_name {
-        consume_dead_letters(&world, &config, deliveries).await
+        consume_dead_letters(&world, &config, received).await
     } else if config.events_queue_name.as_deref() == Some(name) {
-        consume_events(&world, &config, &Cloudflare, deliveries).await
+        consume_events(&world, &config, &Cloudflare, received).await
     } else {
         // Wired to a queue that nobody named: neither branch may guess.
         EdgeLog.note(Level::Alarm, LogCode::QueueUnknown, &[]);
-        retry_all(deliveries)
+        retry_all(received)
     }
 }
 
-fn retry_all(deliveries: &[ReceivedMessage]) -> Vec<AckOrRetry> {
-    deliveries
+fn retry_all(received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+    received
         .iter()
-        .map(|delivery| redelivery_delay(delivery.attempts))
+        .map(|message| redelivery_delay(message.attempts))
         .collect()
 }
 
-fn delivery(message: &Message) -> ReceivedMessage {
+fn read_message(message: &Message) -> ReceivedMessage {
     let attempts = Reflect::get(message, &"attempts".into())
         .ok()
         .and_then(|value| value.as_f64())
@@ -111,7 +111,7 @@ fn text_of(body: &JsValue) -> String {
 
 /// A call that throws leaves the message without a decision, which the platform takes for an ack; so it is tried as a
 /// retry once more, and said.
-fn apply(message: &Message, decision: AckOrRetry) {
+fn ack_or_retry(message: &Message, decision: AckOrRetry) {
     let done = match decision {
         AckOrRetry::Acknowledge => message.ack(),
         AckOrRetry::Retry { delay_seconds } => message.retry(delayed(delay_seconds)),

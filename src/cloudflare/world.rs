@@ -2,6 +2,7 @@
 
 use worker::Env;
 
+use super::alarms::EdgeAlarmSink;
 use super::clock::{EdgeClock, EdgeRandom};
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
@@ -9,7 +10,7 @@ use super::net::{DatabaseTransport, ProviderMailer};
 use super::zones::EdgeZones;
 use crate::config::Config;
 use crate::db::hrana::Hrana;
-use crate::ports::World;
+use crate::ports::{AlarmSink, World};
 
 /// Everything that a path asks of the Worker.
 pub(super) struct EdgeWorld {
@@ -83,5 +84,9 @@ impl World for EdgeWorld {
 
     fn gate(&self) -> &Self::Gate {
         &self.gate
+    }
+
+    fn alarm_sink(&self) -> &impl AlarmSink {
+        &EdgeAlarmSink
     }
 }

@@ -3,6 +3,7 @@
 //! Mails that are frozen together in one request are judged here one by one. That they can only be sent, delayed and stopped
 //! together is up to the consumer (`pipeline::consume::judge`).
 
+use super::codes::Cause;
 use super::delivery::EventKind;
 use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
@@ -114,7 +115,7 @@ pub struct Surroundings<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextStep<'a> {
     /// It goes to the provider.
-    Send(Request),
+    Send(Payload),
     /// It waits until then; without a time, until somebody changes what keeps it back.
     Wait(Reason<'a>, Option<Millis>),
     /// It must not be sent any more, and ends in this state.
@@ -125,7 +126,7 @@ pub enum NextStep<'a> {
 
 /// What is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Request {
+pub enum Payload {
     /// The request that is frozen, byte for byte.
     Frozen,
     /// A request that has to be made and frozen first.
@@ -173,17 +174,22 @@ pub enum StopCause {
 }
 
 impl StopCause {
+    /// The same as a cause of the mail.
+    pub const fn cause(self) -> Cause {
+        match self {
+            Self::ProviderWindowClosed => Cause::ProviderWindowClosed,
+            Self::FirstWasSent => Cause::FirstWasSent,
+            Self::CanceledByProducer => Cause::CanceledByProducer,
+            Self::RecipientSuppressed => Cause::RecipientSuppressed,
+            Self::WindowMissed => Cause::WindowMissed,
+            Self::ClaimsExhausted => Cause::ClaimsExhausted,
+            Self::OutboxIdUnclaimed => Cause::OutboxIdUnclaimed,
+        }
+    }
+
     /// The word in the database and in answers.
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::ProviderWindowClosed => "provider_window_closed",
-            Self::FirstWasSent => "first_was_sent",
-            Self::CanceledByProducer => "canceled_by_producer",
-            Self::RecipientSuppressed => "recipient_suppressed",
-            Self::WindowMissed => "window_missed",
-            Self::ClaimsExhausted => "claims_exhausted",
-            Self::OutboxIdUnclaimed => "outbox_id_unclaimed",
-        }
+        self.cause().as_str()
     }
 
     /// The state in which it ends a mail that was certainly not accepted.
@@ -217,7 +223,7 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
     if let Some(due) = later(mail.due_at(), now) {
         let reason = if mail.not_before >= mail.next_attempt_at {
             Reason::TooEarly
-        } else if mail.cause == "outside_hours" {
+        } else if mail.cause == Cause::OutsideHours.as_str() {
             Reason::OutsideHours
         } else {
             Reason::NextTry
@@ -231,9 +237,9 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
         return NextStep::Wait(Reason::Admission, None);
     }
     NextStep::Send(if keeps_its_request(mail, &around.program) {
-        Request::Frozen
+        Payload::Frozen
     } else {
-        Request::New
+        Payload::New
     })
 }
 
@@ -353,7 +359,7 @@ impl Program<'_> {
 impl Surroundings<'_> {
     /// The pauses of this family and of everything that have run out: the first mail that goes out now tries whether they are
     /// over.
-    pub fn pauses_to_try(&self, family: &str, now: Millis) -> impl Iterator<Item = &Pause> {
+    pub fn pauses_to_probe(&self, family: &str, now: Millis) -> impl Iterator<Item = &Pause> {
         let is_over = move |pause: &&Pause| pause.until <= now.get();
         self.pauses
             .iter()

@@ -1,6 +1,7 @@
 //! Every change of state that there is: [`ALL`]. `docs/states.md` prints this table, and the simulation holds every event of
 //! every mail to it.
 
+use super::codes::Cause;
 use super::status::Status::{
     self, Canceled, DeadLetter, Enqueued, Expired, External, Failed, Pending, Processing, Retry, Sent, Shadowed,
     Suppressed, Unknown,
@@ -23,13 +24,13 @@ pub struct StateChange {
 #[derive(Clone, Copy, Debug)]
 pub enum Causes {
     /// One of these.
-    Of(&'static [&'static str]),
+    Of(&'static [Cause]),
     /// One of these, or the code of an attempt.
-    Attempt(&'static [&'static str]),
+    Attempt(&'static [Cause]),
     /// One of these, or the code of a mail that cannot be read.
-    Unreadable(&'static [&'static str]),
+    Unreadable(&'static [Cause]),
     /// One of these, or any code.
-    Code(&'static [&'static str]),
+    Code(&'static [Cause]),
 }
 
 /// The states in which nobody holds a mail that is still to be sent.
@@ -43,68 +44,88 @@ const WITHOUT_ID: &[Status] = &[
     Pending, Enqueued, Processing, Retry, Failed, Suppressed, Expired, Canceled, External, DeadLetter, Unknown,
 ];
 /// Why a mail that was called off ends.
-const CALLED_OFF: &[&str] = &["canceled_by_producer", "canceled_by_operator"];
+const CALLED_OFF: &[Cause] = &[Cause::CanceledByProducer, Cause::CanceledByOperator];
 /// Why a mail must not be sent any more.
-const STOPPED: &[&str] = &[
-    "provider_window_closed",
-    "first_was_sent",
-    "canceled_by_producer",
-    "recipient_suppressed",
-    "window_missed",
-    "claims_exhausted",
-    "outbox_id_unclaimed",
-    "batch_stopped",
+const STOPPED: &[Cause] = &[
+    Cause::ProviderWindowClosed,
+    Cause::FirstWasSent,
+    Cause::CanceledByProducer,
+    Cause::RecipientSuppressed,
+    Cause::WindowMissed,
+    Cause::ClaimsExhausted,
+    Cause::OutboxIdUnclaimed,
+    Cause::BatchStopped,
 ];
 
 /// Every change of state, in the order of a mail's way.
 pub const ALL: &[StateChange] = &[
-    change("A mail is recorded", &[], Pending, Causes::Of(&["recorded", "held"])),
+    change(
+        "A mail is recorded",
+        &[],
+        Pending,
+        Causes::Of(&[Cause::Recorded, Cause::Held]),
+    ),
     change(
         "It is recorded in shadow mode",
         &[],
         Shadowed,
-        Causes::Of(&["shadow_mode"]),
+        Causes::Of(&[Cause::ShadowMode]),
     ),
-    change("It is recorded too late", &[], Expired, Causes::Of(&["window_missed"])),
-    change("Another system has sent it", &[], External, Causes::Of(&["backfilled"])),
+    change(
+        "It is recorded too late",
+        &[],
+        Expired,
+        Causes::Of(&[Cause::WindowMissed]),
+    ),
+    change(
+        "Another system has sent it",
+        &[],
+        External,
+        Causes::Of(&[Cause::Backfilled]),
+    ),
     change(
         "The queue takes its message",
         &[Pending, Retry],
         Enqueued,
-        Causes::Of(&["published"]),
+        Causes::Of(&[Cause::Published]),
     ),
-    change("A worker claims it", OPEN, Processing, Causes::Of(&["claimed"])),
+    change("A worker claims it", OPEN, Processing, Causes::Of(&[Cause::Claimed])),
     change(
         "It is not called now, or is to be tried again",
         &[Processing],
         Retry,
         Causes::Attempt(&[
-            "paused",
-            "held",
-            "provider_scope_changed",
-            "outside_hours",
-            "paced",
-            "frozen_anew",
-            "sender_changed",
-            "batch_stopped",
-            "lease_too_short",
-            "invocation_full",
-            "provider_braked",
+            Cause::Paused,
+            Cause::Held,
+            Cause::ProviderScopeChanged,
+            Cause::OutsideHours,
+            Cause::Paced,
+            Cause::FrozenAnew,
+            Cause::SenderChanged,
+            Cause::BatchStopped,
+            Cause::LeaseTooShort,
+            Cause::InvocationFull,
+            Cause::ProviderBraked,
         ]),
     ),
     change(
         "The queue gives its message up",
         WAITING,
         Retry,
-        Causes::Of(&["queue_exhausted"]),
+        Causes::Of(&[Cause::QueueExhausted]),
     ),
     change(
         "What kept it back is over",
         &[Retry],
         Retry,
-        Causes::Of(&["pause_lifted", "pause_ran_out", "released", "tried_now"]),
+        Causes::Of(&[Cause::PauseLifted, Cause::PauseRanOut, Cause::Released, Cause::TriedNow]),
     ),
-    change("The provider accepts it", WITHOUT_ID, Sent, Causes::Of(&["accepted"])),
+    change(
+        "The provider accepts it",
+        WITHOUT_ID,
+        Sent,
+        Causes::Of(&[Cause::Accepted]),
+    ),
     change(
         "The provider refuses it for good",
         &[Processing],
@@ -121,25 +142,25 @@ pub const ALL: &[StateChange] = &[
         "Its recipient must not be written to",
         &[Processing, DeadLetter],
         Suppressed,
-        Causes::Of(&["recipient_suppressed"]),
+        Causes::Of(&[Cause::RecipientSuppressed]),
     ),
     change(
         "It is too late for it",
         &[Processing, DeadLetter],
         Expired,
-        Causes::Of(&["window_missed"]),
+        Causes::Of(&[Cause::WindowMissed]),
     ),
     change(
         "It was called off while a worker held it, or repeats a mail that was sent",
         &[Processing, DeadLetter],
         Canceled,
-        Causes::Of(&["canceled_by_producer", "first_was_sent"]),
+        Causes::Of(&[Cause::CanceledByProducer, Cause::FirstWasSent]),
     ),
     change(
         "This version cannot send it",
         &[Processing],
         DeadLetter,
-        Causes::Unreadable(&["claims_exhausted", "outbox_id_unclaimed"]),
+        Causes::Unreadable(&[Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
     ),
     change(
         "It must not be repeated, and may have been accepted",
@@ -151,88 +172,92 @@ pub const ALL: &[StateChange] = &[
         "Its recipient unsubscribes",
         OPEN,
         Suppressed,
-        Causes::Of(&["unsubscribed"]),
+        Causes::Of(&[Cause::Unsubscribed]),
     ),
     change("It is called off", OPEN_OR_DEAD, Canceled, Causes::Of(CALLED_OFF)),
     change(
         "The same, where it may have been accepted",
         OPEN,
         Unknown,
-        Causes::Of(&["unsubscribed", "canceled_by_producer", "canceled_by_operator"]),
+        Causes::Of(&[
+            Cause::Unsubscribed,
+            Cause::CanceledByProducer,
+            Cause::CanceledByOperator,
+        ]),
     ),
     change(
         "An operator purges what waits",
         &[Pending, Enqueued, Retry, DeadLetter],
         Canceled,
-        Causes::Of(&["purged"]),
+        Causes::Of(&[Cause::Purged]),
     ),
     change(
         "An operator discards the dead letter",
         &[DeadLetter],
         Canceled,
-        Causes::Of(&["discarded"]),
+        Causes::Of(&[Cause::Discarded]),
     ),
     change(
         "Another system has sent it meanwhile",
         OPEN_OR_DEAD,
         External,
-        Causes::Of(&["backfilled"]),
+        Causes::Of(&[Cause::Backfilled]),
     ),
     change(
         "A version runs that can read it",
         &[DeadLetter],
         Retry,
-        Causes::Of(&["readable_again"]),
+        Causes::Of(&[Cause::ReadableAgain]),
     ),
     change(
         "An operator retries it",
         &[DeadLetter],
         Retry,
-        Causes::Of(&["retried_by_operator"]),
+        Causes::Of(&[Cause::RetriedByOperator]),
     ),
     change(
         "An event of the provider proves that it was accepted",
         WITHOUT_ID,
         Sent,
-        Causes::Of(&["proved_by_receipt"]),
+        Causes::Of(&[Cause::ProvedByReceipt]),
     ),
     change(
         "It was accepted under the message id of another mail",
         WITHOUT_ID,
         Unknown,
-        Causes::Of(&["message_id_conflict"]),
+        Causes::Of(&[Cause::MessageIdConflict]),
     ),
     change(
         "The provider's list has it",
         &[Unknown, Failed],
         Sent,
-        Causes::Of(&["look_up_found"]),
+        Causes::Of(&[Cause::LookUpFound]),
     ),
     change(
         "An operator says that it went out",
         &[Unknown],
         Sent,
-        Causes::Of(&["verdict_sent"]),
+        Causes::Of(&[Cause::VerdictSent]),
     ),
     change(
         "An event disproves that",
         &[Sent],
         Unknown,
-        Causes::Of(&["verdict_disproved"]),
+        Causes::Of(&[Cause::VerdictDisproved]),
     ),
     change(
         "An operator says that it did not go out",
         &[Unknown],
         Failed,
-        Causes::Of(&["verdict_not_sent"]),
+        Causes::Of(&[Cause::VerdictNotSent]),
     ),
     change(
         "An operator has it sent again: the old mail",
         &[Unknown],
         Unknown,
-        Causes::Of(&["sent_again"]),
+        Causes::Of(&[Cause::SentAgain]),
     ),
-    change("The same: the new mail", &[], Pending, Causes::Of(&["sent_again"])),
+    change("The same: the new mail", &[], Pending, Causes::Of(&[Cause::SentAgain])),
 ];
 
 const fn change(event: &'static str, from: &'static [Status], to: Status, causes: Causes) -> StateChange {

@@ -16,13 +16,13 @@ const ADMITTED_MAX: i64 = 10_000;
 /// mail would wait behind them.
 const ADMITTED_TICKS: u32 = 2;
 /// No burst is longer than this part of what a claimed mail may wait for its slot: urgent mails take slots of a burst, too.
-const BURST_OF_WAIT: i64 = 2;
+const BURSTS_PER_PACE_WAIT: i64 = 2;
 /// Mails of a list that goes out in one call. So times are reckoned in hundredths of a millisecond here.
-const LIST_MAILS: i64 = 100;
+const BATCH_MAILS: i64 = 100;
 
 /// Messages of mails that go out in lists come in bursts of that many ms at most. A call takes a hundred of them: longer bursts
 /// would keep urgent mails waiting, and shorter ones would tear apart the lists of a slow domain.
-const LIST_BURST_MS_MAX: i64 = 5_000;
+const BATCH_BURST_MS_MAX: i64 = 5_000;
 
 /// What is admitted now.
 #[derive(Debug, Default)]
@@ -43,13 +43,13 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let timing = &config.timing;
     let family_of = |name: &str| config.policy.family(name);
     let calls = |family: &str, goes_alone: bool| {
-        let is_list = !goes_alone
+        let is_batched = !goes_alone
             && family_of(family).is_some_and(|family| family.batch)
             && config.providers.takes_lists_of(family);
-        if is_list { 1 } else { LIST_MAILS }
+        if is_batched { 1 } else { BATCH_MAILS }
     };
-    let every = |family: &str| config.policy.interval_ms(family).saturating_mul(LIST_MAILS);
-    let every_of_domain = timing.domain_interval_ms().saturating_mul(LIST_MAILS);
+    let family_cost = |family: &str| config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
+    let domain_cost = timing.domain_interval_ms().saturating_mul(BATCH_MAILS);
 
     let mut buckets = Buckets::default();
     let mut taken = std::collections::BTreeMap::<String, i64>::new();
@@ -64,14 +64,19 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
                 .pace_interval_ms()
                 .saturating_mul(calls(&mails.family, mails.goes_alone)),
         );
-        take(format!("family:{}", mails.family), every(&mails.family));
+        take(format!("family:{}", mails.family), family_cost(&mails.family));
         if let Some(domain) = &mails.domain_hash {
-            take(format!("domain:{domain}"), every_of_domain);
+            take(format!("domain:{domain}"), domain_cost);
         }
     }
     for bucket in &page.full {
         let until = taken.entry(bucket.name.clone()).or_default();
-        *until = (*until).max(bucket.next_free_at.saturating_sub(now.get()).saturating_mul(LIST_MAILS));
+        *until = (*until).max(
+            bucket
+                .next_free_at
+                .saturating_sub(now.get())
+                .saturating_mul(BATCH_MAILS),
+        );
     }
     let may_go = |mail: &&Waiting| {
         let is_kept_back = family_of(&mail.family).is_some_and(|family| family.mode != Mode::Live);
@@ -94,11 +99,11 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
                 .pace_interval_ms()
                 .saturating_mul(calls(&mail.family, mail.goes_alone)),
         );
-        let family = (bucket(format!("family:{}", mail.family)), every(&mail.family));
+        let family = (bucket(format!("family:{}", mail.family)), family_cost(&mail.family));
         let domain = mail
             .domain_hash
             .as_ref()
-            .map(|domain| (bucket(format!("domain:{domain}")), every_of_domain));
+            .map(|domain| (bucket(format!("domain:{domain}")), domain_cost));
         let all = [Some(provider), Some(family), domain].into_iter().flatten();
         all.filter(|(_, time)| *time > 0).collect()
     });
@@ -106,19 +111,19 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let moments = buckets.moments(&takes);
     let mut next: Vec<(i64, &Waiting)> = moments
         .into_iter()
-        .map(|at| at.div_euclid(LIST_MAILS))
+        .map(|at| at.div_euclid(BATCH_MAILS))
         .zip(waiting)
         .collect();
-    next.retain(|(wait, _)| *wait < drains_ms(timing));
+    next.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
     next.sort_by_key(|(wait, _)| *wait);
-    let standing: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
-    let room = usize::try_from(ADMITTED_MAX.saturating_sub(standing)).unwrap_or(0);
+    let unsettled: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
+    let room = usize::try_from(ADMITTED_MAX.saturating_sub(unsettled)).unwrap_or(0);
     let waits_for_room = next.len() > room;
     let reservations = next.into_iter().take(room.min(mails_max)).map(|(wait, mail)| {
         let at = now.get().saturating_add(wait);
         let burst = match calls(&mail.family, mail.goes_alone) {
-            LIST_MAILS => burst_ms(timing),
-            _ => burst_ms(timing).min(LIST_BURST_MS_MAX),
+            BATCH_MAILS => burst_ms(timing),
+            _ => burst_ms(timing).min(BATCH_BURST_MS_MAX),
         };
         let burst = burst.max(1);
         let comes_at = at
@@ -141,27 +146,27 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
 }
 
 /// How many bulk mails a page looks at, so many at most: more than drain before the next two ticks can't go.
-pub(super) fn looked_at(config: &Config, mails_max: usize) -> usize {
+pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let timing = &config.timing;
-    let calls = drains_ms(timing).checked_div(timing.pace_interval_ms());
-    let lists = config
+    let calls = admission_horizon_ms(timing).checked_div(timing.pace_interval_ms());
+    let has_batches = config
         .policy
         .families()
         .any(|family| family.bulk && family.batch && config.providers.takes_lists_of(family.name));
     let mails = calls.map_or(i64::MAX, |calls| {
-        calls.saturating_mul(if lists { LIST_MAILS } else { 1 })
+        calls.saturating_mul(if has_batches { BATCH_MAILS } else { 1 })
     });
     usize::try_from(mails).unwrap_or(usize::MAX).min(mails_max)
 }
 
 /// How long what is admitted may take to drain.
-fn drains_ms(timing: &Timing) -> i64 {
+fn admission_horizon_ms(timing: &Timing) -> i64 {
     ms(timing.tick.saturating_mul(ADMITTED_TICKS))
 }
 
 /// What one claim can send, at the pace; where the provider has none, families and domains may have.
 fn burst_ms(timing: &Timing) -> i64 {
-    let longest = ms(timing.pace_wait).checked_div(BURST_OF_WAIT).unwrap_or(0);
+    let longest = ms(timing.pace_wait).checked_div(BURSTS_PER_PACE_WAIT).unwrap_or(0);
     let mails = i64::try_from(timing.rows_per_invocation()).unwrap_or(i64::MAX);
     match timing.pace_interval_ms() {
         0 => longest,

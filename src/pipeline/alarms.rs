@@ -10,7 +10,7 @@ use crate::db::watch::alarms::{Raised, record_post};
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{AlarmSink as _, Clock as _, Field, Level, Log as _, World};
 
 /// Requests that [`post`] makes at most: the post, and the record of how it went.
 pub(crate) const POST_SUBREQUESTS: u32 = 2;
@@ -40,7 +40,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, alarms: &[Raised]
         return;
     };
     let body = body(url, &config.sender.environment, alarms);
-    let is_taken = world.log().carry(url, &body.to_string()).await;
+    let is_taken = world.alarm_sink().post(url, &body.to_string()).await;
     if !is_taken {
         let fields = [("saidAgain", Field::Number(1))];
         world.log().note(Level::Warn, LogCode::AlarmsNotCarried, &fields);

@@ -17,25 +17,25 @@ use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::time::backoff::backoff;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
-use crate::pipeline::unreadable::{park_all, park_orphans};
+use crate::pipeline::unreadable::{park_orphans, park_unreadable};
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 
 /// Handles a batch of the dead-letter queue; one decision for each delivery, in their order.
 pub async fn consume_dead_letters<W: World>(
     world: &W,
     config: &Config,
-    deliveries: &[ReceivedMessage],
+    messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
     let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     let mut unreadable = Vec::new();
-    for (index, delivery) in deliveries.iter().enumerate() {
-        match Envelope::read(delivery.body.as_deref()) {
+    for (index, message) in messages.iter().enumerate() {
+        match Envelope::read(message.body.as_deref()) {
             Ok(envelope) => by_id.entry(envelope.outbox_id).or_default().push(index),
             Err(error) => unreadable.push((index, error)),
         }
     }
     let mut decided: BTreeMap<usize, AckOrRetry> = BTreeMap::new();
-    decided.extend(park_all(world, "dead_letter_queue", deliveries, &unreadable).await);
+    decided.extend(park_unreadable(world, "dead_letter_queue", messages, &unreadable).await);
 
     if !by_id.is_empty() {
         let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
@@ -53,7 +53,7 @@ pub async fn consume_dead_letters<W: World>(
                     decided.insert(index, AckOrRetry::Acknowledge);
                 }
                 let orphans: Vec<usize> = orphans.into_iter().flat_map(|(_, indexes)| indexes).collect();
-                decided.extend(park_orphans(world, "dead_letter_queue", deliveries, &orphans).await);
+                decided.extend(park_orphans(world, "dead_letter_queue", messages, &orphans).await);
             }
             Err(error) => {
                 world.log().note(
@@ -64,13 +64,13 @@ pub async fn consume_dead_letters<W: World>(
             }
         }
     }
-    deliveries
+    messages
         .iter()
         .enumerate()
-        .map(|(index, delivery)| {
+        .map(|(index, message)| {
             decided
                 .remove(&index)
-                .unwrap_or_else(|| redelivery_delay(delivery.attempts))
+                .unwrap_or_else(|| redelivery_delay(message.attempts))
         })
         .collect()
 }

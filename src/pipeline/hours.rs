@@ -12,12 +12,12 @@ pub(crate) fn is_zone(zones: &impl Zones, name: &str) -> bool {
 
 /// The quiet hours of one mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Hours {
+pub(crate) struct QuietHours {
     quiet: (u16, u16),
     zone: String,
 }
 
-impl Hours {
+impl QuietHours {
     /// Those of a family, in the recipient's zone where it is known; `None` where the family has none.
     pub(crate) fn of(family: &Family, time_zone: Option<&str>) -> Option<Self> {
         family.quiet_hours.map(|quiet| Self {
@@ -28,12 +28,12 @@ impl Hours {
 
     /// How far its clock is from UTC at two instants. Mails of one family for which both are equal are quiet at the same
     /// times in between.
-    pub(crate) fn clock(&self, zones: &impl Zones, between: (Millis, Millis)) -> [Option<i32>; 2] {
+    pub(crate) fn utc_offsets(&self, zones: &impl Zones, between: (Millis, Millis)) -> [Option<i32>; 2] {
         [between.0, between.1].map(|at| zones.offset(&self.zone, at))
     }
 
     /// The first instant at `at` or later at which the mail may be called; `None` where there is no such zone.
-    pub(crate) fn permitted(&self, zones: &impl Zones, at: Millis) -> Option<Millis> {
+    pub(crate) fn earliest_call_at(&self, zones: &impl Zones, at: Millis) -> Option<Millis> {
         if !is_zone_name(&self.zone) {
             return None;
         }

@@ -9,13 +9,13 @@
 //! 2. *Answer* 202. It never depends on the queue.
 //! 3. *Publish*, after the answer (see [`crate::pipeline::publish`]).
 
-mod repeats;
+mod duplicates;
 mod rows;
 
 use serde::Serialize;
 
-use repeats::stated_first;
-pub(crate) use repeats::{first_positions, says_the_same, uniques};
+use duplicates::first_with_same_key;
+pub(crate) use duplicates::{first_positions, says_the_same, uniques};
 pub(crate) use rows::{Families, as_backlog, new_intents};
 
 use crate::config::Config;
@@ -102,7 +102,7 @@ pub(crate) async fn record_read<W: World>(
         Recorded::Committed(recorded) => recorded,
         // Only business rows have guards.
         Recorded::Refused(_) => return Err(IntakeError::Database(DatabaseError::Shape)),
-        Recorded::MeaningConflict => return Err(conflict(world, &unique, &new).await),
+        Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
     };
     let accepted = accepted(&new, &unique, &first_of, &recorded, config, now)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
@@ -144,7 +144,7 @@ pub(crate) async fn refuse_invalid_data<W: World>(
 
 /// One fact with two meanings in one request is refused.
 fn refuse_two_meanings(new: &[NewIntent]) -> Result<(), Problem> {
-    let contradicts = |intent: &NewIntent| stated_first(new, intent).fingerprint != intent.fingerprint;
+    let contradicts = |intent: &NewIntent| first_with_same_key(new, intent).fingerprint != intent.fingerprint;
     let errors: Vec<FieldError> = new
         .iter()
         .enumerate()
@@ -158,7 +158,7 @@ fn refuse_two_meanings(new: &[NewIntent]) -> Result<(), Problem> {
     }
 }
 
-async fn conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
+async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
     match conflicting_positions(world.database(), unique).await {
         Ok(positions) => {
             // By the fact, not by the row: a fact that stands in the request twice is wrong in both places.
@@ -215,7 +215,7 @@ pub(crate) fn accepted(
             duplicate,
             duplicate_of: duplicate.then_some(if !row.by_key { "id" } else { "key" }),
             status: row.status,
-            secret: whose_secret(row),
+            secret: secret_origin(row),
         });
         let due_at = intent.not_before.unwrap_or(0);
         if !duplicate && intent.publish_count == 1 && Millis::new(due_at) < now.plus(config.timing.tick) {
@@ -232,7 +232,7 @@ pub(crate) fn accepted(
 }
 
 /// As the database says it, in a word that the answer may carry.
-fn whose_secret(row: &RecordedIntent) -> Option<&'static str> {
+fn secret_origin(row: &RecordedIntent) -> Option<&'static str> {
     match row.secret.as_deref() {
         Some("stored") => Some("stored"),
         Some(_) => Some("reused"),

@@ -67,7 +67,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
     let families = Families::of(config, world.zones());
     let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     for letter in &letters {
-        match read(letter, &families) {
+        match parse_letter(letter, &families) {
             Ok(intent) => {
                 intents.push(intent);
                 readable.push(letter.id.as_str());
@@ -127,7 +127,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
 
 /// The letter as an intent, or the code of the first thing that is wrong with it. One that names no fact is a fact of its
 /// own: the letter's id is its key.
-fn read(letter: &Letter, families: &dyn crate::mail::intent::FamilyLookup) -> Result<Intent, &'static str> {
+fn parse_letter(letter: &Letter, families: &dyn crate::mail::intent::FamilyLookup) -> Result<Intent, &'static str> {
     let mut value = json::read(&letter.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
     if let Value::Object(members) = &mut value
         && !members.contains_key("key")

@@ -22,7 +22,7 @@
 //!
 //! Two ticks may overlap: a reserved row is in nobody else's page.
 
-mod upkeep;
+mod maintenance;
 
 use core::pin::pin;
 use core::time::Duration;
@@ -41,7 +41,7 @@ use crate::db::watch::alarms::Watch;
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
-use crate::pipeline::admission::{admit, looked_at};
+use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::alarms;
 use crate::pipeline::letterbox::{Which, adopt_letters};
 use crate::pipeline::publish::publish_page;
@@ -95,14 +95,15 @@ pub struct Tick {
 /// Runs one tick. Never fails: what went wrong is in the note, in the record, and is mended by the next tick.
 pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
     let began = world.clock().now();
-    let (mut tick, broker_error, requests_left) = pages(world, broker, config, TICK_TIME_MAX, ROOM_TIME_MAX).await;
+    let (mut tick, broker_error, requests_left) =
+        publish_pages(world, broker, config, TICK_TIME_MAX, ROOM_TIME_MAX).await;
     let refused = broker_error.map(|error| error.code());
-    let (unused, more_to_prune) = finish(world, broker, config, &mut tick, refused).await;
+    let (unused, more_to_prune) = finish_tick(world, broker, config, &mut tick, refused).await;
     let requests_left = requests_left.saturating_add(unused);
     let ends_at = began.plus(TICK_TIME_MAX);
-    upkeep::look_ups(world, config, ends_at, requests_left).await;
+    maintenance::look_up_unknown_mails(world, config, ends_at, requests_left).await;
     if more_to_prune {
-        upkeep::prune_rest(world, config, ends_at, requests_left).await;
+        maintenance::prune_rest(world, config, ends_at, requests_left).await;
     }
     tick
 }
@@ -110,12 +111,12 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
 /// The pages of a tick and nothing else, after the answer to an operation that has made mails due. Bulk mails are admitted as
 /// the pace allows. What it leaves, or cannot do, the next tick does.
 pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
-    pages(world, broker, config, SWEEP_TIME_MAX, Duration::ZERO).await;
+    publish_pages(world, broker, config, SWEEP_TIME_MAX, Duration::ZERO).await;
 }
 
 /// Publishes what is due, page by page: no page begins after `time_max`, and none waits for room after `room_time_max`. Returns
 /// what it did, what the queue refused with, and how many requests are left beside those for the end of a tick.
-async fn pages<W: World>(
+async fn publish_pages<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
@@ -166,7 +167,7 @@ async fn pages<W: World>(
         if letters {
             requests_left = requests_left.saturating_sub(ADOPT_SUBREQUESTS);
             // Letters that cannot be adopted now hold back no row: the next tick tries them again.
-            adopts = adopt(world, broker, config, &mut tick).await;
+            adopts = adopt_and_publish(world, broker, config, &mut tick).await;
             letters_left = !adopts;
         }
         if page.reserved.is_empty() && page.moved == 0 && !letters && !waits_for_room {
@@ -197,7 +198,7 @@ async fn pages<W: World>(
 }
 
 /// Adopts the next letters and publishes what they became. Whether there may be more that can be adopted now.
-async fn adopt<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
+async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
     match adopt_letters(world, config, Which::Waiting).await {
         Ok(adopted) => {
             if !adopted.to_publish.is_empty() {
@@ -216,7 +217,7 @@ async fn adopt<W: World>(world: &W, broker: &impl Broker, config: &Config, tick:
 }
 
 /// Ends the tick. Returns how many of the requests that are kept for it it did not need, and whether more is to be pruned.
-async fn finish<W: World>(
+async fn finish_tick<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
@@ -259,10 +260,10 @@ async fn finish<W: World>(
                 world.log().note(Level::Info, LogCode::AlarmOver, &fields);
             }
             alarms::post(world, config, &seen.alarms).await;
-            let mut reckoned = false;
+            let mut is_reconciled = false;
             if seen.day_is_over {
                 match reckon(world.database(), now).await {
-                    Ok(()) => reckoned = true,
+                    Ok(()) => is_reconciled = true,
                     Err(error) => {
                         let fields = [("error", Field::Code(error.code()))];
                         world.log().note(Level::Warn, LogCode::DayNotReckoned, &fields);
@@ -270,19 +271,19 @@ async fn finish<W: World>(
                 }
             }
             // A day that cannot be reckoned comes again at each tick, and must not keep the log from being linked.
-            if !reckoned && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
+            if !is_reconciled && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
                 let fields = [("error", Field::Code(error.code()))];
                 world.log().note(Level::Warn, LogCode::LogNotLinked, &fields);
             }
         }
         Err(error) => tick.stopped_by = Some(error.code()),
     }
-    note_tick(world, tick);
+    log_tick(world, tick);
     (unused, more_to_prune)
 }
 
 /// The tick's own line in the log.
-fn note_tick<W: World>(world: &W, tick: &Tick) {
+fn log_tick<W: World>(world: &W, tick: &Tick) {
     let number = |count: usize| Field::Number(i64::try_from(count).unwrap_or(i64::MAX));
     let level = if tick.stopped_by.is_some_and(|reason| reason != BULK_WAITS) {
         Level::Warn
@@ -303,13 +304,13 @@ fn note_tick<W: World>(world: &W, tick: &Tick) {
 
 /// Requests that the end of this tick takes: the queue's figures and the record, and what follows from what was seen.
 fn end_requests(config: &Config, seen: &TickSeen) -> u32 {
-    let carried = config.alarm_url.is_some() && !seen.alarms.is_empty();
+    let posts_alarms = config.alarm_url.is_some() && !seen.alarms.is_empty();
     let last = match (seen.day_is_over, seen.unlinked.is_empty()) {
         (true, _) => 3,
         (false, false) => 1,
         (false, true) => 0,
     };
-    if carried { last + 4 } else { last + 2 }
+    if posts_alarms { last + 4 } else { last + 2 }
 }
 
 fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageRequest<'a> {
@@ -318,7 +319,7 @@ fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageReq
     PageRequest {
         now,
         rows_max: BATCH_MAX,
-        bulk_rows_max: looked_at(config, bulk_max),
+        bulk_rows_max: bulk_page_size(config, bulk_max),
         // Never more patient than the intake's own grace asks for: a short profile stays short.
         republish_base_ms: REPUBLISH_BASE_MS.min(ms(timing.pending_grace)),
         republish_cap_ms: REPUBLISH_CAP_MS.min(ms(timing.enqueued_patience)),

@@ -27,92 +27,93 @@ const ENTRY_BYTES: usize = 512;
 const STATEMENT_BYTES_MAX: usize = 4 * 1024 * 1024;
 
 /// Parks bodies that are no envelopes of ours. One decision for each.
-pub(crate) async fn park_all<W: World>(
+pub(crate) async fn park_unreadable<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[ReceivedMessage],
+    messages: &[ReceivedMessage],
     unreadable: &[(usize, EnvelopeError)],
 ) -> Vec<(usize, AckOrRetry)> {
-    let list: Vec<(usize, &'static str)> = unreadable
+    let entries: Vec<(usize, &'static str)> = unreadable
         .iter()
         .map(|(index, error)| (*index, envelope_code(*error)))
         .collect();
-    park_as(world, source, deliveries, &list).await
+    park_messages(world, source, messages, &entries).await
 }
 
 /// Parks envelopes that point to no row.
 pub(crate) async fn park_orphans<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[ReceivedMessage],
+    messages: &[ReceivedMessage],
     indexes: &[usize],
 ) -> Vec<(usize, AckOrRetry)> {
-    let list: Vec<(usize, &'static str)> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
-    park_as(world, source, deliveries, &list).await
+    let entries: Vec<(usize, &'static str)> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
+    park_messages(world, source, messages, &entries).await
 }
 
-async fn park_as<W: World>(
+async fn park_messages<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[ReceivedMessage],
-    list: &[(usize, &'static str)],
+    messages: &[ReceivedMessage],
+    entries: &[(usize, &'static str)],
 ) -> Vec<(usize, AckOrRetry)> {
-    let mut decided = Vec::with_capacity(list.len());
-    for part in parts(deliveries, list) {
-        decided.extend(park_part(world, source, deliveries, &part).await);
+    let mut decided = Vec::with_capacity(entries.len());
+    for chunk in chunks(messages, entries) {
+        decided.extend(park_chunk(world, source, messages, &chunk).await);
     }
     decided
 }
 
 /// The list in pieces that one statement can carry; usually it is one.
-fn parts(deliveries: &[ReceivedMessage], list: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
-    let mut parts: Vec<Vec<(usize, &'static str)>> = Vec::new();
+fn chunks(messages: &[ReceivedMessage], entries: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
+    let mut chunks: Vec<Vec<(usize, &'static str)>> = Vec::new();
     let mut room = 0usize;
-    for (index, reason) in list {
-        let body = deliveries.get(*index).and_then(|delivery| delivery.body.as_deref());
+    for (index, reason) in entries {
+        let body = messages.get(*index).and_then(|message| message.body.as_deref());
         let kept = body.map_or(0, |body| body.len().min(BODY_BYTES_MAX));
         let bytes = kept.saturating_mul(WRITTEN_BYTES_MAX).saturating_add(ENTRY_BYTES);
-        match (parts.last_mut(), room.checked_sub(bytes)) {
-            (Some(part), Some(left)) => {
-                part.push((*index, *reason));
+        match (chunks.last_mut(), room.checked_sub(bytes)) {
+            (Some(chunk), Some(left)) => {
+                chunk.push((*index, *reason));
                 room = left;
             }
             (_, _) => {
-                parts.push(vec![(*index, *reason)]);
+                chunks.push(vec![(*index, *reason)]);
                 room = STATEMENT_BYTES_MAX.saturating_sub(bytes);
             }
         }
     }
-    parts
+    chunks
 }
 
-async fn park_part<W: World>(
+async fn park_chunk<W: World>(
     world: &W,
     source: &'static str,
-    deliveries: &[ReceivedMessage],
-    list: &[(usize, &'static str)],
+    messages: &[ReceivedMessage],
+    entries: &[(usize, &'static str)],
 ) -> Vec<(usize, AckOrRetry)> {
     let mut parked: Vec<UnreadableInput> = Vec::new();
-    for (index, reason) in list {
-        let body = deliveries
+    for (index, reason) in entries {
+        let body = messages
             .get(*index)
-            .and_then(|delivery| delivery.body.as_deref())
+            .and_then(|message| message.body.as_deref())
             .unwrap_or_default();
         // An envelope names the row that it misses; what is no envelope names none.
         let origin = Envelope::read(Some(body)).ok().map(|envelope| envelope.outbox_id);
         let entry = parked_body(source, reason, origin, body);
-        note_parked(world, reason);
+        log_parked(world, reason);
         if parked.iter().all(|other| other.hash != entry.hash) {
             parked.push(entry);
         }
     }
     let kept = park(world.database(), &parked, world.clock().now()).await;
     if let Err(error) = &kept {
-        note_failed(world, error);
+        log_parking_failed(world, error);
     }
-    list.iter()
+    entries
+        .iter()
         .map(|(index, _)| {
-            let attempts = deliveries.get(*index).map_or(1, |delivery| delivery.attempts);
+            let attempts = messages.get(*index).map_or(1, |message| message.attempts);
             (
                 *index,
                 if kept.is_ok() {
@@ -139,21 +140,21 @@ pub(crate) async fn park_receipt<W: World>(
     let body = String::from_utf8_lossy(body);
     let origin = event_id.get(..event_id.floor_char_boundary(EVENT_ID_BYTES_MAX));
     let entry = parked_body(RECEIPTS, reason, origin.map(str::to_owned), &body);
-    note_parked(world, reason);
+    log_parked(world, reason);
     let kept = park(world.database(), &[entry], world.clock().now()).await;
     if let Err(error) = &kept {
-        note_failed(world, error);
+        log_parking_failed(world, error);
     }
     kept
 }
 
-fn note_parked<W: World>(world: &W, reason: &'static str) {
+fn log_parked<W: World>(world: &W, reason: &'static str) {
     world
         .log()
         .note(Level::Alarm, LogCode::InputParked, &[("reason", Field::Code(reason))]);
 }
 
-fn note_failed<W: World>(world: &W, error: &DatabaseError) {
+fn log_parking_failed<W: World>(world: &W, error: &DatabaseError) {
     world.log().note(
         Level::Warn,
         LogCode::ParkingFailed,

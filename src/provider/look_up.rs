@@ -13,7 +13,7 @@ use crate::mail::time::Millis;
 
 /// What an answer to a look-up says.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Seen<T> {
+pub enum LookUpAnswer<T> {
     /// It was read.
     Found(T),
     /// There is no such mail.
@@ -28,7 +28,7 @@ pub enum Seen<T> {
 
 /// A mail as the provider keeps it, as far as we ask. A member that is absent or unreadable is `None` or empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Mail {
+pub struct ProviderRecord {
     /// The provider's id of it.
     pub id: String,
     /// Its recipients.
@@ -51,7 +51,7 @@ pub struct Mail {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Page {
     /// Its mails that have a usable id; without tags, and perhaps without a time.
-    pub mails: Vec<Mail>,
+    pub mails: Vec<ProviderRecord>,
     /// Items that have no usable id or no time that can be read.
     pub unreadable: usize,
     /// Whether the provider says that older ones follow.
@@ -60,7 +60,7 @@ pub struct Page {
 
 /// Whether a mail is the one that a row was sent as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ours {
+pub enum IsOurs {
     /// Its tags, or without any of ours its Message-ID, name the row and its environment.
     Yes,
     /// They name something else.
@@ -69,11 +69,11 @@ pub enum Ours {
     CannotSay,
 }
 
-impl Mail {
+impl ProviderRecord {
     /// Whether this mail, read whole, is that of the row `outbox_id` of `environment`. Where it has a tag of ours, the
     /// tags alone decide; without one, its Message-ID does. Recipient and subject prove nothing: a neighbour may have
     /// both. Of an item of a list nothing can be said in this way, because a list has no tags.
-    pub fn is_of(&self, outbox_id: &str, environment: &str) -> Ours {
+    pub fn is_of(&self, outbox_id: &str, environment: &str) -> IsOurs {
         let named =
             |tag: &Option<String>, wanted: &str| tag.as_deref().and_then(restore).is_some_and(|is| is == wanted);
         let is_tagged = self.outbox_id.is_some() || self.environment.is_some();
@@ -83,11 +83,11 @@ impl Mail {
             self.is_named(outbox_id, environment)
         };
         if is_ours {
-            Ours::Yes
+            IsOurs::Yes
         } else if self.has_tags {
-            Ours::No
+            IsOurs::No
         } else {
-            Ours::CannotSay
+            IsOurs::CannotSay
         }
     }
 

@@ -9,15 +9,20 @@ pub mod code;
 pub mod look_up;
 pub mod resend;
 pub mod retry_after;
+pub mod summary;
+pub mod webhook;
 
 use core::fmt::Debug;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
 use self::answer::Answer;
-use self::look_up::{Mail, Page, Seen};
+use self::look_up::{LookUpAnswer, Page, ProviderRecord};
+use self::summary::MailSummary;
+use self::webhook::{Verified, Webhook, WebhookRefusal};
 use crate::mail::delivery::Reading;
 use crate::mail::problem::Fault;
+use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::render::message::fits;
@@ -29,7 +34,7 @@ pub static ALL: [&dyn Provider; 2] = [&resend::Resend, &cloudflare::Cloudflare];
 /// Mails that one request carries at most, where a provider takes several.
 pub const MAILS_MAX: usize = 100;
 /// Longest request body of a list, in bytes: it has to fit into one value of the database several times over.
-pub const LIST_BYTES_MAX: usize = 1_000_000;
+pub const BATCH_BYTES_MAX: usize = 1_000_000;
 
 /// A mail provider.
 pub trait Provider: Debug + Sync {
@@ -43,9 +48,14 @@ pub trait Provider: Debug + Sync {
     /// accepted is ever repeated. A part of that time is left unused, since clocks differ.
     fn honours_keys_for(&self) -> Duration;
 
-    /// Whether one request may carry up to [`MAILS_MAX`] mails, as a JSON array of their own bodies.
+    /// How it puts up to [`MAILS_MAX`] mails into one request; `None` where it has no batch calls.
+    fn batching(&self) -> Option<&dyn Batching> {
+        None
+    }
+
+    /// Whether it has batch calls.
     fn takes_lists(&self) -> bool {
-        false
+        self.batching().is_some()
     }
 
     /// The first of a caller's headers that it would refuse, and why. Each has passed the rules that hold for all providers.
@@ -67,11 +77,26 @@ pub trait Provider: Debug + Sync {
     /// Where JSON has no form for it, which no message gets to.
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String>;
 
+    /// Reads a frozen body back: one summary for each of its mails, in their order. The body of a single mail may be cut off
+    /// after [`summary::SUMMARY_CHARS_MAX`] characters.
+    fn summarize(&self, body: &str) -> Vec<MailSummary>;
+
     /// The call that sends a frozen request.
     fn sending(&self, access: &Access, request: &MailRequest<'_>) -> Call;
 
     /// What the answer means for each mail of the request: one, or as many as a list had (`list_of`).
-    fn answers(&self, answer: &MailAnswer, list_of: Option<usize>, now: Millis) -> Vec<Answer>;
+    fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
+
+    /// Checks that the provider sent a webhook, before anything of its body is read.
+    ///
+    /// # Errors
+    /// [`WebhookRefusal`], if the webhook cannot be trusted or `secrets` has nothing to check it with.
+    fn verify_webhook<'a>(
+        &self,
+        secrets: &WebhookSecrets,
+        webhook: Webhook<'a>,
+        now: Millis,
+    ) -> Result<Verified<'a>, WebhookRefusal>;
 
     /// What an event says. `environment` is the one that this program sends for.
     fn event(&self, _body: &[u8], _environment: &str) -> Reading {
@@ -84,14 +109,23 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Reads the answer to a look at one mail.
-    fn mail(&self, _answer: &MailAnswer, _now: Millis) -> Seen<Mail> {
-        Seen::NotNow
+    fn mail(&self, _answer: &MailAnswer, _now: Millis) -> LookUpAnswer<ProviderRecord> {
+        LookUpAnswer::NotNow
     }
 
     /// Reads the answer to a look at a page.
-    fn page(&self, _answer: &MailAnswer, _now: Millis) -> Seen<Page> {
-        Seen::NotNow
+    fn page(&self, _answer: &MailAnswer, _now: Millis) -> LookUpAnswer<Page> {
+        LookUpAnswer::NotNow
     }
+}
+
+/// The form of a provider's batch requests.
+pub trait Batching {
+    /// The body of one request for several mails, from the bodies that [`Provider::encode`] wrote for them.
+    fn join(&self, bodies: &[&str]) -> String;
+
+    /// The bytes that [`Self::join`] adds to the bodies of this many mails.
+    fn overhead_bytes(&self, mails: usize) -> usize;
 }
 
 /// The names of the settings of a provider.
@@ -167,33 +201,9 @@ pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>
     }
 }
 
-/// The bytes that a list has around and between so many mails.
-pub fn frame_bytes(mails: usize) -> usize {
-    mails.saturating_add(1)
-}
-
-/// The body of a request for several mails: their own bodies, as they are, in their order.
-pub fn list_of<'a>(bodies: impl Iterator<Item = &'a str>) -> String {
-    let mut list = String::from("[");
-    for (position, body) in bodies.enumerate() {
-        if position > 0 {
-            list.push(',');
-        }
-        list.push_str(body);
-    }
-    list.push(']');
-    list
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_list_is_the_mails_own_bytes() {
-        assert_eq!(list_of(["{\"a\":1}", "{}"].into_iter()), "[{\"a\":1},{}]");
-        assert_eq!(list_of(["{}"; 3].into_iter()).len(), 3 * 2 + frame_bytes(3));
-    }
 
     #[test]
     fn every_provider_is_found_by_its_own_name() {

@@ -1,21 +1,21 @@
-//! Notes, kept.
+//! Keeps the log lines and the posted alarms of a test.
 
 use std::cell::{Cell, RefCell};
 
 use sealpost::mail::codes::{Codes as _, LogCode};
-use sealpost::ports::{Field, LINE_MEMBERS, Level, Log, line};
+use sealpost::ports::{AlarmSink, Field, LINE_MEMBERS, Level, Log, line};
 
 #[derive(Default)]
 pub struct Notes {
     lines: RefCell<Vec<(Level, &'static str, String)>>,
     /// Whether the other system refuses alarms.
     pub refuses: Cell<bool>,
-    /// What was carried there, refused or not: address and body.
+    /// What was posted there, refused or not: address and body.
     pub carried: RefCell<Vec<(String, String)>>,
 }
 
 impl Notes {
-    /// How many notes have this code.
+    /// How many log lines have this code.
     pub fn count(&self, code: &str) -> usize {
         self.lines
             .borrow()
@@ -70,8 +70,10 @@ impl Log for Notes {
             .borrow_mut()
             .push((level, code.as_str(), line(level, code, fields)));
     }
+}
 
-    async fn carry(&self, url: &str, alarms: &str) -> bool {
+impl AlarmSink for Notes {
+    async fn post(&self, url: &str, alarms: &str) -> bool {
         self.carried.borrow_mut().push((url.to_owned(), alarms.to_owned()));
         !self.refuses.get() && chat_shows(url, &serde_json::from_str(alarms).expect("JSON"))
     }

@@ -69,6 +69,9 @@ impl World for TestWorld {
     fn gate(&self) -> &Self::Gate {
         &self.gate
     }
+    fn alarm_sink(&self) -> &impl sealpost::ports::AlarmSink {
+        &self.notes
+    }
 }
 
 impl TestWorld {

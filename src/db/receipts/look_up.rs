@@ -11,6 +11,69 @@ use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::provider::Provider;
+use crate::provider::summary::SUMMARY_CHARS_MAX;
+
+/// The most mails of one recipient that are compared with an event. With more ambiguous ones, a person has to decide.
+const AMBIGUOUS_MAILS_MAX: i64 = 20;
+
+/// A mail that the provider may have accepted under a message id that we never learned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AmbiguousMail {
+    /// The mail's id.
+    pub id: String,
+    /// Its state.
+    pub status: Status,
+    /// When the provider may first have seen it (Unix ms).
+    pub first_call_at: Option<i64>,
+    /// The subject in its frozen request; `None` where it has no readable one.
+    pub subject: Option<String>,
+}
+
+/// The mails to this recipient that an event may be about; none if one of them has the event's message id.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn ambiguous_mails(
+    database: &impl Database,
+    provider: &dyn Provider,
+    recipient_hash: &str,
+    message_id: &str,
+) -> Result<Vec<AmbiguousMail>, DatabaseError> {
+    struct Stored {
+        id: String,
+        status: Status,
+        first_call_at: Option<i64>,
+        body_start: Option<String>,
+    }
+    row!(Stored {
+        id,
+        status,
+        first_call_at,
+        body_start
+    });
+    let statement = query!(
+        "receipts/whose",
+        provider = provider.name(),
+        recipient_hash = recipient_hash,
+        message_id = message_id,
+        body_chars_max = SUMMARY_CHARS_MAX,
+        rows_max = AMBIGUOUS_MAILS_MAX
+    );
+    let results = database
+        .run(Transaction::read(vec![schema_guard(), statement]))
+        .await
+        .map_err(guarded)?;
+    let mails = rows_at::<Stored>(&results, 1)?.into_iter().map(|mail| AmbiguousMail {
+        id: mail.id,
+        status: mail.status,
+        first_call_at: mail.first_call_at,
+        subject: mail
+            .body_start
+            .and_then(|body| provider.summarize(&body).pop()?.subject),
+    });
+    Ok(mails.collect())
+}
 
 /// "Which unknown rows is it time to look up?" Oldest first; those that were never looked up come before the others, and
 /// those that were looked up `look_ups_max` times are left out.
@@ -69,7 +132,7 @@ pub struct BeginRequest<'a> {
 
 /// An unknown row, as far as a look-up needs it. `to` and `subject` are personal: they are compared and forgotten.
 #[derive(Clone, Debug)]
-pub struct Case {
+pub struct UnknownMail {
     /// The row.
     pub id: String,
     /// The provider that its request is frozen for; `None` where it never was.
@@ -82,32 +145,32 @@ pub struct Case {
     pub last_at: Option<i64>,
     /// JSON array of the message ids that the provider gave its attempts.
     pub message_ids: String,
-    /// The recipient in the frozen request; `None` where it cannot be read.
-    pub to: Option<String>,
-    /// The subject in the frozen request.
-    pub subject: Option<String>,
+    /// The body of its frozen request, which only the provider can read. It is personal data.
+    pub request_body: Option<String>,
+    /// Its place among the mails of that body, from 0.
+    pub request_position: Option<usize>,
     /// The provider's id of a mail of ours that is younger than this one: the list may be begun behind it. `None` where
     /// there is none soon after.
     pub cursor: Option<String>,
 }
 
-row!(Case {
+row!(UnknownMail {
     id,
     provider,
     look_ups,
     first_at,
     last_at,
     message_ids,
-    to,
-    subject,
+    request_body,
+    request_position,
     cursor
 });
 
 /// What a look-up may do.
 #[derive(Clone, Debug)]
-pub struct Begun {
+pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
-    pub cases: Vec<Case>,
+    pub mails: Vec<UnknownMail>,
     /// The first slot of the pace (Unix ms). Each call takes the next one; so many for each case are taken.
     pub first_slot_at: i64,
     /// Whether the slots are taken: the pace gave one in time.
@@ -120,7 +183,7 @@ pub struct Begun {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<Begun, DatabaseError> {
+pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
     struct Slot {
         first_slot_at: i64,
     }
@@ -160,8 +223,8 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
     let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;
     let slot: Slot = rows_at(&results, 2)?.into_iter().next().ok_or(DatabaseError::Shape)?;
     let wait = slot.first_slot_at.saturating_sub(request.now.get());
-    Ok(Begun {
-        cases: rows_at(&results, 1)?,
+    Ok(LookUpPlan {
+        mails: rows_at(&results, 1)?,
         first_slot_at: slot.first_slot_at,
         has_slots: wait <= request.pace_wait_ms_max,
     })
@@ -182,7 +245,7 @@ pub struct Finding {
 
 /// Slots of the pace that were taken and not used.
 #[derive(Clone, Copy, Debug)]
-pub struct Unused<'a> {
+pub struct UnusedSlots<'a> {
     /// The provider.
     pub provider: &'a str,
     /// Where the slots that were taken end (Unix ms).
@@ -219,7 +282,7 @@ pub async fn finish(
     database: &impl Database,
     now: Millis,
     findings: &[Finding],
-    unused: &Unused<'_>,
+    unused: &UnusedSlots<'_>,
     order: Option<(&Attribution<'_>, &'static str)>,
 ) -> Result<Vec<LookedUp>, DatabaseError> {
     let list = Value::Text(serde_json::json!(findings).to_string());

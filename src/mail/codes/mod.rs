@@ -1,11 +1,13 @@
 //! The stable codes that Sealpost answers and logs. The tables of the docs, the OpenAPI document and the client's types are written
 //! from these enums: after a change, run `SEALPOST_RENEW=1 cargo test --test docs`.
 
+mod cause;
 mod field;
 mod log;
 mod refusal;
 mod trouble;
 
+pub use cause::{Cause, CauseGroup};
 pub use field::FieldCode;
 pub use log::LogCode;
 pub use refusal::RefusalCode;

@@ -184,12 +184,12 @@ fn a_mail_that_is_due_is_sent() {
     check(
         &around(),
         vec![
-            ("a new one", mail(), Send(Request::New)),
-            ("a frozen one", frozen(mail()), Send(Request::Frozen)),
-            ("a try that is due", frozen(waits("timed_out", PAST)), Send(Request::Frozen)),
-            ("its worker died", claimed(PAST), Send(Request::New)),
-            ("frozen for another account", for_another_account(frozen(mail())), Send(Request::New)),
-            ("repeated, of an unknown family", of_family("gone", maybe_accepted(mail())), Send(Request::Frozen)),
+            ("a new one", mail(), Send(Payload::New)),
+            ("a frozen one", frozen(mail()), Send(Payload::Frozen)),
+            ("a try that is due", frozen(waits("timed_out", PAST)), Send(Payload::Frozen)),
+            ("its worker died", claimed(PAST), Send(Payload::New)),
+            ("frozen for another account", for_another_account(frozen(mail())), Send(Payload::New)),
+            ("repeated, of an unknown family", of_family("gone", maybe_accepted(mail())), Send(Payload::Frozen)),
         ],
     );
 }
@@ -222,7 +222,7 @@ fn a_mail_waits_for_its_time_or_for_what_keeps_it_back() {
         is_dequeued: true,
         ..around()
     };
-    check(&admitted, vec![("admitted", bulk, NextStep::Send(Request::New))]);
+    check(&admitted, vec![("admitted", bulk, NextStep::Send(Payload::New))]);
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn the_longest_pause_of_its_family_or_of_everything_keeps_a_mail_back() {
         pauses: vec![pause("*", NOW)],
         ..around()
     };
-    check(&over, vec![("the pause is over", mail(), NextStep::Send(Request::New))]);
+    check(&over, vec![("the pause is over", mail(), NextStep::Send(Payload::New))]);
 }
 
 #[test]
@@ -277,7 +277,7 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         ..maybe_accepted(mail())
     };
     let maybe_sent_to_eve = to("eve", maybe_accepted(mail()));
-    let sent = NextStep::Send(Request::New);
+    let sent = NextStep::Send(Payload::New);
     check(
         &around,
         vec![
@@ -360,7 +360,7 @@ proptest! {
                 prop_assert!(around.pauses.iter().all(|pause| pause.until <= NOW || is_another(&pause.scope)));
                 prop_assert!(mail.family != "held");
                 if mail.may_have_been_accepted() {
-                    prop_assert_eq!(request, Request::Frozen, "only the same request makes no second mail");
+                    prop_assert_eq!(request, Payload::Frozen, "only the same request makes no second mail");
                     prop_assert_eq!(mail.provider_scope.as_deref(), Some("main"), "at the account that knows it");
                 }
             }

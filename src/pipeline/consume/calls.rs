@@ -8,33 +8,32 @@ use std::collections::BTreeMap;
 use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::FuturesUnordered;
-use serde_json::Value as Json;
 
-use super::judge::is_probe;
-use super::request::Request;
-use super::verdict::{self, Case, NotCalled};
+use super::next_state::{self, MailContext, NotCalled};
+use super::request::ProviderRequest;
+use super::send_or_wait::is_probe;
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::db::consume::settle::NewPause;
-use crate::mail::codes::LogCode;
+use crate::mail::codes::{Cause, LogCode};
 use crate::mail::status::Status;
 use crate::mail::time::window::Repetition;
 use crate::mail::time::{Millis, whole_ms};
-use crate::pipeline::hours::Hours;
+use crate::pipeline::hours::QuietHours;
 use crate::ports::{Clock as _, Field, Level, Log as _, MailAnswer, MailRequest, Mailer as _, World, random_number};
-use crate::provider;
 use crate::provider::answer::{Answer, ThrottleKind};
 use crate::provider::code::ProviderCode;
+use crate::provider::{self, Provider};
 
 /// A rate limit that is over this soon is waited for within the batch; a longer one sends the rest back.
-const BRAKE_WAIT_MAX: Duration = Duration::from_secs(2);
+const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 
 /// A mail whose zone was known at the claim and is not before the call is looked at again after this long.
-const ZONE_GONE_WAIT: Duration = Duration::from_secs(60);
+const ZONE_MISSING_WAIT: Duration = Duration::from_secs(60);
 
 /// What the calls of a wave came to.
 #[derive(Debug, Default)]
-pub(super) struct Called {
+pub(super) struct CallResults {
     /// Where the mails go, and what was decided about others and is not written yet.
     pub(super) changes: Vec<Change>,
     /// How many calls they are of, at most.
@@ -46,7 +45,7 @@ pub(super) struct Called {
 
 /// What keeps the calls of a provider from being made.
 #[derive(Clone, Copy, Debug)]
-struct Brake {
+struct Cooldown {
     until: Millis,
     /// Whether that is short enough to wait for.
     is_short: bool,
@@ -55,14 +54,14 @@ struct Brake {
 }
 
 /// One wave's shared knowledge: an answer that says "stop" keeps the calls that have not begun from being made.
-struct Wave<'a, W> {
+struct CallRound<'a, W> {
     world: &'a W,
     config: &'a Config,
     claim_ends: Millis,
     /// The pauses that this claim probes.
-    tries_pauses: &'a [String],
+    probed_pauses: &'a [String],
     /// By provider.
-    brakes: RefCell<BTreeMap<&'static str, Brake>>,
+    cooldowns: RefCell<BTreeMap<&'static str, Cooldown>>,
     pause: RefCell<Option<NewPause>>,
     /// By provider: its next call of this wave is made no earlier, however late the ones before were.
     next_call_at: RefCell<BTreeMap<&'static str, Millis>>,
@@ -74,22 +73,22 @@ pub(super) async fn call_all<W: World>(
     world: &W,
     config: &Config,
     claim_ends: Millis,
-    tries_pauses: &[String],
-    wave: Vec<(&Request, Millis)>,
-) -> Called {
-    let shared = Wave {
+    probed_pauses: &[String],
+    round: Vec<(&ProviderRequest, Millis)>,
+) -> CallResults {
+    let shared = CallRound {
         world,
         config,
         claim_ends,
-        tries_pauses,
-        brakes: RefCell::default(),
+        probed_pauses,
+        cooldowns: RefCell::default(),
         pause: RefCell::default(),
         next_call_at: RefCell::default(),
     };
-    let calls = wave.len();
+    let calls = round.len();
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
-    for (request, planned_at) in wave {
+    for (request, planned_at) in round {
         while running.len() >= config.timing.connections() {
             changes.extend(running.next().await.unwrap_or_default());
         }
@@ -109,31 +108,31 @@ pub(super) async fn call_all<W: World>(
         changes.extend(ended);
     }
     drop(running);
-    let paused = |(provider, brake): (_, Brake)| {
-        let until = brake.until;
-        brake
+    let paused = |(provider, cooldown): (_, Cooldown)| {
+        let until = cooldown.until;
+        cooldown
             .is_paused
-            .then_some((provider, NotCalled::Braked { until, paused: true }))
+            .then_some((provider, NotCalled::CoolingDown { until, paused: true }))
     };
-    Called {
+    CallResults {
         changes,
         calls,
         pause: shared.pause.into_inner(),
-        stopped: shared.brakes.into_inner().into_iter().filter_map(paused).collect(),
+        stopped: shared.cooldowns.into_inner().into_iter().filter_map(paused).collect(),
     }
 }
 
-impl<W: World> Wave<'_, W> {
+impl<W: World> CallRound<'_, W> {
     /// How long the next call has to wait: for its slot, for its distance to the call before, which may have been late,
     /// and for the end of a short rate limit. `None`: it is its turn.
     fn wait_for_turn(&self, provider: &str, planned_at: Millis) -> Option<Duration> {
         let now = self.world.clock().now();
         let next = self.next_call_at.borrow().get(provider).copied();
         let turn = planned_at.max(next.unwrap_or(planned_at));
-        let turn = match self.brakes.borrow().get(provider) {
+        let turn = match self.cooldowns.borrow().get(provider) {
             // There is nothing to wait for: the mail is given back.
-            Some(brake) if !brake.is_short => return None,
-            Some(brake) => turn.max(brake.until),
+            Some(cooldown) if !cooldown.is_short => return None,
+            Some(cooldown) => turn.max(cooldown.until),
             None => turn,
         };
         let wait = turn.since(now);
@@ -145,22 +144,22 @@ impl<W: World> Wave<'_, W> {
         self.next_call_at.borrow_mut().insert(provider, next);
     }
 
-    async fn call(&self, request: &Request) -> Vec<Change> {
+    async fn call(&self, request: &ProviderRequest) -> Vec<Change> {
         let clock = self.world.clock();
         let timing = &self.config.timing_of(request.provider);
         let began = clock.now();
         let random = random_number(self.world.random());
         if let Some(reason) = self.reason_not_to_call(request, began) {
-            let cases = request.cases(began, random);
+            let contexts = request.contexts(began, random);
             // Where it is too late for one of them, the others go on without it, after the next claim.
             let expires = matches!(reason, NotCalled::Ends(Status::Expired, _));
-            let own = |case: &Case<'_>| {
-                let goes_on = expires && !is_too_late(case, began);
-                if goes_on { NotCalled::Stopped } else { reason }
+            let own = |context: &MailContext<'_>| {
+                let goes_on = expires && !is_too_late(context, began);
+                if goes_on { NotCalled::BatchStopped } else { reason }
             };
-            return cases
+            return contexts
                 .iter()
-                .map(|case| verdict::not_called(case, own(case), timing))
+                .map(|context| next_state::not_called(context, own(context), timing))
                 .collect();
         }
         let Some(provider) = provider::named(request.provider) else {
@@ -170,7 +169,7 @@ impl<W: World> Wave<'_, W> {
             provider: request.provider,
             body: request.body(),
             idempotency_key: &request.id,
-            batch: request.list_of.is_some(),
+            batch: request.batch_size.is_some(),
         };
         let raw = self.world.mailer().send(sent).await;
         let now = clock.now();
@@ -180,88 +179,95 @@ impl<W: World> Wave<'_, W> {
         };
         let usual = &self.config.sender.from;
         let answers: Vec<Answer> = provider
-            .answers(&raw, request.list_of, now)
+            .answers(&raw, request.batch_size, now)
             .into_iter()
-            .map(|answer| of_one_mail(answer, request.body(), usual))
-            .map(|answer| of_one_recipient(answer, request, self.tries_pauses))
+            .map(|answer| blame_other_sender(answer, provider, request.body(), usual))
+            .map(|answer| blame_recipient(answer, request, self.probed_pauses))
             .collect();
         let accepted = |answer: &&Answer| matches!(answer, Answer::Accepted { .. });
-        if let (Some(held), Some(answer)) = (
+        if let (Some(claimed), Some(answer)) = (
             request.mails.first(),
             answers.iter().find(accepted).or_else(|| answers.first()),
         ) {
-            self.learn(request.provider, answer, &held.mail.id, now);
+            self.react_to_answer(request.provider, answer, &claimed.mail.id, now);
         }
         // A first call counts from its beginning.
-        let anchor = request.anchor().unwrap_or(began);
-        let cases = request.cases(now, random);
-        let decide = if is_probe(request, self.tries_pauses) {
-            verdict::probed
+        let key_first_seen_at = request.key_first_seen_at().unwrap_or(began);
+        let contexts = request.contexts(now, random);
+        let decide = if is_probe(request, self.probed_pauses) {
+            next_state::after_probe
         } else {
-            verdict::answered
+            next_state::after_answer
         };
-        let answered = cases.iter().filter_map(|case| {
-            let case = Case { anchor, ..*case };
-            let change = decide(&case, answers.get(case.held.place)?, http_status, timing);
-            let is_usual = self.config.providers.of_family(&case.held.mail.family) == request.provider;
-            Some(if is_usual { change } else { verdict::elsewhere(change) })
+        let after_answer = contexts.iter().filter_map(|context| {
+            let context = MailContext {
+                key_first_seen_at,
+                ..*context
+            };
+            let change = decide(&context, answers.get(context.claimed.position)?, http_status, timing);
+            let is_usual = self.config.providers.of_family(&context.claimed.mail.family) == request.provider;
+            Some(if is_usual {
+                change
+            } else {
+                next_state::via_former_provider(change)
+            })
         });
-        answered.collect()
+        after_answer.collect()
     }
 
     /// The last look before the bytes leave: nothing may be called that could not be answered within the claim, that is
     /// too late, or that the provider may have forgotten.
-    fn reason_not_to_call(&self, request: &Request, now: Millis) -> Option<NotCalled> {
+    fn reason_not_to_call(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         let timing = &self.config.timing_of(request.provider);
-        if let Some(brake) = self.brakes.borrow().get(request.provider)
-            && (!brake.is_short || now < brake.until)
+        if let Some(cooldown) = self.cooldowns.borrow().get(request.provider)
+            && (!cooldown.is_short || now < cooldown.until)
         {
-            return Some(NotCalled::Braked {
-                until: brake.until,
-                paused: brake.is_paused,
+            return Some(NotCalled::CoolingDown {
+                until: cooldown.until,
+                paused: cooldown.is_paused,
             });
         }
         if now.plus(timing.provider_timeout).plus(timing.skew) > self.claim_ends {
             return Some(NotCalled::LeaseTooShort);
         }
         if request.not_after().is_some_and(|end| now >= end) {
-            return Some(NotCalled::Ends(Status::Expired, "window_missed"));
+            return Some(NotCalled::Ends(Status::Expired, Cause::WindowMissed));
         }
-        if request.doubts() > 0
-            && let Some(anchor) = request.anchor()
-            && timing.window.judge(anchor, now) == Repetition::Closed
+        if request.ambiguous_attempts() > 0
+            && let Some(key_first_seen_at) = request.key_first_seen_at()
+            && timing.window.judge(key_first_seen_at, now) == Repetition::Closed
         {
-            return Some(NotCalled::Ends(Status::Unknown, "provider_window_closed"));
+            return Some(NotCalled::Ends(Status::Unknown, Cause::ProviderWindowClosed));
         }
-        self.quiet(request, now)
+        self.wait_for_quiet_hours(request, now)
     }
 
     /// The hours of one of the recipients may have begun since the claim, while the call waited for its slot.
-    fn quiet(&self, request: &Request, now: Millis) -> Option<NotCalled> {
+    fn wait_for_quiet_hours(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         // The claim has read the zone; should it be gone meanwhile, the next one says so.
-        let permitted = |hours: &Hours| {
+        let permitted = |hours: &QuietHours| {
             hours
-                .permitted(self.world.zones(), now)
-                .unwrap_or(now.plus(ZONE_GONE_WAIT))
+                .earliest_call_at(self.world.zones(), now)
+                .unwrap_or(now.plus(ZONE_MISSING_WAIT))
         };
-        let hours = request.mails.iter().filter_map(|held| held.hours.as_ref());
+        let hours = request.mails.iter().filter_map(|claimed| claimed.hours.as_ref());
         let permitted = hours.map(permitted).max()?;
-        (permitted > now).then_some(NotCalled::Waits("outside_hours", permitted))
+        (permitted > now).then_some(NotCalled::Waits(Cause::OutsideHours, permitted))
     }
 
-    fn learn(&self, provider: &'static str, answer: &Answer, id: &str, now: Millis) {
+    fn react_to_answer(&self, provider: &'static str, answer: &Answer, id: &str, now: Millis) {
         let log = self.world.log();
         if let Answer::Throttled {
             kind: ThrottleKind::Rate,
             wait,
         } = answer
         {
-            let brake = Brake {
+            let cooldown = Cooldown {
                 until: now.plus(*wait),
-                is_short: *wait <= BRAKE_WAIT_MAX,
+                is_short: *wait <= COOLDOWN_WAIT_MAX,
                 is_paused: false,
             };
-            self.brake(provider, brake);
+            self.cooldown(provider, cooldown);
             log.note(
                 Level::Info,
                 LogCode::ProviderRateLimited,
@@ -271,15 +277,15 @@ impl<W: World> Wave<'_, W> {
         if let Answer::PayloadConflict = answer {
             log.note(Level::Alarm, LogCode::PayloadConflict, &[("outboxId", Field::Id(id))]);
         }
-        if let Some(pause) = verdict::pause_of(answer, &self.config.timing_of(provider)) {
+        if let Some(pause) = next_state::pause_of(answer, &self.config.timing_of(provider)) {
             // A former provider of all families has nobody to pause.
             let scopes = self.config.paused_with(provider);
-            let brake = Brake {
+            let cooldown = Cooldown {
                 until: now.plus(Duration::from_millis(pause.base_ms.unsigned_abs())),
                 is_short: false,
                 is_paused: !scopes.is_empty(),
             };
-            self.brake(provider, brake);
+            self.cooldown(provider, cooldown);
             if !scopes.is_empty() {
                 self.pause.replace(Some(NewPause { scopes, ..pause }));
             }
@@ -287,34 +293,29 @@ impl<W: World> Wave<'_, W> {
     }
 
     /// Answers come in any order: a short wait never takes back a long one, nor an earlier end a later one.
-    fn brake(&self, provider: &'static str, new: Brake) {
-        let mut brakes = self.brakes.borrow_mut();
-        let brake = brakes.entry(provider).or_insert(new);
-        brake.until = brake.until.max(new.until);
-        brake.is_short &= new.is_short;
-        brake.is_paused |= new.is_paused;
+    fn cooldown(&self, provider: &'static str, new: Cooldown) {
+        let mut cooldowns = self.cooldowns.borrow_mut();
+        let cooldown = cooldowns.entry(provider).or_insert(new);
+        cooldown.until = cooldown.until.max(new.until);
+        cooldown.is_short &= new.is_short;
+        cooldown.is_paused |= new.is_paused;
     }
 }
 
-fn is_too_late(case: &Case<'_>, now: Millis) -> bool {
-    case.held.mail.not_after.is_some_and(|end| end <= now.get())
+fn is_too_late(context: &MailContext<'_>, now: Millis) -> bool {
+    context.claimed.mail.not_after.is_some_and(|end| end <= now.get())
 }
 
 /// A sender's domain that is not verified is everybody's trouble only where it is everybody's sender. A mail with a sender
 /// of another domain, its own or one that we had before, is refused by itself, and so is a batch with such a mail: its
 /// bytes are frozen, so no later try could do better, and a pause for its sake would stop the others again after each probe.
-fn of_one_mail(answer: Answer, body: &str, usual_sender: &str) -> Answer {
+fn blame_other_sender(answer: Answer, provider: &dyn Provider, body: &str, usual_sender: &str) -> Answer {
     if let Answer::Misconfigured {
         code: code @ ProviderCode::DomainNotVerified,
     } = answer
     {
-        let sent: Json = serde_json::from_str(body).unwrap_or_default();
-        let mails = sent.as_array().map_or(core::slice::from_ref(&sent), Vec::as_slice);
-        let senders = mails.iter().filter_map(|mail| {
-            let from = mail.get("from")?;
-            from.as_str().or_else(|| from.get("email")?.as_str())
-        });
-        if senders.map(domain).any(|other| other != domain(usual_sender)) {
+        let mut senders = provider.summarize(body).into_iter().filter_map(|mail| mail.from);
+        if senders.any(|sender| domain(&sender) != domain(usual_sender)) {
             return Answer::Refused { code };
         }
     }
@@ -323,10 +324,10 @@ fn of_one_mail(answer: Answer, body: &str, usual_sender: &str) -> Answer {
 
 /// A recipient that the provider does not allow may be the only one, or one of nearly all. So that pauses only on a mail's first turn,
 /// and a probe does not renew the pause: after it every mail gets its try, and those that are refused wait by themselves.
-fn of_one_recipient(answer: Answer, request: &Request, tries_pauses: &[String]) -> Answer {
+fn blame_recipient(answer: Answer, request: &ProviderRequest, probed_pauses: &[String]) -> Answer {
     let code = ProviderCode::TestingRecipient;
-    let has_waited = request.mails.iter().any(|held| held.mail.claim_count > 1);
-    if answer == (Answer::Misconfigured { code }) && (has_waited || is_probe(request, tries_pauses)) {
+    let has_waited = request.mails.iter().any(|claimed| claimed.mail.claim_count > 1);
+    if answer == (Answer::Misconfigured { code }) && (has_waited || is_probe(request, probed_pauses)) {
         Answer::Declined { code }
     } else {
         answer

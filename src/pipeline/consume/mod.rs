@@ -19,18 +19,19 @@
 //! each wave opened by the transaction that closes the one before. Mails whose last claim ended without a settle go through steps
 //! 1 to 4 one by one after all others.
 
-mod batch;
+mod ack_or_retry;
+mod batch_requests;
 mod calls;
-mod decision;
-mod finish;
-mod judge;
-mod lists;
+mod next_state;
+mod queue_batch;
 mod render;
 mod request;
+mod rounds;
 mod run;
+mod send;
+mod send_or_wait;
+mod settle;
 mod slots;
-mod verdict;
-mod waves;
 
-pub use batch::{ReceivedMessage, consume};
-pub use decision::{AckOrRetry, redelivery_delay};
+pub use ack_or_retry::{AckOrRetry, redelivery_delay};
+pub use queue_batch::{ReceivedMessage, consume};

@@ -1,36 +1,77 @@
 //! From a stored letter to the bytes of a request.
 
-use super::request::Held;
+use super::next_state::{NotCalled, not_called};
+use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
+use crate::db::consume::change::Change;
 use crate::db::consume::claim::StoredLetter;
+use crate::mail::codes::Cause;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::content::Content;
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::unsubscribe;
+use crate::mail::proof::frozen::freeze;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
 use crate::provider::{self, build_request};
-use crate::render::{Draft, DraftBody};
+use crate::render::{Draft, DraftBody, RenderError};
+
+/// Renders the requests that have no body yet. A mail that cannot be rendered becomes a dead letter, in `changes`.
+pub(super) fn render_all(
+    requests: Vec<ProviderRequest>,
+    changes: &mut Vec<Change>,
+    config: &Config,
+    now: Millis,
+) -> Vec<ProviderRequest> {
+    let mut ready = Vec::new();
+    for mut request in requests {
+        let bytes = core::mem::replace(&mut request.bytes, RequestBody::Unusable(Cause::LetterMissing));
+        let (letter, claimed) = match (bytes, request.mails.first_mut()) {
+            (RequestBody::Unrendered(letter), Some(claimed)) => (letter, claimed),
+            (bytes, _) => {
+                request.bytes = bytes;
+                ready.push(request);
+                continue;
+            }
+        };
+        claimed.template_version = claimed
+            .mail
+            .template
+            .as_deref()
+            .and_then(|name| config.policy.version_of(name));
+        match render(claimed, letter, request.provider, config) {
+            Ok(body) => {
+                claimed.size = body.len();
+                request.bytes = RequestBody::New(freeze(body));
+                ready.push(request);
+            }
+            Err(code) => {
+                let ends = NotCalled::Ends(Status::DeadLetter, code);
+                let timing = config.timing_of(request.provider);
+                let contexts = request.contexts(now, 0);
+                changes.extend(contexts.iter().map(|context| not_called(context, ends, &timing)));
+            }
+        }
+    }
+    ready
+}
 
 /// Renders the letter of a mail that has no request yet.
 ///
 /// # Errors
 /// The code of what is wrong with the letter, its attachments or its template.
-pub(super) fn render(
-    held: &Held,
-    stored: StoredLetter,
-    provider: &str,
-    config: &Config,
-) -> Result<String, &'static str> {
-    let provider = provider::named(provider).ok_or("provider_missing")?;
-    let letter = stored.letter.as_deref().ok_or("letter_missing")?;
-    let letter = Letter::from_json(letter).map_err(|_| "letter_unreadable")?;
+fn render(claimed: &ClaimedMail, stored: StoredLetter, provider: &str, config: &Config) -> Result<String, Cause> {
+    let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
+    let letter = stored.letter.as_deref().ok_or(Cause::LetterMissing)?;
+    let letter = Letter::from_json(letter).map_err(|_| Cause::LetterUnreadable)?;
     let attachments = attachments(stored.attachments, &letter)?;
-    let unsubscribe = unsubscribe_link(held, config)?;
+    let unsubscribe = unsubscribe_link(claimed, config)?;
     let to = letter.to.mailbox();
     let data;
     let no_headers = Default::default();
-    let (from, reply_to, headers, body) = match (&letter.body, held.mail.template.as_deref()) {
+    let (from, reply_to, headers, body) = match (&letter.body, claimed.mail.template.as_deref()) {
         (Body::Data(map), Some(name)) => {
-            config.policy.version_of(name).ok_or("template_missing")?;
+            config.policy.version_of(name).ok_or(Cause::TemplateMissing)?;
             data = letter.template_data(map);
             let reply_to = letter.reply_to.as_ref().map(|one| one.mailbox());
             (None, reply_to, &no_headers, DraftBody::Template { name, data: &data })
@@ -56,7 +97,7 @@ pub(super) fn render(
                 body,
             )
         }
-        (Body::Data(_), None) | (Body::Content(_), Some(_)) => return Err("letter_unreadable"),
+        (Body::Data(_), None) | (Body::Content(_), Some(_)) => return Err(Cause::LetterUnreadable),
     };
     let draft = Draft {
         to: &to,
@@ -64,34 +105,48 @@ pub(super) fn render(
         reply_to: reply_to.as_deref(),
         headers,
         tags: &letter.tags,
-        outbox_id: &held.mail.id,
+        outbox_id: &claimed.mail.id,
         unsubscribe: unsubscribe.as_deref(),
         body,
         attachments: &attachments,
     };
-    build_request(provider, &config.sender, &draft).map_err(|error| error.code())
+    build_request(provider, &config.sender, &draft).map_err(cause_of)
+}
+
+const fn cause_of(error: RenderError) -> Cause {
+    match error {
+        RenderError::TemplateMissing => Cause::TemplateMissing,
+        RenderError::DataIncomplete => Cause::TemplateDataIncomplete,
+        RenderError::DataInvalid => Cause::TemplateDataInvalid,
+        RenderError::TemplateFailed => Cause::TemplateFailed,
+        RenderError::SubjectInvalid => Cause::SubjectInvalid,
+        RenderError::LetterEmpty => Cause::LetterEmpty,
+        RenderError::LetterTooLarge => Cause::LetterTooLarge,
+        RenderError::HeaderInvalid => Cause::HeaderInvalid,
+        RenderError::TagsInvalid => Cause::TagsInvalid,
+    }
 }
 
 /// The letter's attachments, all of them: a mail never goes out without what belongs to it. The text goes here: it may
 /// have megabytes, which the request is about to need again.
-fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>, &'static str> {
+fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>, Cause> {
     let stored = text.map_or(Ok(Vec::new()), |text| Attachment::list_from_json(&text));
-    let attachments = stored.map_err(|_| "attachments_unreadable")?;
+    let attachments = stored.map_err(|_| Cause::AttachmentsUnreadable)?;
     if attachments.len() == letter.attachments {
         Ok(attachments)
     } else {
-        Err("attachments_missing")
+        Err(Cause::AttachmentsMissing)
     }
 }
 
 /// The link with which the recipient ends this kind of mail, where the family has one. A mail that should have it never
 /// goes out without it.
-fn unsubscribe_link(held: &Held, config: &Config) -> Result<Option<String>, &'static str> {
-    if !held.family.is_some_and(|family| family.unsubscribe) {
+fn unsubscribe_link(claimed: &ClaimedMail, config: &Config) -> Result<Option<String>, Cause> {
+    if !claimed.family.is_some_and(|family| family.unsubscribe) {
         return Ok(None);
     }
     // Settings are checked before any work; a family can still have turned to shadow mode since its mail was recorded.
-    let public_url = config.public_url.as_deref().ok_or("public_url_missing")?;
-    let token = unsubscribe::token(&config.recipient_secret, &held.mail.id);
+    let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
+    let token = unsubscribe::token(&config.recipient_secret, &claimed.mail.id);
     Ok(Some(format!("{public_url}/v1/unsubscribe/{token}")))
 }

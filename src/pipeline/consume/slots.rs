@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::request::Request;
+use super::request::ProviderRequest;
 use crate::config::Config;
 use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
@@ -25,7 +25,13 @@ pub(super) struct Pace(pub(super) BTreeMap<String, i64>);
 impl Pace {
     /// Gives slots to these requests, the most urgent of which come first, and takes them from the buckets. No call is
     /// planned later than `latest`.
-    pub(super) fn plan(&mut self, requests: &[Request], config: &Config, now: Millis, latest: Millis) -> Vec<Slot> {
+    pub(super) fn plan(
+        &mut self,
+        requests: &[ProviderRequest],
+        config: &Config,
+        now: Millis,
+        latest: Millis,
+    ) -> Vec<Slot> {
         let mut buckets = Buckets::default();
         let begins_at = |free_at: &BTreeMap<String, i64>, bucket: &str| {
             free_at.get(bucket).map_or(now.get(), |at| now.get().max(*at))
@@ -33,7 +39,7 @@ impl Pace {
         let wants: Vec<Vec<Take>> = requests
             .iter()
             .map(|request| {
-                let takes = takes(request, config).into_iter().filter(|(_, ms)| *ms > 0);
+                let takes = bucket_costs(request, config).into_iter().filter(|(_, ms)| *ms > 0);
                 let takes = takes.map(|(bucket, ms)| Take {
                     begins_at: begins_at(&self.0, &bucket),
                     bucket,
@@ -66,18 +72,18 @@ impl Pace {
 }
 
 /// What a request takes: from each bucket, for how long it is full.
-fn takes(request: &Request, config: &Config) -> BTreeMap<String, i64> {
+fn bucket_costs(request: &ProviderRequest, config: &Config) -> BTreeMap<String, i64> {
     let mut takes = BTreeMap::from([(request.provider.to_owned(), config.timing.pace_interval_ms())]);
     let mut take = |bucket: String, ms: i64| {
         let taken = takes.entry(bucket).or_default();
         *taken = taken.saturating_add(ms);
     };
-    for held in &request.mails {
+    for claimed in &request.mails {
         take(
-            format!("family:{}", held.mail.family),
-            config.policy.interval_ms(&held.mail.family),
+            format!("family:{}", claimed.mail.family),
+            config.policy.interval_ms(&claimed.mail.family),
         );
-        if let Some(domain) = &held.mail.domain_hash {
+        if let Some(domain) = &claimed.mail.domain_hash {
             take(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::config::Config;
 use crate::db::intake::record::{NewIntent, NewKey};
-use crate::mail::codes::FieldCode;
+use crate::mail::codes::{Cause, FieldCode};
 use crate::mail::family::{Family, Mode};
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{FamilyLookup, FamilyShape, Intent, SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX};
@@ -12,7 +12,7 @@ use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, facts_for, keys_for, recipient_hash, send_id_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::pipeline::hours::{Hours, is_zone};
+use crate::pipeline::hours::{QuietHours, is_zone};
 use crate::ports::{World, Zones};
 use crate::provider;
 use crate::render::template::prints_secret;
@@ -29,8 +29,8 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
     let mut new = Vec::with_capacity(intents.len());
     for intent in intents {
         let id = outbox_id(&intent.prefix, now, world.random());
-        let opening = opening(world.zones(), config, intent, now);
-        new.push(new_intent(config, intent, opening, id, now, grace));
+        let earliest = earliest_send(world.zones(), config, intent, now);
+        new.push(new_intent(config, intent, earliest, id, now, grace));
     }
     new
 }
@@ -147,7 +147,7 @@ const fn fault_of(error: RenderError) -> Option<Fault> {
 
 /// When a new row may go out.
 #[derive(Clone, Copy, Debug)]
-struct Opening {
+struct EarliestSend {
     /// Not before: the window's opening, the delay's end, or the end of the quiet hours that these fall into.
     not_before: Option<Millis>,
     /// There is no such time before the window closes: it will never go out.
@@ -156,26 +156,33 @@ struct Opening {
 
 /// Looks at window, delay and quiet hours. A zone that cannot be read any more leaves the hours to the consumer, which
 /// parks such a row.
-fn opening(zones: &impl Zones, config: &Config, intent: &Intent, now: Millis) -> Opening {
+fn earliest_send(zones: &impl Zones, config: &Config, intent: &Intent, now: Millis) -> EarliestSend {
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
     let at = opens.unwrap_or(now).max(now);
     let permitted = config
         .policy
         .family(&intent.family)
-        .and_then(|family| Hours::of(family, intent.letter.time_zone.as_deref()))
-        .and_then(|hours| hours.permitted(zones, at))
+        .and_then(|family| QuietHours::of(family, intent.letter.time_zone.as_deref()))
+        .and_then(|hours| hours.earliest_call_at(zones, at))
         .unwrap_or(at);
     let never = intent.window.closes.is_some_and(|end| permitted >= end);
     let not_before = if permitted > at { Some(permitted) } else { opens };
-    Opening {
+    EarliestSend {
         not_before: if never { intent.window.opens } else { not_before },
         never,
     }
 }
 
 /// The row that an intent becomes if its key is new. `grace`: when the relay takes over from the intake.
-fn new_intent(config: &Config, intent: &Intent, opening: Opening, id: String, now: Millis, grace: Millis) -> NewIntent {
-    let not_before = opening.not_before;
+fn new_intent(
+    config: &Config,
+    intent: &Intent,
+    earliest: EarliestSend,
+    id: String,
+    now: Millis,
+    grace: Millis,
+) -> NewIntent {
+    let not_before = earliest.not_before;
     let keys: Vec<NewKey> = keys_for(&config.keys, intent)
         .into_iter()
         .map(|keys| NewKey {
@@ -190,22 +197,22 @@ fn new_intent(config: &Config, intent: &Intent, opening: Opening, id: String, no
         .unwrap_or_default();
     let family = config.policy.family(&intent.family);
     let (status, cause) = match family.map(|family| family.mode) {
-        Some(Mode::Shadow) => (Status::Shadowed, "shadow_mode"),
-        Some(Mode::Live | Mode::Hold) | None if opening.never => (Status::Expired, "window_missed"),
-        Some(Mode::Hold) => (Status::Pending, "held"),
-        Some(Mode::Live) | None => (Status::Pending, "recorded"),
+        Some(Mode::Shadow) => (Status::Shadowed, Cause::ShadowMode),
+        Some(Mode::Live | Mode::Hold) | None if earliest.never => (Status::Expired, Cause::WindowMissed),
+        Some(Mode::Hold) => (Status::Pending, Cause::Held),
+        Some(Mode::Live) | None => (Status::Pending, Cause::Recorded),
     };
     // Due within a tick: published at once, and the queue bridges the rest. Later: the relay's, when it is due. Bulk: the
     // relay's in any case, which admits no more than the pace drains.
     let bulk = family.is_some_and(|family| family.bulk);
     let publishes_now = status == Status::Pending
-        && cause == "recorded"
+        && cause == Cause::Recorded
         && !bulk
         && not_before.is_none_or(|at| at < now.plus(config.timing.tick));
     let relay_at = match (status, not_before) {
         (Status::Shadowed | Status::Expired, _) => None,
         (_, Some(at)) if !publishes_now => Some(at.max(now)),
-        (Status::Pending, None) if bulk && cause == "recorded" => Some(now),
+        (Status::Pending, None) if bulk && cause == Cause::Recorded => Some(now),
         (_, Some(at)) => Some(at.plus(config.timing.pending_grace).max(grace)),
         (_, None) => Some(grace),
     };
@@ -237,7 +244,7 @@ fn new_intent(config: &Config, intent: &Intent, opening: Opening, id: String, no
         // The fact itself names the request: even a lost row that is recorded again meets the provider under it.
         idempotency_key: format!("sealpost-{key}-0"),
         status,
-        cause,
+        cause: cause.as_str(),
         relay_at: relay_at.map(Millis::get),
         publish_count: u8::from(publishes_now),
         not_before: not_before.map(Millis::get),

@@ -12,22 +12,19 @@
 //! An event that belongs to no row waits. The settle that writes its message id joins it, in the same transaction; so does
 //! the relay, where the id came in another way.
 
+mod match_mail;
 mod queue;
-mod whose;
 
 use core::time::Duration;
 
 pub use queue::consume_events;
 
-pub use crate::mail::proof::signature::{
-    EVENT_ID_BYTES_MAX, HEADER_NAMES, SIGNATURE_HEADER_BYTES_MAX, SIGNATURES_MAX, SignatureError, SignatureHeaders,
-    SigningKeys, TOLERANCE_S, Verified, WEBHOOK_SECRET_BYTES_MAX, WEBHOOK_SECRET_BYTES_MIN, WEBHOOK_SECRETS_MAX,
-    WebhookSecrets, verify,
-};
+pub use crate::mail::proof::signature::WebhookSecrets;
 
-use self::whose::{Whose, whose};
+use self::match_mail::{MailMatch, match_mail};
 use crate::config::Config;
-use crate::db::receipts::events::{About, Heard, NewReceipt, candidates, hear};
+use crate::db::receipts::events::{About, Heard, NewReceipt, hear};
+use crate::db::receipts::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
 use crate::mail::proof::keys::recipient_hash;
@@ -35,6 +32,7 @@ use crate::pipeline::unreadable::park_receipt;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::Provider;
+use crate::provider::webhook::Verified;
 
 /// How far ahead of our clock an event may have happened: more than any two clocks differ.
 const AHEAD_MAX: Duration = Duration::from_secs(24 * 3_600);
@@ -115,11 +113,11 @@ pub async fn understand<W: World>(
         Named::Several | Named::Nobody => None,
     };
     if let (Some(subject), Some(hash)) = (&receipt.subject, &hash) {
-        let in_doubt = candidates(world.database(), provider.name(), hash, &receipt.message_id).await?;
-        match whose(in_doubt, subject, receipt.at, config.timing.skew) {
-            Whose::Mail(id) => receipt.tagged_id = Some(id),
-            Whose::NotYet => return Ok(Reception::TooEarly),
-            Whose::Nobody => {}
+        let candidates = ambiguous_mails(world.database(), provider, hash, &receipt.message_id).await?;
+        match match_mail(candidates, subject, receipt.at, config.timing.skew) {
+            MailMatch::Found(id) => receipt.tagged_id = Some(id),
+            MailMatch::CallRunning => return Ok(Reception::TooEarly),
+            MailMatch::Undecidable => {}
         }
     }
     let new = NewReceipt {
@@ -138,9 +136,9 @@ pub async fn understand<W: World>(
         },
     };
     match hear(world.database(), &new, now).await {
-        Ok(heard) => {
-            note(world, &receipt, &heard);
-            Ok(match (heard.known, heard.outbox_id) {
+        Ok(recorded) => {
+            log_event(world, &receipt, &recorded);
+            Ok(match (recorded.known, recorded.outbox_id) {
                 (true, _) => Reception::Known,
                 (_, Some(_)) => Reception::Heard,
                 (_, None) => Reception::Waits,
@@ -166,14 +164,14 @@ fn skipped<W: World>(world: &W, reason: &'static str) -> Reception {
     Reception::Skipped
 }
 
-fn note<W: World>(world: &W, receipt: &DeliveryEvent, heard: &Heard) {
+fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &Heard) {
     let log = world.log();
     let news = ("news", Field::Code(receipt.news.as_str()));
-    if heard.known {
+    if recorded.known {
         log.note(Level::Info, LogCode::ReceiptKnown, &[news]);
         return;
     }
-    let Some(id) = heard.outbox_id.as_deref() else {
+    let Some(id) = recorded.outbox_id.as_deref() else {
         // It may be another program's on the same account. What people said must not get lost in it all the same.
         let level = if suppresses(receipt) { Level::Warn } else { Level::Info };
         log.note(level, LogCode::ReceiptWaits, &[news]);
@@ -181,13 +179,13 @@ fn note<W: World>(world: &W, receipt: &DeliveryEvent, heard: &Heard) {
     };
     let id = ("outboxId", Field::Id(id));
     log.note(Level::Info, LogCode::ReceiptHeard, &[news, id]);
-    if heard.proved {
+    if recorded.proved {
         log.note(Level::Warn, LogCode::SentByReceipt, &[id]);
     }
-    if heard.second_mail {
+    if recorded.second_mail {
         log.note(Level::Alarm, LogCode::DuplicateSeen, &[id]);
     }
-    if heard.conflict {
+    if recorded.conflict {
         log.note(Level::Alarm, LogCode::MessageIdConflict, &[id]);
     }
     if suppresses(receipt) && receipt.named == Named::Several {

@@ -13,45 +13,52 @@ use crate::provider::Provider;
 /// Requests that an event needs: whose it is, hear, and to keep what nobody understands.
 const EVENT_SUBREQUESTS: u32 = 3;
 /// What the rest of a batch waits that the invocation has no requests left for, in seconds.
-const NEXT_S: u32 = 1;
+const NEXT_INVOCATION_DELAY_S: u32 = 1;
 /// What an event waits whose mail may still be in a call, in seconds: longer than most calls.
-const CALL_RUNS_S: u32 = 60;
+const CALL_RUNNING_DELAY_S: u32 = 60;
 
 /// Handles a batch; one decision for each delivery, in their order. Never fails: what cannot be done is a retry.
 pub async fn consume_events<W: World>(
     world: &W,
     config: &Config,
     provider: &dyn Provider,
-    deliveries: &[ReceivedMessage],
+    messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
     let events_max = usize::try_from(config.timing.subrequest_budget / EVENT_SUBREQUESTS).unwrap_or(usize::MAX);
-    let mut decisions = Vec::with_capacity(deliveries.len());
-    for (place, delivery) in deliveries.iter().enumerate() {
+    let mut decisions = Vec::with_capacity(messages.len());
+    for (place, message) in messages.iter().enumerate() {
         decisions.push(if place < events_max {
-            take(world, config, provider, delivery).await
+            record_message(world, config, provider, message).await
         } else {
-            AckOrRetry::Retry { delay_seconds: NEXT_S }
+            AckOrRetry::Retry {
+                delay_seconds: NEXT_INVOCATION_DELAY_S,
+            }
         });
     }
     decisions
 }
 
-async fn take<W: World>(world: &W, config: &Config, provider: &dyn Provider, delivery: &ReceivedMessage) -> AckOrRetry {
-    let text = delivery.body.as_deref().unwrap_or_default();
+async fn record_message<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    message: &ReceivedMessage,
+) -> AckOrRetry {
+    let text = message.body.as_deref().unwrap_or_default();
     // Events are objects, which the platform hands over as such.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
     let id: String = Sha256::digest(body).iter().map(|byte| format!("{byte:02x}")).collect();
-    let heard = match understand(world, config, provider, &id, body).await {
+    let recorded = match understand(world, config, provider, &id, body).await {
         Ok(Reception::Unreadable(reason)) => park_receipt(world, reason, &id, body)
             .await
             .map(|()| Reception::Skipped),
-        heard => heard,
+        recorded => recorded,
     };
-    match heard {
+    match recorded {
         Ok(Reception::TooEarly) => AckOrRetry::Retry {
-            delay_seconds: CALL_RUNS_S,
+            delay_seconds: CALL_RUNNING_DELAY_S,
         },
         Ok(_) => AckOrRetry::Acknowledge,
-        Err(_) => redelivery_delay(delivery.attempts),
+        Err(_) => redelivery_delay(message.attempts),
     }
 }

@@ -13,10 +13,10 @@ mod search;
 
 use core::time::Duration;
 
-use self::search::{End, Looked, Search, Stop};
+use self::search::{Search, SearchEnd, SearchResult, SearchStop};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
-use crate::db::receipts::look_up::{BeginRequest, Case, Finding, LookedUp, Unused, begin, finish};
+use crate::db::receipts::look_up::{BeginRequest, Finding, LookedUp, UnknownMail, UnusedSlots, begin, finish};
 use crate::mail::codes::LogCode;
 use crate::mail::status::Status;
 use crate::mail::time::{Millis, whole_ms};
@@ -29,9 +29,9 @@ pub const LOOK_UPS_MAX: u32 = 10;
 /// Calls of one look-up at most: three known ids, five pages and ten candidates. A person's order may need them all.
 pub const CALLS_MAX: u32 = 18;
 /// The first wait before a row is looked up again; it doubles.
-const AGAIN_BASE: Duration = Duration::from_secs(600);
+const RETRY_WAIT_BASE: Duration = Duration::from_secs(600);
 /// The longest such wait.
-const AGAIN_CAP: Duration = Duration::from_secs(86_400);
+const RETRY_WAIT_CAP: Duration = Duration::from_secs(86_400);
 /// The last millisecond of the year 9999: a row that was looked up often enough is not due before.
 const NEVER_MS: i64 = 253_402_300_799_999;
 
@@ -131,61 +131,60 @@ pub async fn look_up<W: World>(
         ids,
         due_only: asked.order.is_none(),
         now,
-        look_up_at: now.plus(AGAIN_BASE),
+        look_up_at: now.plus(RETRY_WAIT_BASE),
         lease_ms: whole_ms(timing.lease),
         call_ms: whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
         calls_max: asked.calls_max,
         pace_interval_ms: interval,
         pace_wait_ms_max: whole_ms(timing.pace_wait),
     };
-    let begun = begin(world.database(), &request).await?;
-    if begun.cases.is_empty() {
+    let plan = begin(world.database(), &request).await?;
+    if plan.mails.is_empty() {
         return Ok(Vec::new());
     }
-    let mut search = Search::new(world, config, &begun, asked.ends_at);
-    let mut looked = Vec::with_capacity(begun.cases.len());
-    for case in &begun.cases {
-        looked.push(search.case(case, asked.calls_max).await);
+    let mut search = Search::new(world, config, &plan, asked.ends_at);
+    let mut searched = Vec::with_capacity(plan.mails.len());
+    for unknown in &plan.mails {
+        searched.push(search.search_for(unknown, asked.calls_max).await);
     }
     let now = world.clock().now();
     let slots = |calls: u32| {
-        begun
-            .first_slot_at
+        plan.first_slot_at
             .saturating_add(i64::from(calls).saturating_mul(interval))
     };
-    let first = begun.cases.first().and_then(|case| case.provider.as_deref());
-    let unused = Unused {
+    let first = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
+    let unused = UnusedSlots {
         provider: first.unwrap_or_default(),
         // Where no slot was given, this is nobody's end.
-        taken_until: if begun.has_slots {
+        taken_until: if plan.has_slots {
             slots(search.calls_max())
         } else {
             i64::MIN
         },
         used_until: slots(search.calls()),
     };
-    let findings: Vec<Finding> = begun
-        .cases
+    let findings: Vec<Finding> = plan
+        .mails
         .iter()
-        .zip(&looked)
-        .map(|(case, looked)| looked.finding(case, asked.order.is_none(), now))
+        .zip(&searched)
+        .map(|(unknown, searched)| searched.finding(unknown, asked.order.is_none(), now))
         .collect();
-    let result = looked.first().map_or("not_now", Looked::code);
+    let result = searched.first().map_or("not_now", SearchResult::code);
     let order = asked.order.map(|order| (order, result));
     let rows = finish(world.database(), now, &findings, &unused, order).await?;
-    let reports: Vec<Report> = begun
-        .cases
+    let reports: Vec<Report> = plan
+        .mails
         .iter()
-        .zip(looked)
-        .map(|(case, looked)| looked.report(case, &rows))
+        .zip(searched)
+        .map(|(unknown, searched)| searched.report(unknown, &rows))
         .collect();
     for report in &reports {
-        note(world, report);
+        log_report(world, report);
     }
     Ok(reports)
 }
 
-fn note<W: World>(world: &W, report: &Report) {
+fn log_report<W: World>(world: &W, report: &Report) {
     let id = ("outboxId", Field::Id(&report.id));
     let number = |count: usize| Field::Number(i64::try_from(count).unwrap_or(i64::MAX));
     let fields = [
@@ -206,45 +205,55 @@ fn note<W: World>(world: &W, report: &Report) {
     }
 }
 
-impl Looked {
+impl SearchResult {
     /// What came of it, before anything was written.
     const fn code(&self) -> &'static str {
         match &self.end {
-            End::Found(_) => "found",
-            End::Nothing | End::Incomplete | End::Stopped(_) => self.conclusion().code(),
+            SearchEnd::Found(_) => "found",
+            SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => self.conclusion().code(),
         }
     }
 
     const fn conclusion(&self) -> Conclusion {
         match &self.end {
             // Unless the row took the id.
-            End::Found(_) => Conclusion::MessageIdConflict,
-            End::Nothing => Conclusion::NotFound,
-            End::Incomplete | End::Stopped(Stop::UsedUp) => Conclusion::NotConclusive,
-            End::Stopped(Stop::Restricted) => Conclusion::RestrictedKey,
-            End::Stopped(Stop::NotOffered) => Conclusion::NotOffered,
-            End::Stopped(Stop::Throttled(_) | Stop::NoAnswer | Stop::NoSlot) => Conclusion::NotNow,
+            SearchEnd::Found(_) => Conclusion::MessageIdConflict,
+            SearchEnd::NotFound => Conclusion::NotFound,
+            SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => Conclusion::NotConclusive,
+            SearchEnd::Stopped(SearchStop::Restricted) => Conclusion::RestrictedKey,
+            SearchEnd::Stopped(SearchStop::NotOffered) => Conclusion::NotOffered,
+            SearchEnd::Stopped(SearchStop::Throttled(_) | SearchStop::NoAnswer | SearchStop::NoSlot) => {
+                Conclusion::NotNow
+            }
         }
     }
 
     /// A look-up that the account or our own pace kept from its end does not count; nor does one that asked nobody, or
     /// that a person wanted.
-    fn finding(&self, case: &Case, by_relay: bool, now: Millis) -> Finding {
+    fn finding(&self, unknown: &UnknownMail, by_relay: bool, now: Millis) -> Finding {
         let asked_nobody = self.calls == 0;
         let (message_id, ended, wait) = match &self.end {
-            End::Found(id) => (Some(id.clone()), true, None),
-            End::Stopped(Stop::UsedUp) if asked_nobody => (None, false, Some(AGAIN_BASE)),
+            SearchEnd::Found(id) => (Some(id.clone()), true, None),
+            SearchEnd::Stopped(SearchStop::UsedUp) if asked_nobody => (None, false, Some(RETRY_WAIT_BASE)),
             // The row itself says too little to be asked about, and will hardly say more soon.
-            End::Incomplete if asked_nobody => (None, false, Some(AGAIN_CAP)),
-            End::Nothing | End::Incomplete | End::Stopped(Stop::NoAnswer | Stop::UsedUp) => (None, true, None),
-            End::Stopped(Stop::Throttled(wait)) => (None, false, Some(*wait)),
-            End::Stopped(Stop::Restricted | Stop::NotOffered | Stop::NoSlot) => (None, false, Some(AGAIN_BASE)),
+            SearchEnd::Incomplete if asked_nobody => (None, false, Some(RETRY_WAIT_CAP)),
+            SearchEnd::NotFound
+            | SearchEnd::Incomplete
+            | SearchEnd::Stopped(SearchStop::NoAnswer | SearchStop::UsedUp) => (None, true, None),
+            SearchEnd::Stopped(SearchStop::Throttled(wait)) => (None, false, Some(*wait)),
+            SearchEnd::Stopped(SearchStop::Restricted | SearchStop::NotOffered | SearchStop::NoSlot) => {
+                (None, false, Some(RETRY_WAIT_BASE))
+            }
         };
         let counts = by_relay && ended;
-        let look_ups = case.look_ups.saturating_add(u32::from(counts));
-        let wait = wait.unwrap_or_else(|| AGAIN_BASE.saturating_mul(1 << case.look_ups.min(16)).min(AGAIN_CAP));
+        let look_ups = unknown.look_ups.saturating_add(u32::from(counts));
+        let wait = wait.unwrap_or_else(|| {
+            RETRY_WAIT_BASE
+                .saturating_mul(1 << unknown.look_ups.min(16))
+                .min(RETRY_WAIT_CAP)
+        });
         Finding {
-            id: case.id.clone(),
+            id: unknown.id.clone(),
             message_id,
             look_ups,
             look_up_at: if look_ups < LOOK_UPS_MAX {
@@ -256,15 +265,17 @@ impl Looked {
     }
 
     /// The row has the last word: it may have been lifted by others meanwhile.
-    fn report(self, case: &Case, rows: &[LookedUp]) -> Report {
+    fn report(self, unknown: &UnknownMail, rows: &[LookedUp]) -> Report {
         let conclusion = self.conclusion();
-        let sent = rows.iter().find(|row| row.id == case.id && row.status == Status::Sent);
+        let sent = rows
+            .iter()
+            .find(|row| row.id == unknown.id && row.status == Status::Sent);
         let found = match self.end {
-            End::Found(id) => Some(id),
-            End::Nothing | End::Incomplete | End::Stopped(_) => None,
+            SearchEnd::Found(id) => Some(id),
+            SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => None,
         };
         Report {
-            id: case.id.clone(),
+            id: unknown.id.clone(),
             conclusion: if sent.is_some() { Conclusion::Sent } else { conclusion },
             message_id: sent.map_or(found, |row| row.provider_message_id.clone()),
             pages: self.pages,

@@ -3,11 +3,11 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::db::receipts::look_up::{Begun, Case};
+use crate::db::receipts::look_up::{LookUpPlan, UnknownMail};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, LookUp, MailAnswer, Mailer as _, World};
-use crate::provider::look_up::{Mail, Ours, Page, Seen};
+use crate::provider::look_up::{IsOurs, LookUpAnswer, Page, ProviderRecord};
 use crate::provider::{self, Access, Provider};
 
 /// Pages of one look-up at most: 500 mails back from where the list is begun.
@@ -21,7 +21,7 @@ const KNOWN_IDS_MAX: usize = 3;
 
 /// Why the calls ended before the answer was there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stop {
+pub(super) enum SearchStop {
     /// The key may not read.
     Restricted,
     /// The provider has no way to be asked.
@@ -38,18 +38,18 @@ pub(super) enum Stop {
 
 /// What a search for one row came to.
 #[derive(Clone, Debug)]
-pub(super) enum End {
+pub(super) enum SearchEnd {
     Found(String),
-    Nothing,
+    NotFound,
     /// Something stayed unread.
     Incomplete,
-    Stopped(Stop),
+    Stopped(SearchStop),
 }
 
 /// What was looked at for one row, and what it came to.
 #[derive(Clone, Debug)]
-pub(super) struct Looked {
-    pub(super) end: End,
+pub(super) struct SearchResult {
+    pub(super) end: SearchEnd,
     pub(super) pages: usize,
     pub(super) candidates: usize,
     /// Calls that were made for this row.
@@ -57,42 +57,44 @@ pub(super) struct Looked {
 }
 
 /// What makes an item of a list a candidate. A list has no tags, so that no item of it proves anything.
-struct Wanted<'a> {
+struct SearchCriteria<'a> {
     outbox_id: &'a str,
     environment: &'a str,
-    to: &'a str,
-    subject: &'a str,
+    to: String,
+    subject: String,
     from: Millis,
     until: Millis,
 }
 
-impl<'a> Wanted<'a> {
+impl<'a> SearchCriteria<'a> {
     /// `None` where the row does not say whom it was for, or when it was tried.
-    fn of(case: &'a Case, config: &'a Config) -> Option<Self> {
+    fn of(unknown: &'a UnknownMail, provider: &dyn Provider, config: &'a Config) -> Option<Self> {
+        let summaries = provider.summarize(unknown.request_body.as_deref()?);
+        let summary = summaries.into_iter().nth(unknown.request_position?)?;
         let timing = &config.timing;
-        let until = Millis::new(case.last_at?).plus(timing.provider_timeout);
+        let until = Millis::new(unknown.last_at?).plus(timing.provider_timeout);
         Some(Self {
-            outbox_id: &case.id,
+            outbox_id: &unknown.id,
             environment: &config.sender.environment,
-            to: case.to.as_deref()?,
-            subject: case.subject.as_deref()?,
-            from: Millis::new(case.first_at?).minus(timing.skew),
+            to: summary.to?,
+            subject: summary.subject?,
+            from: Millis::new(unknown.first_at?).minus(timing.skew),
             until: until.plus(timing.skew),
         })
     }
 
     /// The ids of the mails to be read whole: first those whose Message-ID names the row, then those of the time in
     /// question that have its recipient and subject.
-    fn among<'p>(&self, page: &'p Page) -> Vec<&'p str> {
+    fn candidates_in<'p>(&self, page: &'p Page) -> Vec<&'p str> {
         // An item without a time may be of any.
-        let is_in_time = |mail: &Mail| mail.created_at.is_none_or(|at| self.from <= at && at <= self.until);
-        let (named, others): (Vec<&Mail>, Vec<&Mail>) = page
+        let is_in_time = |mail: &ProviderRecord| mail.created_at.is_none_or(|at| self.from <= at && at <= self.until);
+        let (named, others): (Vec<&ProviderRecord>, Vec<&ProviderRecord>) = page
             .mails
             .iter()
             .partition(|mail| mail.is_named(self.outbox_id, self.environment));
         let alike = others
             .into_iter()
-            .filter(|mail| is_in_time(mail) && mail.looks_like(self.to, self.subject));
+            .filter(|mail| is_in_time(mail) && mail.looks_like(&self.to, &self.subject));
         named.into_iter().chain(alike).map(|mail| mail.id.as_str()).collect()
     }
 }
@@ -109,23 +111,23 @@ pub(super) struct Search<'a, W> {
     calls_max: u32,
     ends_at: Millis,
     /// What keeps every further call from being made.
-    stopped: Option<Stop>,
+    stopped: Option<SearchStop>,
     /// Who is asked about the row at hand.
     provider: &'static dyn Provider,
 }
 
 impl<'a, W: World> Search<'a, W> {
     /// A search that begins at the first slot of what was begun.
-    pub(super) fn new(world: &'a W, config: &'a Config, begun: &Begun, ends_at: Millis) -> Self {
+    pub(super) fn new(world: &'a W, config: &'a Config, plan: &LookUpPlan, ends_at: Millis) -> Self {
         Self {
             world,
             config,
-            first_slot_at: begun.first_slot_at,
+            first_slot_at: plan.first_slot_at,
             interval: config.timing.pace_interval_ms(),
             calls: 0,
             calls_max: 0,
             ends_at,
-            stopped: if begun.has_slots { None } else { Some(Stop::NoSlot) },
+            stopped: if plan.has_slots { None } else { Some(SearchStop::NoSlot) },
             provider: provider::ALL[0],
         }
     }
@@ -141,62 +143,65 @@ impl<'a, W: World> Search<'a, W> {
     }
 
     /// Looks for the mail of one row, with so many calls more than the rows before have left.
-    pub(super) async fn case(&mut self, case: &Case, calls_max: u32) -> Looked {
+    pub(super) async fn search_for(&mut self, unknown: &UnknownMail, calls_max: u32) -> SearchResult {
         self.calls_max = self.calls_max.saturating_add(calls_max);
-        let mut looked = Looked {
-            end: End::Nothing,
+        let mut searched = SearchResult {
+            end: SearchEnd::NotFound,
             pages: 0,
             candidates: 0,
             calls: 0,
         };
         let calls_before = self.calls;
-        looked.end = self.search(case, &mut looked).await.unwrap_or_else(End::Stopped);
-        looked.calls = self.calls.saturating_sub(calls_before);
-        looked
+        searched.end = self
+            .search(unknown, &mut searched)
+            .await
+            .unwrap_or_else(SearchEnd::Stopped);
+        searched.calls = self.calls.saturating_sub(calls_before);
+        searched
     }
 
     /// What cannot be read is remembered, and keeps nothing else from being looked at: an item that stays unreadable would
     /// hide our own mail for ever.
-    async fn search(&mut self, case: &Case, looked: &mut Looked) -> Result<End, Stop> {
-        let provider = case.provider.as_deref().unwrap_or(self.config.providers.usual);
-        self.provider = provider::named(provider).ok_or(Stop::NotOffered)?;
+    async fn search(&mut self, unknown: &UnknownMail, searched: &mut SearchResult) -> Result<SearchEnd, SearchStop> {
+        let provider = unknown.provider.as_deref().unwrap_or(self.config.providers.usual);
+        self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
         let any = LookUp::Page { after: None };
         if self.provider.looking_up(&Access::default(), &any).is_none() {
-            return Err(Stop::NotOffered);
+            return Err(SearchStop::NotOffered);
         }
-        let known: Vec<String> = serde_json::from_str(&case.message_ids).unwrap_or_default();
+        let known: Vec<String> = serde_json::from_str(&unknown.message_ids).unwrap_or_default();
         let mut complete = true;
         for id in known.iter().filter(|id| is_message_id(id)).take(KNOWN_IDS_MAX) {
-            match self.judge(case, id, looked).await? {
-                Ours::Yes => return Ok(End::Found(id.clone())),
-                Ours::No => {}
-                Ours::CannotSay => complete = false,
+            match self.check_candidate(unknown, id, searched).await? {
+                IsOurs::Yes => return Ok(SearchEnd::Found(id.clone())),
+                IsOurs::No => {}
+                IsOurs::CannotSay => complete = false,
             }
         }
-        let Some(wanted) = Wanted::of(case, self.config) else {
-            return Ok(End::Incomplete);
+        let Some(criteria) = SearchCriteria::of(unknown, self.provider, self.config) else {
+            return Ok(SearchEnd::Incomplete);
         };
         let mut candidates: Vec<String> = Vec::new();
         // A cursor that the provider does not know, or behind which it has nothing, is no place to begin at.
-        let mut cursor = case.cursor.as_deref().filter(|id| is_message_id(id));
+        let mut cursor = unknown.cursor.as_deref().filter(|id| is_message_id(id));
         let mut after = cursor.map(str::to_owned);
         let reached = loop {
-            if looked.pages >= PAGES_MAX || self.calls_left() < PAGE_CALLS_MIN {
+            if searched.pages >= PAGES_MAX || self.calls_left() < PAGE_CALLS_MIN {
                 break false;
             }
             let page = match (self.page(after.as_deref()).await, cursor.take()) {
                 (Ok(Some(page)), None) => page,
                 (Ok(Some(page)), Some(_)) if !page.mails.is_empty() => page,
-                (Ok(_) | Err(Stop::NoAnswer), Some(_)) => {
+                (Ok(_) | Err(SearchStop::NoAnswer), Some(_)) => {
                     after = None;
                     continue;
                 }
-                (Ok(None), None) => return Err(Stop::NoAnswer),
+                (Ok(None), None) => return Err(SearchStop::NoAnswer),
                 (Err(stop), _) => return Err(stop),
             };
-            looked.pages = looked.pages.saturating_add(1);
+            searched.pages = searched.pages.saturating_add(1);
             complete = complete && page.unreadable == 0;
-            for id in wanted.among(&page) {
+            for id in criteria.candidates_in(&page) {
                 if known.iter().chain(&candidates).any(|seen| seen == id) {
                     continue;
                 }
@@ -205,14 +210,14 @@ impl<'a, W: World> Search<'a, W> {
                     break;
                 }
                 candidates.push(id.to_owned());
-                match self.judge(case, id, looked).await? {
-                    Ours::Yes => return Ok(End::Found(id.to_owned())),
-                    Ours::No => {}
-                    Ours::CannotSay => complete = false,
+                match self.check_candidate(unknown, id, searched).await? {
+                    IsOurs::Yes => return Ok(SearchEnd::Found(id.to_owned())),
+                    IsOurs::No => {}
+                    IsOurs::CannotSay => complete = false,
                 }
             }
             let oldest = page.mails.last();
-            let is_before = |mail: &Mail| mail.created_at.is_some_and(|at| at < wanted.from);
+            let is_before = |mail: &ProviderRecord| mail.created_at.is_some_and(|at| at < criteria.from);
             if !page.has_more || oldest.is_some_and(is_before) {
                 break true;
             }
@@ -220,19 +225,24 @@ impl<'a, W: World> Search<'a, W> {
             after = Some(oldest.id.clone());
         };
         Ok(if complete && reached {
-            End::Nothing
+            SearchEnd::NotFound
         } else {
-            End::Incomplete
+            SearchEnd::Incomplete
         })
     }
 
     /// Reads a mail whole: its tags, or without tags its Message-ID, say whose it is.
-    async fn judge(&mut self, case: &Case, id: &str, looked: &mut Looked) -> Result<Ours, Stop> {
-        looked.candidates = looked.candidates.saturating_add(1);
+    async fn check_candidate(
+        &mut self,
+        unknown: &UnknownMail,
+        id: &str,
+        searched: &mut SearchResult,
+    ) -> Result<IsOurs, SearchStop> {
+        searched.candidates = searched.candidates.saturating_add(1);
         match self.mail(id).await {
-            Ok(Some(mail)) => Ok(mail.is_of(&case.id, &self.config.sender.environment)),
+            Ok(Some(mail)) => Ok(mail.is_of(&unknown.id, &self.config.sender.environment)),
             // Too large, or no mail at all: the next one may still be ours.
-            Ok(None) | Err(Stop::NoAnswer) => Ok(Ours::CannotSay),
+            Ok(None) | Err(SearchStop::NoAnswer) => Ok(IsOurs::CannotSay),
             Err(stop) => Err(stop),
         }
     }
@@ -243,33 +253,33 @@ impl<'a, W: World> Search<'a, W> {
     }
 
     /// One mail; `None` where the provider has none of this id.
-    async fn mail(&mut self, id: &str) -> Result<Option<Mail>, Stop> {
+    async fn mail(&mut self, id: &str) -> Result<Option<ProviderRecord>, SearchStop> {
         let provider = self.provider;
         let read = |answer: &MailAnswer, now| provider.mail(answer, now);
         match self.call(LookUp::Mail(id), read).await? {
-            Seen::Found(mail) => Ok(Some(mail).filter(|mail| mail.id == id)),
-            Seen::NotFound => Ok(None),
-            Seen::Restricted => self.stop(Stop::Restricted),
-            Seen::Throttled(wait) => self.stop(Stop::Throttled(wait)),
-            Seen::NotNow => Err(Stop::NoAnswer),
+            LookUpAnswer::Found(mail) => Ok(Some(mail).filter(|mail| mail.id == id)),
+            LookUpAnswer::NotFound => Ok(None),
+            LookUpAnswer::Restricted => self.stop(SearchStop::Restricted),
+            LookUpAnswer::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
+            LookUpAnswer::NotNow => Err(SearchStop::NoAnswer),
         }
     }
 
     /// One page; `None` where the provider knows no such place in its list.
-    async fn page(&mut self, after: Option<&str>) -> Result<Option<Page>, Stop> {
+    async fn page(&mut self, after: Option<&str>) -> Result<Option<Page>, SearchStop> {
         let provider = self.provider;
         let read = |answer: &MailAnswer, now| provider.page(answer, now);
         match self.call(LookUp::Page { after }, read).await? {
-            Seen::Found(page) => Ok(Some(page)),
-            Seen::NotFound => Ok(None),
-            Seen::Restricted => self.stop(Stop::Restricted),
-            Seen::Throttled(wait) => self.stop(Stop::Throttled(wait)),
-            Seen::NotNow => Err(Stop::NoAnswer),
+            LookUpAnswer::Found(page) => Ok(Some(page)),
+            LookUpAnswer::NotFound => Ok(None),
+            LookUpAnswer::Restricted => self.stop(SearchStop::Restricted),
+            LookUpAnswer::Throttled(wait) => self.stop(SearchStop::Throttled(wait)),
+            LookUpAnswer::NotNow => Err(SearchStop::NoAnswer),
         }
     }
 
     /// What concerns the account concerns every row that would come after.
-    fn stop<T>(&mut self, stop: Stop) -> Result<T, Stop> {
+    fn stop<T>(&mut self, stop: SearchStop) -> Result<T, SearchStop> {
         self.stopped = Some(stop);
         Err(stop)
     }
@@ -278,8 +288,8 @@ impl<'a, W: World> Search<'a, W> {
     async fn call<T>(
         &mut self,
         query: LookUp<'_>,
-        read: impl FnOnce(&MailAnswer, Millis) -> Seen<T>,
-    ) -> Result<Seen<T>, Stop> {
+        read: impl FnOnce(&MailAnswer, Millis) -> LookUpAnswer<T>,
+    ) -> Result<LookUpAnswer<T>, SearchStop> {
         if let Some(stop) = self.stopped {
             return Err(stop);
         }
@@ -288,7 +298,7 @@ impl<'a, W: World> Search<'a, W> {
         let slot = Millis::new(self.first_slot_at.saturating_add(slot));
         let begins = slot.max(clock.now());
         if self.calls >= self.calls_max || begins.plus(self.config.timing.provider_timeout) > self.ends_at {
-            return Err(Stop::UsedUp);
+            return Err(SearchStop::UsedUp);
         }
         let wait = slot.since(clock.now());
         if !wait.is_zero() {

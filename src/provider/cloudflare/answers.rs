@@ -17,8 +17,8 @@ const RATE_WAIT: Duration = Duration::from_secs(5);
 /// Judges one answer.
 pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     let body = match answer {
-        MailAnswer::TimedOut => return doubt(Code::TimedOut),
-        MailAnswer::Disconnected => return doubt(Code::Disconnected),
+        MailAnswer::TimedOut => return ambiguous(Code::TimedOut),
+        MailAnswer::Disconnected => return ambiguous(Code::Disconnected),
         MailAnswer::Response { body, .. } => body.as_deref(),
     };
     let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
@@ -27,8 +27,8 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     match (text("messageId").and_then(id_of), code) {
         (Some(message_id), _) => Answer::Accepted { message_id },
         (None, Some(code)) => thrown(code, now),
-        (None, None) if text("message").is_some() => doubt(Code::Disconnected),
-        (None, None) => doubt(Code::AnswerWithoutId),
+        (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
+        (None, None) => ambiguous(Code::AnswerWithoutId),
     }
 }
 
@@ -75,14 +75,14 @@ fn thrown(code: &str, now: Millis) -> Answer {
             kind: ThrottleKind::Day,
             wait: quota_wait(None, now),
         },
-        "E_INTERNAL_SERVER_ERROR" => doubt(Code::InternalServerError),
+        "E_INTERNAL_SERVER_ERROR" => ambiguous(Code::InternalServerError),
         // Nothing says whether it was taken before it failed.
-        "E_DELIVERY_FAILED" => doubt(Code::ServerError),
+        "E_DELIVERY_FAILED" => ambiguous(Code::ServerError),
         _ if code.starts_with("E_HEADER") => refused(Code::InvalidParameter),
-        _ => doubt(Code::StatusUnexpected),
+        _ => ambiguous(Code::StatusUnexpected),
     }
 }
 
-fn doubt(code: Code) -> Answer {
+fn ambiguous(code: Code) -> Answer {
     Answer::Ambiguous { code, wait: None }
 }

@@ -15,11 +15,14 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::answer::Answer;
-use super::{Access, Call, Provider, Settings};
+use super::summary::{MailSummary, leading_members};
+use super::webhook::{Verified, Webhook, WebhookRefusal};
+use super::{Access, Call, Provider, Settings, resend};
 use crate::mail::delivery::Reading;
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
 use crate::mail::problem::Fault;
+use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
 use crate::render::Message;
@@ -185,12 +188,34 @@ impl Provider for Cloudflare {
         })
     }
 
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        let mail = leading_members(body);
+        let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
+        let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);
+        vec![MailSummary {
+            from: text("from").or_else(named_sender),
+            to: text("to"),
+            subject: text("subject"),
+        }]
+    }
+
     fn sending(&self, _access: &Access, _request: &MailRequest<'_>) -> Call {
         Call::Binding(BINDING)
     }
 
-    fn answers(&self, answer: &MailAnswer, _list_of: Option<usize>, now: Millis) -> Vec<Answer> {
+    fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
         vec![answers::classify(answer, now)]
+    }
+
+    /// Cloudflare itself sends no webhooks. `POST /v1/receipts/cloudflare` is a released route all the same, and takes an event
+    /// that is signed as Resend's are.
+    fn verify_webhook<'a>(
+        &self,
+        secrets: &WebhookSecrets,
+        webhook: Webhook<'a>,
+        now: Millis,
+    ) -> Result<Verified<'a>, WebhookRefusal> {
+        resend::signature::verify_webhook(secrets, webhook, now)
     }
 
     fn event(&self, body: &[u8], _environment: &str) -> Reading {

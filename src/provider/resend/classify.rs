@@ -16,7 +16,7 @@ use core::time::Duration;
 
 use serde_json::Value as Json;
 
-use super::rules::{RULES, Rule, Verdict};
+use super::rules::{Meaning, RULES, Rule};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
@@ -56,7 +56,7 @@ pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
                 .as_deref()
                 .and_then(|header| retry_after::parse(header, now));
             match first_rule(*status, &ErrorBody::read(json.as_ref())) {
-                Some((_, rule)) => apply(rule.verdict, asked, now),
+                Some((_, rule)) => apply(rule.meaning, asked, now),
                 None => ambiguous(ProviderCode::StatusUnexpected),
             }
         }
@@ -99,20 +99,20 @@ fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule
     })
 }
 
-fn apply(verdict: Verdict, asked: Option<Duration>, now: Millis) -> Answer {
-    match verdict {
-        Verdict::Refuse(code) => Answer::Refused { code },
-        Verdict::Decline(code) => Answer::Declined { code },
-        Verdict::Misconfigured(code) => Answer::Misconfigured { code },
-        Verdict::Throttle(kind) => Answer::Throttled {
+fn apply(meaning: Meaning, asked: Option<Duration>, now: Millis) -> Answer {
+    match meaning {
+        Meaning::Refuse(code) => Answer::Refused { code },
+        Meaning::Decline(code) => Answer::Declined { code },
+        Meaning::Misconfigured(code) => Answer::Misconfigured { code },
+        Meaning::Throttle(kind) => Answer::Throttled {
             kind,
             wait: throttle_wait(kind, asked, now),
         },
-        Verdict::InProgress => Answer::InProgress {
+        Meaning::InProgress => Answer::InProgress {
             wait: asked.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
         },
-        Verdict::PayloadConflict => Answer::PayloadConflict,
-        Verdict::Doubt(code) => Answer::Ambiguous { code, wait: asked },
+        Meaning::PayloadConflict => Answer::PayloadConflict,
+        Meaning::Ambiguous(code) => Answer::Ambiguous { code, wait: asked },
     }
 }
 

@@ -70,7 +70,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         .filter(|id| is_outbox_id(id))
         .or_else(|| header.map(|(id, _)| id.to_owned()));
     let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
-    let Some(news) = kind.strip_prefix(MAIL_PREFIX).and_then(news_of) else {
+    let Some(news) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
         // A new kind of news about the mails of every program on the account would fill the list of unreadable input.
         return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
     };
@@ -110,7 +110,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
 }
 
 /// The provider's word for it.
-fn news_of(word: &str) -> Option<EventKind> {
+fn event_type_of(word: &str) -> Option<EventKind> {
     Some(match word {
         "scheduled" => EventKind::Scheduled,
         "sent" => EventKind::Sent,

@@ -8,7 +8,7 @@ use crate::mail::message::tags::{ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
 use crate::provider::answer::Answer;
-use crate::provider::look_up::{Mail, Page, Seen};
+use crate::provider::look_up::{LookUpAnswer, Page, ProviderRecord};
 
 /// Mails of one page: the most that the provider gives.
 pub(super) const PAGE_MAILS: usize = 100;
@@ -16,12 +16,12 @@ pub(super) const PAGE_MAILS: usize = 100;
 const RECIPIENTS_MAX: usize = 50;
 
 /// Reads the answer to a look at one mail.
-pub(super) fn mail(answer: &MailAnswer, now: Millis) -> Seen<Mail> {
+pub(super) fn mail(answer: &MailAnswer, now: Millis) -> LookUpAnswer<ProviderRecord> {
     read(answer, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
 }
 
 /// Reads the answer to a look at a page.
-pub(super) fn page(answer: &MailAnswer, now: Millis) -> Seen<Page> {
+pub(super) fn page(answer: &MailAnswer, now: Millis) -> LookUpAnswer<Page> {
     read(answer, now, |json| {
         let items = json.get("data")?.as_array()?;
         let mut page = Page {
@@ -39,40 +39,40 @@ pub(super) fn page(answer: &MailAnswer, now: Millis) -> Seen<Page> {
     })
 }
 
-fn read<T>(answer: &MailAnswer, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> Seen<T> {
+fn read<T>(answer: &MailAnswer, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> LookUpAnswer<T> {
     let (status, body) = match answer {
         MailAnswer::Response { status, body, .. } => (*status, body.as_deref()),
-        MailAnswer::TimedOut | MailAnswer::Disconnected => return Seen::NotNow,
+        MailAnswer::TimedOut | MailAnswer::Disconnected => return LookUpAnswer::NotNow,
     };
     if (200..=299).contains(&status) {
         return body
             .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok())
             .as_ref()
             .and_then(found)
-            .map_or(Seen::NotNow, Seen::Found);
+            .map_or(LookUpAnswer::NotNow, LookUpAnswer::Found);
     }
     if status == 404 {
-        return Seen::NotFound;
+        return LookUpAnswer::NotFound;
     }
     match classify(answer, now) {
-        Answer::Throttled { wait, .. } => Seen::Throttled(wait),
+        Answer::Throttled { wait, .. } => LookUpAnswer::Throttled(wait),
         // The pages disagree on the status of a bad key; 400 is one of them.
-        Answer::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => Seen::Restricted,
+        Answer::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => LookUpAnswer::Restricted,
         Answer::Accepted { .. }
         | Answer::Refused { .. }
         | Answer::Declined { .. }
         | Answer::Misconfigured { .. }
         | Answer::InProgress { .. }
         | Answer::PayloadConflict
-        | Answer::Ambiguous { .. } => Seen::NotNow,
+        | Answer::Ambiguous { .. } => LookUpAnswer::NotNow,
     }
 }
 
-fn read_mail(json: &Json) -> Option<Mail> {
+fn read_mail(json: &Json) -> Option<ProviderRecord> {
     let members = json.as_object()?;
     let text = |name: &str| members.get(name).and_then(Json::as_str).map(str::to_owned);
     let tag = |name: &str| members.get("tags").and_then(|tags| read_tag(tags, name));
-    Some(Mail {
+    Some(ProviderRecord {
         id: text("id").filter(|id| is_message_id(id)).unwrap_or_default(),
         to: match members.get("to") {
             Some(Json::String(one)) => vec![one.clone()],

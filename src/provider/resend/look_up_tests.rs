@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use serde_json::json;
 
 use super::*;
-use crate::provider::look_up::Ours;
+use crate::provider::look_up::IsOurs;
 
 const ID: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 
@@ -18,8 +18,8 @@ fn answer(status: u16, body: &str) -> MailAnswer {
     }
 }
 
-fn one(body: &Json) -> Mail {
-    let Seen::Found(mail) = mail(&answer(200, &body.to_string()), Millis::new(0)) else {
+fn one(body: &Json) -> ProviderRecord {
+    let LookUpAnswer::Found(mail) = mail(&answer(200, &body.to_string()), Millis::new(0)) else {
         panic!("no mail: {body}")
     };
     mail
@@ -42,7 +42,7 @@ fn a_mail_is_read_whatever_else_it_has() {
     assert_eq!(bare.to, ["a@b.example"]);
     assert!(!bare.has_tags && bare.subject.is_none() && bare.created_at.is_none());
     let object = one(&json!({ "id": ID, "tags": { "sealpost_id": "ntc_10000", "sealpost_env": "test" } }));
-    assert_eq!(object.is_of("ntc_10000", "test"), Ours::Yes);
+    assert_eq!(object.is_of("ntc_10000", "test"), IsOurs::Yes);
 }
 
 #[test]
@@ -71,29 +71,29 @@ fn only_our_tags_or_our_message_id_make_a_mail_ours() {
     let named = |header: &str| json!({ "id": ID, "message_id": header });
     let headed = |tags: &Json| json!({ "id": ID, "message_id": "<ntc_10000.test@x.example>", "tags": tags });
     let cases = [
-        (tagged("ntc_10000", "test"), Ours::Yes),
-        (tagged("ntc_20000", "test"), Ours::No),
-        (tagged("ntc_10000", "staging"), Ours::No),
-        (json!({ "id": ID, "tags": { "sealpost_id": "ntc_10000" } }), Ours::No),
-        (json!({ "id": ID, "tags": { "topic": "x" } }), Ours::No),
-        (named("<ntc_10000.test@sealpost.example>"), Ours::Yes),
-        (named(" ntc_10000.test@sealpost.example "), Ours::Yes),
-        (named("<ntc_20000.test@sealpost.example>"), Ours::CannotSay),
-        (named("<ntc_10000.staging@sealpost.example>"), Ours::CannotSay),
-        (named("<ntc_10000@sealpost.example>"), Ours::CannotSay),
-        (named("<ntc_10000.test@>"), Ours::CannotSay),
-        (named("<xntc_10000.test@sealpost.example>"), Ours::CannotSay),
-        (json!({ "id": ID }), Ours::CannotSay),
-        (headed(&json!({ "sealpost_env": "staging" })), Ours::No),
+        (tagged("ntc_10000", "test"), IsOurs::Yes),
+        (tagged("ntc_20000", "test"), IsOurs::No),
+        (tagged("ntc_10000", "staging"), IsOurs::No),
+        (json!({ "id": ID, "tags": { "sealpost_id": "ntc_10000" } }), IsOurs::No),
+        (json!({ "id": ID, "tags": { "topic": "x" } }), IsOurs::No),
+        (named("<ntc_10000.test@sealpost.example>"), IsOurs::Yes),
+        (named(" ntc_10000.test@sealpost.example "), IsOurs::Yes),
+        (named("<ntc_20000.test@sealpost.example>"), IsOurs::CannotSay),
+        (named("<ntc_10000.staging@sealpost.example>"), IsOurs::CannotSay),
+        (named("<ntc_10000@sealpost.example>"), IsOurs::CannotSay),
+        (named("<ntc_10000.test@>"), IsOurs::CannotSay),
+        (named("<xntc_10000.test@sealpost.example>"), IsOurs::CannotSay),
+        (json!({ "id": ID }), IsOurs::CannotSay),
+        (headed(&json!({ "sealpost_env": "staging" })), IsOurs::No),
         // One tag of ours without the other: the header does not stand in for it.
-        (headed(&json!({ "sealpost_env": "test" })), Ours::No),
-        (headed(&json!({ "sealpost_id": "ntc_10000" })), Ours::No),
+        (headed(&json!({ "sealpost_env": "test" })), IsOurs::No),
+        (headed(&json!({ "sealpost_id": "ntc_10000" })), IsOurs::No),
         (
             headed(&json!({ "sealpost_id": "ntc_20000", "sealpost_env": "test" })),
-            Ours::No,
+            IsOurs::No,
         ),
-        (headed(&json!({ "topic": "x" })), Ours::Yes),
-        (headed(&json!({})), Ours::Yes),
+        (headed(&json!({ "topic": "x" })), IsOurs::Yes),
+        (headed(&json!({})), IsOurs::Yes),
     ];
     for (body, ours) in cases {
         assert_eq!(one(&body).is_of("ntc_10000", "test"), ours, "{body}");
@@ -118,7 +118,7 @@ fn a_page_counts_what_it_cannot_read() {
         { "id": "..", "created_at": "2023-04-03 22:13:42+00" },
         null,
     ] });
-    let Seen::Found(read) = page(&answer(200, &body.to_string()), Millis::new(0)) else {
+    let LookUpAnswer::Found(read) = page(&answer(200, &body.to_string()), Millis::new(0)) else {
         panic!("a page")
     };
     assert_eq!((read.mails.len(), read.unreadable, read.has_more), (2, 3, true));
@@ -127,34 +127,41 @@ fn a_page_counts_what_it_cannot_read() {
 
 #[test]
 fn what_is_no_mail_is_no_proof_of_anything() {
-    let wait = Seen::Throttled(Duration::from_secs(7));
+    let wait = LookUpAnswer::Throttled(Duration::from_secs(7));
     let cases = [
-        (404, r#"{"statusCode":404,"name":"not_found"}"#, Seen::NotFound),
-        (401, r#"{"name":"restricted_api_key"}"#, Seen::Restricted),
-        (401, "<html>", Seen::Restricted),
-        (403, "error code: 1010", Seen::Restricted),
+        (404, r#"{"statusCode":404,"name":"not_found"}"#, LookUpAnswer::NotFound),
+        (401, r#"{"name":"restricted_api_key"}"#, LookUpAnswer::Restricted),
+        (401, "<html>", LookUpAnswer::Restricted),
+        (403, "error code: 1010", LookUpAnswer::Restricted),
         (
             400,
             r#"{"name":"validation_error","message":"API key is invalid"}"#,
-            Seen::Restricted,
+            LookUpAnswer::Restricted,
         ),
-        (400, r#"{"name":"validation_error","message":"limit"}"#, Seen::NotNow),
+        (
+            400,
+            r#"{"name":"validation_error","message":"limit"}"#,
+            LookUpAnswer::NotNow,
+        ),
         (429, r#"{"name":"rate_limit_exceeded"}"#, wait),
-        (500, "", Seen::NotNow),
-        (302, "", Seen::NotNow),
-        (405, "", Seen::NotNow),
-        (200, "", Seen::NotNow),
-        (200, "{", Seen::NotNow),
-        (200, "[]", Seen::NotNow),
-        (200, r#"{"id":null}"#, Seen::NotNow),
-        (200, r#"{"id":"a/../b"}"#, Seen::NotNow),
+        (500, "", LookUpAnswer::NotNow),
+        (302, "", LookUpAnswer::NotNow),
+        (405, "", LookUpAnswer::NotNow),
+        (200, "", LookUpAnswer::NotNow),
+        (200, "{", LookUpAnswer::NotNow),
+        (200, "[]", LookUpAnswer::NotNow),
+        (200, r#"{"id":null}"#, LookUpAnswer::NotNow),
+        (200, r#"{"id":"a/../b"}"#, LookUpAnswer::NotNow),
     ];
     for (status, body, seen) in cases {
         assert_eq!(mail(&answer(status, body), Millis::new(0)), seen, "{status} {body}");
     }
-    assert_eq!(page(&answer(200, r#"{"data":{}}"#), Millis::new(0)), Seen::NotNow);
+    assert_eq!(
+        page(&answer(200, r#"{"data":{}}"#), Millis::new(0)),
+        LookUpAnswer::NotNow
+    );
     for lost in [MailAnswer::TimedOut, MailAnswer::Disconnected] {
-        assert_eq!(mail(&lost, Millis::new(0)), Seen::NotNow);
+        assert_eq!(mail(&lost, Millis::new(0)), LookUpAnswer::NotNow);
     }
 }
 
@@ -164,7 +171,7 @@ proptest! {
         let body = json!({ "id": ID, "created_at": time, "message_id": header, "to": [to], "subject": tag,
             "tags": { "sealpost_id": tag, "sealpost_env": tag } });
         let read = one(&body);
-        prop_assert_eq!(read.is_of("ntc_10000", "test") == Ours::Yes, false);
+        prop_assert_eq!(read.is_of("ntc_10000", "test") == IsOurs::Yes, false);
         let _ = read.looks_like("a@b.example", "S");
     }
 }

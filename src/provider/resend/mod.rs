@@ -2,22 +2,27 @@
 //!
 //! It compares whole bodies under one key, so the fields have a fixed order and maps are ordered.
 
+mod batch;
 pub mod classify;
 mod events;
-mod lists;
 mod look_up;
 mod named;
 mod rules;
+pub mod signature;
 
 use core::time::Duration;
 use std::collections::BTreeMap;
 
 use serde::Serialize;
+use serde_json::{Map, Value as Json};
 
 use super::answer::Answer;
-use super::look_up::{Mail, Page, Seen};
-use super::{Access, Call, Provider, Settings};
+use super::look_up::{LookUpAnswer, Page, ProviderRecord};
+use super::summary::{MailSummary, leading_members};
+use super::webhook::{Verified, Webhook, WebhookRefusal};
+use super::{Access, Batching, Call, Provider, Settings};
 use crate::mail::delivery::Reading;
+use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::render::Message;
@@ -76,8 +81,8 @@ impl Provider for Resend {
         Duration::from_secs(24 * 3_600)
     }
 
-    fn takes_lists(&self) -> bool {
-        true
+    fn batching(&self) -> Option<&dyn Batching> {
+        Some(&batch::JsonArray)
     }
 
     fn remedy(&self, code: &str) -> Option<&'static str> {
@@ -127,6 +132,21 @@ impl Provider for Resend {
         })
     }
 
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        let summary = |mail: &Map<String, Json>| {
+            let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
+            MailSummary {
+                from: text("from"),
+                to: text("to"),
+                subject: text("subject"),
+            }
+        };
+        match serde_json::from_str::<Vec<Map<String, Json>>>(body) {
+            Ok(batch) => batch.iter().map(summary).collect(),
+            Err(_) => vec![summary(&leading_members(body))],
+        }
+    }
+
     fn sending(&self, access: &Access, request: &MailRequest<'_>) -> Call {
         let endpoint = if request.batch { "emails/batch" } else { "emails" };
         Call::Http {
@@ -140,11 +160,20 @@ impl Provider for Resend {
         }
     }
 
-    fn answers(&self, answer: &MailAnswer, list_of: Option<usize>, now: Millis) -> Vec<Answer> {
-        match list_of {
-            Some(mails) => lists::classify_list(answer, mails, now),
+    fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+        match batch_size {
+            Some(mails) => batch::classify_batch(answer, mails, now),
             None => vec![classify::classify(answer, now)],
         }
+    }
+
+    fn verify_webhook<'a>(
+        &self,
+        secrets: &WebhookSecrets,
+        webhook: Webhook<'a>,
+        now: Millis,
+    ) -> Result<Verified<'a>, WebhookRefusal> {
+        signature::verify_webhook(secrets, webhook, now)
     }
 
     fn event(&self, body: &[u8], environment: &str) -> Reading {
@@ -165,11 +194,11 @@ impl Provider for Resend {
         })
     }
 
-    fn mail(&self, answer: &MailAnswer, now: Millis) -> Seen<Mail> {
+    fn mail(&self, answer: &MailAnswer, now: Millis) -> LookUpAnswer<ProviderRecord> {
         look_up::mail(answer, now)
     }
 
-    fn page(&self, answer: &MailAnswer, now: Millis) -> Seen<Page> {
+    fn page(&self, answer: &MailAnswer, now: Millis) -> LookUpAnswer<Page> {
         look_up::page(answer, now)
     }
 }

@@ -8,7 +8,7 @@ use crate::provider::code::ProviderCode;
 
 /// What a line of the table decides; waits are filled in when it is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum Meaning {
     /// This mail, for good.
     Refuse(ProviderCode),
     /// This mail, perhaps not for good.
@@ -22,7 +22,7 @@ pub(crate) enum Verdict {
     /// The key was used with other bytes.
     PayloadConflict,
     /// Nobody can know.
-    Doubt(ProviderCode),
+    Ambiguous(ProviderCode),
 }
 
 /// One line of the table.
@@ -39,47 +39,47 @@ pub(crate) struct Rule {
     /// The line asks for a body that is a JSON object.
     pub(crate) readable: bool,
     /// What it decides.
-    pub(crate) verdict: Verdict,
+    pub(crate) meaning: Meaning,
 }
 
 /// A line for one status, whatever the body.
-const fn any(status: u16, verdict: Verdict) -> Rule {
-    range(status, status, verdict)
+const fn any(status: u16, meaning: Meaning) -> Rule {
+    range(status, status, meaning)
 }
 
 /// A line for a range of statuses, whatever the body.
-const fn range(from: u16, to: u16, verdict: Verdict) -> Rule {
+const fn range(from: u16, to: u16, meaning: Meaning) -> Rule {
     Rule {
         from,
         to,
         name: None,
         says: None,
         readable: false,
-        verdict,
+        meaning,
     }
 }
 
 /// A line for a status with a name.
-const fn named(status: u16, name: &'static str, verdict: Verdict) -> Rule {
+const fn named(status: u16, name: &'static str, meaning: Meaning) -> Rule {
     Rule {
         name: Some(name),
-        ..any(status, verdict)
+        ..any(status, meaning)
     }
 }
 
 /// A line for a status with words in the message, whatever the name.
-const fn says(status: u16, words: &'static str, verdict: Verdict) -> Rule {
+const fn says(status: u16, words: &'static str, meaning: Meaning) -> Rule {
     Rule {
         says: Some(words),
-        ..any(status, verdict)
+        ..any(status, meaning)
     }
 }
 
 /// A line for a range of statuses with a body that the provider's application wrote.
-const fn readable(from: u16, to: u16, verdict: Verdict) -> Rule {
+const fn readable(from: u16, to: u16, meaning: Meaning) -> Rule {
     Rule {
         readable: true,
-        ..range(from, to, verdict)
+        ..range(from, to, meaning)
     }
 }
 
@@ -87,8 +87,8 @@ const fn readable(from: u16, to: u16, verdict: Verdict) -> Rule {
 /// same status and name as an unverified domain, and even mention verifying one, but some recipients are taken.
 const TESTING_WORDS: &str = "only send testing emails to your own email address";
 
+use Meaning::{Ambiguous, Decline, InProgress, Misconfigured, PayloadConflict, Refuse, Throttle};
 use ProviderCode as Code;
-use Verdict::{Decline, Doubt, InProgress, Misconfigured, PayloadConflict, Refuse, Throttle};
 
 /// The table.
 pub(crate) static RULES: &[Rule] = &[
@@ -107,7 +107,7 @@ pub(crate) static RULES: &[Rule] = &[
     named(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
     named(400, "validation_error", Refuse(Code::ValidationError)),
     readable(400, 400, Refuse(Code::BadRequest)),
-    any(400, Doubt(Code::AnswerUnreadable)),
+    any(400, Ambiguous(Code::AnswerUnreadable)),
     // 401: the key.
     named(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
     named(401, "restricted_api_key", Misconfigured(Code::RestrictedApiKey)),
@@ -132,16 +132,16 @@ pub(crate) static RULES: &[Rule] = &[
     any(403, Misconfigured(Code::Forbidden)),
     range(404, 405, Misconfigured(Code::EndpointWrong)),
     any(407, Misconfigured(Code::EndpointWrong)),
-    any(408, Doubt(Code::RequestInterrupted)),
+    any(408, Ambiguous(Code::RequestInterrupted)),
     // 409: only the provider's own two names mean something; neither means "sent".
     named(409, "concurrent_idempotent_requests", InProgress),
     named(409, "invalid_idempotent_request", PayloadConflict),
     // Somebody else works on what the request needs: it was not taken.
     named(409, "resource_locked", Throttle(ThrottleKind::Rate)),
-    any(409, Doubt(Code::ConflictUnknown)),
+    any(409, Ambiguous(Code::ConflictUnknown)),
     any(410, Misconfigured(Code::EndpointWrong)),
     any(413, Refuse(Code::RequestTooLarge)),
-    any(421, Doubt(Code::RequestInterrupted)),
+    any(421, Ambiguous(Code::RequestInterrupted)),
     // 422: this mail, whatever the name.
     named(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
     named(422, "invalid_from_address", Refuse(Code::InvalidFromAddress)),
@@ -153,24 +153,24 @@ pub(crate) static RULES: &[Rule] = &[
     named(422, "validation_error", Refuse(Code::ValidationError)),
     any(422, Refuse(Code::Unprocessable)),
     named(423, "resource_locked", Throttle(ThrottleKind::Rate)),
-    any(425, Doubt(Code::RequestInterrupted)),
+    any(425, Ambiguous(Code::RequestInterrupted)),
     // 429: the two quotas by name; everything else is the rate.
     named(429, "daily_quota_exceeded", Throttle(ThrottleKind::Day)),
     named(429, "monthly_quota_exceeded", Throttle(ThrottleKind::Month)),
     any(429, Throttle(ThrottleKind::Rate)),
     // Something about this mail looked wrong: the others go on.
     any(451, Decline(Code::SecurityError)),
-    any(499, Doubt(Code::RequestInterrupted)),
+    any(499, Ambiguous(Code::RequestInterrupted)),
     // Any other 4xx.
     readable(400, 499, Refuse(Code::RequestRefused)),
-    range(400, 499, Doubt(Code::AnswerUnreadable)),
+    range(400, 499, Ambiguous(Code::AnswerUnreadable)),
     // 5xx: the provider may have taken the mail before it failed.
-    named(500, "application_error", Doubt(Code::ApplicationError)),
-    named(500, "internal_server_error", Doubt(Code::InternalServerError)),
-    named(500, "service_unavailable", Doubt(Code::ServiceUnavailable)),
-    any(502, Doubt(Code::GatewayError)),
-    any(503, Doubt(Code::ServiceUnavailable)),
-    any(504, Doubt(Code::GatewayError)),
-    range(520, 530, Doubt(Code::GatewayError)),
-    range(500, 599, Doubt(Code::ServerError)),
+    named(500, "application_error", Ambiguous(Code::ApplicationError)),
+    named(500, "internal_server_error", Ambiguous(Code::InternalServerError)),
+    named(500, "service_unavailable", Ambiguous(Code::ServiceUnavailable)),
+    any(502, Ambiguous(Code::GatewayError)),
+    any(503, Ambiguous(Code::ServiceUnavailable)),
+    any(504, Ambiguous(Code::GatewayError)),
+    range(520, 530, Ambiguous(Code::GatewayError)),
+    range(500, 599, Ambiguous(Code::ServerError)),
 ];

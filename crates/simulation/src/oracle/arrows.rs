@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use sealpost::mail::codes::Cause;
 use sealpost::mail::state_changes::{ALL, Causes, StateChange};
 use sealpost::mail::status::Status;
 
@@ -60,14 +61,13 @@ pub fn expected() -> BTreeSet<String> {
 
 /// Whether a mail may go this way for this cause.
 pub fn is_legal(from: &str, to: &str, cause: &str) -> bool {
-    let is_named = |change: &StateChange| matches!(change.causes, Causes::Of(named) if named.contains(&cause));
+    let has_cause = |named: &[Cause]| named.iter().any(|named| *named == cause);
+    let is_named = |change: &StateChange| matches!(change.causes, Causes::Of(named) if has_cause(named));
     let is_code = !ALL.iter().any(is_named);
     ALL.iter()
         .filter(|change| Status::of(to) == Some(change.to) && begins(change).any(|begin| begin == from))
         .any(|change| match change.causes {
-            Causes::Of(named) => named.contains(&cause),
-            Causes::Attempt(named) | Causes::Unreadable(named) | Causes::Code(named) => {
-                is_code || named.contains(&cause)
-            }
+            Causes::Of(named) => has_cause(named),
+            Causes::Attempt(named) | Causes::Unreadable(named) | Causes::Code(named) => is_code || has_cause(named),
         })
 }

@@ -5,16 +5,16 @@
 WITH asked AS MATERIALIZED (
   SELECT o.*, j.key AS place,
     (SELECT max(coalesce(a.closed_at, a.planned_at + :lease_ms)) FROM possible_attempts a
-      WHERE a.outbox_id = o.id) AS last_at,
-    (SELECT r.body -> iif(r.mails = 1, '$', '$[' || o.request_position || ']') FROM provider_requests r
-      WHERE r.id = o.request_id AND json_valid(r.body)) AS message
+      WHERE a.outbox_id = o.id) AS last_at
   FROM json_each(:ids) j JOIN outbox o ON o.id = j.value
   WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now))
 SELECT asked.id, asked.provider, asked.look_ups, asked.last_at,
   (SELECT min(a.opened_at) FROM possible_attempts a WHERE a.outbox_id = asked.id) AS first_at,
   (SELECT json_group_array(DISTINCT a.provider_message_id) FILTER (WHERE a.provider_message_id IS NOT NULL)
     FROM possible_attempts a WHERE a.outbox_id = asked.id) AS message_ids,
-  asked.message ->> '$.to' AS "to", asked.message ->> '$.subject' AS subject,
+  (SELECT r.body FROM provider_requests r WHERE r.id = asked.request_id) AS request_body,
+  (SELECT iif(r.mails = 1, 0, asked.request_position) FROM provider_requests r
+    WHERE r.id = asked.request_id) AS request_position,
   (SELECT c.provider_message_id FROM (SELECT s.* FROM outbox s
       WHERE s.settled_at > :call_ms + asked.last_at AND s.pruned_at IS NULL
         ORDER BY s.settled_at LIMIT :cursor_rows_max) c

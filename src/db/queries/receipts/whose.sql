@@ -1,7 +1,7 @@
 -- Mails to a recipient that a provider may have accepted without telling us their id; none where a mail to
 -- this recipient has the id. The account does not matter: two versions may name it differently.
 SELECT o.id, o.status, o.window_anchor_at AS first_call_at,
-  (SELECT r.body ->> '$.subject' FROM provider_requests r WHERE r.id = o.request_id AND json_valid(r.body)) AS subject
+  (SELECT substr(r.body, 1, :body_chars_max) FROM provider_requests r WHERE r.id = o.request_id) AS body_start
 FROM outbox o
 WHERE o.recipient_hash = :recipient_hash AND o.provider = :provider
   AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL

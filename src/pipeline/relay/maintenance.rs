@@ -19,7 +19,7 @@ const LOOK_UP_SUBREQUESTS: u32 = 4;
 const LOOK_UP_CALLS_MIN: u32 = 2;
 
 /// Asks the provider about the next unknown rows, within the time and the requests that the tick has left.
-pub(super) async fn look_ups<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
+pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
     let now = world.clock().now();
     let calls = requests_left.saturating_sub(LOOK_UP_SUBREQUESTS) / LOOK_UP_ROWS_MAX;
     let calls_max = calls.min(LOOK_UP_CALLS_MAX);

@@ -8,8 +8,22 @@ use super::classify::classify;
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
+use crate::provider::Batching;
 use crate::provider::answer::Answer;
 use crate::provider::code::ProviderCode;
+
+/// A batch request is the JSON array of its mails' own bodies, byte for byte and in their order.
+pub(super) struct JsonArray;
+
+impl Batching for JsonArray {
+    fn join(&self, bodies: &[&str]) -> String {
+        format!("[{}]", bodies.join(","))
+    }
+
+    fn overhead_bytes(&self, mails: usize) -> usize {
+        mails.saturating_add(1)
+    }
+}
 
 /// What an answer to a list means for each of its mails, in their order.
 ///
@@ -17,7 +31,7 @@ use crate::provider::code::ProviderCode;
 /// order of the list. Where the list of ids has another length nobody can say whose they are: none is believed. A place without a
 /// usable id leaves open whether that one mail was accepted; and so does an id that stands at several places, each of their
 /// mails: two mails cannot have one id, and nobody can say whose it is.
-pub(super) fn classify_list(answer: &MailAnswer, mails: usize, now: Millis) -> Vec<Answer> {
+pub(super) fn classify_batch(answer: &MailAnswer, mails: usize, now: Millis) -> Vec<Answer> {
     if let MailAnswer::Response { status, body, .. } = answer
         && (200..=299).contains(status)
     {
@@ -63,7 +77,7 @@ mod tests {
 
     /// The ids that the mails got, `-` for none, `?` for anything else.
     fn read(status: u16, body: &str, mails: usize) -> Vec<String> {
-        classify_list(&answered(status, body), mails, Millis::new(0))
+        classify_batch(&answered(status, body), mails, Millis::new(0))
             .into_iter()
             .map(|answer| match answer {
                 Answer::Accepted { message_id } => message_id,
@@ -98,7 +112,7 @@ mod tests {
             assert_eq!(read(200, body, 2), ["-", "-"], "{body}");
         }
         assert_eq!(
-            classify_list(
+            classify_batch(
                 &MailAnswer::Response {
                     status: 200,
                     retry_after: None,
@@ -128,7 +142,7 @@ mod tests {
     fn an_error_is_about_all_of_them() {
         assert_eq!(read(422, r#"{"name":"validation_error"}"#, 2), ["?", "?"]);
         assert_eq!(read(500, r#"{"data":[{"id":"a"},{"id":"b"}]}"#, 2), ["-", "-"]);
-        let all = classify_list(&MailAnswer::TimedOut, 3, Millis::new(0));
+        let all = classify_batch(&MailAnswer::TimedOut, 3, Millis::new(0));
         assert_eq!(all, vec![classify(&MailAnswer::TimedOut, Millis::new(0)); 3]);
     }
 }

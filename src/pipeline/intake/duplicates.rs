@@ -19,7 +19,7 @@ pub(crate) fn says_the_same(one: &NewIntent, other: &NewIntent) -> bool {
 }
 
 /// The first intent of the request that states the same fact, in whatever words.
-pub(crate) fn stated_first<'a>(new: &'a [NewIntent], intent: &'a NewIntent) -> &'a NewIntent {
+pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewIntent) -> &'a NewIntent {
     new.iter()
         .find(|other| other.idempotency_key == intent.idempotency_key)
         .unwrap_or(intent)
@@ -33,7 +33,7 @@ pub(crate) fn uniques(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
         .enumerate()
         .filter(|(position, _)| first_of.get(*position) == Some(position))
         .map(|(position, intent)| {
-            let recorded = stated_first(new, intent);
+            let recorded = first_with_same_key(new, intent);
             NewIntent {
                 copies: u32::try_from(stated(position).saturating_sub(1)).unwrap_or(u32::MAX),
                 again: recorded.id != intent.id,

@@ -5,7 +5,7 @@
 
 use core::time::Duration;
 
-use crate::db::receipts::events::Candidate;
+use crate::db::receipts::look_up::AmbiguousMail;
 use crate::mail::status::Standing;
 use crate::mail::time::Millis;
 
@@ -14,33 +14,33 @@ const LATE_MAX: Duration = Duration::from_secs(7 * 86_400);
 
 /// The answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Whose {
+pub(super) enum MailMatch {
     /// This mail's.
-    Mail(String),
+    Found(String),
     /// A call runs, and its answer will tell.
-    NotYet,
+    CallRunning,
     /// Nobody can say.
-    Nobody,
+    Undecidable,
 }
 
 /// Compares an event about something that happened `at` with the mails to its recipient that may have been accepted. One of which an
 /// operator said that it was not has no subject any more, and could be meant as well.
-pub(super) fn whose(candidates: Vec<Candidate>, subject: &str, at: Millis, skew: Duration) -> Whose {
-    let is_alike = |candidate: &Candidate| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
+pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
+    let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
         (Some(own), Some(first)) => own.trim() == subject.trim() && first <= at.plus(skew),
         (None, Some(first)) => first <= at.plus(skew) && at.since(first) <= LATE_MAX,
         (_, None) => false,
     };
-    let mut alike: Vec<Candidate> = candidates.into_iter().filter(is_alike).collect();
+    let mut alike: Vec<AmbiguousMail> = candidates.into_iter().filter(is_alike).collect();
     if alike
         .iter()
         .any(|candidate| candidate.status.standing() == Standing::Open)
     {
-        return Whose::NotYet;
+        return MailMatch::CallRunning;
     }
     match (alike.pop(), alike.is_empty()) {
-        (Some(mail), true) if mail.subject.is_some() => Whose::Mail(mail.id),
-        (Some(_), _) | (None, _) => Whose::Nobody,
+        (Some(mail), true) if mail.subject.is_some() => MailMatch::Found(mail.id),
+        (Some(_), _) | (None, _) => MailMatch::Undecidable,
     }
 }
 
@@ -49,8 +49,8 @@ mod tests {
     use super::*;
     use crate::mail::status::Status;
 
-    fn mail(id: &str, status: Status, subject: &str) -> Candidate {
-        Candidate {
+    fn mail(id: &str, status: Status, subject: &str) -> AmbiguousMail {
+        AmbiguousMail {
             id: id.to_owned(),
             status,
             first_call_at: Some(1_000),
@@ -58,8 +58,8 @@ mod tests {
         }
     }
 
-    fn judged(candidates: Vec<Candidate>) -> Whose {
-        whose(candidates, "Hello", Millis::new(2_000), Duration::ZERO)
+    fn matched(candidates: Vec<AmbiguousMail>) -> MailMatch {
+        match_mail(candidates, "Hello", Millis::new(2_000), Duration::ZERO)
     }
 
     #[test]
@@ -67,34 +67,40 @@ mod tests {
         let (one, other) = (mail("a", Status::Unknown, "Hello"), mail("b", Status::Unknown, "Hello"));
         let elsewhere = mail("c", Status::Processing, "Bye");
         assert_eq!(
-            judged(vec![one.clone(), elsewhere.clone()]),
-            Whose::Mail("a".to_owned())
+            matched(vec![one.clone(), elsewhere.clone()]),
+            MailMatch::Found("a".to_owned())
         );
-        assert_eq!(judged(vec![one.clone(), other]), Whose::Nobody);
-        assert_eq!(judged(vec![elsewhere]), Whose::Nobody);
-        assert_eq!(judged(vec![one, mail("d", Status::Processing, "Hello")]), Whose::NotYet);
+        assert_eq!(matched(vec![one.clone(), other]), MailMatch::Undecidable);
+        assert_eq!(matched(vec![elsewhere]), MailMatch::Undecidable);
+        assert_eq!(
+            matched(vec![one, mail("d", Status::Processing, "Hello")]),
+            MailMatch::CallRunning
+        );
     }
 
     #[test]
     fn a_mail_that_an_operator_called_not_sent_may_be_meant_as_well() {
         let one = mail("a", Status::Unknown, "Hello");
-        let judged_by_hand = Candidate {
+        let called_not_sent = AmbiguousMail {
             subject: None,
             ..mail("b", Status::Failed, "")
         };
-        assert_eq!(judged(vec![judged_by_hand.clone()]), Whose::Nobody);
-        assert_eq!(judged(vec![one.clone(), judged_by_hand.clone()]), Whose::Nobody);
+        assert_eq!(matched(vec![called_not_sent.clone()]), MailMatch::Undecidable);
+        assert_eq!(
+            matched(vec![one.clone(), called_not_sent.clone()]),
+            MailMatch::Undecidable
+        );
         let days_later = Millis::new(8 * 86_400_000);
-        let judged = whose(vec![one, judged_by_hand], "Hello", days_later, Duration::ZERO);
-        assert_eq!(judged, Whose::Mail("a".to_owned()));
+        let matched = match_mail(vec![one, called_not_sent], "Hello", days_later, Duration::ZERO);
+        assert_eq!(matched, MailMatch::Found("a".to_owned()));
     }
 
     #[test]
     fn what_happened_before_the_first_call_is_about_another_mail() {
         let one = mail("a", Status::Unknown, "Hello");
         assert_eq!(
-            whose(vec![one], "Hello", Millis::new(999), Duration::ZERO),
-            Whose::Nobody
+            match_mail(vec![one], "Hello", Millis::new(999), Duration::ZERO),
+            MailMatch::Undecidable
         );
     }
 }

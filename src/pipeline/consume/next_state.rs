@@ -2,12 +2,13 @@
 
 use core::time::Duration;
 
-use super::decision::queue_keeps;
-use super::request::Held;
+use super::ack_or_retry::queue_holds_message;
+use super::request::ClaimedMail;
 use crate::config::Timing;
 use crate::db::consume::change::{Change, GivesUp};
 use crate::db::consume::settle::NewPause;
 use crate::mail::attempt::Outcome;
+use crate::mail::codes::Cause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
@@ -19,12 +20,10 @@ use crate::provider::code::ProviderCode;
 const PAUSE_CAP_MS: i64 = 15 * 60 * 1_000;
 /// The first pause after an answer that leaves open whether a mail was accepted, where it cannot be repeated. It doubles while the
 /// mails that try whether it is over fare no better.
-const DOUBT_PAUSE_MS: i64 = 5_000;
+const AMBIGUOUS_PAUSE_MS: i64 = 5_000;
 /// No pause is longer, whatever the provider says: quotas are renewed daily, and a try costs one call.
-const PAUSE_NAMED_MS_MAX: i64 = 24 * 60 * 60 * 1_000;
+const REQUESTED_PAUSE_MS_MAX: i64 = 24 * 60 * 60 * 1_000;
 
-/// Why a mail waits whose answer, or whose neighbour's, pauses everything: the end of the pause wakes it like all others.
-const PAUSED: &str = "paused";
 /// A rate limit that names so long a wait is everybody's: whoever calls before its end is refused as well, and makes it
 /// longer. Shorter ones, a second as a rule, are over before a pause could be noticed.
 const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
@@ -34,7 +33,7 @@ const SLOW_DOWN_CAP: Duration = Duration::from_secs(120);
 /// The longest that a mail waits for room in the pace: one that was raised is noticed within it.
 const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
 /// The wait of a mail that the next claim may take.
-const SOON: Duration = Duration::from_secs(1);
+const SHORT_WAIT: Duration = Duration::from_secs(1);
 
 /// How long a mail waits behind a probe before it asks again. The queue keeps its message for so short a wait: whatever becomes
 /// of the probe, the mail goes on or makes the next one without a tick of the relay.
@@ -47,21 +46,21 @@ const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NotCalled {
     /// It ends, or a person has to decide.
-    Ends(Status, &'static str),
+    Ends(Status, Cause),
     /// It waits until then, for this reason.
-    Waits(&'static str, Millis),
+    Waits(Cause, Millis),
     /// Its frozen request would not do any more, and is given up: the next claim freezes another one.
-    Outdated,
+    RequestOutdated,
     /// Another mail of its request must not be sent any more.
-    Stopped,
+    BatchStopped,
     /// The pace has room for it then.
     Paced(Millis),
     /// The claim would not outlast the call.
     LeaseTooShort,
     /// The invocation has no requests left for it.
-    NoRoom,
+    InvocationFull,
     /// An answer to another call told us to stop until then.
-    Braked {
+    CoolingDown {
         /// When calls may be made again.
         until: Millis,
         /// Whether everything is paused for it.
@@ -71,71 +70,81 @@ pub(super) enum NotCalled {
 
 /// What is known of a mail when something is decided about it.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Case<'a> {
-    pub(super) held: &'a Held,
+pub(super) struct MailContext<'a> {
+    pub(super) claimed: &'a ClaimedMail,
     /// Tries counted before this one.
     pub(super) attempt_count: u32,
     /// Claims before this one that counted no try: throttled, braked, without a slot.
     pub(super) idle_claims: u32,
     /// Attempts before this one that may have been accepted.
-    pub(super) doubts: u32,
+    pub(super) ambiguous_attempts: u32,
     /// When the provider may first have seen the key, this attempt included.
-    pub(super) anchor: Millis,
+    pub(super) key_first_seen_at: Millis,
     /// When it is too late for it, or for another mail of its request: they are due together.
     pub(super) not_after: Option<Millis>,
     /// Whether it goes out with others.
-    pub(super) is_in_a_list: bool,
+    pub(super) is_in_a_batch: bool,
     pub(super) now: Millis,
     pub(super) random: u64,
 }
 
 /// Another mail makes the probe.
 pub(super) fn behind_a_probe(now: Millis) -> NotCalled {
-    NotCalled::Waits(PAUSED, now.plus(PROBE_POLL))
+    NotCalled::Waits(Cause::Paused, now.plus(PROBE_POLL))
 }
 
 /// The same as [`answered`] for a probe. It comes back soon, however often the pause has put it aside.
-pub(super) fn probed(case: &Case<'_>, answer: &Answer, http_status: Option<u16>, timing: &Timing) -> Change {
+pub(super) fn after_probe(
+    context: &MailContext<'_>,
+    answer: &Answer,
+    http_status: Option<u16>,
+    timing: &Timing,
+) -> Change {
     let timing = Timing {
         backoff_base: timing.backoff_base.min(PROBE_BACKOFF_BASE),
         ..*timing
     };
-    let case = Case {
+    let context = MailContext {
         idle_claims: 0,
-        ..*case
+        ..*context
     };
-    answered(&case, answer, http_status, &timing)
+    after_answer(&context, answer, http_status, &timing)
 }
 
 /// Where a mail goes that is not called. Burns no try.
-pub(super) fn not_called(case: &Case<'_>, reason: NotCalled, timing: &Timing) -> Change {
-    let base = |code| Change {
+pub(super) fn not_called(context: &MailContext<'_>, reason: NotCalled, timing: &Timing) -> Change {
+    let base = |cause: Cause| Change {
         outcome: Some(Outcome::NotSent),
-        ..change(case, code)
+        ..blank_change(context, cause.as_str())
     };
     match reason {
         NotCalled::Ends(status, code) => Change {
             status,
             dead_class: Some("pipeline"),
-            error: Some(code),
-            template_version: case.held.template_version,
+            error: Some(code.as_str()),
+            template_version: context.claimed.template_version,
             ..base(code)
         },
-        NotCalled::Waits(code, until) => retry(base(code), case, until.since(case.now), timing),
-        NotCalled::Outdated => retry(base("frozen_anew"), case, SOON, timing),
-        NotCalled::Stopped => retry(base("batch_stopped"), case, SOON, timing),
+        NotCalled::Waits(code, until) => retry(base(code), context, until.since(context.now), timing),
+        NotCalled::RequestOutdated => retry(base(Cause::FrozenAnew), context, SHORT_WAIT, timing),
+        NotCalled::BatchStopped => retry(base(Cause::BatchStopped), context, SHORT_WAIT, timing),
         NotCalled::Paced(at) => {
-            let wait = slow_down(case, at.since(case.now), timing).min(PACED_WAIT_MAX);
-            retry(base("paced"), case, wait, timing)
+            let wait = throttled_wait(context, at.since(context.now), timing).min(PACED_WAIT_MAX);
+            retry(base(Cause::Paced), context, wait, timing)
         }
         NotCalled::LeaseTooShort => {
-            let wait = spread(SOON, timing.backoff_base, case.random);
-            retry(failed(base("lease_too_short")), case, wait, timing)
+            let wait = spread(SHORT_WAIT, timing.backoff_base, context.random);
+            retry(with_error(base(Cause::LeaseTooShort)), context, wait, timing)
         }
-        NotCalled::NoRoom => retry(failed(base("invocation_full")), case, SOON, timing),
-        NotCalled::Braked { until, paused } => {
-            let wait = slow_down(case, until.since(case.now), timing);
-            retry(paused_if(paused, failed(base("provider_braked"))), case, wait, timing)
+        NotCalled::InvocationFull => retry(with_error(base(Cause::InvocationFull)), context, SHORT_WAIT, timing),
+        NotCalled::CoolingDown { until, paused } => {
+            let wait = throttled_wait(context, until.since(context.now), timing);
+            retry(
+                paused_if(paused, with_error(base(Cause::ProviderBraked))),
+                context,
+                wait,
+                timing,
+            )
         }
     }
 }
@@ -144,11 +153,16 @@ pub(super) fn not_called(case: &Case<'_>, reason: NotCalled, timing: &Timing) ->
 ///
 /// A change that ends a mail that may have been accepted is turned into `unknown` by the statement that writes it; here that only
 /// decides whether a mail goes on.
-pub(super) fn answered(case: &Case<'_>, answer: &Answer, http_status: Option<u16>, timing: &Timing) -> Change {
+pub(super) fn after_answer(
+    context: &MailContext<'_>,
+    answer: &Answer,
+    http_status: Option<u16>,
+    timing: &Timing,
+) -> Change {
     let base = |outcome, code| Change {
         outcome: Some(outcome),
         http_status,
-        ..failed(change(case, code))
+        ..with_error(blank_change(context, code))
     };
     let counted = |change| Change { burns: true, ..change };
     // The end of the pause wakes the mail that ran into its fault, too.
@@ -157,21 +171,23 @@ pub(super) fn answered(case: &Case<'_>, answer: &Answer, http_status: Option<u16
         Answer::Accepted { message_id } => Change {
             message_id: Some(message_id.clone()),
             status: Status::Sent,
-            ..counted(base(Outcome::Accepted, "accepted"))
+            ..counted(base(Outcome::Accepted, Cause::Accepted.as_str()))
         },
         // Frozen with a sender of ours that we have changed since: no fault of the mail.
         Answer::Refused {
             code: ProviderCode::DomainNotVerified,
-        } if !case.held.own_sender && case.doubts == 0 => {
+        } if !context.claimed.own_sender && context.ambiguous_attempts == 0 => {
             let gives_up = Some(GivesUp::Outdated);
-            let base = base(Outcome::NotSent, "sender_changed");
-            retry(Change { gives_up, ..base }, case, SOON, timing)
+            let base = base(Outcome::NotSent, Cause::SenderChanged.as_str());
+            retry(Change { gives_up, ..base }, context, SHORT_WAIT, timing)
         }
         // What the provider refuses for one mail's sake it refuses for all of a list.
-        Answer::Refused { code } | Answer::Declined { code } if case.is_in_a_list && case.doubts == 0 => {
+        Answer::Refused { code } | Answer::Declined { code }
+            if context.is_in_a_batch && context.ambiguous_attempts == 0 =>
+        {
             let gives_up = Some(GivesUp::Refused);
             let base = base(Outcome::Refused, code.as_str());
-            retry(Change { gives_up, ..base }, case, SOON, timing)
+            retry(Change { gives_up, ..base }, context, SHORT_WAIT, timing)
         }
         Answer::Refused { code } => Change {
             status: Status::Failed,
@@ -181,37 +197,42 @@ pub(super) fn answered(case: &Case<'_>, answer: &Answer, http_status: Option<u16
         Answer::Declined {
             code: code @ ProviderCode::TestingRecipient,
         } => {
-            let gives_up = (case.doubts == 0).then_some(GivesUp::Outdated);
-            let wait = backoff(timing.pause, case.idle_claims.saturating_add(1), case.random);
+            let gives_up = (context.ambiguous_attempts == 0).then_some(GivesUp::Outdated);
+            let wait = backoff(timing.pause, context.idle_claims.saturating_add(1), context.random);
             let base = base(Outcome::Refused, code.as_str());
-            retry(Change { gives_up, ..base }, case, wait, timing)
+            retry(Change { gives_up, ..base }, context, wait, timing)
         }
-        Answer::Declined { code } => decline(counted(base(Outcome::Refused, code.as_str())), case, timing),
+        Answer::Declined { code } => retry_declined(counted(base(Outcome::Refused, code.as_str())), context, timing),
         Answer::Throttled { kind, wait } => {
             let code = match kind {
-                ThrottleKind::Rate => "provider_rate_limited",
-                ThrottleKind::Day => "provider_day_quota",
-                ThrottleKind::Month => "provider_month_quota",
+                ThrottleKind::Rate => Cause::ProviderRateLimited,
+                ThrottleKind::Day => Cause::ProviderDayQuota,
+                ThrottleKind::Month => Cause::ProviderMonthQuota,
             };
-            let wait = slow_down(case, *wait, timing);
-            retry(paused_if(pauses, base(Outcome::Throttled, code)), case, wait, timing)
+            let wait = throttled_wait(context, *wait, timing);
+            retry(
+                paused_if(pauses, base(Outcome::Throttled, code.as_str())),
+                context,
+                wait,
+                timing,
+            )
         }
         Answer::Misconfigured { code } => {
-            let wait = spread(timing.pause, timing.backoff_base, case.random);
+            let wait = spread(timing.pause, timing.backoff_base, context.random);
             retry(
                 paused_if(pauses, base(Outcome::NotSent, code.as_str())),
-                case,
+                context,
                 wait,
                 timing,
             )
         }
         Answer::InProgress { wait } => {
-            let base = base(Outcome::InProgress, "provider_in_progress");
-            repeat_in_doubt(base, case, Some(*wait), timing)
+            let base = base(Outcome::InProgress, Cause::ProviderInProgress.as_str());
+            repeat_ambiguous(base, context, Some(*wait), timing)
         }
-        Answer::PayloadConflict => counted(base(Outcome::PayloadConflict, "payload_conflict")),
+        Answer::PayloadConflict => counted(base(Outcome::PayloadConflict, Cause::PayloadConflict.as_str())),
         Answer::Ambiguous { code, wait } => {
-            repeat_in_doubt(counted(base(Outcome::Ambiguous, code.as_str())), case, *wait, timing)
+            repeat_ambiguous(counted(base(Outcome::Ambiguous, code.as_str())), context, *wait, timing)
         }
     }
 }
@@ -223,15 +244,15 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
         Answer::Throttled {
             kind: ThrottleKind::Day,
             wait,
-        } => Some(named("provider_day_quota", ms(*wait))),
+        } => Some(requested_pause(Cause::ProviderDayQuota, ms(*wait))),
         Answer::Throttled {
             kind: ThrottleKind::Month,
             wait,
-        } => Some(named("provider_month_quota", ms(*wait))),
+        } => Some(requested_pause(Cause::ProviderMonthQuota, ms(*wait))),
         Answer::Throttled {
             kind: ThrottleKind::Rate,
             wait,
-        } if *wait >= RATE_PAUSE_MIN => Some(named("provider_rate_limited", ms(*wait))),
+        } if *wait >= RATE_PAUSE_MIN => Some(requested_pause(Cause::ProviderRateLimited, ms(*wait))),
         Answer::Misconfigured { code } => Some(NewPause {
             scopes: Vec::new(),
             reason: code.as_str(),
@@ -242,7 +263,7 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
         Answer::Ambiguous { code, .. } if timing.window.usable().is_zero() => Some(NewPause {
             scopes: Vec::new(),
             reason: code.as_str(),
-            base_ms: DOUBT_PAUSE_MS,
+            base_ms: AMBIGUOUS_PAUSE_MS,
             cap_ms: PAUSE_CAP_MS,
         }),
         Answer::Throttled {
@@ -258,11 +279,11 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
     }
 }
 
-fn named(reason: &'static str, wait_ms: i64) -> NewPause {
-    let wait_ms = wait_ms.min(PAUSE_NAMED_MS_MAX);
+fn requested_pause(cause: Cause, wait_ms: i64) -> NewPause {
+    let wait_ms = wait_ms.min(REQUESTED_PAUSE_MS_MAX);
     NewPause {
         scopes: Vec::new(),
-        reason,
+        reason: cause.as_str(),
         base_ms: wait_ms,
         cap_ms: wait_ms,
     }
@@ -270,33 +291,37 @@ fn named(reason: &'static str, wait_ms: i64) -> NewPause {
 
 /// A mail that was certainly not taken this time is tried as often as its family allows; then it is the recipient's dead
 /// letter. Where an earlier attempt may have been accepted, `repeat_in_doubt` decides instead.
-fn decline(base: Change, case: &Case<'_>, timing: &Timing) -> Change {
-    let tries = case.attempt_count.saturating_add(1);
-    if case.doubts > 0 {
-        repeat_in_doubt(base, case, None, timing)
-    } else if tries >= case.held.retry_limit() {
+fn retry_declined(base: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
+    let tries = context.attempt_count.saturating_add(1);
+    if context.ambiguous_attempts > 0 {
+        repeat_ambiguous(base, context, None, timing)
+    } else if tries >= context.claimed.retry_limit() {
         Change {
             status: Status::DeadLetter,
             dead_class: Some("recipient"),
             ..base
         }
     } else {
-        let wait = backoff(timing.backoff_base, tries, case.random);
-        retry(base, case, wait, timing)
+        let wait = backoff(timing.backoff_base, tries, context.random);
+        retry(base, context, wait, timing)
     }
 }
 
 /// A mail that may have been accepted goes on for as long as the provider knows its key; its tries do not run out. After that
 /// nobody may repeat it.
-fn repeat_in_doubt(base: Change, case: &Case<'_>, named: Option<Duration>, timing: &Timing) -> Change {
-    match timing.window.judge(case.anchor, case.now) {
+fn repeat_ambiguous(base: Change, context: &MailContext<'_>, requested: Option<Duration>, timing: &Timing) -> Change {
+    match timing.window.judge(context.key_first_seen_at, context.now) {
         Repetition::Closed => base,
         Repetition::OpenUntil(end) => {
-            let own = backoff(timing.backoff_base, case.attempt_count.saturating_add(1), case.random);
+            let own = backoff(
+                timing.backoff_base,
+                context.attempt_count.saturating_add(1),
+                context.random,
+            );
             // A wait of a day would use up the window: the mail would end as unknown without having been asked again.
-            let named = named.unwrap_or(Duration::ZERO).min(BACKOFF_CAP);
-            let wait = own.max(named).min(end.since(case.now));
-            retry(base, case, wait, timing)
+            let requested = requested.unwrap_or(Duration::ZERO).min(BACKOFF_CAP);
+            let wait = own.max(requested).min(end.since(context.now));
+            retry(base, context, wait, timing)
         }
     }
 }
@@ -304,20 +329,29 @@ fn repeat_in_doubt(base: Change, case: &Case<'_>, named: Option<Duration>, timin
 /// The wait of a mail that was told to slow down, itself or through a neighbour: what was named, and more each
 /// time, but for that never more than half of the time that it has left. No try counts here, so nothing else would keep a mail
 /// from coming back every second for as long as it is told to.
-fn slow_down(case: &Case<'_>, named: Duration, timing: &Timing) -> Duration {
-    let own = backoff(timing.backoff_base, case.idle_claims.saturating_add(1), case.random).min(SLOW_DOWN_CAP);
-    let own = own.min(case.not_after.map_or(own, |end| end.since(case.now) / 2));
-    spread(named, timing.backoff_base, case.random).max(own)
+fn throttled_wait(context: &MailContext<'_>, requested: Duration, timing: &Timing) -> Duration {
+    let own = backoff(
+        timing.backoff_base,
+        context.idle_claims.saturating_add(1),
+        context.random,
+    )
+    .min(SLOW_DOWN_CAP);
+    let own = own.min(context.not_after.map_or(own, |end| end.since(context.now) / 2));
+    spread(requested, timing.backoff_base, context.random).max(own)
 }
 
 /// processing -> retry. A mail is looked at again at its time, or as soon as it must not be sent any more: a quota may ask for
 /// weeks. Where the queue keeps its message, the relay looks one grace later.
-fn retry(base: Change, case: &Case<'_>, wait: Duration, timing: &Timing) -> Change {
-    let at = case.now.plus(wait);
-    let closes = case.not_after.unwrap_or(at);
-    let forgotten = case.anchor.plus(timing.window.usable());
-    let at = at.min(closes).min(if case.doubts > 0 { forgotten } else { at });
-    let is_kept = queue_keeps(at.since(case.now), timing);
+fn retry(base: Change, context: &MailContext<'_>, wait: Duration, timing: &Timing) -> Change {
+    let at = context.now.plus(wait);
+    let closes = context.not_after.unwrap_or(at);
+    let key_expires_at = context.key_first_seen_at.plus(timing.window.usable());
+    let at = at.min(closes).min(if context.ambiguous_attempts > 0 {
+        key_expires_at
+    } else {
+        at
+    });
+    let is_kept = queue_holds_message(at.since(context.now), timing);
     let relay_at = if is_kept { at.plus(timing.pending_grace) } else { at };
     Change {
         status: Status::Retry,
@@ -327,20 +361,23 @@ fn retry(base: Change, case: &Case<'_>, wait: Duration, timing: &Timing) -> Chan
     }
 }
 
-fn failed(change: Change) -> Change {
+fn with_error(change: Change) -> Change {
     let error = Some(change.cause);
     Change { error, ..change }
 }
 
 fn paused_if(paused: bool, change: Change) -> Change {
-    let cause = if paused { PAUSED } else { change.cause };
+    let cause = if paused { Cause::Paused.as_str() } else { change.cause };
     Change { cause, ..change }
 }
 
 /// The same for a mail that a former provider of its family may have accepted: what that one answers pauses the family not, and the
 /// mail waits for its own next try.
-pub(super) fn elsewhere(change: Change) -> Change {
-    let cause = change.error.filter(|_| change.cause == PAUSED).unwrap_or(change.cause);
+pub(super) fn via_former_provider(change: Change) -> Change {
+    let cause = change
+        .error
+        .filter(|_| Cause::Paused == change.cause)
+        .unwrap_or(change.cause);
     Change {
         cause,
         went_elsewhere: true,
@@ -348,10 +385,10 @@ pub(super) fn elsewhere(change: Change) -> Change {
     }
 }
 
-fn change(case: &Case<'_>, code: &'static str) -> Change {
+fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
     Change {
-        id: case.held.mail.id.clone(),
-        attempt: Some(case.held.attempt.clone()),
+        id: context.claimed.mail.id.clone(),
+        attempt: Some(context.claimed.attempt.clone()),
         outcome: None,
         http_status: None,
         message_id: None,

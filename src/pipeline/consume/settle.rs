@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::calls::Called;
-use super::decision;
-use super::run::{Claim, Fate, Run};
+use super::ack_or_retry;
+use super::calls::CallResults;
+use super::run::{Claim, MessageOutcome, Run};
 use crate::db::consume::change::Change;
 use crate::db::consume::settle::{PauseNow, settle};
 use crate::db::consume::standing::MailState;
 use crate::mail::attempt::Outcome;
-use crate::mail::codes::LogCode;
-use crate::mail::next_step::StopCause;
+use crate::mail::codes::{Cause, LogCode};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms;
@@ -25,37 +24,39 @@ const SETTLES_MAX: u32 = 16;
 /// Requests of an invocation before its first settle, calls apart: unreadable input, claim, open, and one to spare.
 const SUBREQUESTS_BEFORE_SETTLE: u32 = 4;
 /// Why a person has to decide about a mail that could be read.
-const STOPS: [&str; 2] = [
-    StopCause::ClaimsExhausted.as_str(),
-    StopCause::OutboxIdUnclaimed.as_str(),
-];
+const READABLE_DEAD_LETTER_CAUSES: [&str; 2] = [Cause::ClaimsExhausted.as_str(), Cause::OutboxIdUnclaimed.as_str()];
 
 impl<W: World> Run<'_, W> {
     /// Step 4. A list that the database refuses is halved until the row is cornered that spoils it. What still cannot
     /// be written, and all of it where the database is not there, is left to the lease: the attempt stays open, and
     /// the same bytes are sent again under the same key.
-    pub(super) async fn settle_halving(&self, claim: &Claim, called: Called, fates: &mut BTreeMap<String, Fate>) {
+    pub(super) async fn settle_halving(
+        &self,
+        claim: &Claim,
+        called: CallResults,
+        outcomes: &mut BTreeMap<String, MessageOutcome>,
+    ) {
         let mut settles = 0u32;
         let mut raised = Vec::new();
         let settles_max = self.settles_max(called.calls);
         let mut stack = vec![(called.changes, called.pause, 0u32)];
-        while let Some((list, pause, halvings)) = stack.pop() {
+        while let Some((changes, pause, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
-            match settle(self.world.database(), &claim.token, now, &list, pause.as_ref()).await {
+            match settle(self.world.database(), &claim.token, now, &changes, pause.as_ref()).await {
                 Ok(settled) => {
-                    self.note_changed(&settled.standings, &list, now, fates);
-                    self.note_pause(settled.pause);
+                    self.report_changes(&settled.standings, &changes, now, outcomes);
+                    self.log_pause(settled.pause);
                     raised.extend(settled.alarms);
                 }
                 Err(error) => {
-                    self.note_database(LogCode::SettleFailed, &error);
-                    let mut list = list;
+                    self.log_database_error(LogCode::SettleFailed, &error);
+                    let mut changes = changes;
                     let helps = may_be_one_row(&error) && settles < settles_max;
-                    if helps && list.len() > 1 && halvings < HALVINGS_MAX {
-                        let rest = list.split_off(list.len().div_ceil(2));
+                    if helps && changes.len() > 1 && halvings < HALVINGS_MAX {
+                        let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.push((rest, None, halvings.saturating_add(1)));
-                        stack.push((list, pause, halvings.saturating_add(1)));
+                        stack.push((changes, pause, halvings.saturating_add(1)));
                     } else if let (Some(pause), Some((_, of_next, _))) = (pause, stack.last_mut()) {
                         // The others wait for it, whatever becomes of this row.
                         of_next.get_or_insert(pause);
@@ -78,24 +79,24 @@ impl<W: World> Run<'_, W> {
     }
 
     /// Says what became of mails, and decides about their messages.
-    pub(super) fn note_changed(
+    pub(super) fn report_changes(
         &self,
-        standings: &[MailState],
+        states: &[MailState],
         changes: &[Change],
         at: Millis,
-        fates: &mut BTreeMap<String, Fate>,
+        outcomes: &mut BTreeMap<String, MessageOutcome>,
     ) {
         let (now, log) = (self.world.clock().now(), self.world.log());
         let mut sent = 0;
         for change in changes {
             let id = [("outboxId", Field::Id(&change.id))];
-            let Some(mail) = standings.iter().find(|mail| mail.id == change.id) else {
+            let Some(mail) = states.iter().find(|mail| mail.id == change.id) else {
                 log.note(Level::Warn, LogCode::ClaimLost, &id);
                 continue;
             };
-            fates.insert(
+            outcomes.insert(
                 mail.id.clone(),
-                Fate::Decided(decision::of(mail, now, &self.config.timing)),
+                MessageOutcome::Decided(ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing)),
             );
             let is_accepted = change.message_id.is_some();
             // A repetition has the same time, so it knows the first run by it.
@@ -105,7 +106,7 @@ impl<W: World> Run<'_, W> {
                 log.note(Level::Alarm, LogCode::MessageIdConflict, &id);
             } else if !is_accepted && !is_changed {
                 log.note(Level::Warn, LogCode::ClaimLost, &id);
-            } else if is_unreadable && !STOPS.contains(&change.cause) {
+            } else if is_unreadable && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
                 let [id] = id;
                 log.note(
                     Level::Alarm,
@@ -124,16 +125,16 @@ impl<W: World> Run<'_, W> {
             let rows = changes.iter().filter(|change| is_counted(change)).count();
             i64::try_from(rows).unwrap_or(i64::MAX)
         };
-        let paced = count(&|change| change.cause == "paced");
+        let paced = count(&|change| Cause::Paced == change.cause);
         if paced > 0 {
             log.note(Level::Info, LogCode::RowsWithoutSlot, &[("rows", Field::Number(paced))]);
         }
-        let asleep = count(&|change| change.cause == "outside_hours");
-        if asleep > 0 {
+        let in_quiet_hours = count(&|change| Cause::OutsideHours == change.cause);
+        if in_quiet_hours > 0 {
             log.note(
                 Level::Info,
                 LogCode::RowsOutsideHours,
-                &[("rows", Field::Number(asleep))],
+                &[("rows", Field::Number(in_quiet_hours))],
             );
         }
         let called = count(&|change| change.outcome != Some(Outcome::NotSent));
@@ -143,7 +144,7 @@ impl<W: World> Run<'_, W> {
         }
     }
 
-    fn note_pause(&self, pause: Option<PauseNow>) {
+    fn log_pause(&self, pause: Option<PauseNow>) {
         let log = self.world.log();
         match pause {
             Some(PauseNow::New { reason }) => {

@@ -44,12 +44,12 @@ pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
 }
 
 /// Whether the queue keeps the message of a row that waits this long; the relay publishes it again otherwise.
-pub(super) fn queue_keeps(wait: Duration, timing: &Timing) -> bool {
+pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
     wait < timing.tick
 }
 
 /// For a mail that this delivery does not hold any more, or never did.
-pub(super) fn of(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
+pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
     if mail.status.standing() != status::Standing::Open {
         return AckOrRetry::Acknowledge;
     }
@@ -59,7 +59,7 @@ pub(super) fn of(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
         return retry_after(wait.saturating_add(Duration::from_secs(1)));
     }
     let wait = Millis::new(mail.due_at).since(now);
-    if queue_keeps(wait, timing) {
+    if queue_holds_message(wait, timing) {
         retry_after(wait)
     } else {
         AckOrRetry::Acknowledge

@@ -1,6 +1,10 @@
 //! Published vectors, both directions of the clock, and everything that only looks like a signature.
 
+use hmac::{Hmac, KeyInit as _};
+use sha2::Sha256;
+
 use super::*;
+use crate::mail::proof::signature::{WEBHOOK_SECRET_BYTES_MAX, WEBHOOK_SECRET_BYTES_MIN, WEBHOOK_SECRETS_MAX};
 
 /// A vector of Svix's own tests: its secret, its headers, its body.
 struct Vector {

@@ -1,0 +1,26 @@
+//! Posts alarms to `ALARM_URL`.
+
+use core::time::Duration;
+
+use worker::Headers;
+
+use super::net::{post, time_limit};
+use crate::ports::AlarmSink;
+
+/// How long the other system may take to accept alarms: the tick has other things to do.
+const POST_TIME_MAX: Duration = Duration::from_secs(5);
+
+/// Posts with the Worker's `fetch`.
+pub(super) struct EdgeAlarmSink;
+
+impl AlarmSink for EdgeAlarmSink {
+    async fn post(&self, url: &str, body: &str) -> bool {
+        let headers = Headers::new();
+        if headers.set("content-type", "application/json").is_err() {
+            return false;
+        }
+        let signal = time_limit(POST_TIME_MAX);
+        let response = post(url, headers, body, &signal).await;
+        response.is_ok_and(|response| (200..300).contains(&response.status_code()))
+    }
+}

@@ -1,0 +1,87 @@
+//! Puts mails of one family together that were never sent: up to a hundred go out in one call.
+
+use super::request::{ClaimedMail, ProviderRequest, RequestBody};
+use crate::config::Config;
+use crate::mail::id::batch_id;
+use crate::mail::proof::frozen::freeze;
+use crate::mail::time::Millis;
+use crate::ports::World;
+use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
+
+/// Makes lists of the new requests that may join others, as large as the provider and the database allow. One that is left over
+/// goes out by itself.
+///
+/// A list is repeated only while none of its recipients is asleep. So those are put together whose clocks show the same
+/// time for as long as it may have to be repeated: a list for each of these times, of which the world has some forty.
+pub(super) fn merge_into_batches(
+    requests: Vec<ProviderRequest>,
+    world: &impl World,
+    config: &Config,
+    now: Millis,
+) -> Vec<ProviderRequest> {
+    let offsets = |claimed: &ClaimedMail, provider: &str| {
+        let between = (now, now.plus(config.providers.window(provider).usable()));
+        Some(claimed.hours.as_ref()?.utc_offsets(world.zones(), between))
+    };
+    let may_be_batched =
+        |claimed: &ClaimedMail| claimed.may_be_batched() && config.providers.takes_lists_of(&claimed.mail.family);
+    let (joining, mut requests): (Vec<ProviderRequest>, Vec<ProviderRequest>) = requests
+        .into_iter()
+        .partition(|request| matches!(request.bytes, RequestBody::New(_)) && request.mails.iter().all(may_be_batched));
+    let mut joining: Vec<_> = joining
+        .into_iter()
+        .map(|request| {
+            let claimed = request.mails.first();
+            let group_key = claimed.map(|claimed| (claimed.mail.family.clone(), offsets(claimed, request.provider)));
+            (group_key, request)
+        })
+        .collect();
+    joining.sort_by(|(one, _), (other, _)| one.cmp(other));
+    let mut group: Vec<ProviderRequest> = Vec::new();
+    let (mut bytes, mut current_key) = (0usize, None);
+    for (group_key, request) in joining {
+        let own = request.body().len();
+        let mails = group.len().saturating_add(1);
+        let overhead = batching_of(request.provider).map_or(0, |batching| batching.overhead_bytes(mails));
+        let together = bytes.saturating_add(own).saturating_add(overhead);
+        let fits = group.len() < MAILS_MAX && together <= BATCH_BYTES_MAX;
+        if !group.is_empty() && (!fits || current_key.as_ref() != Some(&group_key)) {
+            requests.extend(merge(core::mem::take(&mut group), world));
+            bytes = 0;
+        }
+        current_key = Some(group_key);
+        bytes = bytes.saturating_add(own);
+        group.push(request);
+    }
+    requests.extend(merge(group, world));
+    requests
+}
+
+fn batching_of(provider: &str) -> Option<&'static dyn Batching> {
+    provider::named(provider)?.batching()
+}
+
+/// Makes one batch request of a group. A group of one keeps its own bytes and key.
+fn merge(requests: Vec<ProviderRequest>, world: &impl World) -> Vec<ProviderRequest> {
+    let [first, _, ..] = requests.as_slice() else {
+        return requests;
+    };
+    let provider = first.provider;
+    let Some(batching) = batching_of(provider) else {
+        return requests;
+    };
+    let bodies: Vec<&str> = requests.iter().map(ProviderRequest::body).collect();
+    let frozen = freeze(batching.join(&bodies));
+    let mails = requests.into_iter().flat_map(|request| request.mails).enumerate();
+    let mails: Vec<ClaimedMail> = mails
+        .map(|(position, claimed)| ClaimedMail { position, ..claimed })
+        .collect();
+    let batch_size = Some(mails.len());
+    vec![ProviderRequest::new(
+        batch_id(world.random()),
+        provider,
+        RequestBody::New(frozen),
+        mails,
+        batch_size,
+    )]
+}

@@ -1,0 +1,75 @@
+//! One batch of the main queue: messages in, one decision for each out.
+
+use std::collections::BTreeMap;
+
+use super::ack_or_retry::{AckOrRetry, redelivery_delay};
+use super::run::{MessageOutcome, Run};
+use crate::config::Config;
+use crate::mail::envelope::Envelope;
+use crate::pipeline::unreadable::park_unreadable;
+use crate::ports::World;
+
+/// One delivered message.
+#[derive(Clone, Debug)]
+pub struct ReceivedMessage {
+    /// Its body, where it is a text.
+    pub body: Option<String>,
+    /// How often it was delivered, this time included; from 1.
+    pub attempts: u32,
+}
+
+/// Handles a batch; one decision for each delivery, in their order. Never fails: what cannot be done is a retry.
+pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+    let mut decisions: Vec<Option<AckOrRetry>> = vec![None; messages.len()];
+    let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    let mut unreadable = Vec::new();
+    for (index, message) in messages.iter().enumerate() {
+        match Envelope::read(message.body.as_deref()) {
+            Ok(envelope) => by_id.entry(envelope.outbox_id).or_default().push(index),
+            Err(error) => unreadable.push((index, error)),
+        }
+    }
+    for (index, decision) in park_unreadable(world, "queue", messages, &unreadable).await {
+        set_decision(&mut decisions, &[index], decision);
+    }
+
+    let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
+    let mut outcomes = BTreeMap::new();
+    if !ids.is_empty() {
+        let run = Run { world, config };
+        outcomes = run.process(&ids).await;
+    }
+    for (id, indexes) in &by_id {
+        for index in indexes {
+            let attempts = messages.get(*index).map_or(1, |message| message.attempts);
+            let decision = match outcomes.get(id.as_str()) {
+                Some(MessageOutcome::Decided(decision)) => *decision,
+                Some(MessageOutcome::Unfinished) => redelivery_delay(attempts),
+                // The claim saw no such row: an envelope of a row that never was. It is kept for a person.
+                Some(MessageOutcome::MailMissing) | None => AckOrRetry::Acknowledge,
+            };
+            set_decision(&mut decisions, &[*index], decision);
+        }
+    }
+    let orphans: Vec<usize> = by_id
+        .iter()
+        .filter(|(id, _)| matches!(outcomes.get(id.as_str()), Some(MessageOutcome::MailMissing)))
+        .flat_map(|(_, indexes)| indexes.iter().copied())
+        .collect();
+    for (index, decision) in crate::pipeline::unreadable::park_orphans(world, "queue", messages, &orphans).await {
+        set_decision(&mut decisions, &[index], decision);
+    }
+    // A delivery without a decision cannot be; if it were, the queue would have to bring it again.
+    decisions
+        .into_iter()
+        .map(|decision| decision.unwrap_or_else(|| redelivery_delay(1)))
+        .collect()
+}
+
+fn set_decision(decisions: &mut [Option<AckOrRetry>], indexes: &[usize], decision: AckOrRetry) {
+    for index in indexes {
+        if let Some(position) = decisions.get_mut(*index) {
+            *position = Some(decision);
+        }
+    }
+}

@@ -1,0 +1,232 @@
+//! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use super::batch_requests::merge_into_batches;
+use super::calls::{CallResults, call_all};
+use super::next_state::{NotCalled, behind_a_probe, not_called};
+use super::render::render_all;
+use super::request::{ProviderRequest, group_by_request};
+use super::rounds::{self, RoundPlan};
+use super::run::{Claim, MessageOutcome, Run};
+use super::send_or_wait::{is_probe, select_requests};
+use super::slots::{Pace, Slot};
+use crate::db::consume::change::Change;
+use crate::db::consume::claim::Claimed;
+use crate::db::consume::open::{OpenRequest, Opened, Take, open};
+use crate::mail::codes::LogCode;
+use crate::mail::time::Millis;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, World, random_number};
+
+impl<W: World> Run<'_, W> {
+    /// Sends the claimed mails in at most `calls_max` calls, and writes what became of each. `isolated` says that the claim is
+    /// that of a poison message. Returns how many calls it may have made.
+    pub(super) async fn send(
+        &self,
+        claimed: Claimed<'_>,
+        isolated: bool,
+        calls_max: usize,
+        claim: &Claim,
+        outcomes: &mut BTreeMap<String, MessageOutcome>,
+    ) -> usize {
+        let (world, config) = (self.world, self.config);
+        let now = world.clock().now();
+        let requests = group_by_request(
+            claimed.mails,
+            claimed.letters,
+            claimed.requests,
+            config,
+            now,
+            world.random(),
+        );
+        let mut selected = select_requests(requests, &claimed.surroundings, world, config, now);
+        let mut ready = render_all(selected.requests, &mut selected.changes, config, now);
+        if !isolated {
+            ready = merge_into_batches(ready, world, config, now);
+        }
+        if ready.is_empty() && selected.changes.is_empty() {
+            return 0;
+        }
+        let calls = ready.len().min(calls_max);
+        let plan = rounds::plan(ready, calls_max, now, config);
+        let dispatch = Dispatch {
+            run: self,
+            claim,
+            probed_pauses: &selected.probed_pauses,
+            pace: Pace(claimed.free_at),
+            unwritten: CallResults {
+                changes: selected.changes,
+                ..CallResults::default()
+            },
+        };
+        let unwritten = dispatch.run_rounds(plan, outcomes).await;
+        if !unwritten.changes.is_empty() {
+            self.settle_halving(claim, unwritten, outcomes).await;
+        }
+        calls
+    }
+}
+
+/// The state that the rounds of one claim share.
+struct Dispatch<'a, W> {
+    run: &'a Run<'a, W>,
+    claim: &'a Claim,
+    /// The scopes of the pauses that this claim probes.
+    probed_pauses: &'a [String],
+    pace: Pace,
+    /// What is decided and not written yet. The next round's transaction writes the changes, or else the settle does.
+    unwritten: CallResults,
+}
+
+/// A request that got a slot of the pace.
+struct PlannedCall<'a> {
+    request: &'a ProviderRequest,
+    at: Millis,
+    /// What the call takes from each bucket of the pace.
+    takes: Vec<Take>,
+}
+
+impl<W: World> Dispatch<'_, W> {
+    /// Runs the rounds until one cannot be opened. Returns what is left for the settle.
+    async fn run_rounds(mut self, plan: RoundPlan, outcomes: &mut BTreeMap<String, MessageOutcome>) -> CallResults {
+        let mut rounds = plan.rounds.into_iter();
+        for round in rounds.by_ref() {
+            if let Err(error) = self.run_round(round, outcomes).await {
+                self.run.log_database_error(LogCode::OpenFailed, &error);
+                break;
+            }
+        }
+        // The requests that no round reached are released: a claim that nobody settles looks like a crash.
+        self.release_uncalled(rounds.flatten().chain(plan.left_over));
+        self.unwritten
+    }
+
+    /// Steps 2 and 3 for one round.
+    async fn run_round(
+        &mut self,
+        round: Vec<ProviderRequest>,
+        outcomes: &mut BTreeMap<String, MessageOutcome>,
+    ) -> Result<(), DatabaseError> {
+        let is_stopped = |request: &ProviderRequest| self.unwritten.stopped.contains_key(request.provider);
+        let (stopped, round): (Vec<_>, Vec<_>) = round.into_iter().partition(is_stopped);
+        let are_all_stopped = round.is_empty() && !stopped.is_empty();
+        self.release_uncalled(stopped);
+        if are_all_stopped {
+            return Ok(());
+        }
+        let now = self.run.world.clock().now();
+        let planned = self.plan_slots(&round, now);
+        let opened = self.open_attempts(&planned, now).await?;
+        self.run
+            .report_changes(&opened.changed, &self.unwritten.changes, now, outcomes);
+        self.run.report_lost_claims(&opened.standings, outcomes);
+        self.call_provider(&planned, &opened, now).await;
+        Ok(())
+    }
+
+    /// Gives each request a slot of the pace, and releases those whose slot is too far ahead.
+    fn plan_slots<'r>(&mut self, round: &'r [ProviderRequest], now: Millis) -> Vec<PlannedCall<'r>> {
+        let config = self.run.config;
+        // The first call can only start after the next round trip. If the slots began now, every call would be late, and the
+        // last one would come too close to the first call of the next queue batch.
+        let lead = match config.timing.pace_interval_ms() {
+            0 => Duration::ZERO,
+            _ => self.claim.took.min(config.timing.pace_wait),
+        };
+        let slots = self
+            .pace
+            .plan(round, config, now.plus(lead), now.plus(config.timing.pace_wait));
+        let mut planned = Vec::new();
+        for (request, slot) in round.iter().zip(slots) {
+            match slot {
+                Slot::At(at, takes) => planned.push(PlannedCall { request, at, takes }),
+                Slot::Later(at) => {
+                    let changes = self.release(request, NotCalled::Paced(at));
+                    self.unwritten.changes.extend(changes);
+                }
+            }
+        }
+        planned
+    }
+
+    /// Step 2, in one transaction: writes the changes so far, freezes new requests, takes the slots and opens the attempts.
+    async fn open_attempts(&self, planned: &[PlannedCall<'_>], now: Millis) -> Result<Opened, DatabaseError> {
+        let config = self.run.config;
+        let openings: Vec<_> = planned
+            .iter()
+            .filter_map(|call| call.request.opening(call.at, &call.takes))
+            .collect();
+        let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
+        let probe_at = probes.map(|call| call.at).max().unwrap_or(now);
+        let request = OpenRequest {
+            token: &self.claim.token,
+            now,
+            probe_ends: probe_at.plus(config.timing.provider_timeout).plus(config.timing.skew),
+            provider_scope: &config.provider_scope,
+            changes: &self.unwritten.changes,
+            openings: &openings,
+            tries_pauses: self.probed_pauses,
+            latest: now.plus(config.timing.pace_wait),
+        };
+        open(self.run.world.database(), &request).await
+    }
+
+    /// Step 3: makes the calls whose attempts were opened, and releases the other requests. Their changes replace those that
+    /// step 2 has written.
+    async fn call_provider(&mut self, planned: &[PlannedCall<'_>], opened: &Opened, now: Millis) {
+        let (mut calls, mut released) = (Vec::new(), Vec::new());
+        for &PlannedCall { request, .. } in planned {
+            match granted_slot(opened, request) {
+                Some(at) => calls.push((request, at)),
+                // Another claim was faster and makes the probe.
+                None if is_probe(request, self.probed_pauses) => {
+                    released.extend(self.release(request, behind_a_probe(now)));
+                }
+                // Since the claim, another Worker has taken the slot or begun a pause.
+                None => released.extend(self.release(request, NotCalled::Paced(now))),
+            }
+        }
+        // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
+        calls.sort_by_key(|(_, planned_at)| *planned_at);
+        let Run { world, config } = *self.run;
+        let results = call_all(world, config, self.claim.ends, self.probed_pauses, calls).await;
+        self.unwritten.changes = results.changes.into_iter().chain(released).collect();
+        self.unwritten.calls = results.calls;
+        self.unwritten.pause = results.pause.or(self.unwritten.pause.take());
+        self.unwritten.stopped.extend(results.stopped);
+    }
+
+    /// Releases requests whose provider has told us to stop, or for which the invocation has no subrequests left.
+    fn release_uncalled(&mut self, requests: impl IntoIterator<Item = ProviderRequest>) {
+        for request in requests {
+            let stop = self.unwritten.stopped.get(request.provider).copied();
+            let changes = self.release(&request, stop.unwrap_or(NotCalled::InvocationFull));
+            self.unwritten.changes.extend(changes);
+        }
+    }
+
+    /// The changes that end the claim on a request's mails without a call.
+    fn release(&self, request: &ProviderRequest, reason: NotCalled) -> Vec<Change> {
+        let Run { world, config } = *self.run;
+        let now = world.clock().now();
+        let timing = config.timing_of(request.provider);
+        let contexts = request.contexts(now, random_number(world.random()));
+        contexts
+            .iter()
+            .map(|context| not_called(context, reason, &timing))
+            .collect()
+    }
+}
+
+/// The slot that the database gave a request; `None` unless the attempts of all its mails were opened.
+fn granted_slot(opened: &Opened, request: &ProviderRequest) -> Option<Millis> {
+    let attempt_of = |id: &str| opened.attempts.iter().find(|attempt| attempt.id == id);
+    let attempts: Option<Vec<_>> = request
+        .mails
+        .iter()
+        .map(|claimed| attempt_of(&claimed.attempt))
+        .collect();
+    attempts?.first().map(|attempt| Millis::new(attempt.planned_at))
+}

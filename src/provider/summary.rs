@@ -1,0 +1,87 @@
+//! What the rest of the program may know of a frozen body. Only its provider reads the body itself.
+
+use core::fmt;
+
+use serde::Deserializer as _;
+use serde::de::{MapAccess, Visitor};
+use serde_json::{Map, Value as Json};
+
+/// The summary of a single mail can be read from this many characters at the start of its body. A body may have megabytes, so a
+/// statement that finds many bodies fetches only this much of each.
+pub const SUMMARY_CHARS_MAX: usize = 16 * 1024;
+
+/// Sender, recipient and subject of one mail in a frozen body; `None` where one cannot be read. They are personal data: compare
+/// them, and neither store nor log them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MailSummary {
+    /// The sender's address, with or without a name.
+    pub from: Option<String>,
+    /// The recipient's address, with or without a name.
+    pub to: Option<String>,
+    /// The subject.
+    pub subject: Option<String>,
+}
+
+/// The members of a JSON object that are complete in `text`, which may be cut off anywhere.
+pub(super) fn leading_members(text: &str) -> Map<String, Json> {
+    struct Collect<'a>(&'a mut Map<String, Json>);
+
+    impl<'de> Visitor<'de> for Collect<'_> {
+        type Value = ();
+
+        fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+            out.write_str("an object")
+        }
+
+        fn visit_map<A: MapAccess<'de>>(self, mut object: A) -> Result<(), A::Error> {
+            while let Some((name, value)) = object.next_entry()? {
+                self.0.insert(name, value);
+            }
+            Ok(())
+        }
+    }
+
+    let mut members = Map::new();
+    // A text that is cut off ends in an error, and the members before the cut are collected by then.
+    let mut reader = serde_json::Deserializer::from_str(text);
+    reader.deserialize_map(Collect(&mut members)).unwrap_or_default();
+    members
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::provider::cloudflare::Cloudflare;
+    use crate::provider::resend::Resend;
+    use crate::provider::{ALL, Provider as _};
+
+    #[test]
+    fn a_body_that_is_cut_off_in_its_text_has_a_summary() {
+        let head = r#"{"from":"a@example.com","to":"b@example.com","subject":"\"Hi\"","html":"<p>Hel"#;
+        let summary = MailSummary {
+            from: Some("a@example.com".to_owned()),
+            to: Some("b@example.com".to_owned()),
+            subject: Some("\"Hi\"".to_owned()),
+        };
+        for provider in ALL {
+            assert_eq!(provider.summarize(head), core::slice::from_ref(&summary));
+            assert_eq!(provider.summarize("no JSON"), [MailSummary::default()]);
+        }
+    }
+
+    #[test]
+    fn a_sender_with_a_name_is_read() {
+        let summaries = Cloudflare.summarize(r#"{"from":{"email":"a@example.com","name":"A"}}"#);
+        assert_eq!(summaries[0].from.as_deref(), Some("a@example.com"));
+    }
+
+    #[test]
+    fn a_batch_is_its_mails_own_bytes_and_has_a_summary_for_each() {
+        let batching = Resend.batching().unwrap();
+        let body = batching.join(&[r#"{"subject":"a"}"#, "{}"]);
+        assert_eq!(body, r#"[{"subject":"a"},{}]"#);
+        assert_eq!(batching.join(&["{}"; 3]).len(), 3 * 2 + batching.overhead_bytes(3));
+        let subjects: Vec<_> = Resend.summarize(&body).into_iter().map(|mail| mail.subject).collect();
+        assert_eq!(subjects, [Some("a".to_owned()), None]);
+    }
+}

@@ -1,0 +1,34 @@
+//! What an endpoint hands to a provider to have an event checked, and what it gets back.
+
+use crate::mail::codes::RefusalCode;
+
+/// An HTTP request that claims to be an event of a provider.
+#[derive(Clone, Copy, Debug)]
+pub struct Webhook<'a> {
+    /// Its headers, with names in lower case.
+    pub headers: &'a [(&'a str, &'a str)],
+    /// Its body, byte for byte as it came.
+    pub body: &'a [u8],
+}
+
+/// Proof that the provider sent an event: only code in `provider` can make one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Verified<'a> {
+    pub(super) event_id: &'a str,
+}
+
+impl<'a> Verified<'a> {
+    /// The event's id, which is the same for every repetition and replay of it.
+    pub const fn event_id(self) -> &'a str {
+        self.event_id
+    }
+}
+
+/// Why a webhook is refused, as its sender is told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WebhookRefusal {
+    /// The code of the answer.
+    pub code: RefusalCode,
+    /// The text of the answer.
+    pub detail: &'static str,
+}
