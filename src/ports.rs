@@ -1,4 +1,5 @@
-//! What the paths ask of the world. The Worker, the native tests and the simulation each bring their own.
+//! The ports: the traits through which the core reaches the outside. The Worker, the tests and the simulation each
+//! implement them.
 //!
 //! The futures are not `Send`: a Worker runs on one thread, and the native tests drive theirs on one.
 #![allow(
@@ -39,14 +40,14 @@ pub struct MailRequest<'a> {
     pub body: &'a str,
     /// The key of the request, where the provider has keys.
     pub idempotency_key: &'a str,
-    /// Whether the body is a list of mails.
+    /// Whether the body is a batch request.
     pub batch: bool,
 }
 
-/// What one call to the provider came back with, before anybody judges it.
+/// The raw result of one call to the provider, before [`crate::provider::Provider::answers`] interprets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MailAnswer {
-    /// An answer arrived. That of a binding stands here as `provider::Call::Binding` says.
+    /// An answer arrived. `provider::Call::Binding` says how that of a binding is represented.
     Response {
         /// HTTP status.
         status: u16,
@@ -64,11 +65,11 @@ pub enum MailAnswer {
 /// What is read back at the provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LookUp<'a> {
-    /// One mail, by the provider's id: a text that [`crate::mail::id::is_message_id`] lets pass.
+    /// One mail, by the provider's id, which must satisfy [`crate::mail::id::is_message_id`].
     Mail(&'a str),
-    /// A page of the mails that the account sent, newest first, as long as the provider gives.
+    /// A page of the account's sent mails, newest first, of the largest size that the provider allows.
     Page {
-        /// Only mails older than the one with this id, such a text as well.
+        /// Only mails older than the one with this id, which must be valid in the same way.
         after: Option<&'a str>,
     },
 }
@@ -120,7 +121,7 @@ pub trait Broker {
     /// [`BrokerError`]; after an error the messages may still arrive.
     async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError>;
 
-    /// What the queue says of itself; `None` where it says nothing.
+    /// The queue's own figures; `None` if it reports none.
     async fn backlog(&self) -> Option<Backlog> {
         None
     }
@@ -135,7 +136,7 @@ pub struct Backlog {
     pub oldest_at: Option<Millis>,
 }
 
-/// How loud a note is.
+/// The severity of a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Level {
     /// The ordinary course of things.
@@ -146,7 +147,7 @@ pub enum Level {
     Alarm,
 }
 
-/// A value in a note. There is no variant for free text: what goes into a log is a code, a number or an id of ours.
+/// A value in a log line. There is no variant for free text: a log holds only codes, numbers and our own ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field<'a> {
     /// A stable code.
@@ -171,8 +172,7 @@ impl Level {
 /// What every line of the log has. No field may have one of these names: it would be lost.
 pub const LINE_MEMBERS: [&str; 2] = ["code", "level"];
 
-/// A note as one line of JSON. What every line has is written last: whatever a field is called, the line says what
-/// happened.
+/// Formats a log line as JSON. The common members are written last, so that no field can overwrite them.
 pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -> String {
     let mut line = Map::new();
     line.extend(fields.iter().map(|(name, field)| {
@@ -188,9 +188,9 @@ pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -
     Value::Object(line).to_string()
 }
 
-/// Where notes go. Structured, without personal data.
+/// The structured log. It holds no personal data.
 pub trait Log {
-    /// Writes one note under a stable code.
+    /// Writes one log line under a stable code.
     fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
 }
 
@@ -209,16 +209,16 @@ impl AlarmSink for NoAlarmSink {
     }
 }
 
-/// What is known of a form user who sends a public form.
+/// Protects public forms: a rate limit for each visitor, and a check that the visitor is a person.
 #[allow(
     async_fn_in_trait,
     reason = "every implementation is single-threaded; no caller needs a Send bound"
 )]
 pub trait Gate {
-    /// Whether this form user may send another form now. Where nobody counts, everybody may.
+    /// Whether this visitor may send another form now. Without a rate limiter, everybody may.
     async fn has_room(&self, visitor: &str) -> bool;
 
-    /// Whether a person earned this token of the widget. `None` where nobody could be asked.
+    /// Whether the widget's token proves a person; `None` if the service could not be asked.
     async fn is_person(&self, proof: Proof<'_>) -> Option<bool>;
 }
 
@@ -237,7 +237,7 @@ pub struct Proof<'a> {
     pub key: &'a str,
 }
 
-/// All that a path needs, except the way into the queue, which only the publisher gets.
+/// All ports except the queue's, which only the publisher gets.
 pub trait World {
     /// The database.
     type Database: crate::ports::database::Database;
@@ -247,11 +247,11 @@ pub trait World {
     type Clock: Clock;
     /// Randomness.
     type Random: Random;
-    /// Notes.
+    /// The log.
     type Log: Log;
     /// Time zones.
     type Zones: Zones;
-    /// Visitors.
+    /// The protection of forms.
     type Gate: Gate;
 
     /// The database.
@@ -262,11 +262,11 @@ pub trait World {
     fn clock(&self) -> &Self::Clock;
     /// Randomness.
     fn random(&self) -> &Self::Random;
-    /// Notes.
+    /// The log.
     fn log(&self) -> &Self::Log;
     /// Time zones.
     fn zones(&self) -> &Self::Zones;
-    /// Visitors.
+    /// The protection of forms.
     fn gate(&self) -> &Self::Gate;
 
     /// Where alarms are posted.
@@ -274,7 +274,7 @@ pub trait World {
         &NoAlarmSink
     }
 
-    /// Whether nothing of what is written here is kept: then nobody outside is asked either.
+    /// Whether this is a dry run, whose writes are rolled back. No outside service is called in one.
     fn is_dry_run(&self) -> bool {
         false
     }

@@ -1,4 +1,4 @@
-//! `POST /v1/receipts/{provider}`: what a provider has to say about mails it took.
+//! `POST /v1/receipts/{provider}`: the webhook for a provider's events.
 
 use serde_json::json;
 
@@ -14,7 +14,8 @@ use crate::provider::webhook::Webhook;
 /// Bytes of an event that are read; a real one has a few thousand.
 const EVENT_BYTES_MAX: usize = 256 * 1024;
 
-/// Answers the provider. The signature is checked over the bytes as they came, before anything of them is read.
+/// Answers a webhook. The provider checks headers and raw bytes before anything is parsed. A refused sender is told
+/// why, and nothing is written.
 pub(crate) async fn answer<W: World>(
     world: &W,
     config: &Config,

@@ -23,7 +23,7 @@ const QUEUE_CLASS: &str = "WorkerQueue";
 
 /// Calls `send` of the binding once, with this JSON as an object.
 pub(super) async fn send(env: &Env, name: &str, body: &str, timeout: Duration) -> MailAnswer {
-    // What fails before the call begins leaves nothing open: the code is ours, and says so.
+    // A failure before the call begins is not ambiguous, and is reported with a code of ours.
     let Some(message) = message(body) else {
         return answer(THROWN, json!({ "code": "E_VALIDATION_ERROR" }).to_string());
     };

@@ -21,7 +21,7 @@ impl QueueBroker {
     }
 }
 
-/// A count or a time of the platform: whole, and far from the end of what a double holds.
+/// Converts a count or a time of the platform, which is a whole number that a double holds exactly.
 #[allow(clippy::cast_possible_truncation, reason = "casts from floats saturate")]
 fn whole(number: f64) -> i64 {
     number as i64

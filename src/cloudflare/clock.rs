@@ -26,7 +26,7 @@ pub(super) struct EdgeRandom;
 impl Random for EdgeRandom {
     fn fill(&self, buffer: &mut [u8]) {
         if getrandom::fill(buffer).is_err() {
-            // It cannot fail in workerd. Should it ever, ids must still differ: a collision is refused by the database.
+            // It cannot fail in workerd. If it ever does, the database refuses ids that collide.
             for byte in buffer {
                 *byte = (js_sys::Math::random() * 256.0) as u8;
             }

@@ -1,4 +1,4 @@
-//! People who send forms: the platform counts them, and Turnstile knows people.
+//! Protects public forms with the platform's rate limiter and with Turnstile.
 
 use core::time::Duration;
 
@@ -7,14 +7,14 @@ use worker::{Env, Headers, RateLimiter};
 use super::net::{post, read, time_limit};
 use crate::ports::{Gate, Proof};
 
-/// The binding that counts forms; without it nobody does.
+/// The binding of the rate limiter. Without it, forms have no limit.
 const LIMITER: &str = "FORM_LIMITER";
 /// How long a form user waits for the check.
 const CHECK_TIME_MAX: Duration = Duration::from_secs(5);
 /// Bytes of its answer that are read; a real one has a few hundred.
 const CHECK_BYTES_MAX: usize = 16 * 1024;
 
-/// The platform's view of form users.
+/// The rate limiter and the Turnstile check.
 #[derive(Default)]
 pub(super) struct EdgeGate {
     limiter: Option<RateLimiter>,
@@ -29,7 +29,7 @@ impl EdgeGate {
 }
 
 impl Gate for EdgeGate {
-    /// A counter that fails lets people through: it is there against floods, not against people.
+    /// If the rate limiter fails, the form is let through: it only guards against floods.
     async fn has_room(&self, visitor: &str) -> bool {
         match &self.limiter {
             Some(limiter) => match limiter.limit(visitor.to_owned()).await {
@@ -55,7 +55,7 @@ impl Gate for EdgeGate {
         let answer: serde_json::Value = serde_json::from_slice(&answer).ok()?;
         let passed = answer.get("success")?.as_bool()?;
         let codes = answer.get("error-codes").and_then(serde_json::Value::as_array);
-        // What is wrong with our question says nothing about the form user.
+        // An error in our own request says nothing about the visitor.
         let ours = [
             "missing-input-secret",
             "invalid-input-secret",

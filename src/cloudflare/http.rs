@@ -72,8 +72,8 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
     respond(&answer)
 }
 
-/// The body, or `None` where it is too long or breaks off. What is too long is read on and dropped: whoever still sends
-/// hears of an answer only after that.
+/// The body, or `None` where it is too long or breaks off. What is too long is read on and dropped: a client that is still
+/// sending only sees the answer after that.
 async fn read(request: &mut worker::Request, bytes_max: usize) -> Option<Vec<u8>> {
     let Ok(mut stream) = request.stream() else {
         return Some(Vec::new());

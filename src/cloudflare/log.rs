@@ -1,4 +1,4 @@
-//! Notes as JSON lines.
+//! Writes log lines as JSON.
 
 use crate::mail::codes::LogCode;
 use crate::ports::{Field, Level, Log, line};

@@ -36,7 +36,7 @@ async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::
     http::handle(request, env, context).await
 }
 
-/// The handler's own result is ignored by the platform, so whatever went wrong is in the note and in the health record.
+/// The platform ignores the handler's result, so errors go into the log and the health record.
 #[event(scheduled)]
 async fn scheduled(_event: ScheduledEvent, env: Env, _context: ScheduleContext) {
     match Config::read(&settings::of(&env)) {

@@ -124,7 +124,7 @@ fn failure(signal: &AbortSignal) -> TransportError {
     }
 }
 
-/// A body that is given away is freed before the answer is waited for: it may have megabytes.
+/// Posts a body. One that is passed by value is freed before the answer is awaited, since it may have megabytes.
 pub(super) async fn post(
     url: &str,
     headers: Headers,
@@ -134,7 +134,7 @@ pub(super) async fn post(
     fetch(url, "POST", headers, Some(body.into()), signal).await
 }
 
-/// Redirects are answers, not instructions: a body with personal data and a token goes to one address only.
+/// Redirects are not followed: a body with personal data and a token goes to one address only.
 async fn fetch(
     url: &str,
     method: &str,

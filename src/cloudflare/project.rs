@@ -10,7 +10,7 @@ use crate::render::template;
 /// The name under which the module leaves them.
 const NAME: &str = "sealpost";
 
-/// Takes what is there.
+/// Loads the project's families and templates, if its module has handed some over.
 ///
 /// # Errors
 /// What is wrong with it, for the person who deploys.

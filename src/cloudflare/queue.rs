@@ -63,7 +63,7 @@ async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec
     } else if config.events_queue_name.as_deref() == Some(name) {
         consume_events(&world, &config, &Cloudflare, received).await
     } else {
-        // Wired to a queue that nobody named: neither branch may guess.
+        // The Worker consumes a queue that no setting names, so it must not guess what the messages are.
         EdgeLog.note(Level::Alarm, LogCode::QueueUnknown, &[]);
         retry_all(received)
     }
@@ -109,8 +109,8 @@ fn text_of(body: &JsValue) -> String {
     format!("{NOT_TEXT_MARK}{}", shown.unwrap_or_default())
 }
 
-/// A call that throws leaves the message without a decision, which the platform takes for an ack; so it is tried as a
-/// retry once more, and said.
+/// If the call throws, the message has no decision, which the platform takes for an ack. So that is logged, and a plain
+/// retry is tried.
 fn ack_or_retry(message: &Message, decision: AckOrRetry) {
     let done = match decision {
         AckOrRetry::Acknowledge => message.ack(),

@@ -1,4 +1,4 @@
-//! The paths' world, made afresh for every invocation: nothing that does IO outlives the event that made it.
+//! The Worker's ports, made afresh for every invocation: nothing that does IO outlives the event that made it.
 
 use worker::Env;
 
@@ -21,7 +21,7 @@ pub(super) struct EdgeWorld {
 }
 
 impl EdgeWorld {
-    /// A world with an endpoint for form users.
+    /// A world that also has the rate limiter of public forms.
     pub(super) fn with_form_users(config: &Config, env: &Env) -> Self {
         Self {
             gate: EdgeGate::of(env),

@@ -12,7 +12,7 @@ pub enum Outcome {
     Refused,
     /// The provider asked us to slow down.
     Throttled,
-    /// The call was not made, or the provider turned it away at the endpoint (key, domain).
+    /// The call was not made, or the provider refused our set-up (key, domain).
     NotSent,
     /// Nobody can know: timeout, reset, 5xx, a success without a usable id.
     Ambiguous,

@@ -28,7 +28,7 @@ pub enum EventKind {
     Complained,
 }
 
-/// From this rank on news is bad.
+/// Events of this rank and above are failures.
 const WORSE_FROM: u8 = 4;
 
 impl EventKind {
@@ -46,7 +46,7 @@ impl EventKind {
         Self::Complained,
     ];
 
-    /// The news of this word.
+    /// The event type with this name.
     pub fn of(text: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|news| news.as_str() == text)
     }
@@ -67,7 +67,7 @@ impl EventKind {
         }
     }
 
-    /// The word of `outbox.delivery`: who opened a mail, or followed its link, has it.
+    /// The word of `outbox.delivery`. An opened or clicked mail counts as delivered.
     pub const fn delivery(self) -> &'static str {
         match self {
             Self::Delivered | Self::Opened | Self::Clicked => Self::Delivered.as_str(),
@@ -81,7 +81,7 @@ impl EventKind {
         }
     }
 
-    /// How much it weighs against other news of the same time; equal for all that have one word in `outbox.delivery`.
+    /// Its precedence over other events of the same time; equal for all types that share a word in `outbox.delivery`.
     pub const fn rank(self) -> u8 {
         match self {
             Self::Scheduled => 0,
@@ -95,7 +95,7 @@ impl EventKind {
         }
     }
 
-    /// Whether it outranks better news, however late that happened. Only a bounce that is not permanent may give way
+    /// Whether it is a failure, which outranks even later successes. Only a bounce that is not permanent may give way
     /// (`receipts/delivery.sql`).
     pub const fn is_worse(self) -> bool {
         self.rank() >= WORSE_FROM
@@ -141,7 +141,7 @@ pub enum Named {
 /// An event about one mail of ours.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryEvent {
-    /// What happened.
+    /// The event type, which the column `receipts.news` stores.
     pub news: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
@@ -153,7 +153,7 @@ pub struct DeliveryEvent {
     pub tagged_id: Option<String>,
     /// Whom it names.
     pub named: Named,
-    /// The mail's subject, where nothing in the event says whose mail it is and this has to tell.
+    /// The mail's subject, if the event carries no id of ours and has to be matched by it.
     pub subject: Option<String>,
     /// The event's own id, where it stands in the body.
     pub event_id: Option<String>,
@@ -166,9 +166,9 @@ pub enum Reading {
     About(DeliveryEvent),
     /// About a mail that another environment sent.
     OtherEnvironment,
-    /// About something that is no mail we sent: contacts, domains, received mail; or a kind of news that nobody here knows,
-    /// about a mail that nothing says is ours.
+    /// Not about a mail that we sent: contacts, domains, received mail, or an unknown event type without a sign of
+    /// ours.
     NotAboutAMail,
-    /// Nobody here understands it: a code of ours says why.
+    /// It cannot be understood, and this code says why.
     NotUnderstood(&'static str),
 }

@@ -1,7 +1,7 @@
 //! What happens to a mail next: [`next_step`] decides it, from what the database has and what the program knows of itself.
 //!
-//! Mails that are frozen together in one request are judged here one by one. That they can only be sent, delayed and stopped
-//! together is up to the consumer (`pipeline::consume::judge`).
+//! Mails that share a frozen request are decided here one by one. The consumer (`pipeline::consume::send_or_wait`) sees
+//! to it that they are sent, delayed and stopped together.
 
 use super::codes::Cause;
 use super::delivery::EventKind;
@@ -36,16 +36,16 @@ pub struct Mail {
     pub called_off_at: Option<i64>,
     pub resolved_at: Option<i64>,
     pub bulk: bool,
-    /// True where it goes out by itself, since a list with it was refused.
+    /// Whether it must not be batched, because a batch request with it was refused.
     pub goes_alone: bool,
-    /// How often it ended a worker that had no other mail.
+    /// Crashes in isolation: how often a Worker died while it ran only this mail.
     pub lone_deaths: u32,
     pub attempt_count: u32,
-    /// Claims before this one that counted no try, since it was last tried anew.
+    /// Earlier claims that counted no try, since the mail last got new tries.
     pub idle_claims: u32,
     /// How often it was claimed, a running claim included.
     pub claim_count: u32,
-    /// Attempts that may have been accepted.
+    /// The number of ambiguous attempts: those that the provider may have accepted.
     pub doubts: u32,
     pub window_anchor_at: Option<i64>,
     pub request_id: Option<String>,
@@ -55,11 +55,11 @@ pub struct Mail {
     pub provider: Option<String>,
     /// The account that its frozen request is for.
     pub provider_scope: Option<String>,
-    /// True where it repeats another mail on purpose, and that one or one before it was sent after all.
+    /// Whether it is an operator's resend of an unknown mail, and that mail or an earlier one proved to be sent.
     pub earlier_was_sent: bool,
 }
 
-/// Nothing of its scope is sent until it ends.
+/// A circuit breaker: no mail in its scope is sent until it ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// A family, or `*` for everything.
@@ -68,7 +68,7 @@ pub struct Pause {
     pub reason: String,
     /// When it ends (Unix ms).
     pub until: i64,
-    /// True while a single mail tries whether it is over: it may end at any moment.
+    /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
 }
 
@@ -85,7 +85,7 @@ pub struct Suppression {
     pub lifted_at: Option<i64>,
 }
 
-/// What the program knows of itself.
+/// The parts of this version's configuration that decide about mails.
 #[derive(Clone, Copy, Debug)]
 pub struct Program<'a> {
     /// The families and templates of this version.
@@ -94,20 +94,20 @@ pub struct Program<'a> {
     pub providers: &'a Providers,
     /// Its account there.
     pub provider_scope: &'a str,
-    /// How often a mail may end the worker that sends it alone.
+    /// How many crashes in isolation make a mail a dead letter.
     pub lone_deaths_max: u32,
 }
 
 /// What decides about a mail beside its own row.
 #[derive(Clone, Debug)]
 pub struct Surroundings<'a> {
-    /// All pauses; those that are over keep nothing back.
+    /// All pauses, including those that have run out.
     pub pauses: Vec<Pause>,
     /// The suppressions of the recipients.
     pub suppressions: Vec<Suppression>,
     /// The program that asks.
     pub program: Program<'a>,
-    /// Whether the queue has delivered a message for the mail. Bulk mail gets one when the pace admits it.
+    /// Whether the mail's queue message has arrived. A bulk mail only gets one when the relay admits it.
     pub is_dequeued: bool,
 }
 
@@ -116,7 +116,7 @@ pub struct Surroundings<'a> {
 pub enum NextStep<'a> {
     /// It goes to the provider.
     Send(Payload),
-    /// It waits until then; without a time, until somebody changes what keeps it back.
+    /// It waits until this time; without a time, until somebody removes the reason.
     Wait(Reason<'a>, Option<Millis>),
     /// It must not be sent any more, and ends in this state.
     Stop(Status, StopCause),
@@ -124,7 +124,7 @@ pub enum NextStep<'a> {
     Nothing,
 }
 
-/// What is sent.
+/// Which request is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Payload {
     /// The request that is frozen, byte for byte.
@@ -142,7 +142,7 @@ pub enum Reason<'a> {
     TooEarly,
     /// The time of its next try has not come.
     NextTry,
-    /// Its family keeps quiet at this hour.
+    /// Its family has quiet hours now.
     OutsideHours,
     /// This pause is in force.
     Paused(&'a Pause),
@@ -150,7 +150,7 @@ pub enum Reason<'a> {
     OnHold,
     /// Its frozen request is for another account, which may have accepted it.
     OtherAccount,
-    /// The pace has not admitted it, as it does with bulk mail.
+    /// It is a bulk mail that the relay has not admitted yet.
     Admission,
 }
 
@@ -165,11 +165,11 @@ pub enum StopCause {
     CanceledByProducer,
     /// Its recipient must not be written to.
     RecipientSuppressed,
-    /// It is too late for it.
+    /// It has expired.
     WindowMissed,
-    /// It ended the worker that sent it alone too often.
+    /// It crashed its Worker in isolation too often.
     ClaimsExhausted,
-    /// This version cannot write it: it does not know the family or the template.
+    /// This version cannot render it, because it does not know the family or the template.
     OutboxIdUnclaimed,
 }
 
@@ -269,7 +269,7 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
     }
 }
 
-/// What keeps back a mail that is due, and until when.
+/// Why a mail that is due must wait, and until when.
 pub(super) fn kept_back<'a>(
     mail: &Mail,
     around: &'a Surroundings<'_>,
@@ -279,8 +279,8 @@ pub(super) fn kept_back<'a>(
     let keeps_its_request = keeps_its_request(mail, program);
     let is_held = match program.mode_of(&mail.family) {
         Some(mode) => mode != Mode::Live,
-        // Its quiet hours and its pace are not known either. One that may have been accepted goes out all the same: the
-        // provider will not know its request for ever, and a repetition makes no second mail.
+        // The family is unknown, and so are its quiet hours and pace. A mail that may have been accepted is repeated
+        // all the same: the provider's key will expire, and a repetition makes no second mail.
         None => keeps_its_request && !mail.may_have_been_accepted(),
     };
     if let Some(pause) = around.pause_of(&mail.family, now) {
@@ -294,8 +294,8 @@ pub(super) fn kept_back<'a>(
     }
 }
 
-/// Whether the mail goes out with the request that is frozen for it. Where that is for another account, or for a provider that sends
-/// its family no more, the mail gets a new request: but never after an attempt that may have been accepted.
+/// Whether the mail goes out with its frozen request. It gets a new one if that was frozen for another account or for a
+/// former provider of its family, but never after an ambiguous attempt.
 fn keeps_its_request(mail: &Mail, program: &Program<'_>) -> bool {
     let fits = || program.has_account_of(mail) && program.sends_through(mail);
     mail.request_sha256.is_some() && (mail.may_have_been_accepted() || fits())
@@ -307,7 +307,7 @@ impl Mail {
         self.doubts > 0
     }
 
-    /// Whether it is frozen in one request with others: it goes out with them or not at all.
+    /// Whether it is frozen in a batch request, so that it goes out with the other mails or not at all.
     pub fn is_in_a_list(&self) -> bool {
         self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key)
     }
@@ -340,8 +340,7 @@ impl Program<'_> {
         is_open && mail.provider_scope.as_deref() == Some(self.provider_scope)
     }
 
-    /// Whether the mail's family goes out through the provider of its request; of one that this version does not know, nobody can say
-    /// otherwise.
+    /// Whether the mail's family still uses the provider of its request. For an unknown family that is assumed.
     fn sends_through(&self, mail: &Mail) -> bool {
         let is_known = self.mode_of(&mail.family).is_some();
         !is_known || mail.provider.as_deref() == Some(self.providers.of_family(&mail.family))
@@ -357,8 +356,7 @@ impl Program<'_> {
 }
 
 impl Surroundings<'_> {
-    /// The pauses of this family and of everything that have run out: the first mail that goes out now tries whether they are
-    /// over.
+    /// The pauses for this family that have run out. The first mail that goes out now is their probe.
     pub fn pauses_to_probe(&self, family: &str, now: Millis) -> impl Iterator<Item = &Pause> {
         let is_over = move |pause: &&Pause| pause.until <= now.get();
         self.pauses

@@ -7,7 +7,7 @@ use super::status::Status::{
     Suppressed, Unknown,
 };
 
-/// One event that changes the state of a mail, or why it stands there.
+/// One kind of event that changes a mail's state or its cause.
 #[derive(Clone, Copy, Debug)]
 pub struct StateChange {
     /// What happens.

@@ -1,5 +1,5 @@
-//! Bulk mails: a queue knows no order of urgency, so they wait in the database, and the relay admits no more of them than
-//! the pace drains before its next two ticks.
+//! Admission control for bulk mails. A queue has no priorities, so bulk mails wait in the database, and the relay
+//! publishes no more of them than the pace can send within two ticks.
 
 use core::time::Duration;
 
@@ -9,36 +9,37 @@ use crate::mail::family::Mode;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::{Buckets, Takes};
 
-/// Bulk mails that are admitted and not settled at most, whatever the pace: what waits in the queue can no longer be
-/// called back by a pause or overtaken. A tick that finds no room for more waits for it.
+/// The most bulk mails that are admitted and not settled, whatever the pace: a mail in the queue can no longer be held
+/// back by a pause or overtaken. A tick that reaches this limit waits for room.
 const ADMITTED_MAX: i64 = 10_000;
-/// They are admitted for so many ticks: with one, the queue would run dry before each tick; with more, an urgent
+/// Mails are admitted for this many ticks. With one, the queue would run empty before each tick; with more, an urgent
 /// mail would wait behind them.
 const ADMITTED_TICKS: u32 = 2;
-/// No burst is longer than this part of what a claimed mail may wait for its slot: urgent mails take slots of a burst, too.
+/// A burst lasts at most `pace_wait` divided by this, because urgent mails take some of its slots too.
 const BURSTS_PER_PACE_WAIT: i64 = 2;
-/// Mails of a list that goes out in one call. So times are reckoned in hundredths of a millisecond here.
+/// Mails in one batch call. A batched mail costs a hundredth of a call, so times here are in hundredths of a
+/// millisecond.
 const BATCH_MAILS: i64 = 100;
 
-/// Messages of mails that go out in lists come in bursts of that many ms at most. A call takes a hundred of them: longer bursts
-/// would keep urgent mails waiting, and shorter ones would tear apart the lists of a slow domain.
+/// The longest burst of batched mails, in ms. Longer bursts would keep urgent mails waiting, and shorter ones would
+/// split the batches of a slowly paced domain.
 const BATCH_BURST_MS_MAX: i64 = 5_000;
 
-/// What is admitted now.
+/// The bulk mails that are admitted now.
 #[derive(Debug, Default)]
 pub(super) struct Admission {
     pub(super) mails: Vec<Reservation>,
-    /// Whether more could go if those before them were settled.
+    /// Whether more could be admitted once earlier ones are settled.
     pub(super) waits_for_room: bool,
 }
 
-/// The bulk mails that may go now, so many at most. What was admitted and is not settled is before them in every bucket: of the
-/// provider, of the family, of the domain. A mail of a family that goes out in lists takes a hundredth of a call. Those whose
-/// moment is too far ahead, and those of a family that is paused or not live, wait where they are.
+/// Chooses at most `mails_max` bulk mails to publish now. Mails that are admitted and not settled come first in every
+/// bucket: the provider's, the family's and the domain's. A mail stays in the database if its slot is too far ahead, or
+/// if its family is paused or not live.
 ///
-/// Their messages come in bursts, each as much as one claim can send, in time for the first moment of the burst: so the
-/// mails of a slow family or domain come spread among the others and hold none of them back, an urgent mail waits for a
-/// burst and not for all that was admitted, and a delivery carries many.
+/// The messages are delayed so that they arrive in bursts, each as large as one claim can send and in time for its
+/// first slot. That way the mails of a slow family or domain are spread among the others and delay none, an urgent mail
+/// waits for one burst only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
     let timing = &config.timing;
     let family_of = |name: &str| config.policy.family(name);
@@ -145,7 +146,8 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     }
 }
 
-/// How many bulk mails a page looks at, so many at most: more than drain before the next two ticks can't go.
+/// How many bulk mails a page of the relay reads: as many as the pace can send within two ticks, and at most
+/// `mails_max`.
 pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let timing = &config.timing;
     let calls = admission_horizon_ms(timing).checked_div(timing.pace_interval_ms());
@@ -159,12 +161,13 @@ pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     usize::try_from(mails).unwrap_or(usize::MAX).min(mails_max)
 }
 
-/// How long what is admitted may take to drain.
+/// The time within which the pace must be able to send all admitted mails.
 fn admission_horizon_ms(timing: &Timing) -> i64 {
     ms(timing.tick.saturating_mul(ADMITTED_TICKS))
 }
 
-/// What one claim can send, at the pace; where the provider has none, families and domains may have.
+/// The length of a burst: the time that the pace needs for the mails of one claim. If the provider has no pace it is
+/// the longest allowed, since families and domains may have one.
 fn burst_ms(timing: &Timing) -> i64 {
     let longest = ms(timing.pace_wait).checked_div(BURSTS_PER_PACE_WAIT).unwrap_or(0);
     let mails = i64::try_from(timing.rows_per_invocation()).unwrap_or(i64::MAX);

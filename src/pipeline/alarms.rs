@@ -1,7 +1,7 @@
 //! Tells people of alarms: in the log, and at `ALARM_URL` where that is set.
 //!
-//! An alarm is stored as not posted when it is raised, and as told only after `ALARM_URL` has taken it. A death in between, a
-//! refusal or a timeout leaves it to the next tick: it may arrive twice, and is never lost while it stands.
+//! An alarm is stored as not posted when it is raised, and as posted only after `ALARM_URL` has accepted it. After a
+//! crash, a refusal or a timeout, the next tick posts it: it may arrive twice, and is never lost while it lasts.
 
 use serde_json::{Value, json};
 
@@ -12,19 +12,19 @@ use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::ports::{AlarmSink as _, Clock as _, Field, Level, Log as _, World};
 
-/// Requests that [`post`] makes at most: the post, and the record of how it went.
+/// The most subrequests that [`post`] makes: the post, and the record of its result.
 pub(crate) const POST_SUBREQUESTS: u32 = 2;
 /// The longest message, in characters: Discord refuses more, and other chats take more.
 const MESSAGE_CHARS_MAX: usize = 2_000;
 
-/// Writes the alarms to the log that it does not have yet.
+/// Logs the alarms that are new.
 pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
     for alarm in alarms.iter().filter(|alarm| alarm.is_new) {
         let fields = [
             ("alarm", Field::Code(alarm.code.as_str())),
             ("figure", Field::Number(alarm.figure)),
         ];
-        // The log has heard of a pause when it began.
+        // The pause was logged when it began.
         let level = if alarm.code == Alarm::SendingPaused {
             Level::Warn
         } else {
@@ -77,7 +77,7 @@ fn body(url: &str, environment: &str, alarms: &[Raised]) -> Value {
         "allowed_mentions": { "parse": [] },
     });
     if let (true, Value::Object(members)) = (path.ends_with("/triggers/manual/paths/invoke"), &mut body) {
-        // A workflow of Teams shows only cards. Slack reads `attachments` as its own, so nobody else gets them.
+        // A workflow of Teams shows only cards. Slack has its own meaning for `attachments`, so only Teams gets them.
         let blocks: Vec<Value> = text
             .lines()
             .map(|line| json!({ "type": "TextBlock", "text": line, "wrap": true }))

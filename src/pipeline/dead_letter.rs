@@ -1,11 +1,12 @@
-//! The path of the dead-letter queue: messages whose deliveries are used up. The row decides, not the queue.
+//! The consumer of the dead-letter queue, which gets the messages whose retries are used up. The mail's row decides
+//! what happens, not the queue.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Keep* unreadable envelopes, and envelopes without a row.
-//! 1. *Return* (one transaction): rows that wait go back to `retry`, with a time at which the relay publishes them.
-//!    Dead after it: the messages come again, and the rows are only moved a little later.
-//! 2. *Acknowledge or retry*, message by message, by the caller.
+//! 0. *Park* unreadable messages, and those that name no mail.
+//! 1. *Return* (one transaction): waiting mails go back to `retry`, with a time at which the relay publishes them.
+//!    After a crash the messages come again, which only delays the mails a little.
+//! 2. *Acknowledge or retry* each message; the caller does that.
 //!
 //! Nothing is ever published from here: the relay does that.
 
@@ -20,7 +21,7 @@ use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::pipeline::unreadable::{park_orphans, park_unreadable};
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 
-/// Handles a batch of the dead-letter queue; one decision for each delivery, in their order.
+/// Handles a batch of the dead-letter queue, and returns one decision for each message, in their order.
 pub async fn consume_dead_letters<W: World>(
     world: &W,
     config: &Config,

@@ -1,4 +1,4 @@
-//! When a family's mails may be called: its quiet hours, by the clock of each recipient.
+//! Quiet hours: when a family's mails must not be sent, in each recipient's time zone.
 
 use crate::mail::family::Family;
 use crate::mail::time::Millis;
@@ -18,7 +18,7 @@ pub(crate) struct QuietHours {
 }
 
 impl QuietHours {
-    /// Those of a family, in the recipient's zone where it is known; `None` where the family has none.
+    /// The family's quiet hours in the recipient's zone, or else in the family's; `None` if the family has none.
     pub(crate) fn of(family: &Family, time_zone: Option<&str>) -> Option<Self> {
         family.quiet_hours.map(|quiet| Self {
             quiet,
@@ -26,8 +26,8 @@ impl QuietHours {
         })
     }
 
-    /// How far its clock is from UTC at two instants. Mails of one family for which both are equal are quiet at the same
-    /// times in between.
+    /// The zone's UTC offsets at two instants. Mails of one family with equal offsets have the same quiet hours in
+    /// between.
     pub(crate) fn utc_offsets(&self, zones: &impl Zones, between: (Millis, Millis)) -> [Option<i32>; 2] {
         [between.0, between.1].map(|at| zones.offset(&self.zone, at))
     }

@@ -1,10 +1,10 @@
-//! Intake: a producer says that mails are owed.
+//! The intake: records the mails that a producer asks for. Each mail of a request is called an intent.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Ask* which are recorded already (one transaction that reads), only where a template cannot write some of them: nothing.
-//! 1. *Record* (one transaction): rows, keys, letters, attachments, first events, and the reservation for the
-//!    publication. Dead after it: the producer repeats and is told the same ids; the relay publishes when the
+//! 0. *Ask* which intents are recorded already (one read), only if some have invalid template data. It leaves nothing.
+//! 1. *Record* (one transaction): mails, keys, letters, attachments, first events, and the reservation for publishing.
+//!    After a crash the producer repeats the request and gets the same ids, and the relay publishes when the
 //!    reservation runs out.
 //! 2. *Answer* 202. It never depends on the queue.
 //! 3. *Publish*, after the answer (see [`crate::pipeline::publish`]).
@@ -34,24 +34,24 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 /// What the producer is told about one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct AcceptedIntent {
-    /// The row, new or known.
+    /// The id of its mail, new or known.
     pub id: String,
     /// Its place in the order of publication.
     pub seq: i64,
-    /// Whether the row was there already.
+    /// Whether the mail was recorded before.
     pub duplicate: bool,
-    /// Of a duplicate: `key` where this very fact is recorded, `id` where only the name of its send waits. Such a fact has
-    /// no row, and is new once that name is forgotten.
+    /// For a duplicate: `key` if its idempotency key is recorded, `id` if only a mail with the same send `id` is
+    /// waiting. In the second case nothing is recorded, and the intent counts as new once no mail holds that `id`.
     #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
     pub duplicate_of: Option<&'static str>,
     /// Its state.
     pub status: Status,
-    /// Whose codes and links its mail has: `stored` for those of this request, `reused` for those of an earlier one.
+    /// Where the mail's secret (codes and links) is from: `stored` for this request, `reused` for an earlier one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret: Option<&'static str>,
 }
 
-/// What an intake leaves to do.
+/// The result of an intake: what to answer, and what to publish.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Accepted {
     /// One for each intent, in the order of the request.
@@ -60,12 +60,12 @@ pub struct Accepted {
     pub to_publish: Vec<Reservation>,
 }
 
-/// Why nothing was recorded (or, for one of them, may have been).
+/// Why an intake failed.
 #[derive(Clone, Debug)]
 pub enum IntakeError {
     /// The producer must change the request.
     Request(Problem),
-    /// The database did not take it. After `Ambiguous` it may have; a repetition finds out.
+    /// The database failed. After `Ambiguous` the mails may be recorded, and repeating the request finds out.
     Database(DatabaseError),
 }
 
@@ -79,7 +79,8 @@ pub async fn record_intents<W: World>(world: &W, config: &Config, body: &[u8]) -
     record_read(world, config, &intents, &[]).await
 }
 
-/// Records intents that are read already. Of the mails that `revisions` find, the highest revision of each fact replaces the others.
+/// Records intents that are already parsed. Among the mails that `revisions` select, the highest revision of each key
+/// replaces the others.
 ///
 /// # Errors
 /// As for [`record_intents`].
@@ -100,7 +101,7 @@ pub(crate) async fn record_read<W: World>(
         .map_err(IntakeError::Database)?
     {
         Recorded::Committed(recorded) => recorded,
-        // Only business rows have guards.
+        // Only the rows of flows have guards that can refuse, and the plain intake writes none.
         Recorded::Refused(_) => return Err(IntakeError::Database(DatabaseError::Shape)),
         Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
     };
@@ -118,8 +119,8 @@ pub(crate) async fn record_read<W: World>(
     Ok(accepted)
 }
 
-/// Refuses mails that their templates cannot write. One that was recorded before is answered as ever: its template may have
-/// changed since, and nobody should think that the mail is lost.
+/// Refuses intents with invalid template data. An intent that was recorded before is answered as a duplicate: its
+/// template may have changed since, and the producer must not think that the mail is lost.
 pub(crate) async fn refuse_invalid_data<W: World>(
     world: &W,
     intents: &[Intent],
@@ -142,7 +143,7 @@ pub(crate) async fn refuse_invalid_data<W: World>(
     Err(IntakeError::Request(invalid(errors)))
 }
 
-/// One fact with two meanings in one request is refused.
+/// Refuses a request that has one idempotency key twice with different fingerprints.
 fn refuse_two_meanings(new: &[NewIntent]) -> Result<(), Problem> {
     let contradicts = |intent: &NewIntent| first_with_same_key(new, intent).fingerprint != intent.fingerprint;
     let errors: Vec<FieldError> = new
@@ -161,7 +162,7 @@ fn refuse_two_meanings(new: &[NewIntent]) -> Result<(), Problem> {
 async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
     match conflicting_positions(world.database(), unique).await {
         Ok(positions) => {
-            // By the fact, not by the row: a fact that stands in the request twice is wrong in both places.
+            // Errors are found by key, so that a key that stands in the request twice is reported at both positions.
             let facts: Vec<&str> = positions
                 .iter()
                 .filter_map(|position| unique.get(*position))
@@ -194,6 +195,8 @@ fn other_meaning(position: usize) -> FieldError {
     }
 }
 
+/// Builds the answer for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
+/// [`first_positions`]. `None` if a row is missing.
 pub(crate) fn accepted(
     new: &[NewIntent],
     unique: &[NewIntent],
@@ -231,7 +234,7 @@ pub(crate) fn accepted(
     Some(Accepted { receipts, to_publish })
 }
 
-/// As the database says it, in a word that the answer may carry.
+/// Where the mail's secret is from, as one of the two words that an answer may carry.
 fn secret_origin(row: &RecordedIntent) -> Option<&'static str> {
     match row.secret.as_deref() {
         Some("stored") => Some("stored"),

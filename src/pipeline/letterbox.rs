@@ -1,14 +1,15 @@
-//! The letterbox: an app that shares the database writes raw intents in its own transaction, and they are adopted.
+//! The letterbox: a transactional outbox table. An app that shares the database inserts raw intents in its own
+//! transaction, and Sealpost adopts them, that is, records them as mails. Here a letter is one row of that table.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! The IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. The app's own transaction has written the letters. Dead after it: the relay finds them at its next tick.
-//! 1. *Read* the next letters (one transaction that reads): nothing.
-//! 2. *Record* (one transaction): the intake's own, with the letters marked as adopted, and those refused that cannot be
-//!    intents. Dead after it: the relay publishes when the reservations run out.
+//! 0. The app's own transaction has written the letters. After a crash the relay finds them at its next tick.
+//! 1. *Read* the next letters (one read). It leaves nothing.
+//! 2. *Record* (one transaction): the intake's statements, which also mark each letter as adopted or refused. After a
+//!    crash the relay publishes when the reservations run out.
 //! 3. *Publish*, as after an intake (see [`crate::pipeline::publish`]).
 //!
-//! Two may adopt the same letter at once: both make the same fact of it, and a fact has one row.
+//! Two Workers may adopt the same letter at once. Both derive the same idempotency key, and a key has one mail.
 
 use serde_json::Value;
 
@@ -27,21 +28,22 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 /// Letters that one transaction adopts at most: as many as an intake records, for the same reasons.
 pub const LETTERS_MAX: usize = 100;
 
-/// Which letters are looked at.
+/// Which letters to adopt.
 #[derive(Clone, Copy, Debug)]
 pub enum Which<'a> {
     /// The oldest that wait.
     Waiting,
-    /// These, also where they were refused before.
+    /// Those with these ids, even if they were refused before.
     Named(&'a [&'a str]),
 }
 
-/// What an adoption came to.
+/// The result of adopting letters.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Adopted {
-    /// Letters that were looked at; none where nothing waits.
+    /// The number of letters that were read; 0 if none waits.
     pub letters: usize,
-    /// The ids of those that are adopted or refused now. One that repeats a fact of the same page waits for the next.
+    /// The ids of the letters that were adopted or refused. A letter that contradicts an earlier one of the same page
+    /// waits for the next page.
     pub closed: Vec<String>,
     /// The ids of those that became an intent.
     pub adopted: Vec<String>,
@@ -86,7 +88,8 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
             .position(|other| other.idempotency_key == intent.idempotency_key);
         let position = match known {
             Some(position) => {
-                // With another meaning, or another code, it waits for the next page, which knows the row of the first.
+                // With another fingerprint or secret it waits for the next page, which can compare it with the recorded
+                // mail.
                 let same = unique.get(position).is_some_and(|other| says_the_same(other, &intent));
                 if !same {
                     continue;
@@ -102,7 +105,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
     }
     let Some((recorded, adopted)) = adopt(world.database(), &letters, &unique, &understood, &refused, now).await?
     else {
-        // Somebody changed one of them in this moment; whoever comes next reads it as it is now.
+        // Somebody changed one of the letters meanwhile. The next adoption reads it again.
         return Ok(Adopted::default());
     };
     let first_of: Vec<usize> = (0..unique.len()).collect();
@@ -125,8 +128,8 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
     })
 }
 
-/// The letter as an intent, or the code of the first thing that is wrong with it. One that names no fact is a fact of its
-/// own: the letter's id is its key.
+/// Parses a letter into an intent, or returns the code of its first fault. A letter without a key gets its own id as
+/// the key.
 fn parse_letter(letter: &Letter, families: &dyn crate::mail::intent::FamilyLookup) -> Result<Intent, &'static str> {
     let mut value = json::read(&letter.intent).map_err(|_| FieldCode::JsonInvalid.as_str())?;
     if let Value::Object(members) = &mut value

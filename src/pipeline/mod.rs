@@ -1,4 +1,21 @@
-//! A mail's way, one file a step: accepted, published to the queue, delivered, heard of; and what brings on whatever was left.
+//! The pipeline of a mail: `intake` records it, `publish` puts it into the queue, `consume` sends it, and `receipts`
+//! records the provider's events. `relay` runs each minute and picks up whatever was left.
+//!
+//! `docs/glossary.md` explains the released words that the names here use. A *subrequest* is one outgoing request of an
+//! invocation, to the database, the queue or a provider; the platform limits their number.
+//!
+//! # The way of a mail's fields
+//!
+//! A new field of a mail, such as a header or a further recipient, has to pass these places:
+//!
+//! 1. `mail::intent` parses it into the `Letter` (`mail::message::letter`), which is stored as JSON. `mail::proof::keys`
+//!    computes the fingerprint that tells a duplicate from a conflict.
+//! 2. `consume/render.rs` copies it from the letter into a `Draft`, and `render::compose` into a `Message`.
+//! 3. Each provider's `encode` writes it into the body. Nothing outside `provider` reads that body.
+//!
+//! A mail has one recipient, whom its row knows only by `recipient_hash` and `domain_hash` (`intake/rows.rs`). These
+//! hashes decide about suppressions (`mail::next_step`), the pace of domains (`consume/slots.rs`, `admission.rs`), the
+//! recipient of an event (`receipts`), and what `forget` erases.
 
 pub(crate) mod admission;
 pub mod alarms;

@@ -1,16 +1,15 @@
 //! The publisher: the only way into the queue.
 //!
-//! Every row it publishes is reserved first (`publish_count` and a time until which the relay leaves it alone), by the
-//! insert that records it or by a page of the relay. Bulk mails alone are not: until they are marked, the next page finds
-//! them again. IO steps, and what a death right after each leaves behind:
+//! Every mail is reserved before it is published, by the insert that records it or by a page of the relay. The
+//! reservation is `publish_count` and a time until which the relay leaves the mail alone. Only bulk mails have none:
+//! until they are marked, the next page finds them again. The IO steps, and what a crash leaves behind:
 //!
-//! 1. *Send* them to the queue, a hundred at a time. Dead after it: the messages arrive, the rows say `pending` or `retry`;
-//!    the claim takes them from there.
-//! 2. *Mark* all of them `enqueued`, unless anybody has moved them since the reservation. Dead before it: the reservation
-//!    runs out and the relay publishes once more, which the claim absorbs.
+//! 1. *Send* the messages to the queue, a hundred at a time. After a crash they arrive while the mails are still
+//!    `pending` or `retry`, and the claim takes them from there.
+//! 2. *Mark* the mails `enqueued`, unless somebody has changed them since the reservation. After a crash before this,
+//!    the reservation runs out and the relay publishes again. The claim ignores the second message.
 //!
-//! The queue may refuse for hours: the rows keep their states, burn no try, and the relay comes back less and less
-//! often.
+//! The queue may refuse for hours. The mails keep their states, no try is counted, and the relay backs off.
 
 use core::time::Duration;
 
@@ -27,14 +26,14 @@ const INTAKE_TRIES: u32 = 3;
 /// The pause before the second try; it doubles.
 const INTAKE_PAUSE: Duration = Duration::from_millis(200);
 
-/// What became of a publication.
+/// The result of publishing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Published {
     /// Messages that the queue took.
     pub taken: usize,
-    /// Messages that it refused last, and why.
+    /// Why the queue refused the rest, if it did.
     pub refused: Option<BrokerError>,
-    /// Why the database does not know that they were taken, as a code.
+    /// The code of the database error, if the mails could not be marked `enqueued`.
     pub unmarked: Option<&'static str>,
 }
 
@@ -123,7 +122,7 @@ fn messages(chunk: &[Reservation], now: Millis) -> Vec<QueueMessage> {
         .collect()
 }
 
-/// Rows are published when they are due or nearly so; the queue bridges the rest of a tick and never more.
+/// The delay of a message, in seconds. Mails are published when they are due or less than a tick before.
 fn delay(due_at: i64, now: Millis) -> u32 {
     const DELAY_SECONDS_MAX: u128 = 3_600;
     let wait = Millis::new(due_at)

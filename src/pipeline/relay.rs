@@ -1,26 +1,23 @@
-//! The relay: the scheduled sweep that carries whatever was left.
+//! The relay: the scheduled job that publishes every mail that is due and has no queue message. One run is a tick.
 //!
-//! It loops over pages until nothing is due, within a bound on pages and time. IO steps of a page, and what a death
+//! It publishes page after page until nothing is due, within bounds on pages and time. The IO steps, and what a crash
 //! right after each leaves behind:
 //!
-//! 0. *Adopt* what apps have put into the letterbox, where a page saw that there is something (see
-//!    [`crate::pipeline::letterbox`]).
-//! 1. *Page* (one transaction): dead letters that this version can read are driven again, the next mails are reserved. Dead after
-//!    it: the reservations run out, and the next tick finds the mails again. Which bulk mails go with them is decided here
-//!    (`admission.rs`); whether a mail may still be sent is up to the consumer.
-//! 2. *Send*, and 3. *mark*: as for every publication (see [`crate::pipeline::publish`]).
-//! 4. *Health record*, *prune* and *wake* (one transaction), once a tick. Dead before it: `/health` shows an old tick, which is
-//!    the truth, and the next tick prunes.
-//!    With it, what asks for a person is found; it is *posted* to `ALARM_URL` where that is
-//!    set (see [`crate::pipeline::alarms`]). Dead before that: the next tick posts it. Lines of the operators' log are
-//!    *linked* where there are new ones (one transaction); dead before it, the next tick does it. The tick after a day
-//!    is over *reckons* the day instead: it counts in one transaction and writes in another. Dead before the second, the
-//!    next tick does it. Where the day cannot be reckoned, the lines are linked all the same.
-//! 5. *Look-up* of an unknown row, where a key is configured that may read (see [`crate::pipeline::reconcile`]).
-//!    Dead in it: the row is due again ten minutes later.
-//! 6. *Prune* what step 4 left, one transaction after the other. Dead after one: the next tick goes on.
+//! 0. *Adopt* the letters in the letterbox, if a page saw some (see [`crate::pipeline::letterbox`]).
+//! 1. *Page* (one transaction): retry the dead letters that this version can read, and reserve the next mails. After a
+//!    crash the reservations run out, and the next tick finds the mails again. `admission.rs` adds bulk mails. Whether
+//!    a mail may still be sent is up to the consumer.
+//! 2. *Send*, and 3. *mark*, as in [`crate::pipeline::publish`].
+//! 4. *Record the tick* (one transaction): write the health record, prune, wake mails and raise alarms. After a crash
+//!    before this, `/health` shows the previous tick, and the next tick prunes. Then the alarms are *posted* (see
+//!    [`crate::pipeline::alarms`]), and new lines of the operator log are *linked* into its hash chain (one
+//!    transaction). The first tick after a day's end *reconciles* that day instead, with one read and one write; if
+//!    that fails, the lines are linked all the same. The next tick makes up for any of these that a crash prevented.
+//! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::reconcile`]). After a
+//!    crash the mail is due again ten minutes later.
+//! 6. *Prune* what step 4 left, one transaction after the other. After a crash the next tick goes on.
 //!
-//! Two ticks may overlap: a reserved row is in nobody else's page.
+//! Two ticks may overlap, since a reserved mail is in no other page.
 
 mod maintenance;
 
@@ -48,7 +45,8 @@ use crate::pipeline::publish::publish_page;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
-/// Pages of one tick: 100 × 100 rows is more than two ticks of any pace we know; what remains is reported.
+/// The most pages of one tick: 100 × 100 mails is more than any known pace sends in two ticks. What remains is
+/// reported.
 const PAGES_MAX: usize = 100;
 /// A tick stops opening pages after this long, so that it ends before the next but one begins.
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
@@ -56,21 +54,22 @@ const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
 /// Requests to the database and the queue that a page of up to a hundred rows needs: reserve, send, mark.
 const PAGE_SUBREQUESTS: u32 = 3;
-/// How long a tick waits for room where more bulk mails could go than may be admitted at once. At the highest pace that we know,
-/// a thousand mails a second, a fifth of them is sent meanwhile.
+/// How long a tick waits when admission is at its limit. At the highest known pace, a thousand mails a second, a fifth
+/// of the admitted mails is sent meanwhile.
 const ROOM_WAIT: Duration = Duration::from_secs(2);
-/// A tick waits for room until then: what is admitted lasts until the next tick at that pace, and look-ups have some time, too.
+/// A tick stops waiting for room after this long. At that pace the admitted mails last until the next tick, and
+/// look-ups get some time too.
 const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
-/// What ended a tick that waited for room; the next one goes on.
+/// The stop reason of a tick that was still waiting for room. The next tick goes on.
 const BULK_WAITS: &str = "bulk_mails_wait";
-/// Requests that are kept for the end of a tick: the queue's own figures, the record and one repetition of it, alarms that
-/// are posted, the record of whether they were taken, and the log that is linked, or once a day its reckoning in two.
+/// Subrequests reserved for the end of a tick: the queue's backlog, the tick's record and one repetition, the post of
+/// alarms and its record, and one to link the operator log or two to reconcile a day.
 const END_SUBREQUESTS: u32 = 7;
 /// Requests that each further hundred rows of a page need: send.
 const CHUNK_SUBREQUESTS: u32 = 1;
 /// Requests that an adoption needs: read, record, send, mark.
 const ADOPT_SUBREQUESTS: u32 = 4;
-/// Rows of one page at most where bulk rows are among them. A page looks at all that is admitted, so there should be few pages; a
+/// The most mails of a page with bulk mails. Each page reads all admitted mails, so there should be few pages; a
 /// thousand envelopes are 100 kB.
 const BULK_ROWS_MAX: usize = 1_000;
 /// The first wait before a row is published again; it doubles with each publication.
@@ -79,12 +78,13 @@ const REPUBLISH_BASE_MS: i64 = 30_000;
 const REPUBLISH_CAP_MS: i64 = 900_000;
 /// How long the queue may take to say what it holds.
 const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
+
 /// What a tick did.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tick {
     /// Rows handed to the queue.
     pub published: usize,
-    /// Dead letters that were driven again, and letters that were adopted.
+    /// Dead letters that were retried, and letters that were adopted.
     pub moved: usize,
     /// Rows that are still due (counted up to 1000); `None` where it could not be asked.
     pub remaining: Option<i64>,
@@ -92,7 +92,7 @@ pub struct Tick {
     pub stopped_by: Option<&'static str>,
 }
 
-/// Runs one tick. Never fails: what went wrong is in the note, in the record, and is mended by the next tick.
+/// Runs one tick. It never fails: errors go into the log and the health record, and the next tick makes up for them.
 pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
     let began = world.clock().now();
     let (mut tick, broker_error, requests_left) =
@@ -108,14 +108,15 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
     tick
 }
 
-/// The pages of a tick and nothing else, after the answer to an operation that has made mails due. Bulk mails are admitted as
-/// the pace allows. What it leaves, or cannot do, the next tick does.
+/// Publishes what is due, without the rest of a tick. It runs after the answer to an operation that has made mails due.
+/// Bulk mails are admitted as the pace allows, and the next tick does whatever is left.
 pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
     publish_pages(world, broker, config, SWEEP_TIME_MAX, Duration::ZERO).await;
 }
 
-/// Publishes what is due, page by page: no page begins after `time_max`, and none waits for room after `room_time_max`. Returns
-/// what it did, what the queue refused with, and how many requests are left beside those for the end of a tick.
+/// Publishes what is due, page by page. No page begins after `time_max`, and none waits for room after `room_time_max`.
+/// Returns what it did, the queue's error if there was one, and the subrequests left beyond those reserved for the
+/// tick's end.
 async fn publish_pages<W: World>(
     world: &W,
     broker: &impl Broker,
@@ -133,7 +134,7 @@ async fn publish_pages<W: World>(
         .saturating_sub(END_SUBREQUESTS)
         .max(PAGE_SUBREQUESTS);
     let (mut adopts, mut letters_left) = (true, false);
-    // Unless a page finds nothing, more may be due than a tick carries.
+    // This reason stands unless the loop ends for another one.
     tick.stopped_by = Some("pages_used_up");
     for _ in 0..PAGES_MAX {
         if requests_left < PAGE_SUBREQUESTS {
@@ -166,7 +167,7 @@ async fn publish_pages<W: World>(
         let letters = page.letters && adopts && requests_left >= ADOPT_SUBREQUESTS;
         if letters {
             requests_left = requests_left.saturating_sub(ADOPT_SUBREQUESTS);
-            // Letters that cannot be adopted now hold back no row: the next tick tries them again.
+            // A failed adoption does not stop the pages, and the next tick tries the letters again.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
             letters_left = !adopts;
         }
@@ -197,7 +198,7 @@ async fn publish_pages<W: World>(
     (tick, broker_error, requests_left)
 }
 
-/// Adopts the next letters and publishes what they became. Whether there may be more that can be adopted now.
+/// Adopts the next letters and publishes their mails. Returns whether it is worth trying for more.
 async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
     match adopt_letters(world, config, Which::Waiting).await {
         Ok(adopted) => {
@@ -216,7 +217,7 @@ async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &C
     }
 }
 
-/// Ends the tick. Returns how many of the requests that are kept for it it did not need, and whether more is to be pruned.
+/// Step 4. Returns how many of the reserved subrequests it did not use, and whether more is left to prune.
 async fn finish_tick<W: World>(
     world: &W,
     broker: &impl Broker,
@@ -224,7 +225,7 @@ async fn finish_tick<W: World>(
     tick: &mut Tick,
     broker_error: Option<&'static str>,
 ) -> (u32, bool) {
-    // Whatever the queue says of itself, the tick is recorded.
+    // The tick is recorded even if the queue does not report its backlog in time.
     let backlog = match select(pin!(broker.backlog()), pin!(world.clock().sleep(BACKLOG_TIME_MAX))).await {
         Either::Left((backlog, _)) => backlog,
         Either::Right(_) => None,
@@ -270,7 +271,8 @@ async fn finish_tick<W: World>(
                     }
                 }
             }
-            // A day that cannot be reckoned comes again at each tick, and must not keep the log from being linked.
+            // A day that cannot be reconciled is tried at every tick, and must not keep the operator log from being
+            // linked.
             if !is_reconciled && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
                 let fields = [("error", Field::Code(error.code()))];
                 world.log().note(Level::Warn, LogCode::LogNotLinked, &fields);
@@ -302,7 +304,7 @@ fn log_tick<W: World>(world: &W, tick: &Tick) {
     );
 }
 
-/// Requests that the end of this tick takes: the queue's figures and the record, and what follows from what was seen.
+/// The subrequests that step 4 uses: the backlog and the record, and those that the record's result makes necessary.
 fn end_requests(config: &Config, seen: &TickSeen) -> u32 {
     let posts_alarms = config.alarm_url.is_some() && !seen.alarms.is_empty();
     let last = match (seen.day_is_over, seen.unlinked.is_empty()) {
@@ -320,7 +322,7 @@ fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageReq
         now,
         rows_max: BATCH_MAX,
         bulk_rows_max: bulk_page_size(config, bulk_max),
-        // Never more patient than the intake's own grace asks for: a short profile stays short.
+        // The waits are capped by the configured ones, so that a profile with short times also republishes soon.
         republish_base_ms: REPUBLISH_BASE_MS.min(ms(timing.pending_grace)),
         republish_cap_ms: REPUBLISH_CAP_MS.min(ms(timing.enqueued_patience)),
         known_templates: config.policy.known_templates(),

@@ -1,4 +1,5 @@
-//! What nobody understood is kept before it is acknowledged; where it cannot be kept, it comes again.
+//! Parking: input that cannot be understood is stored for an operator before it is acknowledged. If it cannot be
+//! stored, it is retried.
 
 use sha2::{Digest, Sha256};
 
@@ -9,12 +10,12 @@ use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Bytes of a queue's raw body that are kept; its hash and length tell the rest. An envelope of ours is far shorter.
+/// The bytes of a queue message that are stored, beside its hash and length. An envelope of ours is far shorter.
 const BODY_BYTES_MAX: usize = 16 * 1024;
-/// Bytes of a signed event that are kept. It comes once, and what was cut can never be read again: ten times the length
-/// of an event with many tags and headers.
+/// The bytes of an event that are stored: ten times the length of one with many tags and headers. An event comes only
+/// once, so what is cut off is lost.
 const EVENT_BODY_BYTES_MAX: usize = 64 * 1024;
-/// Where signed events come from.
+/// The `source` of parked events.
 const RECEIPTS: &str = "receipts";
 /// Bytes of an event's id that are kept; the provider's have about 40.
 const EVENT_ID_BYTES_MAX: usize = 256;
@@ -26,7 +27,7 @@ const ENTRY_BYTES: usize = 512;
 /// bodies for ever.
 const STATEMENT_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// Parks bodies that are no envelopes of ours. One decision for each.
+/// Parks the messages that are no valid envelopes, and returns a decision for each index.
 pub(crate) async fn park_unreadable<W: World>(
     world: &W,
     source: &'static str,
@@ -40,7 +41,7 @@ pub(crate) async fn park_unreadable<W: World>(
     park_messages(world, source, messages, &entries).await
 }
 
-/// Parks envelopes that point to no row.
+/// Parks the envelopes that name a mail that does not exist.
 pub(crate) async fn park_orphans<W: World>(
     world: &W,
     source: &'static str,
@@ -64,7 +65,7 @@ async fn park_messages<W: World>(
     decided
 }
 
-/// The list in pieces that one statement can carry; usually it is one.
+/// Splits the entries into chunks that one statement can carry. Usually there is one.
 fn chunks(messages: &[ReceivedMessage], entries: &[(usize, &'static str)]) -> Vec<Vec<(usize, &'static str)>> {
     let mut chunks: Vec<Vec<(usize, &'static str)>> = Vec::new();
     let mut room = 0usize;
@@ -98,7 +99,7 @@ async fn park_chunk<W: World>(
             .get(*index)
             .and_then(|message| message.body.as_deref())
             .unwrap_or_default();
-        // An envelope names the row that it misses; what is no envelope names none.
+        // The origin is the id of the missing mail. A body that is no envelope has none.
         let origin = Envelope::read(Some(body)).ok().map(|envelope| envelope.outbox_id);
         let entry = parked_body(source, reason, origin, body);
         log_parked(world, reason);

@@ -1,4 +1,4 @@
-//! What an answer of a provider means, whatever it looked like.
+//! What an answer of a provider means, independent of its format.
 //!
 //! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same bytes do
 //! better later. A refusal for good needs proof that the provider judged this mail; only a message id is an acceptance.
@@ -40,7 +40,7 @@ pub enum Answer {
         /// Why.
         code: ProviderCode,
     },
-    /// Not taken, for a reason that this mail gave and that may pass. A try is used up; nobody else is touched.
+    /// Not taken, for a reason of this mail that may pass. It counts as a try, and affects no other mail.
     Declined {
         /// Why.
         code: ProviderCode,

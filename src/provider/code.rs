@@ -94,7 +94,7 @@ codes! {
     }
 }
 
-/// What a try meets where the provider is out of order.
+/// The codes that mean an outage of the provider.
 pub const OUT_OF_ORDER: [&str; 10] = [
     ProviderCode::AnswerUnreadable.as_str(),
     ProviderCode::StatusUnexpected.as_str(),
@@ -108,7 +108,7 @@ pub const OUT_OF_ORDER: [&str; 10] = [
     ProviderCode::Disconnected.as_str(),
 ];
 
-/// What stands in the way of all our requests: a person must act.
+/// The codes that mean a fault of our account or set-up, which a person must mend.
 pub const OF_OUR_ACCOUNT: [&str; 12] = [
     ProviderCode::MissingApiKey.as_str(),
     ProviderCode::InvalidApiKey.as_str(),
@@ -124,7 +124,7 @@ pub const OF_OUR_ACCOUNT: [&str; 12] = [
     ProviderCode::EndpointWrong.as_str(),
 ];
 
-/// Whether a pause for this reason ends without a person. If it goes on, mails are late, and that is said.
+/// Whether a pause for this reason ends without a person. If it lasts, the alarm about late mails reports it.
 pub fn passes(reason: &str) -> bool {
     let left_open = [ProviderCode::AnswerWithoutId, ProviderCode::ConflictUnknown].map(ProviderCode::as_str);
     Cause::ProviderRateLimited == reason || OUT_OF_ORDER.contains(&reason) || left_open.contains(&reason)

@@ -26,7 +26,8 @@ pub enum LookUpAnswer<T> {
     NotNow,
 }
 
-/// A mail as the provider keeps it, as far as we ask. A member that is absent or unreadable is `None` or empty.
+/// The provider's record of a mail, as far as a look-up needs it. A member that is absent or unreadable is `None` or
+/// empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ProviderRecord {
     /// The provider's id of it.
@@ -58,7 +59,7 @@ pub struct Page {
     pub has_more: bool,
 }
 
-/// Whether a mail is the one that a row was sent as.
+/// Whether a provider's record is that of our mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IsOurs {
     /// Its tags, or without any of ours its Message-ID, name the row and its environment.
@@ -91,8 +92,8 @@ impl ProviderRecord {
         }
     }
 
-    /// Whether the Message-ID names the row and its environment. A reason to read the mail whole, and no more: whoever
-    /// got the mail, or a copy of the database, may write the same header.
+    /// Whether the Message-ID names the mail and its environment. In a list that is only a reason to read the record in
+    /// full: anybody who got the mail, or a copy of the database, could write the same header.
     pub fn is_named(&self, outbox_id: &str, environment: &str) -> bool {
         self.message_id.as_deref().and_then(message_id_names) == Some((outbox_id, environment))
     }

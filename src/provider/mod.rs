@@ -1,7 +1,7 @@
 //! The providers: each is a folder behind one trait, [`Provider`], and an entry in [`ALL`].
 //!
-//! A provider only says how its requests, answers and events look. What follows for a mail is decided in `pipeline`, and the
-//! calls themselves are made by the platform.
+//! A provider only says how its requests, answers and events look, and only it reads its frozen bodies. What follows
+//! for a mail is decided in `pipeline`, and the platform makes the calls.
 
 pub mod answer;
 pub mod cloudflare;
@@ -33,7 +33,7 @@ pub static ALL: [&dyn Provider; 2] = [&resend::Resend, &cloudflare::Cloudflare];
 
 /// Mails that one request carries at most, where a provider takes several.
 pub const MAILS_MAX: usize = 100;
-/// Longest request body of a list, in bytes: it has to fit into one value of the database several times over.
+/// The longest body of a batch request, in bytes: it has to fit into one value of the database several times over.
 pub const BATCH_BYTES_MAX: usize = 1_000_000;
 
 /// A mail provider.
@@ -70,11 +70,11 @@ pub trait Provider: Debug + Sync {
     /// What a person does about a mistake in the set-up, by the code under which it is recorded.
     fn remedy(&self, code: &str) -> Option<&'static str>;
 
-    /// The body of the request for one message, with all that it has: names of senders, answers, headers, files. The same message
-    /// gives the same bytes, always.
+    /// The body of the request for one message, with its senders, reply address, headers and files. The same message
+    /// always gives the same bytes. Sender, recipient and subject must come early enough for [`Self::summarize`].
     ///
     /// # Errors
-    /// Where JSON has no form for it, which no message gets to.
+    /// If the message has no JSON form, which cannot happen.
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String>;
 
     /// Reads a frozen body back: one summary for each of its mails, in their order. The body of a single mail may be cut off
@@ -84,7 +84,7 @@ pub trait Provider: Debug + Sync {
     /// The call that sends a frozen request.
     fn sending(&self, access: &Access, request: &MailRequest<'_>) -> Call;
 
-    /// What the answer means for each mail of the request: one, or as many as a list had (`list_of`).
+    /// What the answer means for each mail of the request. `batch_size` is `None` for a single mail.
     fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
 
     /// Checks that the provider sent a webhook, before anything of its body is read.
@@ -135,18 +135,18 @@ pub struct Settings {
     pub key: &'static str,
     /// A key that may read mails back.
     pub reading_key: Option<&'static str>,
-    /// Its address; `None` where the platform knows the way.
+    /// The setting for its URL; `None` if it is reached through a binding.
     pub url: Option<&'static str>,
 }
 
-/// What these settings say.
+/// The values of a provider's settings.
 #[derive(Clone, Default)]
 pub struct Access {
     /// Its address, without a trailing slash.
     pub url: String,
     /// Its key.
     pub key: String,
-    /// The key that may read mails back. Without it, only a person's order reads, with the other one.
+    /// The key that may read mails back. Without it, only an operator's look-up reads, with the sending key.
     pub reading_key: Option<String>,
 }
 
@@ -181,7 +181,7 @@ pub fn named(name: &str) -> Option<&'static dyn Provider> {
     ALL.into_iter().find(|provider| provider.name() == name)
 }
 
-/// The provider whose event this is: the first that does not take it for something else.
+/// The provider that wrote a parked event: the first that recognises it.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
     let is_its_own = |provider: &&dyn Provider| provider.event(event, environment) != Reading::NotAboutAMail;
     ALL.into_iter().find(is_its_own).unwrap_or(&resend::Resend)

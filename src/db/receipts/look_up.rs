@@ -1,4 +1,5 @@
-//! What a look-up at the provider asks of the database before, and what it leaves after.
+//! Finds out what became of ambiguous mails: the transactions before and after a look-up, and the mails that an event
+//! may match.
 
 use libsql::Value;
 use serde::Serialize;
@@ -75,8 +76,8 @@ pub async fn ambiguous_mails(
     Ok(mails.collect())
 }
 
-/// "Which unknown rows is it time to look up?" Oldest first; those that were never looked up come before the others, and
-/// those that were looked up `look_ups_max` times are left out.
+/// The ids of the unknown mails that are due for a look-up, oldest first. Those that were never looked up come first,
+/// and those that were looked up `look_ups_max` times are left out.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -104,7 +105,8 @@ pub async fn due(
     Ok(rows_at::<Due>(&results, 0)?.into_iter().map(|due| due.id).collect())
 }
 
-/// Settled rows that are looked at for a cursor. On an account where a list is long, one of a hundred was sent.
+/// The settled mails that are searched for a cursor. On an account whose list is long, at least one of a hundred was
+/// sent.
 const CURSOR_ROWS_MAX: i64 = 100;
 
 /// What a look-up begins with.
@@ -116,7 +118,7 @@ pub struct BeginRequest<'a> {
     pub due_only: bool,
     /// Now.
     pub now: Millis,
-    /// When the rows are due again if nothing more is heard of this look-up (Unix ms).
+    /// When the mails are due again if this look-up never finishes.
     pub look_up_at: Millis,
     /// How long a claim lasts, in ms: an attempt that was never closed may have called until then.
     pub lease_ms: i64,
@@ -130,7 +132,7 @@ pub struct BeginRequest<'a> {
     pub pace_wait_ms_max: i64,
 }
 
-/// An unknown row, as far as a look-up needs it. `to` and `subject` are personal: they are compared and forgotten.
+/// An `unknown` mail, as far as a look-up needs it.
 #[derive(Clone, Debug)]
 pub struct UnknownMail {
     /// The row.
@@ -149,8 +151,8 @@ pub struct UnknownMail {
     pub request_body: Option<String>,
     /// Its place among the mails of that body, from 0.
     pub request_position: Option<usize>,
-    /// The provider's id of a mail of ours that is younger than this one: the list may be begun behind it. `None` where
-    /// there is none soon after.
+    /// The provider's id of a later mail of ours, from which the provider's list can be read backwards. `None` if none
+    /// was sent soon after.
     pub cursor: Option<String>,
 }
 
@@ -166,18 +168,18 @@ row!(UnknownMail {
     cursor
 });
 
-/// What a look-up may do.
+/// The mails of a look-up, and the slots for its calls.
 #[derive(Clone, Debug)]
 pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
     pub mails: Vec<UnknownMail>,
-    /// The first slot of the pace (Unix ms). Each call takes the next one; so many for each case are taken.
+    /// The first slot of the pace (Unix ms). Each call takes the next one, and `calls_max` are taken for each mail.
     pub first_slot_at: i64,
     /// Whether the slots are taken: the pace gave one in time.
     pub has_slots: bool,
 }
 
-/// "May these be looked up, and when?" Takes slots of the pace, so that look-ups and mails share it.
+/// Reads the mails to look up and takes slots of the pace, which look-ups share with sending.
 ///
 /// Not repeated after a lost answer: nothing is called then, and the rows are due again at `look_up_at`.
 ///
@@ -271,8 +273,8 @@ row!(LookedUp {
     provider_message_id
 });
 
-/// "This is what the provider has." Proof lifts the row to `sent`; anything else only says when to look again. `order`:
-/// who asked, and what came of it, where a person did.
+/// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
+/// `order` is the operator who asked and the result, for the operator log.
 ///
 /// Not repeated after a lost answer: the look-up itself is repeated, by whoever asked for it.
 ///
@@ -300,7 +302,7 @@ pub async fn finish(
     ];
     statements.extend(joined_by(&list, now));
     if let (Some((order, result)), Some(finding)) = (order, findings.first()) {
-        // Written at the moment of the change: that is how the line finds the state before it.
+        // The line has the time of the change, by which it finds the mail's previous state.
         let order = Attribution { now, ..*order };
         statements.push(line(&order, "unknown_look_up", &finding.id, result));
     }

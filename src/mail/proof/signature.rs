@@ -18,7 +18,8 @@ const SECRET_PREFIX: &str = "whsec_";
 
 /// The secrets that events may be signed with. `Debug` shows none of them.
 ///
-/// A wrong setting is a state of this endpoint and no error of the configuration: mail goes on while nobody hears back.
+/// A wrong value closes the webhook endpoint and is no error of the configuration: mails are still sent, but no events
+/// are recorded.
 #[derive(Clone, Debug, Default)]
 pub enum WebhookSecrets {
     /// No secret is set: the endpoint is closed.
@@ -26,7 +27,7 @@ pub enum WebhookSecrets {
     Closed,
     /// What is set is no list of secrets: the endpoint is closed too.
     Malformed,
-    /// Events signed with one of these are heard.
+    /// Events signed with one of these are accepted.
     Open(SigningKeys),
 }
 
@@ -48,7 +49,7 @@ impl WebhookSecrets {
         let Some(setting) = setting else {
             return Self::Closed;
         };
-        // One more is read than may be there, and no more than that.
+        // One entry beyond the limit is read, to notice that there are too many.
         let keys: Option<Vec<_>> = setting
             .split(',')
             .take(WEBHOOK_SECRETS_MAX.saturating_add(1))

@@ -1,4 +1,4 @@
-//! What happens to a message: exactly one of acknowledge and retry.
+//! Decides whether a queue message is acknowledged or retried, and with what delay.
 
 use core::time::Duration;
 
@@ -7,27 +7,27 @@ use crate::db::consume::standing::MailState;
 use crate::mail::status;
 use crate::mail::time::Millis;
 
-/// The decision about one message.
+/// What the queue is told about one message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AckOrRetry {
-    /// The database holds all there is to know; the message may be forgotten.
+    /// The database has recorded everything, so the queue may drop the message.
     Acknowledge,
-    /// The queue must bring it again.
+    /// The queue must hand the message over again.
     Retry {
         /// After this many seconds.
         delay_seconds: u32,
     },
 }
 
-/// The longest delay that is asked for: a day is the platform's limit, and an hour keeps an outage's end in sight.
+/// The longest retry delay. The platform allows a day; with an hour, the end of an outage is noticed soon enough.
 const RETRY_DELAY_SECONDS_MAX: u32 = 3_600;
 /// The shortest delay worth asking for.
 const RETRY_DELAY_SECONDS_MIN: u32 = 1;
 /// The delay after the first failed delivery, in seconds.
 const RETRY_DELAY_SECONDS_BASE: u32 = 5;
 
-/// For a message whose work could not be done because something of ours failed (database, unreadable input, configuration):
-/// doubles with each delivery, so that a hundred retries cover days. `attempts` is 1 for the first delivery.
+/// The retry for a message whose work failed on our side (database, parking, configuration). The delay doubles with
+/// each attempt, so that a hundred retries cover days. `attempts` is 1 the first time.
 pub fn redelivery_delay(attempts: u32) -> AckOrRetry {
     let doublings = attempts.saturating_sub(1).min(16);
     AckOrRetry::Retry {
@@ -35,7 +35,7 @@ pub fn redelivery_delay(attempts: u32) -> AckOrRetry {
     }
 }
 
-/// Brings a message again after `wait`, within the bounds.
+/// A retry after `wait`, clamped to the bounds above.
 pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
     let seconds = u32::try_from(wait.as_millis().div_ceil(1_000)).unwrap_or(u32::MAX);
     AckOrRetry::Retry {
@@ -43,18 +43,20 @@ pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
     }
 }
 
-/// Whether the queue keeps the message of a row that waits this long; the relay publishes it again otherwise.
+/// Whether a mail that waits this long keeps its queue message. Otherwise the message is acknowledged, and the relay
+/// publishes a new one.
 pub(super) fn queue_holds_message(wait: Duration, timing: &Timing) -> bool {
     wait < timing.tick
 }
 
-/// For a mail that this delivery does not hold any more, or never did.
+/// The decision for the message of a mail that this invocation has no claim on, or no longer has.
 pub(super) fn for_unclaimed_mail(mail: &MailState, now: Millis, timing: &Timing) -> AckOrRetry {
     if mail.status.standing() != status::Standing::Open {
         return AckOrRetry::Acknowledge;
     }
     if let Some(end) = mail.claim_expires_at.map(Millis::new) {
-        // Another worker has it, or its claim ended and it has to run alone: one delay past the claim's end.
+        // Another Worker has the mail, or it is a poison message whose claim has run out. Retry just after the claim's
+        // end.
         let wait = end.plus(timing.skew).since(now);
         return retry_after(wait.saturating_add(Duration::from_secs(1)));
     }

@@ -1,4 +1,4 @@
-//! Puts mails of one family together that were never sent: up to a hundred go out in one call.
+//! Merges new requests of one family into batch requests, so that up to a hundred mails go out in one call.
 
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
@@ -8,11 +8,11 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 
-/// Makes lists of the new requests that may join others, as large as the provider and the database allow. One that is left over
-/// goes out by itself.
+/// Merges the new requests that may be batched, into batches as large as the provider and the database allow. A request
+/// that is left over goes out by itself.
 ///
-/// A list is repeated only while none of its recipients is asleep. So those are put together whose clocks show the same
-/// time for as long as it may have to be repeated: a list for each of these times, of which the world has some forty.
+/// A batch is repeated only while none of its recipients has quiet hours. So mails are batched only if their UTC
+/// offsets agree for as long as a repetition may be needed. The world has about forty offsets.
 pub(super) fn merge_into_batches(
     requests: Vec<ProviderRequest>,
     world: &impl World,
@@ -25,10 +25,10 @@ pub(super) fn merge_into_batches(
     };
     let may_be_batched =
         |claimed: &ClaimedMail| claimed.may_be_batched() && config.providers.takes_lists_of(&claimed.mail.family);
-    let (joining, mut requests): (Vec<ProviderRequest>, Vec<ProviderRequest>) = requests
+    let (batchable, mut requests): (Vec<ProviderRequest>, Vec<ProviderRequest>) = requests
         .into_iter()
-        .partition(|request| matches!(request.bytes, RequestBody::New(_)) && request.mails.iter().all(may_be_batched));
-    let mut joining: Vec<_> = joining
+        .partition(|request| matches!(request.body, RequestBody::New(_)) && request.mails.iter().all(may_be_batched));
+    let mut batchable: Vec<_> = batchable
         .into_iter()
         .map(|request| {
             let claimed = request.mails.first();
@@ -36,10 +36,10 @@ pub(super) fn merge_into_batches(
             (group_key, request)
         })
         .collect();
-    joining.sort_by(|(one, _), (other, _)| one.cmp(other));
+    batchable.sort_by(|(one, _), (other, _)| one.cmp(other));
     let mut group: Vec<ProviderRequest> = Vec::new();
     let (mut bytes, mut current_key) = (0usize, None);
-    for (group_key, request) in joining {
+    for (group_key, request) in batchable {
         let own = request.body().len();
         let mails = group.len().saturating_add(1);
         let overhead = batching_of(request.provider).map_or(0, |batching| batching.overhead_bytes(mails));

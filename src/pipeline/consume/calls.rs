@@ -1,4 +1,4 @@
-//! The provider calls of one wave, side by side and at their pace.
+//! Step 3: the provider calls of one round, made concurrently and at their slots of the pace.
 
 use core::cell::RefCell;
 use core::pin::pin;
@@ -10,6 +10,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::FuturesUnordered;
 
 use super::next_state::{self, MailContext, NotCalled};
+use super::pauses::pause_of;
 use super::request::ProviderRequest;
 use super::send_or_wait::is_probe;
 use crate::config::Config;
@@ -25,50 +26,50 @@ use crate::provider::answer::{Answer, ThrottleKind};
 use crate::provider::code::ProviderCode;
 use crate::provider::{self, Provider};
 
-/// A rate limit that is over this soon is waited for within the batch; a longer one sends the rest back.
+/// The consumer waits out a rate limit that is at most this long. After a longer one it releases the remaining mails.
 const COOLDOWN_WAIT_MAX: Duration = Duration::from_secs(2);
 
-/// A mail whose zone was known at the claim and is not before the call is looked at again after this long.
+/// How long a mail waits if its time zone could be read at the claim and cannot be read before the call.
 const ZONE_MISSING_WAIT: Duration = Duration::from_secs(60);
 
-/// What the calls of a wave came to.
+/// The results of a round's calls.
 #[derive(Debug, Default)]
 pub(super) struct CallResults {
-    /// Where the mails go, and what was decided about others and is not written yet.
+    /// The changes to the mails' states that are not written yet.
     pub(super) changes: Vec<Change>,
-    /// How many calls they are of, at most.
+    /// The most calls that the round can have made.
     pub(super) calls: usize,
     pub(super) pause: Option<NewPause>,
-    /// Providers that are not called any more, and why.
+    /// The providers that must not be called again under this claim, and why.
     pub(super) stopped: BTreeMap<&'static str, NotCalled>,
 }
 
-/// What keeps the calls of a provider from being made.
+/// A time during which a provider is not called, because one of its answers told us to stop.
 #[derive(Clone, Copy, Debug)]
 struct Cooldown {
     until: Millis,
-    /// Whether that is short enough to wait for.
+    /// Whether it is short enough to wait out.
     is_short: bool,
-    /// Whether more than this wave is paused for it.
+    /// Whether a pause is stored for it, which stops other Workers too.
     is_paused: bool,
 }
 
-/// One wave's shared knowledge: an answer that says "stop" keeps the calls that have not begun from being made.
+/// The state that the calls of one round share. An answer that says "stop" prevents the calls that have not begun.
 struct CallRound<'a, W> {
     world: &'a W,
     config: &'a Config,
     claim_ends: Millis,
-    /// The pauses that this claim probes.
+    /// The scopes of the pauses that this claim probes.
     probed_pauses: &'a [String],
-    /// By provider.
+    /// The cooldown of each provider, by its name.
     cooldowns: RefCell<BTreeMap<&'static str, Cooldown>>,
     pause: RefCell<Option<NewPause>>,
-    /// By provider: its next call of this wave is made no earlier, however late the ones before were.
+    /// The earliest time of each provider's next call. It keeps calls apart even if earlier ones were late.
     next_call_at: RefCell<BTreeMap<&'static str, Millis>>,
 }
 
-/// Makes the calls of a wave, which is in the order of its slots: they begin one after the other, and as many run side by
-/// side as the configuration allows. Every mail gets a change; one slow or failing call touches no other.
+/// Makes the calls of a round, which must be sorted by slot. They start one after the other, and as many run
+/// concurrently as the configuration allows. Every mail gets a change, and a slow or failing call affects no other.
 pub(super) async fn call_all<W: World>(
     world: &W,
     config: &Config,
@@ -92,7 +93,7 @@ pub(super) async fn call_all<W: World>(
         while running.len() >= config.timing.connections() {
             changes.extend(running.next().await.unwrap_or_default());
         }
-        // An answer that arrives meanwhile may put off this call.
+        // An answer that arrives during the wait may delay this call further.
         while let Some(wait) = shared.wait_for_turn(request.provider, planned_at) {
             let turn = pin!(world.clock().sleep(wait));
             if running.is_empty() {
@@ -123,14 +124,14 @@ pub(super) async fn call_all<W: World>(
 }
 
 impl<W: World> CallRound<'_, W> {
-    /// How long the next call has to wait: for its slot, for its distance to the call before, which may have been late,
-    /// and for the end of a short rate limit. `None`: it is its turn.
+    /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
+    /// of a short rate limit. `None` means that it may start.
     fn wait_for_turn(&self, provider: &str, planned_at: Millis) -> Option<Duration> {
         let now = self.world.clock().now();
         let next = self.next_call_at.borrow().get(provider).copied();
         let turn = planned_at.max(next.unwrap_or(planned_at));
         let turn = match self.cooldowns.borrow().get(provider) {
-            // There is nothing to wait for: the mail is given back.
+            // Waiting is useless: the mail will be released without a call.
             Some(cooldown) if !cooldown.is_short => return None,
             Some(cooldown) => turn.max(cooldown.until),
             None => turn,
@@ -151,7 +152,7 @@ impl<W: World> CallRound<'_, W> {
         let random = random_number(self.world.random());
         if let Some(reason) = self.reason_not_to_call(request, began) {
             let contexts = request.contexts(began, random);
-            // Where it is too late for one of them, the others go on without it, after the next claim.
+            // If one mail of a batch has expired, the others go out without it after the next claim.
             let expires = matches!(reason, NotCalled::Ends(Status::Expired, _));
             let own = |context: &MailContext<'_>| {
                 let goes_on = expires && !is_too_late(context, began);
@@ -171,17 +172,17 @@ impl<W: World> CallRound<'_, W> {
             idempotency_key: &request.id,
             batch: request.batch_size.is_some(),
         };
-        let raw = self.world.mailer().send(sent).await;
+        let raw_answer = self.world.mailer().send(sent).await;
         let now = clock.now();
-        let http_status = match &raw {
+        let http_status = match &raw_answer {
             MailAnswer::Response { status, .. } => Some(*status),
             MailAnswer::TimedOut | MailAnswer::Disconnected => None,
         };
-        let usual = &self.config.sender.from;
+        let usual_sender = &self.config.sender.from;
         let answers: Vec<Answer> = provider
-            .answers(&raw, request.batch_size, now)
+            .answers(&raw_answer, request.batch_size, now)
             .into_iter()
-            .map(|answer| blame_other_sender(answer, provider, request.body(), usual))
+            .map(|answer| blame_other_sender(answer, provider, request.body(), usual_sender))
             .map(|answer| blame_recipient(answer, request, self.probed_pauses))
             .collect();
         let accepted = |answer: &&Answer| matches!(answer, Answer::Accepted { .. });
@@ -191,7 +192,7 @@ impl<W: World> CallRound<'_, W> {
         ) {
             self.react_to_answer(request.provider, answer, &claimed.mail.id, now);
         }
-        // A first call counts from its beginning.
+        // For a first call, the provider's window starts when the call began.
         let key_first_seen_at = request.key_first_seen_at().unwrap_or(began);
         let contexts = request.contexts(now, random);
         let decide = if is_probe(request, self.probed_pauses) {
@@ -205,8 +206,8 @@ impl<W: World> CallRound<'_, W> {
                 ..*context
             };
             let change = decide(&context, answers.get(context.claimed.position)?, http_status, timing);
-            let is_usual = self.config.providers.of_family(&context.claimed.mail.family) == request.provider;
-            Some(if is_usual {
+            let is_current_provider = self.config.providers.of_family(&context.claimed.mail.family) == request.provider;
+            Some(if is_current_provider {
                 change
             } else {
                 next_state::via_former_provider(change)
@@ -215,8 +216,8 @@ impl<W: World> CallRound<'_, W> {
         after_answer.collect()
     }
 
-    /// The last look before the bytes leave: nothing may be called that could not be answered within the claim, that is
-    /// too late, or that the provider may have forgotten.
+    /// The last check before a call. The call is not made during a cooldown or quiet hours, if its answer could come
+    /// after the claim's end, if a mail has expired, or if the provider may have forgotten its idempotency key.
     fn reason_not_to_call(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
         let timing = &self.config.timing_of(request.provider);
         if let Some(cooldown) = self.cooldowns.borrow().get(request.provider)
@@ -242,9 +243,9 @@ impl<W: World> CallRound<'_, W> {
         self.wait_for_quiet_hours(request, now)
     }
 
-    /// The hours of one of the recipients may have begun since the claim, while the call waited for its slot.
+    /// A recipient's quiet hours may have begun while the call waited for its slot.
     fn wait_for_quiet_hours(&self, request: &ProviderRequest, now: Millis) -> Option<NotCalled> {
-        // The claim has read the zone; should it be gone meanwhile, the next one says so.
+        // The zone was readable at the claim. If it is not any more, the next claim reports that.
         let permitted = |hours: &QuietHours| {
             hours
                 .earliest_call_at(self.world.zones(), now)
@@ -255,6 +256,7 @@ impl<W: World> CallRound<'_, W> {
         (permitted > now).then_some(NotCalled::Waits(Cause::OutsideHours, permitted))
     }
 
+    /// Starts the cooldown or the pause that an answer asks for, and logs rate limits and payload conflicts.
     fn react_to_answer(&self, provider: &'static str, answer: &Answer, id: &str, now: Millis) {
         let log = self.world.log();
         if let Answer::Throttled {
@@ -267,7 +269,7 @@ impl<W: World> CallRound<'_, W> {
                 is_short: *wait <= COOLDOWN_WAIT_MAX,
                 is_paused: false,
             };
-            self.cooldown(provider, cooldown);
+            self.extend_cooldown(provider, cooldown);
             log.note(
                 Level::Info,
                 LogCode::ProviderRateLimited,
@@ -277,23 +279,23 @@ impl<W: World> CallRound<'_, W> {
         if let Answer::PayloadConflict = answer {
             log.note(Level::Alarm, LogCode::PayloadConflict, &[("outboxId", Field::Id(id))]);
         }
-        if let Some(pause) = next_state::pause_of(answer, &self.config.timing_of(provider)) {
-            // A former provider of all families has nobody to pause.
+        if let Some(pause) = pause_of(answer, &self.config.timing_of(provider)) {
+            // A provider that no family uses any more has no scope to pause.
             let scopes = self.config.paused_with(provider);
             let cooldown = Cooldown {
                 until: now.plus(Duration::from_millis(pause.base_ms.unsigned_abs())),
                 is_short: false,
                 is_paused: !scopes.is_empty(),
             };
-            self.cooldown(provider, cooldown);
+            self.extend_cooldown(provider, cooldown);
             if !scopes.is_empty() {
                 self.pause.replace(Some(NewPause { scopes, ..pause }));
             }
         }
     }
 
-    /// Answers come in any order: a short wait never takes back a long one, nor an earlier end a later one.
-    fn cooldown(&self, provider: &'static str, new: Cooldown) {
+    /// Extends a provider's cooldown. Answers come in any order, so a shorter wait never replaces a longer one.
+    fn extend_cooldown(&self, provider: &'static str, new: Cooldown) {
         let mut cooldowns = self.cooldowns.borrow_mut();
         let cooldown = cooldowns.entry(provider).or_insert(new);
         cooldown.until = cooldown.until.max(new.until);
@@ -306,9 +308,9 @@ fn is_too_late(context: &MailContext<'_>, now: Millis) -> bool {
     context.claimed.mail.not_after.is_some_and(|end| end <= now.get())
 }
 
-/// A sender's domain that is not verified is everybody's trouble only where it is everybody's sender. A mail with a sender
-/// of another domain, its own or one that we had before, is refused by itself, and so is a batch with such a mail: its
-/// bytes are frozen, so no later try could do better, and a pause for its sake would stop the others again after each probe.
+/// Turns "domain not verified" into a refusal of this request, if one of its senders is not in the domain of
+/// `MAIL_FROM`. Such a sender is the mail's own or a former one of ours. The body is frozen, so no later try could
+/// succeed, and a pause would stop all other mails again after each probe.
 fn blame_other_sender(answer: Answer, provider: &dyn Provider, body: &str, usual_sender: &str) -> Answer {
     if let Answer::Misconfigured {
         code: code @ ProviderCode::DomainNotVerified,
@@ -322,8 +324,9 @@ fn blame_other_sender(answer: Answer, provider: &dyn Provider, body: &str, usual
     answer
 }
 
-/// A recipient that the provider does not allow may be the only one, or one of nearly all. So that pauses only on a mail's first turn,
-/// and a probe does not renew the pause: after it every mail gets its try, and those that are refused wait by themselves.
+/// Turns "recipient not allowed" from a fault of the account into one of this mail, unless this is the mail's first
+/// claim. The provider may refuse one recipient or nearly all, so the first such answer pauses sending. A probe does
+/// not renew that pause: every mail then gets its try, and those that are refused wait on their own.
 fn blame_recipient(answer: Answer, request: &ProviderRequest, probed_pauses: &[String]) -> Answer {
     let code = ProviderCode::TestingRecipient;
     let has_waited = request.mails.iter().any(|claimed| claimed.mail.claim_count > 1);

@@ -1,28 +1,34 @@
-//! The path of a delivered batch: from envelopes to one decision for each message.
+//! The consumer: handles a batch of queue messages, sends their mails, and acknowledges or retries each message.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Keep* unreadable envelopes (only if there are any). Dead after it: the messages come again and are kept under
-//!    the same hash.
-//! 1. *Claim* (one transaction): take what is due, and read all that decides about it. Dead after it: the mails stand in
-//!    `processing`; messages and, at the lease's end, the relay bring them back, and they run alone then.
-//! 2. *Open* (one transaction): write what was decided about mails that do not go out now, freeze new requests, take slots of the
-//!    pace, open attempts. Dead after it: as after 1, and the open attempts may have been accepted: until the provider window
-//!    closes the frozen bytes are repeated under their key, afterwards the mail is `unknown`.
-//! 3. *Call* the provider, side by side. Dead after it: the same; the repetition is answered with the first id.
-//! 4. *Settle* (one transaction). Dead after it: the messages are not acknowledged and come again; the claim finds
-//!    settled mails and acknowledges.
-//! 5. *Acknowledge or retry*, message by message, by the caller. Lost: the same as after 4.
+//! 0. *Park* unreadable messages, if there are any. After a crash they come again and are parked under the same hash.
+//! 1. *Claim* (one transaction, `run.rs`): lease the mails that are due, and read all that decides about them. After a
+//!    crash the mails stay in `processing`. Their messages, or the relay at the lease's end, bring them back as poison
+//!    messages.
+//! 2. *Open* (one transaction, `send.rs`): write the changes of mails that do not go out now, freeze new requests, take
+//!    slots of the pace, and open attempts. After a crash it is as after 1, and the open attempts are ambiguous: the
+//!    frozen bytes are repeated under their key until the provider's window closes, and then the mail is `unknown`.
+//! 3. *Call* the provider, concurrently (`calls.rs`). After a crash it is the same, and the provider answers the
+//!    repetition with the first message id.
+//! 4. *Settle* (one transaction, `settle.rs`): write each mail's new state. After a crash the messages come again, and
+//!    the claim finds settled mails and acknowledges them.
+//! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
 //!
-//! Between 1 and 2 the program decides (`judge`, by `next_step`), renders letters, puts mails of one family together, and plans
-//! the slots. Where little of the provider window is left, steps 2 to 4 run in waves of as many requests as are called at once,
-//! each wave opened by the transaction that closes the one before. Mails whose last claim ended without a settle go through steps
-//! 1 to 4 one by one after all others.
+//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), renders them, merges them into batch
+//! requests and plans their slots. `next_state.rs` decides what an answer means for a mail.
+//!
+//! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
+//! opens a round also writes the results of the one before.
+//!
+//! A *poison message* is that of a mail whose last claim ended without a settle, so the mail may be what crashed the
+//! Worker. Each goes through steps 1 to 4 in isolation, after all other mails.
 
 mod ack_or_retry;
 mod batch_requests;
 mod calls;
 mod next_state;
+mod pauses;
 mod queue_batch;
 mod render;
 mod request;

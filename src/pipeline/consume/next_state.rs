@@ -1,12 +1,12 @@
-//! Where a mail goes after its call, or instead of it: a pure function of the mail, the answer and the time.
+//! Decides a mail's next state from the provider's answer, or from the reason why no call was made. It does no IO.
 
 use core::time::Duration;
 
 use super::ack_or_retry::queue_holds_message;
+use super::pauses::pause_of;
 use super::request::ClaimedMail;
 use crate::config::Timing;
 use crate::db::consume::change::{Change, GivesUp};
-use crate::db::consume::settle::NewPause;
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::Cause;
 use crate::mail::status::Status;
@@ -16,84 +16,72 @@ use crate::mail::time::window::Repetition;
 use crate::provider::answer::{Answer, ThrottleKind};
 use crate::provider::code::ProviderCode;
 
-/// The longest pause after a broken configuration: somebody mends it, and nobody wants to wait long afterwards.
-const PAUSE_CAP_MS: i64 = 15 * 60 * 1_000;
-/// The first pause after an answer that leaves open whether a mail was accepted, where it cannot be repeated. It doubles while the
-/// mails that try whether it is over fare no better.
-const AMBIGUOUS_PAUSE_MS: i64 = 5_000;
-/// No pause is longer, whatever the provider says: quotas are renewed daily, and a try costs one call.
-const REQUESTED_PAUSE_MS_MAX: i64 = 24 * 60 * 60 * 1_000;
-
-/// A rate limit that names so long a wait is everybody's: whoever calls before its end is refused as well, and makes it
-/// longer. Shorter ones, a second as a rule, are over before a pause could be noticed.
-const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
-
-/// The longest wait of a mail that is only throttled: the limit is one of seconds, and its end should be noticed soon.
+/// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
 const SLOW_DOWN_CAP: Duration = Duration::from_secs(120);
-/// The longest that a mail waits for room in the pace: one that was raised is noticed within it.
+/// The longest wait for room in the pace, so that a raised pace takes effect within this time.
 const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
 /// The wait of a mail that the next claim may take.
 const SHORT_WAIT: Duration = Duration::from_secs(1);
 
-/// How long a mail waits behind a probe before it asks again. The queue keeps its message for so short a wait: whatever becomes
-/// of the probe, the mail goes on or makes the next one without a tick of the relay.
+/// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait, so the mail
+/// goes out or becomes the next probe without a tick of the relay.
 pub(super) const PROBE_POLL: Duration = Duration::from_secs(2);
-/// The back-off base of a probe's own mail at most: where no other mail waits, it makes the next probe. Twice the wait of the
-/// pause, so that another mail comes first where there is one: the error may be this mail's own.
+/// The largest back-off base of a mail whose probe failed: if no other mail waits, it is the next probe. This is twice
+/// [`PROBE_POLL`], so that any other mail probes first, since the error may be this mail's own.
 const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
 
-/// Why a claimed mail is not called now.
+/// Why no call is made for a claimed mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NotCalled {
-    /// It ends, or a person has to decide.
+    /// It ends in this state, or in one that a person has to decide about.
     Ends(Status, Cause),
-    /// It waits until then, for this reason.
+    /// It waits for this cause until this time.
     Waits(Cause, Millis),
-    /// Its frozen request would not do any more, and is given up: the next claim freezes another one.
+    /// Its frozen request no longer fits and is dropped. The next claim freezes a new one.
     RequestOutdated,
-    /// Another mail of its request must not be sent any more.
+    /// Its batch request cannot go out because of another mail. It goes on without that one.
     BatchStopped,
-    /// The pace has room for it then.
+    /// The pace has no room for it before this time.
     Paced(Millis),
-    /// The claim would not outlast the call.
+    /// The claim could end before the answer comes.
     LeaseTooShort,
-    /// The invocation has no requests left for it.
+    /// The invocation has no subrequests left for it.
     InvocationFull,
-    /// An answer to another call told us to stop until then.
+    /// The answer to another call told us to stop.
     CoolingDown {
         /// When calls may be made again.
         until: Millis,
-        /// Whether everything is paused for it.
+        /// Whether a pause is stored for it.
         paused: bool,
     },
 }
 
-/// What is known of a mail when something is decided about it.
+/// What the decision about one mail depends on: the mail, the history of its request, the time and the jitter.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct MailContext<'a> {
     pub(super) claimed: &'a ClaimedMail,
-    /// Tries counted before this one.
+    /// The tries that were counted before this one.
     pub(super) attempt_count: u32,
-    /// Claims before this one that counted no try: throttled, braked, without a slot.
+    /// Earlier claims that counted no try, because of a rate limit, a cooldown or the pace.
     pub(super) idle_claims: u32,
-    /// Attempts before this one that may have been accepted.
+    /// Earlier attempts that the provider may have accepted.
     pub(super) ambiguous_attempts: u32,
-    /// When the provider may first have seen the key, this attempt included.
+    /// When the provider may first have seen the idempotency key, this attempt included.
     pub(super) key_first_seen_at: Millis,
-    /// When it is too late for it, or for another mail of its request: they are due together.
+    /// When the first mail of its request expires.
     pub(super) not_after: Option<Millis>,
-    /// Whether it goes out with others.
+    /// Whether it shares a batch request with other mails.
     pub(super) is_in_a_batch: bool,
     pub(super) now: Millis,
     pub(super) random: u64,
 }
 
-/// Another mail makes the probe.
+/// The reason for a mail that waits while another one is the probe.
 pub(super) fn behind_a_probe(now: Millis) -> NotCalled {
     NotCalled::Waits(Cause::Paused, now.plus(PROBE_POLL))
 }
 
-/// The same as [`answered`] for a probe. It comes back soon, however often the pause has put it aside.
+/// Like [`after_answer`], for a probe. Its mail is retried soon, however often the pause has delayed it.
 pub(super) fn after_probe(
     context: &MailContext<'_>,
     answer: &Answer,
@@ -111,7 +99,7 @@ pub(super) fn after_probe(
     after_answer(&context, answer, http_status, &timing)
 }
 
-/// Where a mail goes that is not called. Burns no try.
+/// The next state of a mail for which no call is made. It does not count as a try.
 pub(super) fn not_called(context: &MailContext<'_>, reason: NotCalled, timing: &Timing) -> Change {
     let base = |cause: Cause| Change {
         outcome: Some(Outcome::NotSent),
@@ -149,10 +137,10 @@ pub(super) fn not_called(context: &MailContext<'_>, reason: NotCalled, timing: &
     }
 }
 
-/// Where a mail goes whose call was made. `http_status` is for the record.
+/// The next state of a mail whose call was made. `http_status` is only recorded.
 ///
-/// A change that ends a mail that may have been accepted is turned into `unknown` by the statement that writes it; here that only
-/// decides whether a mail goes on.
+/// If a change ends a mail that may have been accepted, the statement that writes it stores `unknown` instead. Here
+/// ambiguous attempts only decide whether the mail goes on.
 pub(super) fn after_answer(
     context: &MailContext<'_>,
     answer: &Answer,
@@ -165,7 +153,7 @@ pub(super) fn after_answer(
         ..with_error(blank_change(context, code))
     };
     let counted = |change| Change { burns: true, ..change };
-    // The end of the pause wakes the mail that ran into its fault, too.
+    // If the answer starts a pause, this mail gets the cause `paused` too, so that the pause's end wakes it.
     let pauses = pause_of(answer, timing).is_some();
     match answer {
         Answer::Accepted { message_id } => Change {
@@ -173,7 +161,7 @@ pub(super) fn after_answer(
             status: Status::Sent,
             ..counted(base(Outcome::Accepted, Cause::Accepted.as_str()))
         },
-        // Frozen with a sender of ours that we have changed since: no fault of the mail.
+        // The request was frozen with a `MAIL_FROM` that has changed since. That is not the mail's fault.
         Answer::Refused {
             code: ProviderCode::DomainNotVerified,
         } if !context.claimed.own_sender && context.ambiguous_attempts == 0 => {
@@ -181,7 +169,7 @@ pub(super) fn after_answer(
             let base = base(Outcome::NotSent, Cause::SenderChanged.as_str());
             retry(Change { gives_up, ..base }, context, SHORT_WAIT, timing)
         }
-        // What the provider refuses for one mail's sake it refuses for all of a list.
+        // The provider refuses a whole batch for one mail's fault, so each mail is tried by itself.
         Answer::Refused { code } | Answer::Declined { code }
             if context.is_in_a_batch && context.ambiguous_attempts == 0 =>
         {
@@ -193,7 +181,8 @@ pub(super) fn after_answer(
             status: Status::Failed,
             ..counted(base(Outcome::Refused, code.as_str()))
         },
-        // Our set-up, so no try is used up. It is frozen anew for the next one, since the remedy may be another `MAIL_FROM`.
+        // The fault is in our set-up, so no try is counted. The request is frozen anew, since the remedy may be another
+        // `MAIL_FROM`.
         Answer::Declined {
             code: code @ ProviderCode::TestingRecipient,
         } => {
@@ -237,60 +226,8 @@ pub(super) fn after_answer(
     }
 }
 
-/// What an answer means for everybody's next calls. The caller says what is paused.
-pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
-    let ms = |duration: Duration| i64::try_from(duration.as_millis()).unwrap_or(i64::MAX);
-    match answer {
-        Answer::Throttled {
-            kind: ThrottleKind::Day,
-            wait,
-        } => Some(requested_pause(Cause::ProviderDayQuota, ms(*wait))),
-        Answer::Throttled {
-            kind: ThrottleKind::Month,
-            wait,
-        } => Some(requested_pause(Cause::ProviderMonthQuota, ms(*wait))),
-        Answer::Throttled {
-            kind: ThrottleKind::Rate,
-            wait,
-        } if *wait >= RATE_PAUSE_MIN => Some(requested_pause(Cause::ProviderRateLimited, ms(*wait))),
-        Answer::Misconfigured { code } => Some(NewPause {
-            scopes: Vec::new(),
-            reason: code.as_str(),
-            base_ms: ms(timing.pause),
-            cap_ms: PAUSE_CAP_MS,
-        }),
-        // Where nothing may be repeated, each such answer leaves a mail that a person has to decide about.
-        Answer::Ambiguous { code, .. } if timing.window.usable().is_zero() => Some(NewPause {
-            scopes: Vec::new(),
-            reason: code.as_str(),
-            base_ms: AMBIGUOUS_PAUSE_MS,
-            cap_ms: PAUSE_CAP_MS,
-        }),
-        Answer::Throttled {
-            kind: ThrottleKind::Rate,
-            ..
-        }
-        | Answer::Accepted { .. }
-        | Answer::Refused { .. }
-        | Answer::Declined { .. }
-        | Answer::InProgress { .. }
-        | Answer::PayloadConflict
-        | Answer::Ambiguous { .. } => None,
-    }
-}
-
-fn requested_pause(cause: Cause, wait_ms: i64) -> NewPause {
-    let wait_ms = wait_ms.min(REQUESTED_PAUSE_MS_MAX);
-    NewPause {
-        scopes: Vec::new(),
-        reason: cause.as_str(),
-        base_ms: wait_ms,
-        cap_ms: wait_ms,
-    }
-}
-
-/// A mail that was certainly not taken this time is tried as often as its family allows; then it is the recipient's dead
-/// letter. Where an earlier attempt may have been accepted, `repeat_in_doubt` decides instead.
+/// Retries a declined mail as often as its family allows, and then makes it a dead letter of the class `recipient`. If
+/// an earlier attempt was ambiguous, [`repeat_ambiguous`] decides instead.
 fn retry_declined(base: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
     let tries = context.attempt_count.saturating_add(1);
     if context.ambiguous_attempts > 0 {
@@ -307,8 +244,8 @@ fn retry_declined(base: Change, context: &MailContext<'_>, timing: &Timing) -> C
     }
 }
 
-/// A mail that may have been accepted goes on for as long as the provider knows its key; its tries do not run out. After that
-/// nobody may repeat it.
+/// Repeats a mail that may have been accepted for as long as the provider knows its key, whatever its retry limit.
+/// After that it is `unknown`.
 fn repeat_ambiguous(base: Change, context: &MailContext<'_>, requested: Option<Duration>, timing: &Timing) -> Change {
     match timing.window.judge(context.key_first_seen_at, context.now) {
         Repetition::Closed => base,
@@ -318,7 +255,8 @@ fn repeat_ambiguous(base: Change, context: &MailContext<'_>, requested: Option<D
                 context.attempt_count.saturating_add(1),
                 context.random,
             );
-            // A wait of a day would use up the window: the mail would end as unknown without having been asked again.
+            // The requested wait is capped: a day would use up the window, and the mail would be `unknown` without a
+            // repetition.
             let requested = requested.unwrap_or(Duration::ZERO).min(BACKOFF_CAP);
             let wait = own.max(requested).min(end.since(context.now));
             retry(base, context, wait, timing)
@@ -326,9 +264,9 @@ fn repeat_ambiguous(base: Change, context: &MailContext<'_>, requested: Option<D
     }
 }
 
-/// The wait of a mail that was told to slow down, itself or through a neighbour: what was named, and more each
-/// time, but for that never more than half of the time that it has left. No try counts here, so nothing else would keep a mail
-/// from coming back every second for as long as it is told to.
+/// The wait of a mail that a rate limit or the pace has delayed: the requested wait, or its own growing back-off if
+/// that is longer. The back-off takes at most half of the time until the mail expires. No try is counted here, so
+/// without the back-off the mail could come back every second for as long as the limit lasts.
 fn throttled_wait(context: &MailContext<'_>, requested: Duration, timing: &Timing) -> Duration {
     let own = backoff(
         timing.backoff_base,
@@ -340,8 +278,8 @@ fn throttled_wait(context: &MailContext<'_>, requested: Duration, timing: &Timin
     spread(requested, timing.backoff_base, context.random).max(own)
 }
 
-/// processing -> retry. A mail is looked at again at its time, or as soon as it must not be sent any more: a quota may ask for
-/// weeks. Where the queue keeps its message, the relay looks one grace later.
+/// Moves a mail to `retry`. It is due after `wait`, or earlier if it expires or its key does, since a quota may ask for
+/// weeks. If the queue keeps its message, the relay only steps in one grace period later.
 fn retry(base: Change, context: &MailContext<'_>, wait: Duration, timing: &Timing) -> Change {
     let at = context.now.plus(wait);
     let closes = context.not_after.unwrap_or(at);
@@ -361,6 +299,7 @@ fn retry(base: Change, context: &MailContext<'_>, wait: Duration, timing: &Timin
     }
 }
 
+/// Stores the cause as the mail's last error too.
 fn with_error(change: Change) -> Change {
     let error = Some(change.cause);
     Change { error, ..change }
@@ -371,8 +310,8 @@ fn paused_if(paused: bool, change: Change) -> Change {
     Change { cause, ..change }
 }
 
-/// The same for a mail that a former provider of its family may have accepted: what that one answers pauses the family not, and the
-/// mail waits for its own next try.
+/// Adjusts the change of a mail whose call went to a former provider of its family. That provider's answers do not
+/// pause the family, so the mail waits for its own next try.
 pub(super) fn via_former_provider(change: Change) -> Change {
     let cause = change
         .error
@@ -385,6 +324,7 @@ pub(super) fn via_former_provider(change: Change) -> Change {
     }
 }
 
+/// A change with this cause that makes the mail `unknown`, unless the caller sets another state.
 fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
     Change {
         id: context.claimed.mail.id.clone(),

@@ -1,4 +1,4 @@
-//! One batch of the main queue: messages in, one decision for each out.
+//! Handles one batch of the main queue, and decides for each message whether to acknowledge or retry it.
 
 use std::collections::BTreeMap;
 
@@ -9,16 +9,17 @@ use crate::mail::envelope::Envelope;
 use crate::pipeline::unreadable::park_unreadable;
 use crate::ports::World;
 
-/// One delivered message.
+/// A message that a queue has handed to the Worker.
 #[derive(Clone, Debug)]
 pub struct ReceivedMessage {
-    /// Its body, where it is a text.
+    /// Its body, if that is a text.
     pub body: Option<String>,
-    /// How often it was delivered, this time included; from 1.
+    /// How often the queue has handed it over, this time included.
     pub attempts: u32,
 }
 
-/// Handles a batch; one decision for each delivery, in their order. Never fails: what cannot be done is a retry.
+/// Handles a queue batch and returns one decision for each message, in their order. It never fails: a message whose
+/// work cannot be done is retried.
 pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let mut decisions: Vec<Option<AckOrRetry>> = vec![None; messages.len()];
     let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
@@ -45,7 +46,7 @@ pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedM
             let decision = match outcomes.get(id.as_str()) {
                 Some(MessageOutcome::Decided(decision)) => *decision,
                 Some(MessageOutcome::Unfinished) => redelivery_delay(attempts),
-                // The claim saw no such row: an envelope of a row that never was. It is kept for a person.
+                // The envelope names a mail that does not exist. It is parked for an operator below.
                 Some(MessageOutcome::MailMissing) | None => AckOrRetry::Acknowledge,
             };
             set_decision(&mut decisions, &[*index], decision);
@@ -59,7 +60,7 @@ pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedM
     for (index, decision) in crate::pipeline::unreadable::park_orphans(world, "queue", messages, &orphans).await {
         set_decision(&mut decisions, &[index], decision);
     }
-    // A delivery without a decision cannot be; if it were, the queue would have to bring it again.
+    // Every message has a decision by now. Should one lack it, a retry is the safe answer.
     decisions
         .into_iter()
         .map(|decision| decision.unwrap_or_else(|| redelivery_delay(1)))

@@ -1,4 +1,4 @@
-//! From a stored letter to the bytes of a request.
+//! Renders a stored letter into the body of a provider request.
 
 use super::next_state::{NotCalled, not_called};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
@@ -25,11 +25,11 @@ pub(super) fn render_all(
 ) -> Vec<ProviderRequest> {
     let mut ready = Vec::new();
     for mut request in requests {
-        let bytes = core::mem::replace(&mut request.bytes, RequestBody::Unusable(Cause::LetterMissing));
-        let (letter, claimed) = match (bytes, request.mails.first_mut()) {
+        let body = core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::LetterMissing));
+        let (letter, claimed) = match (body, request.mails.first_mut()) {
             (RequestBody::Unrendered(letter), Some(claimed)) => (letter, claimed),
-            (bytes, _) => {
-                request.bytes = bytes;
+            (body, _) => {
+                request.body = body;
                 ready.push(request);
                 continue;
             }
@@ -42,7 +42,7 @@ pub(super) fn render_all(
         match render(claimed, letter, request.provider, config) {
             Ok(body) => {
                 claimed.size = body.len();
-                request.bytes = RequestBody::New(freeze(body));
+                request.body = RequestBody::New(freeze(body));
                 ready.push(request);
             }
             Err(code) => {
@@ -59,7 +59,7 @@ pub(super) fn render_all(
 /// Renders the letter of a mail that has no request yet.
 ///
 /// # Errors
-/// The code of what is wrong with the letter, its attachments or its template.
+/// The cause that says what is wrong with the letter, its attachments or its template.
 fn render(claimed: &ClaimedMail, stored: StoredLetter, provider: &str, config: &Config) -> Result<String, Cause> {
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
     let letter = stored.letter.as_deref().ok_or(Cause::LetterMissing)?;
@@ -127,8 +127,8 @@ const fn cause_of(error: RenderError) -> Cause {
     }
 }
 
-/// The letter's attachments, all of them: a mail never goes out without what belongs to it. The text goes here: it may
-/// have megabytes, which the request is about to need again.
+/// Reads all of the letter's attachments: a mail never goes out with one missing. The stored text is taken by value and
+/// freed here, because it may have megabytes that the request is about to need.
 fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>, Cause> {
     let stored = text.map_or(Ok(Vec::new()), |text| Attachment::list_from_json(&text));
     let attachments = stored.map_err(|_| Cause::AttachmentsUnreadable)?;
@@ -139,13 +139,13 @@ fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>,
     }
 }
 
-/// The link with which the recipient ends this kind of mail, where the family has one. A mail that should have it never
-/// goes out without it.
+/// The unsubscribe link, if the mail's family has one. A mail that should have the link never goes out without it.
 fn unsubscribe_link(claimed: &ClaimedMail, config: &Config) -> Result<Option<String>, Cause> {
     if !claimed.family.is_some_and(|family| family.unsubscribe) {
         return Ok(None);
     }
-    // Settings are checked before any work; a family can still have turned to shadow mode since its mail was recorded.
+    // The settings are checked before any work, but the family may have changed to shadow mode since the mail was
+    // recorded.
     let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
     let token = unsubscribe::token(&config.recipient_secret, &claimed.mail.id);
     Ok(Some(format!("{public_url}/v1/unsubscribe/{token}")))

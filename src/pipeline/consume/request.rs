@@ -1,4 +1,4 @@
-//! What goes to the provider in one call: one request, which carries 1 to 100 mails.
+//! A request to the provider: one call, which carries 1 to 100 mails.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
 use crate::pipeline::hours::QuietHours;
 
-/// Tries of a mail whose family this version does not have: as many as the families of the first version allow.
+/// The retry limit of a mail whose family this version does not know: that of the first version's families.
 const RETRY_LIMIT_DEFAULT: u32 = 12;
 
 /// One call to the provider with the mails that it carries; never empty.
@@ -22,53 +22,57 @@ const RETRY_LIMIT_DEFAULT: u32 = 12;
 pub(super) struct ProviderRequest {
     /// The idempotency key.
     pub(super) id: String,
-    /// What it goes out through.
+    /// The name of the provider that it goes to.
     pub(super) provider: &'static str,
-    pub(super) bytes: RequestBody,
-    /// The open mails, in their order.
+    pub(super) body: RequestBody,
+    /// Its mails that are still to be sent, in their order.
     pub(super) mails: Vec<ClaimedMail>,
-    /// How many it carries; `None` where it is that of a single mail. Of a list that was sent before, some may have ended.
+    /// The number of mails in a batch request; `None` for a single mail. It may exceed `mails.len()`, since mails of a
+    /// batch that was frozen earlier may have ended.
     pub(super) batch_size: Option<usize>,
-    /// Whether a mail of it is sent, or unknown.
+    /// Whether one of its mails is `sent` or `unknown`.
     may_be_accepted: bool,
-    /// Whether a mail of it must not go out any more.
+    /// Whether one of its mails must not go out any more.
     pub(super) has_ended_mails: bool,
+    /// When the frozen request was first called, as the database has it.
     first_call_at: Option<Millis>,
 }
 
-/// What a request is made of.
+/// The body of a request, by how far it has got.
 #[derive(Debug)]
 pub(super) enum RequestBody {
-    /// Nothing yet: its one letter has to be rendered.
+    /// There is no body yet: the letter of its one mail has to be rendered.
     Unrendered(StoredLetter),
-    /// Bytes that are to be frozen.
+    /// The body is rendered, and step 2 will store it.
     New(FrozenBody),
-    /// Bytes that are frozen.
+    /// The body was stored by an earlier claim, and is sent byte for byte.
     Frozen(FrozenBody),
-    /// It cannot be sent, for this reason.
+    /// The body cannot be had, for this cause.
     Unusable(Cause),
 }
 
-/// A mail that this claim holds.
+/// A mail that this claim has leased, with what the consumer needs to send it.
 #[derive(Debug)]
 pub(super) struct ClaimedMail {
     pub(super) mail: Mail,
-    /// Its family, where this version has it.
+    /// Its family, if this version knows it.
     pub(super) family: Option<&'static Family>,
-    /// When its family keeps quiet.
+    /// Its quiet hours, if its family has some.
     pub(super) hours: Option<QuietHours>,
-    /// Whether its letter names the sender. Otherwise it is the one that we had when it was frozen.
+    /// Whether its letter names its own sender. Otherwise the sender is `MAIL_FROM` as it was when the request was
+    /// frozen.
     pub(super) own_sender: bool,
-    /// The attempt that will be opened.
+    /// The id of the attempt that step 2 will open.
     pub(super) attempt: String,
-    /// Its place in the list.
+    /// Its position in the batch request, from 0.
     pub(super) position: usize,
-    /// Its bytes in a new request.
+    /// The bytes of its own body in a new request.
     pub(super) size: usize,
     pub(super) template_version: Option<&'static str>,
 }
 
-/// The requests of the mails that were claimed, the most urgent first. What is not frozen yet is one for each mail.
+/// Groups the claimed mails by their frozen requests, the most urgent first. A mail without one gets a request of its
+/// own.
 pub(super) fn group_by_request(
     mails: Vec<Mail>,
     letters: Vec<StoredLetter>,
@@ -131,7 +135,7 @@ pub(super) fn group_by_request(
                     may_be_accepted: frozen.may_be_accepted,
                     has_ended_mails: frozen.has_ended_mails,
                     first_call_at: frozen.first_call_at.map(Millis::new),
-                    bytes: FrozenBody::verify(frozen.body, sha256)
+                    body: FrozenBody::verify(frozen.body, sha256)
                         .map_or(RequestBody::Unusable(Cause::SealCorrupt), RequestBody::Frozen),
                     ..ProviderRequest::new(
                         id,
@@ -161,14 +165,14 @@ impl ProviderRequest {
     pub(super) fn new(
         id: String,
         provider: &'static str,
-        bytes: RequestBody,
+        body: RequestBody,
         mails: Vec<ClaimedMail>,
         batch_size: Option<usize>,
     ) -> Self {
         Self {
             id,
             provider,
-            bytes,
+            body,
             mails,
             batch_size,
             may_be_accepted: false,
@@ -177,9 +181,9 @@ impl ProviderRequest {
         }
     }
 
-    /// The bytes that leave.
+    /// The bytes that are sent; empty if there are none.
     pub(super) fn body(&self) -> &str {
-        match &self.bytes {
+        match &self.body {
             RequestBody::New(frozen) | RequestBody::Frozen(frozen) => frozen.body(),
             RequestBody::Unrendered(_) | RequestBody::Unusable(_) => "",
         }
@@ -189,19 +193,20 @@ impl ProviderRequest {
         self.mails.iter().any(|claimed| claimed.mail.request_sha256.is_some())
     }
 
-    /// Earlier attempts that may have been accepted: what holds for one mail of a request holds for all.
+    /// The number of earlier attempts that the provider may have accepted. What holds for one mail of a request holds
+    /// for all.
     pub(super) fn ambiguous_attempts(&self) -> u32 {
         let most = self.mails.iter().map(|claimed| claimed.mail.doubts).max().unwrap_or(0);
         most.max(u32::from(self.may_be_accepted))
     }
 
-    /// When the provider may first have seen the key.
+    /// When the provider may first have seen the idempotency key. Its window for repetitions counts from then.
     pub(super) fn key_first_seen_at(&self) -> Option<Millis> {
         let of_mails = self.mails.iter().filter_map(|claimed| claimed.mail.window_anchor_at);
         of_mails.map(Millis::new).chain(self.first_call_at).min()
     }
 
-    /// The first time at which it is too late for one of them.
+    /// When the first of its mails expires.
     pub(super) fn not_after(&self) -> Option<Millis> {
         self.mails
             .iter()
@@ -210,8 +215,8 @@ impl ProviderRequest {
             .map(Millis::new)
     }
 
-    /// What is known of each mail when something is decided about it. What concerns the one call concerns all of them alike: the
-    /// same wait, the same window.
+    /// The context of each of its mails. They share one call, so they all get the same counts, times and jitter, and
+    /// therefore the same wait.
     pub(super) fn contexts(&self, now: Millis, random: u64) -> Vec<MailContext<'_>> {
         let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
         let common = |claimed| MailContext {
@@ -228,9 +233,9 @@ impl ProviderRequest {
         self.mails.iter().map(common).collect()
     }
 
-    /// What the database is asked to freeze and open; `None` where it has no bytes to send.
+    /// What step 2 asks the database to freeze and open; `None` if the request has no body.
     pub(super) fn opening<'a>(&'a self, at: Millis, takes: &'a [Take]) -> Option<Opening<'a>> {
-        let (frozen, is_new) = match &self.bytes {
+        let (frozen, is_new) = match &self.body {
             RequestBody::New(frozen) => (frozen, true),
             RequestBody::Frozen(frozen) => (frozen, false),
             RequestBody::Unrendered(_) | RequestBody::Unusable(_) => return None,
@@ -262,7 +267,7 @@ impl ClaimedMail {
         self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)
     }
 
-    /// Whether it may go out in one request with others of its family.
+    /// Whether it may share a batch request with other mails of its family.
     pub(super) fn may_be_batched(&self) -> bool {
         !self.mail.goes_alone && self.family.is_some_and(|family| family.batch)
     }

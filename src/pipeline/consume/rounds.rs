@@ -1,19 +1,20 @@
-//! In how many steps the attempts of a batch are opened.
+//! Splits the requests of a claim into rounds. A round is one transaction that opens attempts, followed by their calls.
 
 use super::request::ProviderRequest;
 use crate::config::Config;
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 
-/// What is called in which order, and what this invocation has no requests left for.
+/// The rounds in their order, and the requests for which the invocation has no subrequests left.
 #[derive(Debug, Default)]
 pub(super) struct RoundPlan {
     pub(super) rounds: Vec<Vec<ProviderRequest>>,
     pub(super) left_over: Vec<ProviderRequest>,
 }
 
-/// All at once; but where a death would leave attempts open that there is hardly any time to repeat, as many as are called at
-/// once. Each wave after the first costs a request, which is taken from those of the calls.
+/// Puts all requests into one round, except those that could not be repeated after a crash, because the provider's
+/// window closes within the lease. A crash would make all their open attempts `unknown`, so they go in small rounds of
+/// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`.
 pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, config: &Config) -> RoundPlan {
     let timing = &config.timing;
     let lease_end = now.plus(timing.lease);
@@ -23,8 +24,8 @@ pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, c
             let window = config.providers.window(request.provider);
             matches!(window.judge(key_first_seen_at, lease_end), Repetition::OpenUntil(_))
         });
-    // A claim counts the calls of lists that are still to be put together; letters may turn out longer than it knew, and
-    // recipients may sleep at different times.
+    // The claim could only estimate the number of batch calls: letters may render longer, and quiet hours may split a
+    // batch.
     let too_many = repeatable.split_off(repeatable.len().min(calls_max));
     let mut requests_left = calls_max.saturating_sub(repeatable.len());
     let mut plan = RoundPlan::default();

@@ -1,4 +1,4 @@
-//! From claimed mails to settled ones: the steps of a batch, in their order.
+//! Step 1: claims the mails of a queue batch and has them sent, first all ordinary ones and then each poison message.
 
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,41 +15,43 @@ use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Letters with their attachments, and frozen requests, that one claim brings back at most: the answer must fit into a Worker's
-/// memory several times. One mail alone is never larger: 256 KiB and 2 MiB in base64, or a request made of them.
+/// The most bytes of letters, attachments and frozen requests that one claim reads: the answer must fit into a Worker's
+/// memory several times. A single mail is never larger, with its 256 KiB and 2 MiB of files in base64.
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
-/// Suspects that one invocation runs, each alone: each costs three round trips and a call.
+/// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;
-/// The longest that calls are put off for the round trip before them.
+/// The most by which slots are planned ahead to allow for the round trip that opens the attempts.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
-/// Requests that a suspect needs: claim, open, call, settle.
+/// The subrequests of one poison message: claim, open, call, settle.
 const POISON_MESSAGE_SUBREQUESTS: usize = 4;
 
-/// What became of a mail in this batch.
+/// What the consumer has found out about the queue messages of one mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MessageOutcome {
+    /// The mail's state is known, and its messages get this decision.
     Decided(AckOrRetry),
-    /// Something of ours failed before it could be known.
+    /// The claim failed, so nothing is known and the messages are retried.
     Unfinished,
+    /// The database has no such mail, so the messages are parked.
     MailMissing,
 }
 
-/// The proof of a claim, and when it ends by itself.
+/// A lease on some mails. Only the holder of its token may change them, until it ends.
 pub(super) struct Claim {
     pub(super) token: String,
     pub(super) ends: Millis,
-    /// How long the database took for it, and may take for the next round trip.
+    /// How long the claim's round trip took: the estimate for the next one.
     pub(super) took: Duration,
 }
 
-/// One batch's work.
+/// One run of the consumer over a queue batch. Its methods are the steps, in this file, `send.rs` and `settle.rs`.
 pub(super) struct Run<'a, W> {
     pub(super) world: &'a W,
     pub(super) config: &'a Config,
 }
 
 impl<W: World> Run<'_, W> {
-    /// Everything that is to be done for these mails; a fate for each.
+    /// Claims, sends and settles these mails. Returns an outcome for each id.
     pub(super) async fn process(&self, ids: &[&str]) -> BTreeMap<String, MessageOutcome> {
         let mut outcomes = BTreeMap::new();
         outcomes.extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::Unfinished)));
@@ -59,7 +61,8 @@ impl<W: World> Run<'_, W> {
             return outcomes;
         };
         let poison_ids = self.decide_unclaimed(ids, &claimed, &mut outcomes);
-        // What the claim took for one call may be several: one list for each time of day. A suspect keeps its place.
+        // What the claim counted as one call may become several, one batch for each UTC offset. So the subrequests of
+        // one poison message are reserved.
         let reserved = if poison_ids.is_empty() {
             0
         } else {
@@ -77,7 +80,7 @@ impl<W: World> Run<'_, W> {
 
         let mut left = calls_max.saturating_sub(calls) / POISON_MESSAGE_SUBREQUESTS;
         if calls == 0 {
-            // What the others did not use is enough for one, on the smallest plan too.
+            // If no call was made, the subrequests are enough for one poison message, even on the smallest plan.
             left = left.max(1);
         }
         for id in poison_ids.iter().take(left.min(POISON_MESSAGES_MAX)) {
@@ -89,7 +92,7 @@ impl<W: World> Run<'_, W> {
         outcomes
     }
 
-    /// Step 1.
+    /// Step 1. `None` if the database failed.
     async fn claim(&self, ids: &[&str], calls_max: usize, alone: bool) -> Option<(Claimed<'_>, Claim)> {
         let timing = &self.config.timing;
         let now = self.world.clock().now();
@@ -126,7 +129,7 @@ impl<W: World> Run<'_, W> {
         }
     }
 
-    /// Decides about the mails that were not claimed; returns those that have to run alone.
+    /// Sets a first outcome for every id from the state that the claim read. Returns the ids of the poison messages.
     fn decide_unclaimed(
         &self,
         ids: &[&str],
@@ -136,11 +139,11 @@ impl<W: World> Run<'_, W> {
         let now = self.world.clock().now();
         let timing = &self.config.timing;
         outcomes.extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
-        // What is frozen in one request runs alone as a whole: one of its mails brings all of them.
+        // A batch request is isolated as a whole, and claiming one of its mails claims them all.
         let (mut poison_ids, mut requests) = (Vec::new(), BTreeSet::new());
         for mail in &claimed.standings {
             let decision = if mail.is_ours {
-                // Until it is settled: not before the claim's end.
+                // Unless the settle decides otherwise, the message comes again after the claim's end.
                 ack_or_retry::retry_after(timing.lease.saturating_add(timing.skew))
             } else {
                 ack_or_retry::for_unclaimed_mail(mail, now, timing)
@@ -156,7 +159,7 @@ impl<W: World> Run<'_, W> {
         poison_ids
     }
 
-    /// Mails that others took, or moved, while this worker slept.
+    /// Logs the mails that others have claimed or changed since our claim, and decides about their messages.
     pub(super) fn report_lost_claims(&self, states: &[MailState], outcomes: &mut BTreeMap<String, MessageOutcome>) {
         let now = self.world.clock().now();
         for mail in states.iter().filter(|mail| !mail.is_ours) {
@@ -175,7 +178,7 @@ impl<W: World> Run<'_, W> {
     }
 }
 
-/// Whether a mail that could be claimed now has to be claimed alone.
+/// Whether a mail could be claimed now, but only in isolation, because its last claim ended without a settle.
 fn must_run_isolated(mail: &MailState, now: Millis) -> bool {
     let is_over = |at: i64| at <= now.get();
     mail.status.standing() == status::Standing::Open

@@ -1,4 +1,4 @@
-//! Decides about the mails of a claim before anything is done for them: which requests go out, and where the other mails go.
+//! Decides for each request of a claim, before anything is rendered or sent, whether it goes out now, waits or ends.
 
 use super::next_state::{MailContext, NotCalled, PROBE_POLL, behind_a_probe, not_called};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
@@ -11,28 +11,29 @@ use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 use crate::ports::{World, random_number};
 
-/// How long a mail waits at most that this version or this account must not send now: somebody has to act, and the relay's tick
-/// wakes it when they have (`db::relay::kept_back`).
+/// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
+/// the relay wakes the mail once they have (`db::relay::kept_back`).
 const BLOCKED_WAIT_MAX: core::time::Duration = core::time::Duration::from_secs(3_600);
 
-/// What was decided about a claim.
+/// The requests that go out now, and what happens to the others.
 #[derive(Debug, Default)]
 pub(super) struct Selection {
-    /// These go out, as far as the pace and the invocation allow.
+    /// These go out, as far as the pace and the invocation's subrequests allow.
     pub(super) requests: Vec<ProviderRequest>,
-    /// Where the mails of the others go.
+    /// The new states of the other requests' mails.
     pub(super) changes: Vec<Change>,
-    /// Pauses that have run out: the first of the requests tries whether they are over.
+    /// The scopes (a family, or `*`) of pauses that have run out. A pause works as a circuit breaker: the first request
+    /// in its scope is the probe, and the others wait for its answer.
     pub(super) probed_pauses: Vec<String>,
 }
 
-/// Whether this request is the probe of one of the pauses that its claim tries.
+/// Whether this request is the probe of one of the pauses that its claim probes.
 pub(super) fn is_probe(request: &ProviderRequest, probed_pauses: &[String]) -> bool {
     let is_of = |scope: &String| scope == "*" || request.mails.iter().any(|claimed| claimed.mail.family == *scope);
     probed_pauses.iter().any(is_of)
 }
 
-/// Decides about each request. The mails of one go out, wait and end together.
+/// Decides about each request. The mails of one request go out, wait and end together.
 pub(super) fn select_requests<W: World>(
     requests: Vec<ProviderRequest>,
     surroundings: &Surroundings<'_>,
@@ -62,11 +63,11 @@ pub(super) fn select_requests<W: World>(
     selection
 }
 
-/// Why the mails of a request are not called.
+/// Why a request does not go out now.
 struct Withheld {
-    /// One for each mail.
+    /// One reason for each of its mails.
     reasons: Vec<NotCalled>,
-    /// Whether its frozen request is worth nothing any more, since it was certainly not accepted and must not go out as it is.
+    /// Whether the frozen request is dropped, because it was certainly not accepted and must not go out as it is.
     gives_up: bool,
 }
 
@@ -79,7 +80,7 @@ impl Withheld {
     }
 }
 
-/// Why a request does not go out; `None` where it does.
+/// Why a request does not go out now; `None` if it does.
 fn why_not_called(
     request: &ProviderRequest,
     contexts: &[MailContext<'_>],
@@ -125,14 +126,14 @@ fn why_not_called(
             ..Withheld::all(contexts, NotCalled::RequestOutdated)
         });
     }
-    if let RequestBody::Unusable(code) = request.bytes {
+    if let RequestBody::Unusable(code) = request.body {
         return Some(Withheld::all(contexts, NotCalled::Ends(Status::DeadLetter, code)));
     }
     wait_for_quiet_hours(request, contexts, world, now)
 }
 
-/// Some mail of the request must not be sent any more. Where the provider may have accepted the request, nobody can know what
-/// became of any of them; otherwise the others go on without it.
+/// Stops a request of which some mail must not be sent any more. If the provider may have accepted the request, all its
+/// mails become `unknown`. Otherwise the other mails go on without that one.
 fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], is_key_expired: bool) -> Withheld {
     let others = if request.ambiguous_attempts() == 0 {
         NotCalled::BatchStopped
@@ -152,20 +153,21 @@ fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], is
     }
 }
 
-/// Why a mail waits, as it stands in the database.
+/// The cause that is stored for a mail that waits for this reason.
 const fn cause_of(reason: &Reason<'_>) -> Cause {
     match reason {
         Reason::Paused(_) => Cause::Paused,
         Reason::OnHold => Cause::Held,
         Reason::OtherAccount => Cause::ProviderScopeChanged,
         Reason::OutsideHours => Cause::OutsideHours,
-        // A claim takes what is due, and nobody else has it.
+        // These cannot occur: a claim only takes mails that are due and that nobody else has.
         Reason::Claimed | Reason::TooEarly | Reason::NextTry | Reason::Admission => Cause::Paced,
     }
 }
 
-/// Quiet hours. The mails of one request wait for each other; but where they sleep at different times, which may leave no hour
-/// for all of them, and it was certainly not accepted, it is given up and each waits for its own hours alone.
+/// Applies quiet hours. The mails of one request wait until all of them may go out. If their quiet hours end at
+/// different times, no hour may suit them all. So a request that was certainly not accepted is then dropped, and each
+/// mail waits for its own hours.
 fn wait_for_quiet_hours(
     request: &ProviderRequest,
     contexts: &[MailContext<'_>],
@@ -200,8 +202,8 @@ fn wait_for_quiet_hours(
     })
 }
 
-/// Whether the request may go out although pauses have run out: a single mail tries first whether they are over. Adds them to
-/// those that are tried.
+/// Whether the request may go out past the pauses that have run out. The first request in a pause's scope becomes its
+/// probe, and the scope is added to `probed_pauses`. Later requests in that scope must wait.
 fn pass_or_probe(
     request: &ProviderRequest,
     surroundings: &Surroundings<'_>,

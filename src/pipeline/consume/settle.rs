@@ -1,4 +1,4 @@
-//! Step 4: what is known is written down, whatever it takes, and what it means for the messages.
+//! Step 4: writes what became of the mails, logs it, and decides about their queue messages.
 
 use std::collections::BTreeMap;
 
@@ -17,19 +17,19 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::code::passes;
 
-/// How often a list that could not be settled is halved: enough to corner a single bad row among a hundred.
+/// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
 const HALVINGS_MAX: u32 = 7;
-/// Settles that one batch may spend on halving; the rest is left to the lease.
+/// The most settle transactions of one claim. The remaining mails wait for the claim to run out.
 const SETTLES_MAX: u32 = 16;
-/// Requests of an invocation before its first settle, calls apart: unreadable input, claim, open, and one to spare.
+/// Subrequests before the first settle, without the calls: parking, claim, open, and one to spare.
 const SUBREQUESTS_BEFORE_SETTLE: u32 = 4;
-/// Why a person has to decide about a mail that could be read.
+/// The causes of dead letters whose stored data could be read.
 const READABLE_DEAD_LETTER_CAUSES: [&str; 2] = [Cause::ClaimsExhausted.as_str(), Cause::OutboxIdUnclaimed.as_str()];
 
 impl<W: World> Run<'_, W> {
-    /// Step 4. A list that the database refuses is halved until the row is cornered that spoils it. What still cannot
-    /// be written, and all of it where the database is not there, is left to the lease: the attempt stays open, and
-    /// the same bytes are sent again under the same key.
+    /// Step 4. If the database refuses the changes, they are halved until the bad row is isolated. Changes that still
+    /// cannot be written, or all of them if the database is down, are dropped: the attempt stays open, and once the
+    /// claim has run out the same bytes are sent again under the same key.
     pub(super) async fn settle_halving(
         &self,
         claim: &Claim,
@@ -58,27 +58,28 @@ impl<W: World> Run<'_, W> {
                         stack.push((rest, None, halvings.saturating_add(1)));
                         stack.push((changes, pause, halvings.saturating_add(1)));
                     } else if let (Some(pause), Some((_, of_next, _))) = (pause, stack.last_mut()) {
-                        // The others wait for it, whatever becomes of this row.
+                        // Other mails depend on the pause, so the next transaction writes it even though this row
+                        // failed.
                         of_next.get_or_insert(pause);
                     }
                 }
             }
         }
-        // Last, when the mails are written. Where no request is left for it, the next tick posts it.
+        // Alarms come after the mails are written. If no subrequest is left for the post, the next tick makes it.
         alarms::log(self.world, &raised);
         if settles.saturating_add(alarms::POST_SUBREQUESTS) <= settles_max {
             alarms::post(self.world, self.config, &raised).await;
         }
     }
 
-    /// Halving takes what the calls have left of the invocation's requests.
+    /// How many settle transactions fit into the subrequests that the calls have left.
     fn settles_max(&self, calls: usize) -> u32 {
         let calls = u32::try_from(calls).unwrap_or(u32::MAX);
         let left = self.config.timing.subrequest_budget.saturating_sub(calls);
         left.saturating_sub(SUBREQUESTS_BEFORE_SETTLE).min(SETTLES_MAX)
     }
 
-    /// Says what became of mails, and decides about their messages.
+    /// Logs what became of the changed mails, and decides about their messages. `at` is the time of the write.
     pub(super) fn report_changes(
         &self,
         states: &[MailState],
@@ -99,7 +100,7 @@ impl<W: World> Run<'_, W> {
                 MessageOutcome::Decided(ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing)),
             );
             let is_accepted = change.message_id.is_some();
-            // A repetition has the same time, so it knows the first run by it.
+            // A repeated transaction carries the same time, so the time shows that the change is ours.
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
             let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
             if is_accepted && mail.provider_message_id != change.message_id {
@@ -163,7 +164,7 @@ impl<W: World> Run<'_, W> {
     }
 }
 
-/// Whether the failure of a whole list may come from one of its rows.
+/// Whether a single row could have caused this failure of the whole transaction.
 fn may_be_one_row(error: &DatabaseError) -> bool {
     match error {
         DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } => true,

@@ -1,5 +1,5 @@
-//! Slots of the pace: which calls may be made when, by the buckets of the provider, of the family and of the recipients'
-//! domains.
+//! Plans when each call may be made. The pace is a rate limit with one bucket for the provider, one for each family and
+//! one for each recipient domain; a slot is a time at which all buckets of a call have room.
 
 use std::collections::BTreeMap;
 
@@ -12,19 +12,19 @@ use crate::mail::time::pace::{Buckets, Takes};
 /// When a request may be called.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Slot {
-    /// Then, and it takes this from the pace.
+    /// At this time, and it takes this much from its buckets.
     At(Millis, Vec<Take>),
-    /// Not now: its buckets have room then.
+    /// Not under this claim: its buckets only have room at this time.
     Later(Millis),
 }
 
-/// From when on each bucket has room (Unix ms). One that is not in it always has.
+/// The time from which each bucket has room (Unix ms). A bucket that is not listed always has room.
 #[derive(Debug)]
 pub(super) struct Pace(pub(super) BTreeMap<String, i64>);
 
 impl Pace {
-    /// Gives slots to these requests, the most urgent of which come first, and takes them from the buckets. No call is
-    /// planned later than `latest`.
+    /// Gives a slot to each request, in their order of urgency, and charges it to the buckets. No call is planned after
+    /// `latest`.
     pub(super) fn plan(
         &mut self,
         requests: &[ProviderRequest],
@@ -71,7 +71,7 @@ impl Pace {
     }
 }
 
-/// What a request takes: from each bucket, for how long it is full.
+/// For how many ms a request fills each of its buckets.
 fn bucket_costs(request: &ProviderRequest, config: &Config) -> BTreeMap<String, i64> {
     let mut takes = BTreeMap::from([(request.provider.to_owned(), config.timing.pace_interval_ms())]);
     let mut take = |bucket: String, ms: i64| {

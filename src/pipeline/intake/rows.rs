@@ -1,4 +1,4 @@
-//! The rows that intents become where their keys are new.
+//! Turns intents into the rows that are inserted if their keys are new.
 
 use crate::config::Config;
 use crate::db::intake::record::{NewIntent, NewKey};
@@ -23,7 +23,7 @@ const SECRET_ROOM_BYTES: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_B
 /// The priority of a row without a family: the column's own default.
 const PRIORITY_DEFAULT: u8 = 5;
 
-/// The rows that intents become where their keys are new, each with an id of its own.
+/// Makes a row with a new id for each intent.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
     let grace = now.plus(config.timing.pending_grace);
     let mut new = Vec::with_capacity(intents.len());
@@ -35,8 +35,8 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
     new
 }
 
-/// The same rows where they are a backlog: the relay admits them as the pace drains, whatever their family and whenever they
-/// are due, so that mails of that day do not wait behind them.
+/// Marks the rows as bulk mails, whatever their family. The relay then admits them as the pace allows, so that current
+/// mails do not wait behind a backlog.
 pub(crate) fn as_backlog(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
     for row in new.iter_mut().filter(|row| row.status == Status::Pending) {
         row.bulk = true;
@@ -46,7 +46,7 @@ pub(crate) fn as_backlog(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent>
     new
 }
 
-/// The families of this version, as the parser asks for them.
+/// Answers the intent parser's questions about this version's families.
 pub(crate) struct Families<'a, Z> {
     shapes: Vec<FamilyShape>,
     config: &'a Config,
@@ -130,7 +130,8 @@ const SUBJECT_INVALID: Fault = Fault::new(
 );
 const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
 
-/// What a caller can do about it; `None` where it is nothing, and the mail waits for another version of the program.
+/// The fault that the caller is told. `None` if the caller cannot mend it; the mail then waits for another version of
+/// the program.
 const fn fault_of(error: RenderError) -> Option<Fault> {
     match error {
         RenderError::DataIncomplete => Some(DATA_INCOMPLETE),
@@ -145,17 +146,17 @@ const fn fault_of(error: RenderError) -> Option<Fault> {
     }
 }
 
-/// When a new row may go out.
+/// The earliest time at which a new mail may be sent.
 #[derive(Clone, Copy, Debug)]
 struct EarliestSend {
-    /// Not before: the window's opening, the delay's end, or the end of the quiet hours that these fall into.
+    /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
     not_before: Option<Millis>,
-    /// There is no such time before the window closes: it will never go out.
+    /// Whether its window closes before that time, so that it will never be sent.
     never: bool,
 }
 
-/// Looks at window, delay and quiet hours. A zone that cannot be read any more leaves the hours to the consumer, which
-/// parks such a row.
+/// Combines window, delay and quiet hours. If the time zone cannot be read, quiet hours are left to the consumer, which
+/// makes the mail a dead letter.
 fn earliest_send(zones: &impl Zones, config: &Config, intent: &Intent, now: Millis) -> EarliestSend {
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
     let at = opens.unwrap_or(now).max(now);
@@ -202,8 +203,8 @@ fn new_intent(
         Some(Mode::Hold) => (Status::Pending, Cause::Held),
         Some(Mode::Live) | None => (Status::Pending, Cause::Recorded),
     };
-    // Due within a tick: published at once, and the queue bridges the rest. Later: the relay's, when it is due. Bulk: the
-    // relay's in any case, which admits no more than the pace drains.
+    // A mail that is due within a tick is published at once, with a delay in the queue. The relay publishes later mails
+    // when they are due, and all bulk mails as the pace allows.
     let bulk = family.is_some_and(|family| family.bulk);
     let publishes_now = status == Status::Pending
         && cause == Cause::Recorded
@@ -221,7 +222,7 @@ fn new_intent(
         Some(family) if family.template.is_some() => facts_for(&config.keys, &intent.family, &intent.identity),
         Some(_) | None => Vec::new(),
     };
-    // A later revision may get the secret of an earlier one, which nobody has read yet.
+    // A later revision may inherit the secret of an earlier one, whose size is not known yet.
     let room = if facts.is_empty() || intent.revision == 0 {
         0
     } else {
@@ -241,7 +242,8 @@ fn new_intent(
         domain_hash: domain_hash(&config.recipient_secret, &intent.to),
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
-        // The fact itself names the request: even a lost row that is recorded again meets the provider under it.
+        // The provider's key follows from the intent's key, so the provider recognises even a mail that was lost and
+        // recorded again.
         idempotency_key: format!("sealpost-{key}-0"),
         status,
         cause: cause.as_str(),

@@ -1,7 +1,8 @@
-//! Whose mail an event is about that names only the provider's id, where nobody here knows that id: the answer was lost.
+//! Finds the mail of an event that has only the provider's message id, when the answer that carried this id was lost.
 //!
-//! Recipient and subject tell, where exactly one mail in doubt has both and no call runs that may be about to bring the id. Another
-//! program that sends the same subject to the same person from the same domain could be taken for it; nothing else could.
+//! The event is matched by recipient and subject, if exactly one ambiguous mail has both and no running call may be
+//! about to bring the id. The only possible mismatch is a mail that another program sends from the same domain, with
+//! the same subject and recipient.
 
 use core::time::Duration;
 
@@ -9,22 +10,22 @@ use crate::db::receipts::look_up::AmbiguousMail;
 use crate::mail::status::Standing;
 use crate::mail::time::Millis;
 
-/// How long after its first call an event may tell of a mail, as far as anybody has seen.
+/// The longest time from a mail's first call to an event about it that has been observed.
 const LATE_MAX: Duration = Duration::from_secs(7 * 86_400);
 
-/// The answer.
+/// Which mail an event is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum MailMatch {
-    /// This mail's.
+    /// The mail with this id.
     Found(String),
-    /// A call runs, and its answer will tell.
+    /// A call for a matching mail is running, and its answer will tell.
     CallRunning,
-    /// Nobody can say.
+    /// No mail matches for certain.
     Undecidable,
 }
 
-/// Compares an event about something that happened `at` with the mails to its recipient that may have been accepted. One of which an
-/// operator said that it was not has no subject any more, and could be meant as well.
+/// Compares an event that happened `at` with the ambiguous mails to its recipient. A mail that an operator has declared
+/// not sent has no subject any more, so it could be meant too, and prevents a match.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
     let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
         (Some(own), Some(first)) => own.trim() == subject.trim() && first <= at.plus(skew),

@@ -1,16 +1,17 @@
-//! Receipts: what the provider says about mails it took. Acceptance is not delivery, and silence is not failure.
+//! Records the provider's events about mails, which are called receipts. Acceptance does not mean delivery, and the
+//! lack of an event does not mean failure.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! The IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Whose* (only where an event says nothing of it but the provider's id): the mails in doubt to its recipient are read.
-//! 1. *Hear* (one transaction): the event, what it proves, the delivery, the suppression and the event's mark, or
-//!    nothing of them. Dead after it: the provider sends the event again, and it is known.
-//!    An event that nobody here understands is *kept as unreadable input* instead, under its own hash. Dead after it: the same.
-//! 2. *Answer*. Only a database that could not take the event makes the provider send it again: repeating cannot mend
-//!    anything else, and an endpoint that goes on failing is switched off.
+//! 0. *Match* (one read), only if an event carries no id of ours: read the ambiguous mails to its recipient.
+//! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and the suppression.
+//!    After a crash the provider sends the event again, and it is known. An event that cannot be understood is *parked*
+//!    under its hash instead, with the same result after a crash.
+//! 2. *Answer*. Only a failure of the database makes the provider send the event again. Repeating mends nothing else,
+//!    and providers switch off an endpoint that keeps failing.
 //!
-//! An event that belongs to no row waits. The settle that writes its message id joins it, in the same transaction; so does
-//! the relay, where the id came in another way.
+//! An event that belongs to no mail yet is stored and waits. The settle that writes its message id attaches it in the
+//! same transaction, and the relay does so if the id came another way.
 
 mod match_mail;
 mod queue;
@@ -40,17 +41,17 @@ const AHEAD_MAX: Duration = Duration::from_secs(24 * 3_600);
 /// What became of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reception {
-    /// Its effects are written.
+    /// It was recorded and applied to its mail.
     Heard,
     /// It was known already.
     Known,
-    /// It belongs to no row yet.
+    /// It was recorded, and no mail has its message id yet.
     Waits,
-    /// It is none of ours: another environment's, or about something else than a mail.
+    /// It belongs to another environment, or is not about a mail.
     Skipped,
-    /// A call runs whose answer may say whose it is: it should come again.
+    /// It may be about a mail whose call is still running, so it should be sent again later.
     TooEarly,
-    /// Nobody here understands it; it is kept for an operator, for this reason.
+    /// It cannot be understood, for this reason, and is parked for an operator.
     Unreadable(&'static str),
 }
 
@@ -68,7 +69,7 @@ impl Reception {
     }
 }
 
-/// Takes an event whose signature was good.
+/// Records an event whose sender is verified, or parks it.
 ///
 /// # Errors
 /// [`DatabaseError`]: the provider has to send it again.
@@ -86,7 +87,7 @@ pub async fn receive<W: World>(
     Ok(reception)
 }
 
-/// Takes an event, unless nobody here understands it: [`Reception::Unreadable`] says that it should be kept.
+/// Parses and records an event. It does not park: [`Reception::Unreadable`] tells the caller to.
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was written, unless it is `Ambiguous`.
@@ -105,7 +106,7 @@ pub async fn understand<W: World>(
     };
     let now = world.clock().now();
     if receipt.at > now.plus(AHEAD_MAX) {
-        // Whatever it says would outrank all that the provider says later.
+        // An event from the future would outrank every later one.
         return Ok(Reception::Unreadable("receipt_time_invalid"));
     }
     let hash = match &receipt.named {
@@ -144,7 +145,7 @@ pub async fn understand<W: World>(
                 (_, None) => Reception::Waits,
             })
         }
-        // The event itself is what the database refuses: sent again, it would be refused again.
+        // The database refuses this very event, and would refuse it again.
         Err(DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape) => {
             Ok(Reception::Unreadable("receipt_refused"))
         }
@@ -166,19 +167,20 @@ fn skipped<W: World>(world: &W, reason: &'static str) -> Reception {
 
 fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &Heard) {
     let log = world.log();
-    let news = ("news", Field::Code(receipt.news.as_str()));
+    let event_type = ("news", Field::Code(receipt.news.as_str()));
     if recorded.known {
-        log.note(Level::Info, LogCode::ReceiptKnown, &[news]);
+        log.note(Level::Info, LogCode::ReceiptKnown, &[event_type]);
         return;
     }
     let Some(id) = recorded.outbox_id.as_deref() else {
-        // It may be another program's on the same account. What people said must not get lost in it all the same.
+        // It may be about another program's mail on the same account. A bounce or a complaint is logged as a warning,
+        // so that it is not overlooked.
         let level = if suppresses(receipt) { Level::Warn } else { Level::Info };
-        log.note(level, LogCode::ReceiptWaits, &[news]);
+        log.note(level, LogCode::ReceiptWaits, &[event_type]);
         return;
     };
     let id = ("outboxId", Field::Id(id));
-    log.note(Level::Info, LogCode::ReceiptHeard, &[news, id]);
+    log.note(Level::Info, LogCode::ReceiptHeard, &[event_type, id]);
     if recorded.proved {
         log.note(Level::Warn, LogCode::SentByReceipt, &[id]);
     }
@@ -196,7 +198,7 @@ fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &Heard) {
     }
 }
 
-/// Whether nobody may write to the recipient any more.
+/// Whether the event suppresses its recipient.
 fn suppresses(receipt: &DeliveryEvent) -> bool {
     receipt.news == EventKind::Complained
         || (receipt.news == EventKind::Bounced && receipt.bounce == Some(BounceKind::Permanent))

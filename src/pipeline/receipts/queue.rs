@@ -1,4 +1,5 @@
-//! Events that come through a queue, as those of Cloudflare Email Service do. Nobody else writes into it, so they are not signed.
+//! Consumes events that come through a queue, as those of Cloudflare Email Service do. Only the provider writes to that
+//! queue, so they are not signed.
 
 use sha2::{Digest as _, Sha256};
 
@@ -10,14 +11,15 @@ use crate::pipeline::unreadable::park_receipt;
 use crate::ports::World;
 use crate::provider::Provider;
 
-/// Requests that an event needs: whose it is, hear, and to keep what nobody understands.
+/// The subrequests of one event: match, record, park.
 const EVENT_SUBREQUESTS: u32 = 3;
-/// What the rest of a batch waits that the invocation has no requests left for, in seconds.
+/// The retry delay of the events for which the invocation has no subrequests left.
 const NEXT_INVOCATION_DELAY_S: u32 = 1;
-/// What an event waits whose mail may still be in a call, in seconds: longer than most calls.
+/// The retry delay of an event whose mail may still be in a call: longer than most calls.
 const CALL_RUNNING_DELAY_S: u32 = 60;
 
-/// Handles a batch; one decision for each delivery, in their order. Never fails: what cannot be done is a retry.
+/// Handles a queue batch and returns one decision for each message, in their order. It never fails: an event that
+/// cannot be recorded is retried.
 pub async fn consume_events<W: World>(
     world: &W,
     config: &Config,

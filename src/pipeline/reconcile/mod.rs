@@ -1,13 +1,14 @@
-//! Look-ups: what the provider says of mails whose outcome nobody knows.
+//! Look-ups: asks the provider about `unknown` mails.
 //!
-//! A look-up may prove that a mail went out, and never that it did not. IO steps, and what a death right after each
+//! A look-up may prove that a mail went out, and never that it did not. The IO steps, and what a crash right after each
 //! leaves behind:
 //!
-//! 1. *Begin* (one transaction): load the rows, their attempts, recipient and subject, take slots of the pace, and put
-//!    the rows off. Dead after it: the slots are wasted, and the rows are due again ten minutes later.
-//! 2. *Calls* to the provider, one after the other at their slots; they only read. Dead after any: as after 1.
-//! 3. *Finish* (one transaction): proof lifts a row to `sent`, anything else says when to look again; slots that nobody
-//!    used go back. Dead before it: as after 1. Where its answer is lost, the row says what became of it.
+//! 1. *Begin* (one transaction): read the mails with their attempts and frozen requests, take slots of the pace, and
+//!    postpone the mails. After a crash the slots are wasted, and the mails are due again ten minutes later.
+//! 2. *Call* the provider, one read after the other, at the slots. After a crash it is as after 1.
+//! 3. *Finish* (one transaction): a mail that was found becomes `sent`, the others get the time of their next look-up,
+//!    and unused slots are given back. After a crash before this it is as after 1. If its answer is lost, the mail's
+//!    row shows the result.
 
 mod search;
 
@@ -23,22 +24,23 @@ use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Look-ups of one row at most, by the relay: what was not there after ten of them over days will hardly come. Only one
-/// that asked the provider about this very row counts, and no person's order does.
+/// The most look-ups of one mail by the relay: a mail that ten look-ups over days did not find will hardly appear. A
+/// look-up counts only if it asked the provider about this mail, and an operator's never does.
 pub const LOOK_UPS_MAX: u32 = 10;
-/// Calls of one look-up at most: three known ids, five pages and ten candidates. A person's order may need them all.
+/// The most calls of one look-up: three known ids, five pages and ten candidates. An operator's look-up may need them
+/// all.
 pub const CALLS_MAX: u32 = 18;
 /// The first wait before a row is looked up again; it doubles.
 const RETRY_WAIT_BASE: Duration = Duration::from_secs(600);
 /// The longest such wait.
 const RETRY_WAIT_CAP: Duration = Duration::from_secs(86_400);
-/// The last millisecond of the year 9999: a row that was looked up often enough is not due before.
+/// The last millisecond of the year 9999: the due time of a mail whose look-ups are used up.
 const NEVER_MS: i64 = 253_402_300_799_999;
 
-/// Who wants to know, and what it may cost.
+/// Who asks for a look-up, and its limits.
 #[derive(Clone, Copy, Debug)]
 pub struct Asked<'a> {
-    /// A person's order; the relay has none.
+    /// The operator who asks; `None` for the relay.
     pub order: Option<&'a Attribution<'a>>,
     /// Calls for one row at most; [`CALLS_MAX`] is always enough.
     pub calls_max: u32,
@@ -46,7 +48,7 @@ pub struct Asked<'a> {
     pub ends_at: Millis,
 }
 
-/// What a look-up came to.
+/// The result of a look-up for one mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Conclusion {
     /// The provider has the mail: the row is `sent`.
@@ -99,7 +101,7 @@ impl Conclusion {
     }
 }
 
-/// What was looked at for one row.
+/// The result for one mail, and how much was read for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
     /// The row.
@@ -114,7 +116,7 @@ pub struct Report {
     pub candidates: usize,
 }
 
-/// Looks these rows up; those that no longer ask are left out. For the relay, also those that are not due any more.
+/// Looks up those of these mails that are still `unknown` and unresolved. For the relay, they must also still be due.
 ///
 /// # Errors
 /// [`DatabaseError`]. After `Ambiguous`, proof may have been written; the rows say so.
@@ -155,7 +157,7 @@ pub async fn look_up<W: World>(
     let first = plan.mails.first().and_then(|unknown| unknown.provider.as_deref());
     let unused = UnusedSlots {
         provider: first.unwrap_or_default(),
-        // Where no slot was given, this is nobody's end.
+        // If no slots were taken, this matches no bucket, so nothing is given back.
         taken_until: if plan.has_slots {
             slots(search.calls_max())
         } else {
@@ -206,7 +208,7 @@ fn log_report<W: World>(world: &W, report: &Report) {
 }
 
 impl SearchResult {
-    /// What came of it, before anything was written.
+    /// The code of the result, before anything is written.
     const fn code(&self) -> &'static str {
         match &self.end {
             SearchEnd::Found(_) => "found",
@@ -216,7 +218,7 @@ impl SearchResult {
 
     const fn conclusion(&self) -> Conclusion {
         match &self.end {
-            // Unless the row took the id.
+            // This is only used if the mail did not become `sent`, which means that another mail has the id.
             SearchEnd::Found(_) => Conclusion::MessageIdConflict,
             SearchEnd::NotFound => Conclusion::NotFound,
             SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => Conclusion::NotConclusive,
@@ -228,14 +230,14 @@ impl SearchResult {
         }
     }
 
-    /// A look-up that the account or our own pace kept from its end does not count; nor does one that asked nobody, or
-    /// that a person wanted.
+    /// What is written for the mail. A look-up does not count towards [`LOOK_UPS_MAX`] if the account or our pace cut
+    /// it short, if it made no call, or if an operator asked for it.
     fn finding(&self, unknown: &UnknownMail, by_relay: bool, now: Millis) -> Finding {
         let asked_nobody = self.calls == 0;
         let (message_id, ended, wait) = match &self.end {
             SearchEnd::Found(id) => (Some(id.clone()), true, None),
             SearchEnd::Stopped(SearchStop::UsedUp) if asked_nobody => (None, false, Some(RETRY_WAIT_BASE)),
-            // The row itself says too little to be asked about, and will hardly say more soon.
+            // Too little is stored about the mail to search for it, and that will hardly change soon.
             SearchEnd::Incomplete if asked_nobody => (None, false, Some(RETRY_WAIT_CAP)),
             SearchEnd::NotFound
             | SearchEnd::Incomplete
@@ -264,7 +266,7 @@ impl SearchResult {
         }
     }
 
-    /// The row has the last word: it may have been lifted by others meanwhile.
+    /// The mail's row overrides the search, since somebody else may have proved it `sent` meanwhile.
     fn report(self, unknown: &UnknownMail, rows: &[LookedUp]) -> Report {
         let conclusion = self.conclusion();
         let sent = rows

@@ -1,4 +1,4 @@
-//! The calls of a look-up: which mails are looked at, in which order, and where the looking ends.
+//! The calls of a look-up: which of the provider's records are read, in which order, and when the search ends.
 
 use core::time::Duration;
 
@@ -10,16 +10,17 @@ use crate::ports::{Clock as _, LookUp, MailAnswer, Mailer as _, World};
 use crate::provider::look_up::{IsOurs, LookUpAnswer, Page, ProviderRecord};
 use crate::provider::{self, Access, Provider};
 
-/// Pages of one look-up at most: 500 mails back from where the list is begun.
+/// The most pages of one look-up: 500 mails back from where it starts.
 const PAGES_MAX: usize = 5;
 /// Calls that must be left for a page to be read: one for it, and one for a mail that it shows.
 const PAGE_CALLS_MIN: u32 = 2;
-/// Mails of one look-up that are read one by one: more with the same recipient and subject are no case for a program.
+/// The most records of one look-up that are read in full. With more of the same recipient and subject, a person has to
+/// decide.
 const CANDIDATES_MAX: usize = 10;
-/// Message ids of a row that are looked at: an attempt seldom has one, and a row has had two at most.
+/// The most known message ids of a mail that are checked: an attempt seldom has one, and no mail has had more than two.
 const KNOWN_IDS_MAX: usize = 3;
 
-/// Why the calls ended before the answer was there.
+/// Why a search stopped before it had a result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SearchStop {
     /// The key may not read.
@@ -36,17 +37,17 @@ pub(super) enum SearchStop {
     UsedUp,
 }
 
-/// What a search for one row came to.
+/// How the search for one mail ended.
 #[derive(Clone, Debug)]
 pub(super) enum SearchEnd {
     Found(String),
     NotFound,
-    /// Something stayed unread.
+    /// Some records could not be read, so "not found" would say too much.
     Incomplete,
     Stopped(SearchStop),
 }
 
-/// What was looked at for one row, and what it came to.
+/// How the search for one mail ended, and how much it read.
 #[derive(Clone, Debug)]
 pub(super) struct SearchResult {
     pub(super) end: SearchEnd,
@@ -56,7 +57,8 @@ pub(super) struct SearchResult {
     pub(super) calls: u32,
 }
 
-/// What makes an item of a list a candidate. A list has no tags, so that no item of it proves anything.
+/// What makes a record in the provider's list a candidate. Listed records have no tags, so a candidate must be read in
+/// full to prove anything.
 struct SearchCriteria<'a> {
     outbox_id: &'a str,
     environment: &'a str,
@@ -67,7 +69,7 @@ struct SearchCriteria<'a> {
 }
 
 impl<'a> SearchCriteria<'a> {
-    /// `None` where the row does not say whom it was for, or when it was tried.
+    /// `None` if the mail's recipient, subject or times of attempts are not known.
     fn of(unknown: &'a UnknownMail, provider: &dyn Provider, config: &'a Config) -> Option<Self> {
         let summaries = provider.summarize(unknown.request_body.as_deref()?);
         let summary = summaries.into_iter().nth(unknown.request_position?)?;
@@ -83,10 +85,10 @@ impl<'a> SearchCriteria<'a> {
         })
     }
 
-    /// The ids of the mails to be read whole: first those whose Message-ID names the row, then those of the time in
-    /// question that have its recipient and subject.
+    /// The ids of the records to read in full: first those whose Message-ID names the mail, then those with its time,
+    /// recipient and subject.
     fn candidates_in<'p>(&self, page: &'p Page) -> Vec<&'p str> {
-        // An item without a time may be of any.
+        // A record without a time may be from any time.
         let is_in_time = |mail: &ProviderRecord| mail.created_at.is_none_or(|at| self.from <= at && at <= self.until);
         let (named, others): (Vec<&ProviderRecord>, Vec<&ProviderRecord>) = page
             .mails
@@ -99,7 +101,7 @@ impl<'a> SearchCriteria<'a> {
     }
 }
 
-/// One look-up's way through the provider.
+/// The state of one look-up's calls, across all its mails.
 pub(super) struct Search<'a, W> {
     world: &'a W,
     config: &'a Config,
@@ -107,17 +109,17 @@ pub(super) struct Search<'a, W> {
     interval: i64,
     /// Calls that were made; each took a slot.
     calls: u32,
-    /// Calls that may be made up to the row at hand.
+    /// The calls that may be made for the mails so far, the current one included.
     calls_max: u32,
     ends_at: Millis,
-    /// What keeps every further call from being made.
+    /// Why no further call may be made, for any mail.
     stopped: Option<SearchStop>,
-    /// Who is asked about the row at hand.
+    /// The provider of the current mail.
     provider: &'static dyn Provider,
 }
 
 impl<'a, W: World> Search<'a, W> {
-    /// A search that begins at the first slot of what was begun.
+    /// A search whose first call is at the plan's first slot.
     pub(super) fn new(world: &'a W, config: &'a Config, plan: &LookUpPlan, ends_at: Millis) -> Self {
         Self {
             world,
@@ -142,7 +144,7 @@ impl<'a, W: World> Search<'a, W> {
         self.calls_max
     }
 
-    /// Looks for the mail of one row, with so many calls more than the rows before have left.
+    /// Searches for one mail, with `calls_max` calls plus those that earlier mails left unused.
     pub(super) async fn search_for(&mut self, unknown: &UnknownMail, calls_max: u32) -> SearchResult {
         self.calls_max = self.calls_max.saturating_add(calls_max);
         let mut searched = SearchResult {
@@ -160,8 +162,8 @@ impl<'a, W: World> Search<'a, W> {
         searched
     }
 
-    /// What cannot be read is remembered, and keeps nothing else from being looked at: an item that stays unreadable would
-    /// hide our own mail for ever.
+    /// A record that cannot be read makes the result incomplete, but does not end the search: otherwise it would hide
+    /// our mail for ever.
     async fn search(&mut self, unknown: &UnknownMail, searched: &mut SearchResult) -> Result<SearchEnd, SearchStop> {
         let provider = unknown.provider.as_deref().unwrap_or(self.config.providers.usual);
         self.provider = provider::named(provider).ok_or(SearchStop::NotOffered)?;
@@ -182,7 +184,7 @@ impl<'a, W: World> Search<'a, W> {
             return Ok(SearchEnd::Incomplete);
         };
         let mut candidates: Vec<String> = Vec::new();
-        // A cursor that the provider does not know, or behind which it has nothing, is no place to begin at.
+        // If the provider does not know the cursor, or has nothing after it, the search starts from the newest mail.
         let mut cursor = unknown.cursor.as_deref().filter(|id| is_message_id(id));
         let mut after = cursor.map(str::to_owned);
         let reached = loop {
@@ -231,7 +233,7 @@ impl<'a, W: World> Search<'a, W> {
         })
     }
 
-    /// Reads a mail whole: its tags, or without tags its Message-ID, say whose it is.
+    /// Reads a record in full. Its tags, or without tags its Message-ID, say whether it is our mail.
     async fn check_candidate(
         &mut self,
         unknown: &UnknownMail,
@@ -247,7 +249,7 @@ impl<'a, W: World> Search<'a, W> {
         }
     }
 
-    /// Calls that may still be made for the row at hand.
+    /// The calls that may still be made for the current mail.
     const fn calls_left(&self) -> u32 {
         self.calls_max.saturating_sub(self.calls)
     }
@@ -278,7 +280,7 @@ impl<'a, W: World> Search<'a, W> {
         }
     }
 
-    /// What concerns the account concerns every row that would come after.
+    /// Stops the search for all further mails too, since the reason concerns the whole account.
     fn stop<T>(&mut self, stop: SearchStop) -> Result<T, SearchStop> {
         self.stopped = Some(stop);
         Err(stop)

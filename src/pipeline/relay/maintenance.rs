@@ -1,4 +1,5 @@
-//! What a tick does with the time and the requests that it has left. No mail waits for it.
+//! Steps 5 and 6 of the relay: look-ups and pruning, with the time and subrequests that a tick has left. No mail waits
+//! for them.
 
 use crate::config::Config;
 use crate::db::receipts::look_up::due;
@@ -8,10 +9,10 @@ use crate::mail::time::Millis;
 use crate::pipeline::reconcile::{self, Asked};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Unknown rows that one tick looks up at most: they wait for days as it is, and mails need the pace.
+/// The most unknown mails that one tick looks up: they wait for days anyway, and sending needs the pace.
 const LOOK_UP_ROWS_MAX: u32 = 1;
-/// Calls of such a look-up at most. So many slots of the pace are kept from mails each minute while unknown rows are due:
-/// at one call a second a tenth of it. Five pages and their one candidate fit; for more, a person may ask.
+/// The most calls of such a look-up. Each minute it takes that many slots from sending, a tenth of them at one call a
+/// second. Five pages and one candidate fit; an operator's look-up can go further.
 const LOOK_UP_CALLS_MAX: u32 = 6;
 /// Requests to the database that look-ups need: which are due, begin, finish, and one repetition.
 const LOOK_UP_SUBREQUESTS: u32 = 4;
@@ -57,7 +58,7 @@ pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, 
     }
 }
 
-/// Prunes until nothing is past its retention, with the requests that look-ups can't have taken.
+/// Prunes until nothing is past its retention. It leaves out the subrequests that look-ups may have used.
 pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
     for _ in LOOK_UP_SUBREQUESTS + LOOK_UP_CALLS_MAX..requests_left {
         let now = world.clock().now();

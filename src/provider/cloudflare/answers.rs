@@ -14,7 +14,7 @@ use crate::provider::code::ProviderCode as Code;
 /// The wait after a rate limit, which names none.
 const RATE_WAIT: Duration = Duration::from_secs(5);
 
-/// Judges one answer.
+/// Classifies one answer.
 pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     let body = match answer {
         MailAnswer::TimedOut => return ambiguous(Code::TimedOut),
@@ -47,8 +47,8 @@ fn code_of(message: &str) -> Option<&'static str> {
     }
 }
 
-/// What an error means. Source: the page that `super` names, under "Error codes". Five codes that older
-/// copies of the page lack are known from public projects that met them.
+/// What an error means. Source: "Error codes" on the page that the parent module cites. Five codes that older copies of
+/// the page lack are known from public projects that met them.
 fn thrown(code: &str, now: Millis) -> Answer {
     let refused = |code| Answer::Refused { code };
     let misconfigured = |code| Answer::Misconfigured { code };

@@ -1,4 +1,4 @@
-//! What the service refuses for a mail's own sake, so that the intake can refuse it first.
+//! The limits for which the service refuses a mail, so that the intake can refuse it first.
 //!
 //! Sources: <https://developers.cloudflare.com/email-service/reference/headers/> and
 //! <https://developers.cloudflare.com/email-service/platform/limits/>.

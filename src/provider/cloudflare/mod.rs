@@ -1,7 +1,7 @@
 //! Cloudflare Email Service: a Worker sends through a binding, without a key or another account.
 //!
-//! It has no idempotency keys, so nothing that may have been accepted is repeated, and it cannot be asked about a mail. Its events
-//! come through a queue and repeat no label of ours.
+//! It has no idempotency keys, so a mail that may have been accepted is never repeated, and it has no look-ups. Its
+//! events come through a queue and carry no id of ours.
 //!
 //! Source: <https://developers.cloudflare.com/email-service/api/send-emails/workers-api/>.
 
@@ -29,9 +29,9 @@ use crate::render::Message;
 
 /// The binding that sends.
 const BINDING: &str = "EMAIL";
-/// Names the mail and the environment to whoever looks into one.
+/// The header that shows a mail's id and environment to a person who inspects it.
 const ID_HEADER: &str = "X-Sealpost-Id";
-/// The type of a file of which neither the caller nor its name tells one.
+/// The media type of a file for which neither the caller nor its name gives one.
 const TYPE_DEFAULT: &str = "application/octet-stream";
 /// The types of common files by their endings. The binding needs a type, and mail programs show a file by it.
 const TYPES: [(&str, &str); 17] = [

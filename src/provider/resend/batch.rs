@@ -1,4 +1,4 @@
-//! The endpoint for lists: one JSON array of mails in, one list of ids out.
+//! The batch endpoint: it takes a JSON array of mails and answers with a list of ids.
 
 use std::collections::BTreeSet;
 
@@ -25,12 +25,11 @@ impl Batching for JsonArray {
     }
 }
 
-/// What an answer to a list means for each of its mails, in their order.
+/// What the answer to a batch request means for each of its mails, in their order.
 ///
-/// An error is about the whole list, because the provider takes all or nothing. A success names one id for each mail, in the
-/// order of the list. Where the list of ids has another length nobody can say whose they are: none is believed. A place without a
-/// usable id leaves open whether that one mail was accepted; and so does an id that stands at several places, each of their
-/// mails: two mails cannot have one id, and nobody can say whose it is.
+/// An error applies to the whole batch, because the provider takes all or nothing. A success lists one id for each
+/// mail, in order. If that list has another length, no id is trusted. A mail is also ambiguous if its position has no
+/// usable id, or an id that occurs twice.
 pub(super) fn classify_batch(answer: &MailAnswer, mails: usize, now: Millis) -> Vec<Answer> {
     if let MailAnswer::Response { status, body, .. } = answer
         && (200..=299).contains(status)

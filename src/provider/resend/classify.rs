@@ -1,4 +1,4 @@
-//! What an answer of the provider means. One table decides; its first line that fits is the verdict.
+//! What an answer of Resend means. The first matching line of the table in `rules.rs` decides.
 //!
 //! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same
 //! bytes do better later. Two rules answer most of them:
@@ -31,7 +31,7 @@ pub const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
 /// How much of an error's message is looked at, in bytes: the sentences we know are shorter.
 const MESSAGE_BYTES_MAX: usize = 1024;
 
-/// Judges one answer. `now` serves to read dates and to find the next midnight.
+/// Classifies one answer. `now` serves to read dates and to find the next midnight.
 pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     match answer {
         MailAnswer::TimedOut => ambiguous(ProviderCode::TimedOut),

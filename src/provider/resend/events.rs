@@ -57,7 +57,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     let nothing = Map::new();
     let data = event.get("data").and_then(Json::as_object).unwrap_or(&nothing);
     let header = header(data, MESSAGE_ID_HEADER).and_then(message_id_names);
-    // Before anything else can be found wanting: what is wrong with another environment's mail is told there.
+    // This comes before the other checks, so that only the other environment reports faults in its events.
     let is_elsewhere = match tag(data, ENVIRONMENT_TAG) {
         Some(value) => tags::restore(value).as_deref() != Some(environment),
         None => header.is_some_and(|(_, other)| other != environment),
@@ -71,7 +71,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         .or_else(|| header.map(|(id, _)| id.to_owned()));
     let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
     let Some(news) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
-        // A new kind of news about the mails of every program on the account would fill the list of unreadable input.
+        // A new event type about other programs' mails on the account must not fill the list of unreadable input.
         return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
     };
     let Some(at) = event.get("created_at").and_then(Json::as_str).and_then(event_time) else {
@@ -82,7 +82,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         .and_then(Json::as_str)
         .filter(|id| is_message_id(id))
         .map(str::to_owned);
-    // Our tag alone would say whose mail it is, and prove nothing: an acceptance has an id.
+    // Our tag alone identifies the mail but proves no acceptance; that needs the provider's id.
     let Some(message_id) = message_id else {
         return WITHOUT_MAIL;
     };
@@ -109,7 +109,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
-/// The provider's word for it.
+/// The event type for the provider's word.
 fn event_type_of(word: &str) -> Option<EventKind> {
     Some(match word {
         "scheduled" => EventKind::Scheduled,

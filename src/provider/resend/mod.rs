@@ -108,7 +108,7 @@ impl Provider for Resend {
             .iter()
             .map(|(name, value)| (*name, value.as_ref()))
             .collect();
-        // It may put one of its own in its place on the wire, and still repeats ours in its events.
+        // Resend may replace the Message-ID in the mail itself, but its events still carry ours.
         headers.extend(message.message_id.as_deref().map(|id| ("Message-ID", id)));
         let tags = message.tags.iter().map(|tag| Tag {
             name: &tag.name,

@@ -1,4 +1,4 @@
-//! Whom an event names. An address that is named may be suppressed for it, so nobody is named by a guess.
+//! Finds the recipient that an event is about. That address may be suppressed, so it is never guessed.
 
 use serde_json::{Map, Value as Json};
 
@@ -47,7 +47,7 @@ pub(super) fn named(data: &Map<String, Json>, news: EventKind) -> Named {
 struct Recipients {
     /// Each person once.
     readable: Vec<Address>,
-    /// There is somebody whom we cannot read, or did not.
+    /// Whether some entry was unreadable, or beyond the limit.
     has_unread: bool,
 }
 
@@ -63,14 +63,14 @@ impl Recipients {
                 }
                 Err(_) => self.has_unread = true,
             },
-            // A place that was left empty is no person; anything else may stand for one.
+            // `null` is no recipient, but any other value may stand for one.
             Json::Null => {}
             Json::Bool(_) | Json::Number(_) | Json::Array(_) | Json::Object(_) => self.has_unread = true,
         }
     }
 }
 
-/// Where the provider says what happened, for the news that concerns one of several recipients.
+/// The member with the details, for the event types that concern one of several recipients.
 const fn detail_of(news: EventKind) -> Option<&'static str> {
     match news {
         EventKind::Bounced => Some("bounce"),

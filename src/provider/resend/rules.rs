@@ -1,4 +1,4 @@
-//! The table of answers that are not 2xx. The first line that fits decides, so closer lines stand above wider ones.
+//! The table of answers that are not 2xx. The first matching line decides, so specific lines stand above general ones.
 //!
 //! The provider's pages disagree on the status of a bad key (400, 401 or 403), hence the lines that look at the
 //! message. The sentences are compared in lower case.
@@ -9,11 +9,11 @@ use crate::provider::code::ProviderCode;
 /// What a line of the table decides; waits are filled in when it is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Meaning {
-    /// This mail, for good.
+    /// This mail is refused for good.
     Refuse(ProviderCode),
-    /// This mail, perhaps not for good.
+    /// This mail is refused, perhaps not for good.
     Decline(ProviderCode),
-    /// Our side; a person must act.
+    /// Our set-up is wrong, and a person must act.
     Misconfigured(ProviderCode),
     /// A limit.
     Throttle(ThrottleKind),
@@ -21,7 +21,7 @@ pub(crate) enum Meaning {
     InProgress,
     /// The key was used with other bytes.
     PayloadConflict,
-    /// Nobody can know.
+    /// The mail may have been accepted.
     Ambiguous(ProviderCode),
 }
 
@@ -92,9 +92,9 @@ use ProviderCode as Code;
 
 /// The table.
 pub(crate) static RULES: &[Rule] = &[
-    // The address of the service answers with directions: our configuration, and nothing was taken.
+    // A redirect means that our URL is wrong, and that nothing was taken.
     range(300, 399, Misconfigured(Code::EndpointWrong)),
-    // 400: the key by its message, then the mail by its name; unread, it proves nothing about the mail.
+    // 400: the message shows a bad key, and the name a bad mail. An unreadable body proves nothing.
     says(400, "api key is invalid", Misconfigured(Code::InvalidApiKey)),
     // A key for one domain, and that domain is not verified: no sender would do.
     says(

@@ -1,7 +1,7 @@
--- The unknown mails that are looked up, with all that tells them at the provider. The cursor is a mail of the
--- same account that was first tried when the provider could not take this one any more: when it was settled
--- says less, because an answer under an old key is about an old mail. A message id that a person gave may be
--- mistyped.
+-- The unknown mails that are looked up, with their frozen requests and the times of their attempts. The cursor
+-- is a mail of the same account that was first tried after the provider could last have accepted this one. Its
+-- settle time is not enough, because a repetition is answered with the id of an old mail. Message ids that an
+-- operator entered are left out, since they may be mistyped.
 WITH asked AS MATERIALIZED (
   SELECT o.*, j.key AS place,
     (SELECT max(coalesce(a.closed_at, a.planned_at + :lease_ms)) FROM possible_attempts a

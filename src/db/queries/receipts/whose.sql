@@ -1,5 +1,6 @@
 -- Mails to a recipient that a provider may have accepted without telling us their id; none where a mail to
 -- this recipient has the id. The account does not matter: two versions may name it differently.
+-- A body may have megabytes, so only its start is returned, from which the provider reads the subject.
 SELECT o.id, o.status, o.window_anchor_at AS first_call_at,
   (SELECT substr(r.body, 1, :body_chars_max) FROM provider_requests r WHERE r.id = o.request_id) AS body_start
 FROM outbox o
