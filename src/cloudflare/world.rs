@@ -1,7 +1,8 @@
-//! The paths' world, made afresh for every invocation: nothing that does IO outlives the event that made it.
+//! The Worker's ports, made afresh for every invocation: nothing that does IO outlives the event that made it.
 
 use worker::Env;
 
+use super::alarms::EdgeAlarmSink;
 use super::clock::{EdgeClock, EdgeRandom};
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
@@ -9,7 +10,7 @@ use super::net::{DatabaseTransport, ProviderMailer};
 use super::zones::EdgeZones;
 use crate::config::Config;
 use crate::db::hrana::Hrana;
-use crate::ports::World;
+use crate::ports::{AlarmSink, World};
 
 /// Everything that a path asks of the Worker.
 pub(super) struct EdgeWorld {
@@ -20,7 +21,7 @@ pub(super) struct EdgeWorld {
 }
 
 impl EdgeWorld {
-    /// A world with an endpoint for form users.
+    /// A world that also has the rate limiter of public forms.
     pub(super) fn with_form_users(config: &Config, env: &Env) -> Self {
         Self {
             gate: EdgeGate::of(env),
@@ -83,5 +84,9 @@ impl World for EdgeWorld {
 
     fn gate(&self) -> &Self::Gate {
         &self.gate
+    }
+
+    fn alarm_sink(&self) -> &impl AlarmSink {
+        &EdgeAlarmSink
     }
 }

@@ -1,11 +1,12 @@
-//! The path of the dead-letter queue: messages whose deliveries are used up. The row decides, not the queue.
+//! The consumer of the dead-letter queue, which gets the messages whose retries are used up. The mail's row decides
+//! what happens, not the queue.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Keep* unreadable envelopes, and envelopes without a row.
-//! 1. *Return* (one transaction): rows that wait go back to `retry`, with a time at which the relay publishes them.
-//!    Dead after it: the messages come again, and the rows are only moved a little later.
-//! 2. *Acknowledge or retry*, message by message, by the caller.
+//! 0. *Park* unreadable messages, and those that name no mail.
+//! 1. *Return* (one transaction): waiting mails go back to `retry`, with a time at which the relay publishes them.
+//!    After a crash the messages come again, which only delays the mails a little.
+//! 2. *Acknowledge or retry* each message; the caller does that.
 //!
 //! Nothing is ever published from here: the relay does that.
 
@@ -17,25 +18,25 @@ use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::time::backoff::backoff;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
-use crate::pipeline::unreadable::{park_all, park_orphans};
+use crate::pipeline::unreadable::{park_orphans, park_unreadable};
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 
-/// Handles a batch of the dead-letter queue; one decision for each delivery, in their order.
+/// Handles a batch of the dead-letter queue, and returns one decision for each message, in their order.
 pub async fn consume_dead_letters<W: World>(
     world: &W,
     config: &Config,
-    deliveries: &[ReceivedMessage],
+    messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
     let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     let mut unreadable = Vec::new();
-    for (index, delivery) in deliveries.iter().enumerate() {
-        match Envelope::read(delivery.body.as_deref()) {
+    for (index, message) in messages.iter().enumerate() {
+        match Envelope::read(message.body.as_deref()) {
             Ok(envelope) => by_id.entry(envelope.outbox_id).or_default().push(index),
             Err(error) => unreadable.push((index, error)),
         }
     }
     let mut decided: BTreeMap<usize, AckOrRetry> = BTreeMap::new();
-    decided.extend(park_all(world, "dead_letter_queue", deliveries, &unreadable).await);
+    decided.extend(park_unreadable(world, "dead_letter_queue", messages, &unreadable).await);
 
     if !by_id.is_empty() {
         let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
@@ -53,7 +54,7 @@ pub async fn consume_dead_letters<W: World>(
                     decided.insert(index, AckOrRetry::Acknowledge);
                 }
                 let orphans: Vec<usize> = orphans.into_iter().flat_map(|(_, indexes)| indexes).collect();
-                decided.extend(park_orphans(world, "dead_letter_queue", deliveries, &orphans).await);
+                decided.extend(park_orphans(world, "dead_letter_queue", messages, &orphans).await);
             }
             Err(error) => {
                 world.log().note(
@@ -64,13 +65,13 @@ pub async fn consume_dead_letters<W: World>(
             }
         }
     }
-    deliveries
+    messages
         .iter()
         .enumerate()
-        .map(|(index, delivery)| {
+        .map(|(index, message)| {
             decided
                 .remove(&index)
-                .unwrap_or_else(|| redelivery_delay(delivery.attempts))
+                .unwrap_or_else(|| redelivery_delay(message.attempts))
         })
         .collect()
 }

@@ -1,4 +1,4 @@
-//! When a family's mails may be called: its quiet hours, by the clock of each recipient.
+//! Quiet hours: when a family's mails must not be sent, in each recipient's time zone.
 
 use crate::mail::family::Family;
 use crate::mail::time::Millis;
@@ -12,13 +12,13 @@ pub(crate) fn is_zone(zones: &impl Zones, name: &str) -> bool {
 
 /// The quiet hours of one mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Hours {
+pub(crate) struct QuietHours {
     quiet: (u16, u16),
     zone: String,
 }
 
-impl Hours {
-    /// Those of a family, in the recipient's zone where it is known; `None` where the family has none.
+impl QuietHours {
+    /// The family's quiet hours in the recipient's zone, or else in the family's; `None` if the family has none.
     pub(crate) fn of(family: &Family, time_zone: Option<&str>) -> Option<Self> {
         family.quiet_hours.map(|quiet| Self {
             quiet,
@@ -26,14 +26,14 @@ impl Hours {
         })
     }
 
-    /// How far its clock is from UTC at two instants. Mails of one family for which both are equal are quiet at the same
-    /// times in between.
-    pub(crate) fn clock(&self, zones: &impl Zones, between: (Millis, Millis)) -> [Option<i32>; 2] {
+    /// The zone's UTC offsets at two instants. Mails of one family with equal offsets have the same quiet hours in
+    /// between.
+    pub(crate) fn utc_offsets(&self, zones: &impl Zones, between: (Millis, Millis)) -> [Option<i32>; 2] {
         [between.0, between.1].map(|at| zones.offset(&self.zone, at))
     }
 
     /// The first instant at `at` or later at which the mail may be called; `None` where there is no such zone.
-    pub(crate) fn permitted(&self, zones: &impl Zones, at: Millis) -> Option<Millis> {
+    pub(crate) fn earliest_call_at(&self, zones: &impl Zones, at: Millis) -> Option<Millis> {
         if !is_zone_name(&self.zone) {
             return None;
         }

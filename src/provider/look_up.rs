@@ -13,7 +13,7 @@ use crate::mail::time::Millis;
 
 /// What an answer to a look-up says.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Seen<T> {
+pub enum LookUpAnswer<T> {
     /// It was read.
     Found(T),
     /// There is no such mail.
@@ -26,9 +26,10 @@ pub enum Seen<T> {
     NotNow,
 }
 
-/// A mail as the provider keeps it, as far as we ask. A member that is absent or unreadable is `None` or empty.
+/// The provider's record of a mail, as far as a look-up needs it. A member that is absent or unreadable is `None` or
+/// empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Mail {
+pub struct ProviderRecord {
     /// The provider's id of it.
     pub id: String,
     /// Its recipients.
@@ -51,16 +52,16 @@ pub struct Mail {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Page {
     /// Its mails that have a usable id; without tags, and perhaps without a time.
-    pub mails: Vec<Mail>,
+    pub mails: Vec<ProviderRecord>,
     /// Items that have no usable id or no time that can be read.
     pub unreadable: usize,
     /// Whether the provider says that older ones follow.
     pub has_more: bool,
 }
 
-/// Whether a mail is the one that a row was sent as.
+/// Whether a provider's record is that of our mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ours {
+pub enum IsOurs {
     /// Its tags, or without any of ours its Message-ID, name the row and its environment.
     Yes,
     /// They name something else.
@@ -69,11 +70,11 @@ pub enum Ours {
     CannotSay,
 }
 
-impl Mail {
+impl ProviderRecord {
     /// Whether this mail, read whole, is that of the row `outbox_id` of `environment`. Where it has a tag of ours, the
     /// tags alone decide; without one, its Message-ID does. Recipient and subject prove nothing: a neighbour may have
     /// both. Of an item of a list nothing can be said in this way, because a list has no tags.
-    pub fn is_of(&self, outbox_id: &str, environment: &str) -> Ours {
+    pub fn is_of(&self, outbox_id: &str, environment: &str) -> IsOurs {
         let named =
             |tag: &Option<String>, wanted: &str| tag.as_deref().and_then(restore).is_some_and(|is| is == wanted);
         let is_tagged = self.outbox_id.is_some() || self.environment.is_some();
@@ -83,16 +84,16 @@ impl Mail {
             self.is_named(outbox_id, environment)
         };
         if is_ours {
-            Ours::Yes
+            IsOurs::Yes
         } else if self.has_tags {
-            Ours::No
+            IsOurs::No
         } else {
-            Ours::CannotSay
+            IsOurs::CannotSay
         }
     }
 
-    /// Whether the Message-ID names the row and its environment. A reason to read the mail whole, and no more: whoever
-    /// got the mail, or a copy of the database, may write the same header.
+    /// Whether the Message-ID names the mail and its environment. In a list that is only a reason to read the record in
+    /// full: anybody who got the mail, or a copy of the database, could write the same header.
     pub fn is_named(&self, outbox_id: &str, environment: &str) -> bool {
         self.message_id.as_deref().and_then(message_id_names) == Some((outbox_id, environment))
     }

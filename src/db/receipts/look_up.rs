@@ -1,4 +1,5 @@
-//! What a look-up at the provider asks of the database before, and what it leaves after.
+//! Finds out what became of ambiguous mails: the transactions before and after a look-up, and the mails that an event
+//! may match.
 
 use libsql::Value;
 use serde::Serialize;
@@ -11,9 +12,72 @@ use crate::db::row::{row, rows_at};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::provider::Provider;
+use crate::provider::summary::SUMMARY_CHARS_MAX;
 
-/// "Which unknown rows is it time to look up?" Oldest first; those that were never looked up come before the others, and
-/// those that were looked up `look_ups_max` times are left out.
+/// The most mails of one recipient that are compared with an event. With more ambiguous ones, a person has to decide.
+const AMBIGUOUS_MAILS_MAX: i64 = 20;
+
+/// A mail that the provider may have accepted under a message id that we never learned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AmbiguousMail {
+    /// The mail's id.
+    pub id: String,
+    /// Its state.
+    pub status: Status,
+    /// When the provider may first have seen it (Unix ms).
+    pub first_call_at: Option<i64>,
+    /// The subject in its frozen request; `None` where it has no readable one.
+    pub subject: Option<String>,
+}
+
+/// The mails to this recipient that an event may be about; none if one of them has the event's message id.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn ambiguous_mails(
+    database: &impl Database,
+    provider: &dyn Provider,
+    recipient_hash: &str,
+    message_id: &str,
+) -> Result<Vec<AmbiguousMail>, DatabaseError> {
+    struct Stored {
+        id: String,
+        status: Status,
+        first_call_at: Option<i64>,
+        body_start: Option<String>,
+    }
+    row!(Stored {
+        id,
+        status,
+        first_call_at,
+        body_start
+    });
+    let statement = query!(
+        "receipts/whose",
+        provider = provider.name(),
+        recipient_hash = recipient_hash,
+        message_id = message_id,
+        body_chars_max = SUMMARY_CHARS_MAX,
+        rows_max = AMBIGUOUS_MAILS_MAX
+    );
+    let results = database
+        .run(Transaction::read(vec![schema_guard(), statement]))
+        .await
+        .map_err(guarded)?;
+    let mails = rows_at::<Stored>(&results, 1)?.into_iter().map(|mail| AmbiguousMail {
+        id: mail.id,
+        status: mail.status,
+        first_call_at: mail.first_call_at,
+        subject: mail
+            .body_start
+            .and_then(|body| provider.summarize(&body).pop()?.subject),
+    });
+    Ok(mails.collect())
+}
+
+/// The ids of the unknown mails that are due for a look-up, oldest first. Those that were never looked up come first,
+/// and those that were looked up `look_ups_max` times are left out.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -41,7 +105,8 @@ pub async fn due(
     Ok(rows_at::<Due>(&results, 0)?.into_iter().map(|due| due.id).collect())
 }
 
-/// Settled rows that are looked at for a cursor. On an account where a list is long, one of a hundred was sent.
+/// The settled mails that are searched for a cursor. On an account whose list is long, at least one of a hundred was
+/// sent.
 const CURSOR_ROWS_MAX: i64 = 100;
 
 /// What a look-up begins with.
@@ -53,7 +118,7 @@ pub struct BeginRequest<'a> {
     pub due_only: bool,
     /// Now.
     pub now: Millis,
-    /// When the rows are due again if nothing more is heard of this look-up (Unix ms).
+    /// When the mails are due again if this look-up never finishes.
     pub look_up_at: Millis,
     /// How long a claim lasts, in ms: an attempt that was never closed may have called until then.
     pub lease_ms: i64,
@@ -67,9 +132,9 @@ pub struct BeginRequest<'a> {
     pub pace_wait_ms_max: i64,
 }
 
-/// An unknown row, as far as a look-up needs it. `to` and `subject` are personal: they are compared and forgotten.
+/// An `unknown` mail, as far as a look-up needs it.
 #[derive(Clone, Debug)]
-pub struct Case {
+pub struct UnknownMail {
     /// The row.
     pub id: String,
     /// The provider that its request is frozen for; `None` where it never was.
@@ -82,45 +147,45 @@ pub struct Case {
     pub last_at: Option<i64>,
     /// JSON array of the message ids that the provider gave its attempts.
     pub message_ids: String,
-    /// The recipient in the frozen request; `None` where it cannot be read.
-    pub to: Option<String>,
-    /// The subject in the frozen request.
-    pub subject: Option<String>,
-    /// The provider's id of a mail of ours that is younger than this one: the list may be begun behind it. `None` where
-    /// there is none soon after.
+    /// The body of its frozen request, which only the provider can read. It is personal data.
+    pub request_body: Option<String>,
+    /// Its place among the mails of that body, from 0.
+    pub request_position: Option<usize>,
+    /// The provider's id of a later mail of ours, from which the provider's list can be read backwards. `None` if none
+    /// was sent soon after.
     pub cursor: Option<String>,
 }
 
-row!(Case {
+row!(UnknownMail {
     id,
     provider,
     look_ups,
     first_at,
     last_at,
     message_ids,
-    to,
-    subject,
+    request_body,
+    request_position,
     cursor
 });
 
-/// What a look-up may do.
+/// The mails of a look-up, and the slots for its calls.
 #[derive(Clone, Debug)]
-pub struct Begun {
+pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
-    pub cases: Vec<Case>,
-    /// The first slot of the pace (Unix ms). Each call takes the next one; so many for each case are taken.
+    pub mails: Vec<UnknownMail>,
+    /// The first slot of the pace (Unix ms). Each call takes the next one, and `calls_max` are taken for each mail.
     pub first_slot_at: i64,
     /// Whether the slots are taken: the pace gave one in time.
     pub has_slots: bool,
 }
 
-/// "May these be looked up, and when?" Takes slots of the pace, so that look-ups and mails share it.
+/// Reads the mails to look up and takes slots of the pace, which look-ups share with sending.
 ///
 /// Not repeated after a lost answer: nothing is called then, and the rows are due again at `look_up_at`.
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
-pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<Begun, DatabaseError> {
+pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
     struct Slot {
         first_slot_at: i64,
     }
@@ -160,8 +225,8 @@ pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Resu
     let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;
     let slot: Slot = rows_at(&results, 2)?.into_iter().next().ok_or(DatabaseError::Shape)?;
     let wait = slot.first_slot_at.saturating_sub(request.now.get());
-    Ok(Begun {
-        cases: rows_at(&results, 1)?,
+    Ok(LookUpPlan {
+        mails: rows_at(&results, 1)?,
         first_slot_at: slot.first_slot_at,
         has_slots: wait <= request.pace_wait_ms_max,
     })
@@ -182,7 +247,7 @@ pub struct Finding {
 
 /// Slots of the pace that were taken and not used.
 #[derive(Clone, Copy, Debug)]
-pub struct Unused<'a> {
+pub struct UnusedSlots<'a> {
     /// The provider.
     pub provider: &'a str,
     /// Where the slots that were taken end (Unix ms).
@@ -208,8 +273,8 @@ row!(LookedUp {
     provider_message_id
 });
 
-/// "This is what the provider has." Proof lifts the row to `sent`; anything else only says when to look again. `order`:
-/// who asked, and what came of it, where a person did.
+/// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
+/// `order` is the operator who asked and the result, for the operator log.
 ///
 /// Not repeated after a lost answer: the look-up itself is repeated, by whoever asked for it.
 ///
@@ -219,7 +284,7 @@ pub async fn finish(
     database: &impl Database,
     now: Millis,
     findings: &[Finding],
-    unused: &Unused<'_>,
+    unused: &UnusedSlots<'_>,
     order: Option<(&Attribution<'_>, &'static str)>,
 ) -> Result<Vec<LookedUp>, DatabaseError> {
     let list = Value::Text(serde_json::json!(findings).to_string());
@@ -237,7 +302,7 @@ pub async fn finish(
     ];
     statements.extend(joined_by(&list, now));
     if let (Some((order, result)), Some(finding)) = (order, findings.first()) {
-        // Written at the moment of the change: that is how the line finds the state before it.
+        // The line has the time of the change, by which it finds the mail's previous state.
         let order = Attribution { now, ..*order };
         statements.push(line(&order, "unknown_look_up", &finding.id, result));
     }

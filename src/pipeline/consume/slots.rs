@@ -1,9 +1,9 @@
-//! Slots of the pace: which calls may be made when, by the buckets of the provider, of the family and of the recipients'
-//! domains.
+//! Plans when each call may be made. The pace is a rate limit with one bucket for the provider, one for each family and
+//! one for each recipient domain; a slot is a time at which all buckets of a call have room.
 
 use std::collections::BTreeMap;
 
-use super::request::Request;
+use super::request::ProviderRequest;
 use crate::config::Config;
 use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
@@ -12,20 +12,26 @@ use crate::mail::time::pace::{Buckets, Takes};
 /// When a request may be called.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Slot {
-    /// Then, and it takes this from the pace.
+    /// At this time, and it takes this much from its buckets.
     At(Millis, Vec<Take>),
-    /// Not now: its buckets have room then.
+    /// Not under this claim: its buckets only have room at this time.
     Later(Millis),
 }
 
-/// From when on each bucket has room (Unix ms). One that is not in it always has.
+/// The time from which each bucket has room (Unix ms). A bucket that is not listed always has room.
 #[derive(Debug)]
 pub(super) struct Pace(pub(super) BTreeMap<String, i64>);
 
 impl Pace {
-    /// Gives slots to these requests, the most urgent of which come first, and takes them from the buckets. No call is
-    /// planned later than `latest`.
-    pub(super) fn plan(&mut self, requests: &[Request], config: &Config, now: Millis, latest: Millis) -> Vec<Slot> {
+    /// Gives a slot to each request, in their order of urgency, and charges it to the buckets. No call is planned after
+    /// `latest`.
+    pub(super) fn plan(
+        &mut self,
+        requests: &[ProviderRequest],
+        config: &Config,
+        now: Millis,
+        latest: Millis,
+    ) -> Vec<Slot> {
         let mut buckets = Buckets::default();
         let begins_at = |free_at: &BTreeMap<String, i64>, bucket: &str| {
             free_at.get(bucket).map_or(now.get(), |at| now.get().max(*at))
@@ -33,7 +39,7 @@ impl Pace {
         let wants: Vec<Vec<Take>> = requests
             .iter()
             .map(|request| {
-                let takes = takes(request, config).into_iter().filter(|(_, ms)| *ms > 0);
+                let takes = bucket_costs(request, config).into_iter().filter(|(_, ms)| *ms > 0);
                 let takes = takes.map(|(bucket, ms)| Take {
                     begins_at: begins_at(&self.0, &bucket),
                     bucket,
@@ -65,19 +71,19 @@ impl Pace {
     }
 }
 
-/// What a request takes: from each bucket, for how long it is full.
-fn takes(request: &Request, config: &Config) -> BTreeMap<String, i64> {
+/// For how many ms a request fills each of its buckets.
+fn bucket_costs(request: &ProviderRequest, config: &Config) -> BTreeMap<String, i64> {
     let mut takes = BTreeMap::from([(request.provider.to_owned(), config.timing.pace_interval_ms())]);
     let mut take = |bucket: String, ms: i64| {
         let taken = takes.entry(bucket).or_default();
         *taken = taken.saturating_add(ms);
     };
-    for held in &request.mails {
+    for claimed in &request.mails {
         take(
-            format!("family:{}", held.mail.family),
-            config.policy.interval_ms(&held.mail.family),
+            format!("family:{}", claimed.mail.family),
+            config.policy.interval_ms(&claimed.mail.family),
         );
-        if let Some(domain) = &held.mail.domain_hash {
+        if let Some(domain) = &claimed.mail.domain_hash {
             take(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }

@@ -1,7 +1,7 @@
 //! Cloudflare Email Service: a Worker sends through a binding, without a key or another account.
 //!
-//! It has no idempotency keys, so nothing that may have been accepted is repeated, and it cannot be asked about a mail. Its events
-//! come through a queue and repeat no label of ours.
+//! It has no idempotency keys, so a mail that may have been accepted is never repeated, and it has no look-ups. Its
+//! events come through a queue and carry no id of ours.
 //!
 //! Source: <https://developers.cloudflare.com/email-service/api/send-emails/workers-api/>.
 
@@ -15,20 +15,23 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::answer::Answer;
-use super::{Access, Call, Provider, Settings};
+use super::summary::{MailSummary, leading_members};
+use super::webhook::{Verified, Webhook, WebhookRefusal};
+use super::{Access, Call, Provider, Settings, resend};
 use crate::mail::delivery::Reading;
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
 use crate::mail::problem::Fault;
+use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
 use crate::render::Message;
 
 /// The binding that sends.
 const BINDING: &str = "EMAIL";
-/// Names the mail and the environment to whoever looks into one.
+/// The header that shows a mail's id and environment to a person who inspects it.
 const ID_HEADER: &str = "X-Sealpost-Id";
-/// The type of a file of which neither the caller nor its name tells one.
+/// The media type of a file for which neither the caller nor its name gives one.
 const TYPE_DEFAULT: &str = "application/octet-stream";
 /// The types of common files by their endings. The binding needs a type, and mail programs show a file by it.
 const TYPES: [(&str, &str); 17] = [
@@ -185,12 +188,34 @@ impl Provider for Cloudflare {
         })
     }
 
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        let mail = leading_members(body);
+        let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
+        let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);
+        vec![MailSummary {
+            from: text("from").or_else(named_sender),
+            to: text("to"),
+            subject: text("subject"),
+        }]
+    }
+
     fn sending(&self, _access: &Access, _request: &MailRequest<'_>) -> Call {
         Call::Binding(BINDING)
     }
 
-    fn answers(&self, answer: &MailAnswer, _list_of: Option<usize>, now: Millis) -> Vec<Answer> {
+    fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
         vec![answers::classify(answer, now)]
+    }
+
+    /// Cloudflare itself sends no webhooks. `POST /v1/receipts/cloudflare` is a released route all the same, and takes an event
+    /// that is signed as Resend's are.
+    fn verify_webhook<'a>(
+        &self,
+        secrets: &WebhookSecrets,
+        webhook: Webhook<'a>,
+        now: Millis,
+    ) -> Result<Verified<'a>, WebhookRefusal> {
+        resend::signature::verify_webhook(secrets, webhook, now)
     }
 
     fn event(&self, body: &[u8], _environment: &str) -> Reading {

@@ -1,0 +1,48 @@
+//! Splits the requests of a claim into rounds. A round is one transaction that opens attempts, followed by their calls.
+
+use super::request::ProviderRequest;
+use crate::config::Config;
+use crate::mail::time::Millis;
+use crate::mail::time::window::Repetition;
+
+/// The rounds in their order, and the requests for which the invocation has no subrequests left.
+#[derive(Debug, Default)]
+pub(super) struct RoundPlan {
+    pub(super) rounds: Vec<Vec<ProviderRequest>>,
+    pub(super) left_over: Vec<ProviderRequest>,
+}
+
+/// Puts all requests into one round, except those that could not be repeated after a crash, because the provider's
+/// window closes within the lease. A crash would make all their open attempts `unknown`, so they go in small rounds of
+/// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`.
+pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, config: &Config) -> RoundPlan {
+    let timing = &config.timing;
+    let lease_end = now.plus(timing.lease);
+    let (mut repeatable, risky): (Vec<ProviderRequest>, Vec<ProviderRequest>) =
+        ready.into_iter().partition(|request| {
+            let key_first_seen_at = request.key_first_seen_at().unwrap_or(now);
+            let window = config.providers.window(request.provider);
+            matches!(window.judge(key_first_seen_at, lease_end), Repetition::OpenUntil(_))
+        });
+    // The claim could only estimate the number of batch calls: letters may render longer, and quiet hours may split a
+    // batch.
+    let too_many = repeatable.split_off(repeatable.len().min(calls_max));
+    let mut requests_left = calls_max.saturating_sub(repeatable.len());
+    let mut plan = RoundPlan::default();
+    if !repeatable.is_empty() || risky.is_empty() {
+        plan.rounds.push(repeatable);
+    }
+    let mut risky = risky.into_iter();
+    loop {
+        let own_request = usize::from(!plan.rounds.is_empty());
+        let size = timing.connections().min(requests_left.saturating_sub(own_request));
+        let round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
+        if round.is_empty() {
+            break;
+        }
+        requests_left = requests_left.saturating_sub(own_request.saturating_add(round.len()));
+        plan.rounds.push(round);
+    }
+    plan.left_over = risky.chain(too_many).collect();
+    plan
+}
