@@ -2,17 +2,17 @@
 //! memory from those who share the instance.
 
 use super::endpoints::{Endpoint, endpoint};
-use crate::api::routes::BODY_BYTES_MAX;
 use crate::config::Config;
 use crate::http::auth;
 use crate::http::message::Request;
+use crate::mail::intent::BODY_BYTES_MAX;
 
 /// Bytes of a form, an order or an event of the provider (256 KiB): far more than any of them needs.
 const SMALL_BYTES_MAX: usize = 256 * 1024;
 
 /// Bytes that are read of this request's body at most. `request` has none yet; 0 where nobody would look at it.
 pub fn body_bytes_max(config: &Config, request: &Request<'_>) -> usize {
-    let Some(endpoint) = endpoint(request.method, request.path).filter(|_| request.method == "POST") else {
+    let Some((endpoint, _)) = endpoint(request.method, request.path).filter(|_| request.method == "POST") else {
         return 0;
     };
     let is_producer = auth::require(&config.producers, request).is_ok();
@@ -32,6 +32,7 @@ pub fn body_bytes_max(config: &Config, request: &Request<'_>) -> usize {
         | Endpoint::Mcp
         | Endpoint::Metrics
         | Endpoint::Operation(..)
+        | Endpoint::Preflight
         | Endpoint::RecordIntents
         | Endpoint::RecordReplay
         | Endpoint::Resubscribe

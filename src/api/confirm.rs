@@ -6,7 +6,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::api::routes::carry_out;
+use super::operations::carry_out;
 use crate::config::Config;
 use crate::db::operate::once;
 use crate::http::auth::Operator;

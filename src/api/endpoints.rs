@@ -1,22 +1,26 @@
-//! Which request leads where.
+//! The routes that are no operations. The router and `docs/openapi.json` follow from [`ROUTES`], as they follow from the catalogue
+//! for operations.
 
-use super::flows;
-use crate::operate::catalogue::Operation;
+use crate::operate::catalogue::Method::{self, Get, Post};
+use crate::operate::catalogue::{Operation, value_in};
 use crate::provider::{self, Provider};
+use Access::{ByHandler, Form, Operator, Producer};
 
-/// The methods that an endpoint may take, in the order in which an `Allow` header names them. HEAD is taken wherever
-/// GET is.
-const METHODS: [&str; 3] = ["GET", "POST", "OPTIONS"];
+/// The method of a browser's CORS preflight, which every public form takes.
+const OPTIONS: &str = "OPTIONS";
+/// The methods that an endpoint may take, in the order in which an `Allow` header names them. HEAD is taken wherever GET is.
+const METHODS: [&str; 3] = ["GET", "POST", OPTIONS];
 
-/// What a request leads to.
+/// The handler that a request goes to, with the value of the path's placeholder.
 pub(super) enum Endpoint<'a> {
-    /// An operation for operators, and what the path has in the place of its placeholder.
     Operation(&'static Operation, &'a str),
+    /// With the segments of the path after `/dashboard`.
     Dashboard(Vec<&'a str>),
-    Flow(flows::Endpoint<'a>),
+    Flow(Flow<'a>),
     Health,
     Mcp,
     Metrics,
+    Preflight,
     /// Signed events of this provider.
     Receipts(&'static dyn Provider),
     RecordIntents,
@@ -27,33 +31,205 @@ pub(super) enum Endpoint<'a> {
     Wake,
 }
 
-/// The endpoint of a method and a path. The operations are where their list says; everything else stands here.
-pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<Endpoint<'a>> {
-    if let Some((operation, value)) = Operation::at(method, path) {
-        return Some(Endpoint::Operation(operation, value));
-    }
-    let parts: Vec<&str> = path.strip_prefix('/')?.split('/').collect();
-    Some(match (method, parts.as_slice()) {
-        ("GET", ["health"]) => Endpoint::Health,
-        ("GET", ["metrics"]) => Endpoint::Metrics,
-        ("POST", ["mcp"]) => Endpoint::Mcp,
-        ("GET" | "POST", ["dashboard", rest @ ..]) => Endpoint::Dashboard(rest.to_vec()),
-        ("GET", ["v1", "intents"]) => Endpoint::Statuses,
-        ("POST", ["v1", "intents"]) => Endpoint::RecordIntents,
-        ("POST", ["v1", "replays"]) => Endpoint::RecordReplay,
-        ("POST", ["v1", "receipts", name]) => Endpoint::Receipts(provider::named(name)?),
-        ("POST", ["v1", "wake"]) => Endpoint::Wake,
-        ("POST", ["v1", "resubscribe"]) => Endpoint::Resubscribe,
-        ("GET" | "POST", ["v1", "unsubscribe", token]) => Endpoint::Unsubscribe(token),
-        (_, ["v1", "flows", rest @ ..]) => {
-            Endpoint::Flow(flows::Endpoint::of(rest).filter(|flow| flow.methods().contains(&method))?)
-        }
-        _ => return None,
-    })
+/// The endpoints below `/v1/flows`.
+#[derive(Clone, Copy)]
+pub(super) enum Flow<'a> {
+    RequestDemo,
+    Pledge,
+    Apply,
+    ListApplications,
+    ShowApplication(&'a str),
+    Decide(&'a str),
+    Invite,
+    ListInvitations,
+    ShowInvitation(&'a str),
+    RenewalNotices,
 }
 
-/// The methods that a path takes: none where nothing is there.
+/// Who may call a route.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Access {
+    /// The router requires a producer token.
+    Producer,
+    /// The router requires an operator token.
+    Operator,
+    /// A public form: pages of an allowed origin, or a producer. The path also answers `OPTIONS`.
+    Form,
+    /// The router requires nothing. The handler checks what it needs, such as a signature or a cookie.
+    ByHandler,
+}
+
+/// One method at one path.
+pub struct Route {
+    /// The method.
+    pub method: Method,
+    /// The path, with at most one placeholder in braces.
+    pub path: &'static str,
+    /// Who may call it.
+    pub access: Access,
+    /// The status of a success.
+    pub status: u16,
+    /// Its summary in the OpenAPI document. A route with an empty summary is not listed there.
+    pub about: &'static str,
+    /// The parameters of its query, each with whether it is required.
+    pub query: &'static [(&'static str, bool)],
+    /// Whether the placeholder, which then ends the path, may hold several segments.
+    takes_subpaths: bool,
+    endpoint: ToEndpoint,
+}
+
+/// Makes the endpoint of the placeholder's value; `None` where the value names nothing.
+type ToEndpoint = fn(&str) -> Option<Endpoint<'_>>;
+
+/// Every route that is no operation. They are searched in order, so the busiest is first.
+#[rustfmt::skip]
+pub const ROUTES: &[Route] = &[
+    route(Post, "/v1/intents", Producer, 202, |_| Some(Endpoint::RecordIntents),
+        "Records 1 to 100 intents, all or none."),
+    route(Get, "/v1/intents", Producer, 200, |_| Some(Endpoint::Statuses),
+        "Tells where up to 100 intents or letters stand.")
+        .with_query(&[("ids", true)]),
+    route(Post, "/v1/replays", Producer, 202, |_| Some(Endpoint::RecordReplay),
+        "Brings a backlog once more, or counts first what is new."),
+    route(Post, "/v1/wake", Producer, 200, |_| Some(Endpoint::Wake),
+        "Adopts letters at once."),
+    route(Post, "/v1/resubscribe", Producer, 200, |_| Some(Endpoint::Resubscribe),
+        "Subscribes somebody again who had unsubscribed."),
+    route(Post, "/v1/flows/demo-requests", Form, 202, |_| Some(Endpoint::Flow(Flow::RequestDemo)),
+        "Records a demo request."),
+    route(Post, "/v1/flows/applications", Form, 202, |_| Some(Endpoint::Flow(Flow::Apply)),
+        "Records an application."),
+    route(Get, "/v1/flows/applications", Producer, 200, |_| Some(Endpoint::Flow(Flow::ListApplications)),
+        "Lists applications.")
+        .with_query(&[("state", false), ("limit", false), ("after", false)]),
+    route(Get, "/v1/flows/applications/{id}", Producer, 200, |id| Some(Endpoint::Flow(Flow::ShowApplication(id))),
+        "Shows an application."),
+    route(Post, "/v1/flows/applications/{id}/decision", Producer, 202, |id| Some(Endpoint::Flow(Flow::Decide(id))),
+        "Decides about an application."),
+    route(Post, "/v1/flows/invitations", Producer, 202, |_| Some(Endpoint::Flow(Flow::Invite)),
+        "Invites up to 100 colleagues."),
+    route(Get, "/v1/flows/invitations", Producer, 200, |_| Some(Endpoint::Flow(Flow::ListInvitations)),
+        "Lists the invitations of a programme.")
+        .with_query(&[("programmeId", true), ("limit", false), ("after", false)]),
+    route(Get, "/v1/flows/invitations/{id}", Producer, 200, |id| Some(Endpoint::Flow(Flow::ShowInvitation(id))),
+        "Shows an invitation."),
+    route(Post, "/v1/flows/pledges", Form, 202, |_| Some(Endpoint::Flow(Flow::Pledge)),
+        "Records a pledge and owes its receipt."),
+    route(Post, "/v1/flows/renewal-notices", Producer, 202, |_| Some(Endpoint::Flow(Flow::RenewalNotices)),
+        "Owes renewal notices."),
+    route(Post, "/v1/receipts/{provider}", ByHandler, 200, |name| provider::named(name).map(Endpoint::Receipts),
+        "Takes an event of the provider."),
+    route(Get, "/v1/unsubscribe/{token}", ByHandler, 200, |token| Some(Endpoint::Unsubscribe(token)),
+        "Asks a recipient whether they want no more of these mails."),
+    route(Post, "/v1/unsubscribe/{token}", ByHandler, 200, |token| Some(Endpoint::Unsubscribe(token)),
+        "Ends these mails for the recipient."),
+    route(Get, "/health", ByHandler, 200, |_| Some(Endpoint::Health),
+        "Tells whether the pipeline moves."),
+    route(Get, "/metrics", Operator, 200, |_| Some(Endpoint::Metrics),
+        "Gives the figures in Prometheus' text format."),
+    route(Post, "/mcp", Operator, 200, |_| Some(Endpoint::Mcp),
+        "Takes one message of the Model Context Protocol."),
+    route(Get, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())),
+        "Shows the overview, or asks for a token."),
+    // No form posts here: the dashboard answers with its sign-in page or an error page.
+    route(Post, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())), ""),
+    route(Get, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),
+        "Shows a page of the dashboard.")
+        .with_subpaths(),
+    route(Post, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),
+        "Takes a form of the dashboard.")
+        .with_subpaths(),
+];
+
+const fn route(
+    method: Method,
+    path: &'static str,
+    access: Access,
+    status: u16,
+    endpoint: ToEndpoint,
+    about: &'static str,
+) -> Route {
+    Route {
+        method,
+        path,
+        access,
+        status,
+        about,
+        query: &[],
+        takes_subpaths: false,
+        endpoint,
+    }
+}
+
+impl Route {
+    const fn with_query(self, query: &'static [(&'static str, bool)]) -> Self {
+        Self { query, ..self }
+    }
+
+    const fn with_subpaths(self) -> Self {
+        Self {
+            takes_subpaths: true,
+            ..self
+        }
+    }
+
+    /// The value of the placeholder in `path`; `None` where the route has another path.
+    fn value_in<'a>(&self, path: &'a str) -> Option<&'a str> {
+        if self.takes_subpaths {
+            path.strip_prefix(self.path.split_once('{')?.0)
+        } else {
+            value_in(self.path, path)
+        }
+    }
+}
+
+/// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
+pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>, Access)> {
+    if let Some((operation, value)) = Operation::at(method, path) {
+        return Some((Endpoint::Operation(operation, value), ByHandler));
+    }
+    if method == OPTIONS {
+        return is_public_form(path).then_some((Endpoint::Preflight, Form));
+    }
+    let mut routes = ROUTES.iter().filter(|route| route.method.as_str() == method);
+    routes.find_map(|route| Some(((route.endpoint)(route.value_in(path)?)?, route.access)))
+}
+
+/// Whether pages of other origins may post a form to this path.
+pub(super) fn is_public_form(path: &str) -> bool {
+    ROUTES.iter().any(|route| route.access == Form && route.path == path)
+}
+
+/// The methods that a path takes; none for an unknown path.
 pub(super) fn methods(path: &str) -> Vec<&'static str> {
     let taken = METHODS.into_iter().filter(|method| endpoint(method, path).is_some());
     taken.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_takes_the_methods_of_its_routes() {
+        for (path, wanted) in [
+            ("/v1/intents", "GET POST"),
+            ("/v1/flows/applications", "GET POST OPTIONS"),
+            ("/v1/flows/pledges", "POST OPTIONS"),
+            ("/v1/flows/invitations", "GET POST"),
+            ("/v1/flows/applications/decision", "GET"),
+            ("/v1/flows/applications/a/decision", "POST"),
+            ("/v1/flows/applications/a/b", ""),
+            ("/v1/receipts/resend", "POST"),
+            ("/v1/receipts/nobody", ""),
+            ("/v1/unsubscribe/", "GET POST"),
+            ("/dashboard", "GET POST"),
+            ("/dashboard/", "GET POST"),
+            ("/dashboard/mail/ntc_1", "GET POST"),
+            ("/dashboards", ""),
+            ("/health/", ""),
+        ] {
+            assert_eq!(methods(path).join(" "), wanted, "{path}");
+        }
+    }
 }

@@ -2,16 +2,17 @@
 
 use serde_json::{Value, json};
 
-use super::forms::{self, receive};
+use super::endpoints::Flow;
+use super::forms::receive;
 use crate::config::Config;
 use crate::db::extras::applications::{self, Application};
 use crate::db::extras::invitations::{self, Invitation};
+use crate::extras::flows::Done;
 use crate::extras::flows::applications::{Outcome, apply, decide_application};
 use crate::extras::flows::demo_requests::request_demo;
 use crate::extras::flows::invitations::{Item, invite_colleagues};
 use crate::extras::flows::pledges::pledge;
 use crate::extras::flows::renewals::owe_notices;
-use crate::http::auth;
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
@@ -21,90 +22,19 @@ use crate::pipeline::intake::IntakeError;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// The endpoints of the flows.
-#[derive(Clone, Copy)]
-pub(crate) enum Endpoint<'a> {
-    DemoRequests,
-    Pledges,
-    Applications,
-    Application(&'a str),
-    Decision(&'a str),
-    Invitations,
-    Invitation(&'a str),
-    RenewalNotices,
-}
-
-impl<'a> Endpoint<'a> {
-    /// The endpoint behind the rest of the path.
-    pub(crate) fn of(rest: &[&'a str]) -> Option<Self> {
-        match *rest {
-            ["demo-requests"] => Some(Self::DemoRequests),
-            ["pledges"] => Some(Self::Pledges),
-            ["applications"] => Some(Self::Applications),
-            ["applications", id] => Some(Self::Application(id)),
-            ["applications", id, "decision"] => Some(Self::Decision(id)),
-            ["invitations"] => Some(Self::Invitations),
-            ["invitations", id] => Some(Self::Invitation(id)),
-            ["renewal-notices"] => Some(Self::RenewalNotices),
-            _ => None,
-        }
-    }
-
-    pub(crate) const fn methods(self) -> &'static [&'static str] {
-        match self {
-            Self::DemoRequests | Self::Pledges => &["POST", "OPTIONS"],
-            Self::Applications => &["GET", "POST", "OPTIONS"],
-            Self::Invitations => &["GET", "POST"],
-            Self::Application(_) | Self::Invitation(_) => &["GET"],
-            Self::Decision(_) | Self::RenewalNotices => &["POST"],
-        }
-    }
-}
-
-/// Answers a page, or the app behind it.
-pub(crate) async fn answer<W: World>(
-    world: &W,
-    config: &Config,
-    request: &Request<'_>,
-    endpoint: Endpoint<'_>,
-) -> Response {
-    if request.method == "OPTIONS" {
-        return forms::preflight(config, request);
-    }
-    let public = matches!(
-        endpoint,
-        Endpoint::DemoRequests | Endpoint::Pledges | Endpoint::Applications
-    ) && request.method == "POST";
-    if public {
-        let form = match receive(world, config, request).await {
-            Ok(form) => form,
-            Err(refusal) => return refusal,
-        };
-        let done = match endpoint {
-            Endpoint::DemoRequests => request_demo(world, config, &form.fields).await,
-            Endpoint::Pledges => pledge(world, config, &form.fields).await,
-            Endpoint::Applications
-            | Endpoint::Application(_)
-            | Endpoint::Decision(_)
-            | Endpoint::Invitations
-            | Endpoint::Invitation(_)
-            | Endpoint::RenewalNotices => apply(world, config, &form.fields).await,
-        };
-        return form.answer(world, done);
-    }
-    if let Err(refusal) = auth::require(&config.producers, request) {
-        return refusal;
-    }
-    let done = match endpoint {
-        Endpoint::Applications => list_applications(world, request).await,
-        Endpoint::Application(id) => show_application(world, id).await,
-        Endpoint::Invitations if request.method == "GET" => list_invitations(world, request).await,
-        Endpoint::Invitation(id) => show_invitation(world, id).await,
-        Endpoint::DemoRequests
-        | Endpoint::Pledges
-        | Endpoint::Decision(_)
-        | Endpoint::Invitations
-        | Endpoint::RenewalNotices => order(world, config, request, endpoint).await,
+/// Answers a page, or the app behind it. The router has checked the producer token of every flow that is no public form.
+pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
+    let done = match flow {
+        Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
+        Flow::Pledge => return public_form(world, config, request, pledge).await,
+        Flow::Apply => return public_form(world, config, request, apply).await,
+        Flow::ListApplications => list_applications(world, request).await,
+        Flow::ShowApplication(id) => show_application(world, id).await,
+        Flow::ListInvitations => list_invitations(world, request).await,
+        Flow::ShowInvitation(id) => show_invitation(world, id).await,
+        Flow::Decide(id) => with_json(request, async |body| decide(world, config, id, body).await).await,
+        Flow::Invite => with_json(request, async |body| invite(world, config, body).await).await,
+        Flow::RenewalNotices => with_json(request, async |body| renewal_notices(world, config, body).await).await,
     };
     match done {
         Ok(answer) => answer.with_header("cache-control", "no-store"),
@@ -113,12 +43,26 @@ pub(crate) async fn answer<W: World>(
     }
 }
 
-/// What the app orders with a body.
-async fn order<W: World>(
+/// Checks a public form and its sender, and passes its fields to `record`.
+async fn public_form<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    endpoint: Endpoint<'_>,
+    record: impl AsyncFnOnce(&W, &Config, &Value) -> Result<Done, IntakeError>,
+) -> Response {
+    match receive(world, config, request).await {
+        Ok(form) => {
+            let done = record(world, config, &form.fields).await;
+            form.answer(world, done)
+        }
+        Err(refusal) => refusal,
+    }
+}
+
+/// Parses the request's body and passes it to `handle`.
+async fn with_json(
+    request: &Request<'_>,
+    handle: impl AsyncFnOnce(&Value) -> Result<Response, IntakeError>,
 ) -> Result<Response, IntakeError> {
     if !is_json(request.content_type) {
         return Ok(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
@@ -126,44 +70,36 @@ async fn order<W: World>(
     let Some(body) = request.body else {
         return Ok(Response::problem(RefusalCode::BodyTooLarge, "Send at most 4 MiB."));
     };
-    let Ok(body) = crate::mail::json::read(body) else {
-        return Ok(Response::problem(
+    match crate::mail::json::read(body) {
+        Ok(body) => handle(&body).await,
+        Err(_) => Ok(Response::problem(
             RefusalCode::JsonInvalid,
             "Send one JSON object, each name once.",
-        ));
-    };
-    match endpoint {
-        Endpoint::Decision(id) => decide(world, config, id, &body).await,
-        Endpoint::Invitations => {
-            let done = invite_colleagues(world, config, &body).await?;
-            let count = |wanted: fn(&Item) -> bool| done.items.iter().filter(|item| wanted(item)).count();
-            let answer = json!({
-                "invited": count(|item| matches!(item, Item::Invited(_))),
-                "alreadyInvited": count(|item| matches!(item, Item::AlreadyInvited(_))),
-                "refused": count(|item| matches!(item, Item::Refused { .. })),
-                "colleagues": done.items,
-            });
-            Ok(Response {
-                to_publish: done.to_publish,
-                ..Response::json(202, answer)
-            })
-        }
-        Endpoint::RenewalNotices => {
-            let accepted = owe_notices(world, config, &body).await?;
-            Ok(Response {
-                to_publish: accepted.to_publish,
-                ..Response::json(202, json!({ "notices": accepted.receipts }))
-            })
-        }
-        Endpoint::DemoRequests
-        | Endpoint::Pledges
-        | Endpoint::Applications
-        | Endpoint::Application(_)
-        | Endpoint::Invitation(_) => Ok(Response::problem(
-            RefusalCode::NoSuchDoor,
-            "See docs/api.md for the endpoints there are.",
         )),
     }
+}
+
+async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
+    let done = invite_colleagues(world, config, body).await?;
+    let count = |wanted: fn(&Item) -> bool| done.items.iter().filter(|item| wanted(item)).count();
+    let answer = json!({
+        "invited": count(|item| matches!(item, Item::Invited(_))),
+        "alreadyInvited": count(|item| matches!(item, Item::AlreadyInvited(_))),
+        "refused": count(|item| matches!(item, Item::Refused { .. })),
+        "colleagues": done.items,
+    });
+    Ok(Response {
+        to_publish: done.to_publish,
+        ..Response::json(202, answer)
+    })
+}
+
+async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
+    let accepted = owe_notices(world, config, body).await?;
+    Ok(Response {
+        to_publish: accepted.to_publish,
+        ..Response::json(202, json!({ "notices": accepted.receipts }))
+    })
 }
 
 async fn decide<W: World>(world: &W, config: &Config, id: &str, order: &Value) -> Result<Response, IntakeError> {

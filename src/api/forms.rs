@@ -9,6 +9,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::endpoints::is_public_form;
 use super::form_pages::{RECEIVED, for_browser};
 use super::form_users::look_at;
 use crate::config::Config;
@@ -34,8 +35,6 @@ const TOKEN_NAMES: [&str; 2] = ["cf-turnstile-response", "turnstileToken"];
 const ANSWERS: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a page may remember that it may send forms, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
-/// The endpoints that pages of other origins may use.
-const PUBLIC_DOORS: [&str; 3] = ["/v1/flows/applications", "/v1/flows/demo-requests", "/v1/flows/pledges"];
 
 /// A form that may be recorded, and how its sender wants the answer.
 pub(crate) struct Form {
@@ -57,7 +56,7 @@ enum Reply {
 /// Makes the answer one that its page can read, whatever it says: data for the scripts of an allowed origin, and a page for a
 /// browser that sent the form by itself.
 pub(crate) fn for_page(origins: &[String], request: &Request<'_>, answer: Response) -> Response {
-    if !PUBLIC_DOORS.contains(&request.path) {
+    if !is_public_form(request.path) {
         return answer;
     }
     let answer = for_browser(request, answer).with_header("vary", "origin");

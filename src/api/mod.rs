@@ -11,6 +11,7 @@ pub(crate) mod forms;
 pub(crate) mod health;
 pub(crate) mod letters;
 pub(crate) mod mcp;
+mod operations;
 pub(crate) mod page;
 pub(crate) mod receipts;
 pub(crate) mod replays;
@@ -20,4 +21,5 @@ pub(crate) mod unsubscribe;
 
 pub use bodies::body_bytes_max;
 pub use confirm::what_counts;
+pub use endpoints::{Access, ROUTES, Route};
 pub use routes::{BODY_BYTES_MAX, answer, not_configured};

@@ -1,176 +1,15 @@
-//! `docs/openapi.json` describes every endpoint: the operators' from the catalogue itself, the producers' beside it. It
-//! is written from here, and a test of the running Worker holds it against what is answered.
+//! Writes `docs/openapi.json` from the catalogue of operations, the table of the other routes, and the enums of codes. A test of the
+//! running Worker compares the document with its answers.
 
-use std::collections::BTreeSet;
-
+use sealpost::api::{Access, ROUTES, Route};
+use sealpost::mail::codes::{FieldCode, RefusalCode};
 use sealpost::operate::catalogue::{Effect, Method, Need, OPERATIONS, Operation};
 use serde_json::{Map, Value, json};
 
-use crate::text::{between, renewed, source};
+use crate::text::renewed;
 
 const DOCUMENT: &str = "docs/openapi.json";
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs openapi::";
-
-/// Endpoints that are no operations: method, path, who may enter, what it is for, and the status of a success.
-const OTHERS: [(&str, &str, &str, &str, u16); 24] = [
-    (
-        "post",
-        "/v1/intents",
-        "producer",
-        "Records 1 to 100 intents, all or none.",
-        202,
-    ),
-    (
-        "get",
-        "/v1/intents",
-        "producer",
-        "Tells where up to 100 intents or letters stand.",
-        200,
-    ),
-    (
-        "post",
-        "/v1/replays",
-        "producer",
-        "Brings a backlog once more, or counts first what is new.",
-        202,
-    ),
-    ("post", "/v1/wake", "producer", "Adopts letters at once.", 200),
-    (
-        "post",
-        "/v1/resubscribe",
-        "producer",
-        "Subscribes somebody again who had unsubscribed.",
-        200,
-    ),
-    (
-        "post",
-        "/v1/flows/demo-requests",
-        "form",
-        "Records a demo request.",
-        202,
-    ),
-    ("post", "/v1/flows/applications", "form", "Records an application.", 202),
-    ("get", "/v1/flows/applications", "producer", "Lists applications.", 200),
-    (
-        "get",
-        "/v1/flows/applications/{id}",
-        "producer",
-        "Shows an application.",
-        200,
-    ),
-    (
-        "post",
-        "/v1/flows/applications/{id}/decision",
-        "producer",
-        "Decides about an application.",
-        202,
-    ),
-    (
-        "post",
-        "/v1/flows/invitations",
-        "producer",
-        "Invites up to 100 colleagues.",
-        202,
-    ),
-    (
-        "get",
-        "/v1/flows/invitations",
-        "producer",
-        "Lists the invitations of a programme.",
-        200,
-    ),
-    (
-        "get",
-        "/v1/flows/invitations/{id}",
-        "producer",
-        "Shows an invitation.",
-        200,
-    ),
-    (
-        "post",
-        "/v1/flows/pledges",
-        "form",
-        "Records a pledge and owes its receipt.",
-        202,
-    ),
-    (
-        "post",
-        "/v1/flows/renewal-notices",
-        "producer",
-        "Owes renewal notices.",
-        202,
-    ),
-    (
-        "post",
-        "/v1/receipts/resend",
-        "signature",
-        "Takes an event of the provider.",
-        200,
-    ),
-    (
-        "get",
-        "/v1/unsubscribe/{token}",
-        "nobody",
-        "Asks a recipient whether they want no more of these mails.",
-        200,
-    ),
-    (
-        "post",
-        "/v1/unsubscribe/{token}",
-        "nobody",
-        "Ends these mails for the recipient.",
-        200,
-    ),
-    ("get", "/health", "nobody", "Tells whether the pipeline moves.", 200),
-    (
-        "get",
-        "/metrics",
-        "operator",
-        "Gives the figures in Prometheus' text format.",
-        200,
-    ),
-    (
-        "post",
-        "/mcp",
-        "operator",
-        "Takes one message of the Model Context Protocol.",
-        200,
-    ),
-    (
-        "get",
-        "/dashboard",
-        "nobody",
-        "Shows the overview, or asks for a token.",
-        200,
-    ),
-    (
-        "get",
-        "/dashboard/{page}",
-        "nobody",
-        "Shows a page of the dashboard.",
-        200,
-    ),
-    (
-        "post",
-        "/dashboard/{page}",
-        "nobody",
-        "Takes a form of the dashboard.",
-        200,
-    ),
-];
-
-/// What those take in the address's query: method and path, each name, and whether it must be there.
-const QUERIES: [(&str, &[(&str, bool)]); 3] = [
-    ("get /v1/intents", &[("ids", true)]),
-    (
-        "get /v1/flows/applications",
-        &[("state", false), ("limit", false), ("after", false)],
-    ),
-    (
-        "get /v1/flows/invitations",
-        &[("programmeId", true), ("limit", false), ("after", false)],
-    ),
-];
 
 #[test]
 fn the_document_says_what_the_endpoints_are() {
@@ -179,78 +18,23 @@ fn the_document_says_what_the_endpoints_are() {
     renewed(DOCUMENT, &wanted, RENEW);
 }
 
-/// Whatever is no operation stands in the document with its methods, however its places are called.
-#[test]
-fn no_endpoint_is_left_out() {
-    let shape = |path: &str| -> String {
-        let parts = path
-            .split('/')
-            .map(|part| if part.starts_with('{') { "*" } else { part });
-        parts.collect::<Vec<_>>().join("/")
-    };
-    let described: BTreeSet<String> = OTHERS
-        .iter()
-        .map(|(method, path, ..)| format!("{} {}", method.to_uppercase(), shape(path)))
-        .collect();
-    let router = source("src/api/endpoints.rs");
-    let routes = between(&router, "        (\"", "]) =>");
-    assert!(routes.len() > 10, "the routes were found");
-    for route in routes.iter().filter(|route| !route.contains("..")) {
-        let (methods, parts) = route.split_once("\", [").expect("methods and a path");
-        let path: String = parts
-            .split(", ")
-            .map(
-                |part| match part.strip_prefix('"').and_then(|part| part.strip_suffix('"')) {
-                    Some(word) => format!("/{word}"),
-                    None => "/*".to_owned(),
-                },
-            )
-            .collect();
-        // The only provider that sends signed requests.
-        let path = path.replace("/v1/receipts/*", "/v1/receipts/resend");
-        for method in methods.split("\" | \"") {
-            assert!(
-                described.contains(&format!("{method} {path}")),
-                "{method} {path} is not described"
-            );
-        }
-    }
-}
-
 fn document() -> Value {
     let mut paths: Map<String, Value> = Map::new();
-    let mut add = |path: &str, method: &str, operation: Value| {
+    let mut add = |path: &str, method: Method, operation: Value| {
+        let method = method.as_str().to_ascii_lowercase();
         let members = paths.entry(path).or_insert_with(|| json!({}));
-        let known = members.as_object_mut().unwrap().insert(method.to_owned(), operation);
+        let known = members.as_object_mut().unwrap().insert(method.clone(), operation);
         assert!(known.is_none(), "{method} {path} is described twice");
     };
     for operation in OPERATIONS {
-        add(
-            operation.path,
-            &operation.method.as_str().to_ascii_lowercase(),
-            described(operation),
-        );
+        add(operation.path, operation.method, described(operation));
     }
-    for (method, path, who, about, status) in OTHERS {
-        let places = path.split('{').skip(1).map(|rest| rest.split('}').next().unwrap());
-        let place = |name: &str, place: &str, required: bool| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
-        let route = format!("{method} {path}");
-        let query = QUERIES
-            .iter()
-            .find(|(known, _)| *known == route)
-            .map_or(&[][..], |(_, query)| query);
-        let parameters: Vec<Value> = places
-            .map(|name| place(name, "path", true))
-            .chain(query.iter().map(|(name, required)| place(name, "query", *required)))
-            .collect();
-        let security = match who {
-            "producer" | "operator" => json!([{ who: [] }]),
-            _ => json!([]),
-        };
+    for route in ROUTES.iter().filter(|route| !route.about.is_empty()) {
+        // Resend is the only provider that posts signed events.
         add(
-            path,
-            method,
-            json!({ "summary": about, "parameters": parameters, "security": security, "responses": responses(status) }),
+            &route.path.replace("{provider}", "resend"),
+            route.method,
+            described_route(route),
         );
     }
     json!({
@@ -274,8 +58,16 @@ fn document() -> Value {
                 "required": ["type", "title", "status", "code", "detail"],
                 "properties": {
                     "type": { "type": "string" }, "title": { "type": "string" }, "status": { "type": "integer" },
-                    "code": { "type": "string" }, "detail": { "type": "string" },
-                    "errors": { "type": "array", "items": { "type": "object" } },
+                    "code": { "type": "string", "enum": RefusalCode::ALL }, "detail": { "type": "string" },
+                    "errors": { "type": "array", "items": {
+                        "type": "object",
+                        "required": ["path", "code", "detail"],
+                        "properties": {
+                            "path": { "type": "string" },
+                            "code": { "type": "string", "enum": FieldCode::ALL },
+                            "detail": { "type": "string" },
+                        },
+                    } },
                 },
             } },
         },
@@ -288,6 +80,20 @@ fn responses(status: u16) -> Value {
         status.to_string(): { "description": "Done" },
         "default": { "description": "Refused or failed", "content": problem },
     })
+}
+
+fn described_route(route: &Route) -> Value {
+    let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
+    let in_path = placeholder.map(|name| (name, "path", true));
+    let in_query = route.query.iter().map(|&(name, required)| (name, "query", required));
+    let parameter = |(name, place, required)| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
+    let parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
+    let security = match route.access {
+        Access::Producer => json!([{ "producer": [] }]),
+        Access::Operator => json!([{ "operator": [] }]),
+        Access::Form | Access::ByHandler => json!([]),
+    };
+    json!({ "summary": route.about, "parameters": parameters, "security": security, "responses": responses(route.status) })
 }
 
 fn described(operation: &Operation) -> Value {

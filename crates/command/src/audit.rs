@@ -3,15 +3,13 @@
 use anyhow::Context as _;
 use serde_json::{Map, Value};
 
-use super::DONE;
 use super::client::Client;
+use super::exit::{BROKEN, DONE};
 use super::host::{Host, Stream};
 use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::Operation;
 
-/// The chain is broken.
-const BROKEN: u8 = 5;
 /// Lines of a page: the most that the endpoint gives.
 const PAGE_LINES: u32 = 100;
 

@@ -3,6 +3,7 @@
 
 mod audit;
 mod client;
+mod exit;
 mod host;
 mod layout;
 mod migrate;
@@ -16,13 +17,9 @@ mod words;
 
 use clap::error::Error;
 use clap::{ArgMatches, Command};
+use exit::{DONE, FAILED};
 pub use host::{Host, NoReply, Reply, Request, Stream};
 use serde_json::Map;
-
-/// Done.
-const DONE: u8 = 0;
-/// Nobody could be asked, or nobody knows what became of it.
-const FAILED: u8 = 1;
 
 /// Carries out the command with these words, the first of which is its own name. Returns the exit code.
 pub async fn run(host: &impl Host, words: Vec<String>) -> u8 {

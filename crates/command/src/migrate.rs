@@ -4,10 +4,9 @@ use core::time::Duration;
 
 use clap::ArgMatches;
 
+use super::exit::{DONE, FAILED};
 use super::host::{Host, NoReply, Request, Stream};
-use super::tools::{STATUS, VERB};
-use super::words::{TOKEN, URL};
-use super::{DONE, FAILED};
+use super::tools::{STATUS, TOKEN, URL, VERB};
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::db::migrations::{Applied, MIGRATIONS, MigrateError, applied, migrate};
 use sealpost::mail::time::Millis;

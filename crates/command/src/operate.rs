@@ -6,18 +6,12 @@ use clap::ArgMatches;
 use serde_json::{Map, Value};
 
 use super::client::{Client, Said};
+use super::exit::{DONE, IN_VAIN, NOT_CONFIRMED, REFUSED};
 use super::host::{Host, Stream};
 use super::order::{Given, give};
-use super::{DONE, audit, settings, show, words};
+use super::{audit, settings, show, words};
 use sealpost::api::what_counts;
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
-
-/// Nothing was changed, because the Worker refused.
-const REFUSED: u8 = 3;
-/// Nothing was changed, because nobody said yes.
-const NOT_CONFIRMED: u8 = 4;
-/// The order was carried out, and achieved nothing of what it is for.
-const IN_VAIN: u8 = 6;
 
 /// Carries out the operation that these words name.
 ///

@@ -6,7 +6,8 @@ use clap::ArgMatches;
 use serde::Deserialize;
 
 use super::host::Host;
-use super::words::{CONFIG, ENV, TOKEN, URL};
+use super::tools::{TOKEN, URL};
+use super::words::{CONFIG, ENV};
 
 /// Where `npm start` has the Worker.
 const LOCAL: &str = "http://127.0.0.1:8787";

@@ -5,8 +5,9 @@ use std::net::SocketAddr;
 use clap::{Arg, ArgAction, Command, value_parser};
 use clap_complete::Shell;
 
-use super::words::{TOKEN, URL};
-
+/// Options of `migrate` and of every operation.
+pub(super) const URL: &str = "url";
+pub(super) const TOKEN: &str = "token";
 pub(super) const MIGRATE: &str = "migrate";
 /// What `migrate` does, and its value that changes nothing.
 pub(super) const VERB: &str = "verb";

@@ -5,7 +5,8 @@ use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
-use super::tools::tools;
+use super::exit::EXIT_CODES;
+use super::tools::{TOKEN, URL, tools};
 use super::values;
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::{Argument, ArgumentType, Effect, Need, OPERATIONS, Operation};
@@ -15,8 +16,6 @@ pub(super) const NAME: &str = "sealpost";
 pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
-pub(super) const URL: &str = "url";
-pub(super) const TOKEN: &str = "token";
 pub(super) const CONFIG: &str = "config";
 pub(super) const ENV: &str = "env";
 const WATCH: &str = "watch";
@@ -24,16 +23,6 @@ const WATCH: &str = "watch";
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
-
-/// What the command ends with.
-const EXIT_CODES: &str = "Exit codes:
-  0  done
-  1  the Worker could not be asked, or nobody knows what became of an order
-  2  the words are wrong
-  3  the Worker refused, and nothing was changed
-  4  nobody said yes, and nothing was changed
-  5  the operator log is not as it was written
-  6  the Worker did as it was told, and none of the mails that were named is as you want it";
 
 /// All words of the command. `variable` reads the environment: what stands there is the default of the argument that names it.
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {

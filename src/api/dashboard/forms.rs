@@ -1,65 +1,20 @@
 //! Orders as forms: asked for, tried, shown, and then done.
 
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 use super::super::confirm::{CONFIRM, Step, step};
-use super::html::{Html, title, words};
-use super::{Desk, lists, page};
+use super::fields::{LIMIT, arguments, field, input};
+use super::frame::{Desk, WORD, page};
+use super::html::{Html, title};
+use super::lists;
 use crate::http::message::{Request, Response};
-use crate::operate::catalogue::{Argument, ArgumentType, Effect, Need, Operation};
+use crate::operate::catalogue::{Effect, Need, Operation};
 use crate::ports::World;
 
-/// The field that proves where a form came from.
-pub(super) const WORD: &str = "formWord";
-/// The argument that bounds an order about many.
-pub(super) const LIMIT: &str = "limit";
 /// The argument behind which such an order goes on.
 const AFTER: &str = "after";
 /// Arguments that say which one is meant.
 const ONE: [&str; 6] = ["id", "ids", "seq", "hash", "scope", "recipientHash"];
-/// Bytes of a form: a hundred ids fit several times.
-const FORM_BYTES_MAX: usize = 64 * 1024;
-
-/// The fields of a form, as a browser sends them; none where it is too long.
-pub(super) fn read(request: &Request<'_>) -> Vec<(String, String)> {
-    let body = request
-        .body
-        .filter(|body| body.len() <= FORM_BYTES_MAX)
-        .unwrap_or_default();
-    form_urlencoded::parse(body).into_owned().collect()
-}
-
-/// A field of this name, where somebody filled it in.
-pub(super) fn field<'a>(fields: &'a [(String, String)], name: &str) -> Option<&'a str> {
-    let found = fields.iter().find(|(other, value)| other == name && !value.is_empty());
-    found.map(|(_, value)| value.as_str())
-}
-
-/// What was filled in, as the operation's arguments.
-pub(super) fn arguments(operation: &Operation, fields: &[(String, String)]) -> Map<String, Value> {
-    let mut arguments = Map::new();
-    for argument in operation.arguments {
-        let Some(text) = field(fields, argument.name) else {
-            continue;
-        };
-        let value = match argument.kind {
-            ArgumentType::Text | ArgumentType::Time | ArgumentType::Word(_) => Value::from(text.trim()),
-            // A word that is no number is for the endpoint to refuse.
-            ArgumentType::Number(_, _) => text
-                .trim()
-                .parse::<i64>()
-                .map_or_else(|_| Value::from(text), Value::from),
-            ArgumentType::Flag => Value::from(true),
-            ArgumentType::Texts(_) => text
-                .split([',', ' ', '\n', '\r'])
-                .filter(|text| !text.is_empty())
-                .map(Value::from)
-                .collect(),
-        };
-        arguments.insert(argument.name.to_owned(), value);
-    }
-    arguments
-}
 
 /// The form of an order, with what the address says filled in.
 pub(super) fn show<W: World>(desk: &Desk<'_, W>, operation: &'static Operation, request: &Request<'_>) -> Response {
@@ -103,79 +58,6 @@ fn write<W: World>(desk: &Desk<'_, W>, operation: &'static Operation, given: &[(
     } else {
         "<button>Show it</button>\n</form>\n"
     });
-}
-
-/// One field with its label.
-pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
-    let value = given.unwrap_or(match argument.need {
-        Need::Default(text) => text,
-        Need::Required | Need::Optional => "",
-    });
-    let required = if argument.need == Need::Required {
-        " required"
-    } else {
-        ""
-    };
-    html.raw("<p class=\"field\"><label for=\"f-")
-        .text(argument.name)
-        .raw("\">");
-    html.text(&title(argument.name)).raw("</label>\n");
-    match argument.kind {
-        ArgumentType::Word(choices) => {
-            html.raw("<select id=\"f-")
-                .text(argument.name)
-                .raw("\" name=\"")
-                .text(argument.name)
-                .raw("\"")
-                .raw(required);
-            html.raw(">\n");
-            // Nothing is chosen for a person who has to decide.
-            html.raw(match argument.need {
-                Need::Required => "<option value=\"\">choose</option>\n",
-                Need::Optional => "<option value=\"\">any</option>\n",
-                Need::Default(_) => "",
-            });
-            for choice in choices {
-                html.raw("<option");
-                if *choice == value {
-                    html.raw(" selected");
-                }
-                html.raw(" value=\"")
-                    .text(choice)
-                    .raw("\">")
-                    .text(&words(choice))
-                    .raw("</option>\n");
-            }
-            html.raw("</select>\n");
-        }
-        ArgumentType::Flag => {
-            html.raw("<input type=\"checkbox\" id=\"f-")
-                .text(argument.name)
-                .raw("\" name=\"")
-                .text(argument.name);
-            html.raw("\" value=\"true\"")
-                .raw(if value.is_empty() { "" } else { " checked" })
-                .raw(">\n");
-        }
-        ArgumentType::Text | ArgumentType::Time | ArgumentType::Number(_, _) | ArgumentType::Texts(_) => {
-            html.raw("<input id=\"f-")
-                .text(argument.name)
-                .raw("\" name=\"")
-                .text(argument.name)
-                .raw("\" value=\"")
-                .text(value);
-            html.raw("\" autocomplete=\"off\"").raw(required);
-            html.raw(match argument.kind {
-                ArgumentType::Number(_, _) => " inputmode=\"numeric\"",
-                ArgumentType::Time => " placeholder=\"2026-01-31T09:00:00Z\"",
-                ArgumentType::Text | ArgumentType::Texts(_) | ArgumentType::Flag | ArgumentType::Word(_) => "",
-            });
-            html.raw(">\n");
-        }
-    }
-    html.raw("<span class=\"soft\">")
-        .text(argument.about)
-        .raw("</span></p>\n");
 }
 
 /// An order that was sent: tried, or, with the proof of that, done.

@@ -2,8 +2,9 @@
 
 use serde_json::{Map, Value};
 
+use super::fields;
+use super::frame::{Desk, MENU, page};
 use super::html::{Html, member, plain, readable, title, words};
-use super::{Desk, MENU, forms, page};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{ArgumentType, Need, Operation, place};
@@ -79,7 +80,7 @@ pub(super) fn all_at_once(order: &str) -> Option<String> {
     let limit = Operation::named(order)?
         .arguments
         .iter()
-        .find(|argument| argument.name == forms::LIMIT)?;
+        .find(|argument| argument.name == fields::LIMIT)?;
     match limit.kind {
         ArgumentType::Number(_, most) => Some(most.to_string()),
         ArgumentType::Text
@@ -104,7 +105,7 @@ pub(super) async fn show<W: World>(
     let heading = named.map_or_else(|| title(operation.name), |(_, name)| (*name).to_owned());
     let mut html = Html::default();
     html.raw("<p>").text(operation.about).raw("</p>\n");
-    let arguments = forms::arguments(operation, &given);
+    let arguments = fields::arguments(operation, &given);
     let needs = operation
         .arguments
         .iter()
@@ -133,7 +134,7 @@ pub(super) async fn show<W: World>(
         html.raw("\">The next ones</a></p>\n");
     }
     // A purge knows no cause: it would cancel more than this list shows.
-    let is_more = |order: &str| order == "purge" && forms::field(&given, "cause").is_some();
+    let is_more = |order: &str| order == "purge" && fields::field(&given, "cause").is_some();
     let all: Vec<_> = ALL
         .iter()
         .filter(|(list, order, ..)| *list == operation.name && !is_more(order))
@@ -145,7 +146,7 @@ pub(super) async fn show<W: World>(
                 .text(order)
                 .raw("?")
                 .text(&match all_at_once(order) {
-                    Some(most) => query(&given, forms::LIMIT, &most),
+                    Some(most) => query(&given, fields::LIMIT, &most),
                     None => query(&given, "", ""),
                 })
                 .raw(if told.is_empty() { "" } else { "&amp;" })
@@ -185,7 +186,7 @@ fn filters(operation: &'static Operation, given: &[(String, String)], html: &mut
     // Whoever comes with a choice made wants to see what it found: on a phone the fields fill the screen.
     let chosen: Vec<String> = arguments
         .iter()
-        .filter_map(|argument| Some((argument.name, forms::field(given, argument.name)?)))
+        .filter_map(|argument| Some((argument.name, fields::field(given, argument.name)?)))
         .map(|(name, value)| format!("{} {}", words(name), readable(value)))
         .collect();
     if chosen.is_empty() {
@@ -199,7 +200,7 @@ fn filters(operation: &'static Operation, given: &[(String, String)], html: &mut
         .text(operation.name)
         .raw("\">\n");
     for argument in arguments {
-        forms::input(argument, forms::field(given, argument.name), html);
+        fields::input(argument, fields::field(given, argument.name), html);
     }
     html.raw("<button>Show</button>\n</form>\n</details>\n");
 }

@@ -2,8 +2,8 @@
 
 use serde_json::{Map, Value};
 
+use super::frame::{Desk, page, to};
 use super::html::{Html, plain, readable, said, title, words};
-use super::{Desk, page, to};
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
 use crate::operate::catalogue::Operation;

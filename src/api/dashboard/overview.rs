@@ -4,8 +4,9 @@ use core::time::Duration;
 
 use serde_json::{Map, Value};
 
+use super::frame::{Desk, page};
 use super::html::{Html, items, lasting, plain, said};
-use super::{Desk, chart, lists, page, troubles};
+use super::{chart, lists, troubles};
 use crate::db::watch::samples;
 use crate::http::message::Response;
 use crate::mail::time::Millis;

@@ -4,9 +4,10 @@
 use serde_json::{Map, Value};
 
 use super::super::health::health;
+use super::fields::LIMIT;
+use super::frame::Desk;
 use super::html::{Html, items, lasting, plain, said, title, words};
 use super::lists::all_at_once;
-use super::{Desk, forms};
 use crate::db::watch::causes::CAUSE_ROWS_MAX;
 use crate::http::message::Request;
 use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
@@ -228,7 +229,7 @@ fn order(name: &str, group: &[Value]) -> Option<String> {
         "lift_pause" => Some(address(name, &[("scope", &scope)])),
         "retry_dead" => {
             let most = all_at_once(name).unwrap_or_default();
-            Some(address(name, &[("class", &dead), (forms::LIMIT, &most)]))
+            Some(address(name, &[("class", &dead), (LIMIT, &most)]))
         }
         _ => Some(address(name, &[])),
     }

@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 use revision::{MODERN, McpHeaders, Refusal, WITH_HANDSHAKE, is_modern, refusal};
 
 use super::confirm::{CONFIRM, Step, step};
-use crate::api::routes::carry_out;
+use super::operations::carry_out;
 use crate::config::Config;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response, is_json};

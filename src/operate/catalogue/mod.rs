@@ -40,7 +40,7 @@ pub struct Operation {
     /// Whether one transaction writes all that it does, so that its order id can keep it from running twice. An
     /// operation of several is made to be asked for again until it is done.
     pub is_one_write: bool,
-    /// Whether a producer may ask for it, too; `src/api/routes.rs` says what becomes of that.
+    /// Whether a producer may ask for it, too; `src/api/operations.rs` says what becomes of that.
     pub for_producers: bool,
 }
 
@@ -265,7 +265,7 @@ impl Argument {
 }
 
 /// What a path has in the place of the template's placeholder, one segment; `None` where the path is another one.
-fn value_in<'a>(template: &str, path: &'a str) -> Option<&'a str> {
+pub(crate) fn value_in<'a>(template: &str, path: &'a str) -> Option<&'a str> {
     let Some((before, rest)) = template.split_once('{') else {
         return (template == path).then_some("");
     };

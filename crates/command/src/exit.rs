@@ -1,0 +1,23 @@
+//! The command's exit codes.
+
+pub(super) const DONE: u8 = 0;
+/// The Worker or the database could not be reached, or the outcome is unknown.
+pub(super) const FAILED: u8 = 1;
+/// The Worker refused, and nothing was changed.
+pub(super) const REFUSED: u8 = 3;
+/// The operation was not confirmed, and nothing was changed.
+pub(super) const NOT_CONFIRMED: u8 = 4;
+/// The hash chain of the operator log is broken.
+pub(super) const BROKEN: u8 = 5;
+/// The operation ran, but had no effect on any of the mails that it named.
+pub(super) const IN_VAIN: u8 = 6;
+
+/// The codes as the help lists them. Code 2 is the argument parser's.
+pub(super) const EXIT_CODES: &str = "Exit codes:
+  0  done
+  1  the Worker could not be asked, or nobody knows what became of an order
+  2  the words are wrong
+  3  the Worker refused, and nothing was changed
+  4  nobody said yes, and nothing was changed
+  5  the operator log is not as it was written
+  6  the Worker did as it was told, and none of the mails that were named is as you want it";
