@@ -1,5 +1,5 @@
-//! How long a body may be: judged before it is read, by the endpoint and by who asks. A stranger's upload takes no
-//! memory from those who share the instance.
+//! Limits the size of a request's body by endpoint and caller, before the body is read. An upload without a token then cannot
+//! take memory from other requests in the same instance.
 
 use super::endpoints::{Endpoint, endpoint};
 use crate::config::Config;
@@ -7,10 +7,10 @@ use crate::http::auth;
 use crate::http::message::Request;
 use crate::mail::intent::BODY_BYTES_MAX;
 
-/// Bytes of a form, an order or an event of the provider (256 KiB): far more than any of them needs.
+/// The limit for a form, an operation or a provider's event (256 KiB), far more than any of them needs.
 const SMALL_BYTES_MAX: usize = 256 * 1024;
 
-/// Bytes that are read of this request's body at most. `request` has none yet; 0 where nobody would look at it.
+/// Returns how many bytes of this request's body may be read; 0 where no handler would use the body. `request` has no body yet.
 pub fn body_bytes_max(config: &Config, request: &Request<'_>) -> usize {
     let Some((endpoint, _)) = endpoint(request.method, request.path).filter(|_| request.method == "POST") else {
         return 0;
@@ -21,7 +21,7 @@ pub fn body_bytes_max(config: &Config, request: &Request<'_>) -> usize {
         Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_producer => {
             BODY_BYTES_MAX
         }
-        // Forms of pages, events by their signature, sessions by their cookie.
+        // These callers have no token: forms are checked by origin, events by signature, and the dashboard by its cookie.
         Endpoint::Flow(_) | Endpoint::Receipts(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
             SMALL_BYTES_MAX
         }

@@ -1,12 +1,12 @@
-//! Orders in two steps, for endpoints at which somebody looks at the first before they say the second: the order is tried, and
-//! then given with the proof that it was.
+//! Runs an operation in two steps for the dashboard and `/mcp`: first a dry run, then the real run with the confirmation token
+//! that the dry run returned.
 //!
-//! The proof holds for what the person saw: an order that would come to something else by now is tried anew. And it is the
-//! order's id, so that no proof serves twice.
+//! The token is valid only for the result that the person saw: if the result would differ, the operation gets a new dry run. The
+//! token is also the operation's id, so it cannot be used twice.
 
 use serde_json::{Map, Value};
 
-use super::operations::carry_out;
+use super::operations::run_call;
 use crate::config::Config;
 use crate::db::operate::once;
 use crate::http::auth::Operator;
@@ -18,11 +18,11 @@ use crate::operate::dry_run::is_operation_id;
 use crate::operate::failure::operation_known;
 use crate::ports::{Clock as _, World};
 
-/// The name under which a proof comes back.
+/// The name of the argument that holds the confirmation token.
 pub(crate) const CONFIRM: &str = "confirm";
 
-/// Figures of an answer that move by themselves while mail goes out, and of which nobody makes a decision depend.
-const MOVING: [&str; 8] = [
+/// Members of an answer that change by themselves while mail goes out. Nobody bases a decision on them.
+const VOLATILE: [&str; 8] = [
     "remaining",
     "passedOver",
     "warning",
@@ -33,17 +33,17 @@ const MOVING: [&str; 8] = [
     "next",
 ];
 
-/// What became of an order.
+/// The result of one step.
 pub(crate) enum Step {
-    /// It was tried; the proof is missing where it would be refused.
-    Tried(Response, Option<String>),
-    /// It came with a proof that is too old, or of something else. What it would come to now, and the new proof.
+    /// The answer of the dry run, and the confirmation token unless the operation would be refused.
+    DryRun(Response, Option<String>),
+    /// The token has expired or is for another result. Holds the answer of a new dry run, and the new token.
     Changed(Response, Option<String>),
-    /// It was carried out, or refused.
+    /// The operation ran, or was refused.
     Done(Response),
 }
 
-/// Tries an order, or carries it out where the proof holds.
+/// Runs the operation if the token in `proof` is valid, and otherwise only its dry run.
 ///
 /// # Errors
 /// [`ArgumentError`].
@@ -55,7 +55,7 @@ pub(crate) async fn step<W: World>(
     arguments: &Map<String, Value>,
     proof: Option<&str>,
 ) -> Result<Step, ArgumentError> {
-    let earnest = operation.call(arguments)?;
+    let call = operation.call(arguments)?;
     if let Some(proof) = proof.filter(|proof| is_operation_id(proof))
         && once::is_over(world.database(), proof).await == Ok(true)
     {
@@ -67,57 +67,57 @@ pub(crate) async fn step<W: World>(
         operation.call(&arguments)
     };
     let began = world.clock().now();
-    let tried = carry_out(world, config, operator, &with(DRY_RUN, true.into())?).await;
+    let dry_run = run_call(world, config, operator, &with(DRY_RUN, true.into())?).await;
     let now = world.clock().now();
-    if tried.status >= 400 {
+    if dry_run.status >= 400 {
         return Ok(if proof.is_some() {
-            Step::Done(tried)
+            Step::Done(dry_run)
         } else {
-            Step::Tried(tried, None)
+            Step::DryRun(dry_run, None)
         });
     }
     let body = format!(
         "{}\n{}",
-        earnest.body.as_deref().unwrap_or_default(),
-        gist(&tried.body, began, now)
+        call.body.as_deref().unwrap_or_default(),
+        stable_part(&dry_run.body, began, now)
     );
     let proved = ConfirmedRequest {
         operator: &operator.name,
-        path: &earnest.path,
+        path: &call.path,
         body: &body,
     };
     let secret = &config.recipient_secret;
     let renewed = || Some(confirmation(secret, &proved, now.plus(GOOD_FOR)));
     match proof {
-        None => Ok(Step::Tried(tried, renewed())),
+        None => Ok(Step::DryRun(dry_run, renewed())),
         Some(proof) if is_confirmed(secret, &proved, proof, now) => {
-            let order = with(ORDER_ID, proof.into())?;
-            let done = carry_out(world, config, operator, &order).await;
+            let confirmed = with(ORDER_ID, proof.into())?;
+            let done = run_call(world, config, operator, &confirmed).await;
             if done.status < 400 {
-                // An order of one transaction has written it with what it did. Any other one does no harm where this is lost.
+                // An operation of one transaction has recorded its id already. Any other is safe to repeat if this write is lost.
                 let _ = once::end(world.database(), proof, now).await;
             }
             Ok(Step::Done(done))
         }
-        Some(_) => Ok(Step::Changed(tried, renewed())),
+        Some(_) => Ok(Step::Changed(dry_run, renewed())),
     }
 }
 
-/// What a person decides about in the answer to a dry run: everything but its times, and the figures that move by themselves.
-/// For whoever asks from another machine, whose clock is another one.
-pub fn what_counts(answer: &Value) -> Value {
-    gist(answer, Millis::new(i64::MIN), Millis::new(i64::MAX))
+/// Returns the part of a dry run's answer that a person confirms: everything but its times and volatile figures. It drops all
+/// times, because the command calls it on a machine with another clock.
+pub fn confirmed_part(answer: &Value) -> Value {
+    stable_part(answer, Millis::new(i64::MIN), Millis::new(i64::MAX))
 }
 
-/// What an answer says, without what every run says anew: the time of that run, and figures that move by themselves.
-fn gist(value: &Value, began: Millis, ended: Millis) -> Value {
+/// Removes from an answer what differs between equal runs: the times from `began` to `ended`, and the volatile figures.
+fn stable_part(value: &Value, began: Millis, ended: Millis) -> Value {
     match value {
         Value::Object(members) => members
             .iter()
-            .filter(|(name, _)| !MOVING.contains(&name.as_str()))
-            .map(|(name, value)| (name.clone(), gist(value, began, ended)))
+            .filter(|(name, _)| !VOLATILE.contains(&name.as_str()))
+            .map(|(name, value)| (name.clone(), stable_part(value, began, ended)))
             .collect(),
-        Value::Array(items) => items.iter().map(|item| gist(item, began, ended)).collect(),
+        Value::Array(items) => items.iter().map(|item| stable_part(item, began, ended)).collect(),
         Value::String(text) => match Millis::parse_rfc3339(text) {
             Ok(at) if began <= at && at <= ended => Value::Null,
             Ok(_) | Err(_) => value.clone(),
@@ -133,17 +133,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_runs_that_would_do_the_same_have_one_gist() {
-        let said = |at: i64, purged: i64, remaining: i64| {
+    fn two_runs_with_the_same_result_compare_equal() {
+        let stable = |at: i64, purged: i64, remaining: i64| {
             let at = Millis::new(at);
             let body = json!({ "purged": purged, "remaining": remaining, "items": [{ "since": at.to_string() }] });
-            gist(&body, at, at)
+            stable_part(&body, at, at)
         };
-        assert_eq!(said(1_000, 3, 10), said(2_000, 3, 7));
-        assert_ne!(said(1_000, 3, 10), said(2_000, 4, 10));
-        // Another time than that of the run is a fact.
+        assert_eq!(stable(1_000, 3, 10), stable(2_000, 3, 7));
+        assert_ne!(stable(1_000, 3, 10), stable(2_000, 4, 10));
+        // A time outside the run is part of the result.
         let entry = |created: i64| {
-            gist(
+            stable_part(
                 &json!([Millis::new(created).to_string()]),
                 Millis::new(5),
                 Millis::new(6),

@@ -1,4 +1,4 @@
-//! `/v1/flows/...`: what the pages of an app ask for.
+//! `/v1/flows/...`: the endpoints of the flows, for an app's pages and its server.
 
 use serde_json::{Value, json};
 
@@ -102,8 +102,8 @@ async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> 
     })
 }
 
-async fn decide<W: World>(world: &W, config: &Config, id: &str, order: &Value) -> Result<Response, IntakeError> {
-    Ok(match decide_application(world, config, id, order).await? {
+async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) -> Result<Response, IntakeError> {
+    Ok(match decide_application(world, config, id, body).await? {
         Outcome::Decided {
             decision,
             mail,
@@ -127,7 +127,7 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, order: &Value) -
     })
 }
 
-/// The number in front of which this page begins, for a list with the newest first.
+/// Returns the sequence number before which this page begins, in a list with the newest first.
 fn before(page: &Page) -> Option<i64> {
     page.after
         .as_deref()
@@ -163,7 +163,7 @@ async fn show_application<W: World>(world: &W, id: &str) -> Result<Response, Int
     Ok(found.map_or_else(no_such_application, |row| Response::json(200, application(&row))))
 }
 
-/// Only the app is shown people: it asks with its own token for its own rows.
+/// Holds personal data, so only the app may get it, with its producer token.
 fn application(row: &Application) -> Value {
     json!({
         "id": row.id,

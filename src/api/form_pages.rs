@@ -1,4 +1,4 @@
-//! What a browser that sends a form by itself shows of the answer.
+//! The pages shown to a browser that submits a form without a script.
 
 use serde_json::Value;
 
@@ -6,7 +6,7 @@ use super::dashboard::Html;
 use super::page::page;
 use crate::http::message::{Request, Response};
 
-/// How a browser without a script sends a form, right or wrong. A program that sends anything else reads data.
+/// The content types with which a browser submits a form, accepted or not. A caller that sends any other gets JSON.
 const ENCODINGS: [&str; 3] = ["application/x-www-form-urlencoded", "multipart/form-data", "text/plain"];
 
 pub(crate) const RECEIVED: &str = page!("Thank you", "<p>We have received what you sent.</p>");
@@ -56,7 +56,7 @@ const TRY_AGAIN: &str = page!(
     "<p>This is our fault. Go back and send the form again: it will count once.</p>"
 );
 
-/// A refusal as a page, where a browser shows whatever comes back.
+/// Turns a refusal into a page if a browser submitted the form directly.
 pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
     let media = request.content_type.and_then(|text| text.split(';').next());
     let is_sent = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
@@ -81,10 +81,10 @@ pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
         .and_then(Value::as_array)
         .map_or(&[][..], Vec::as_slice);
     let page = page.replacen("</main>", &format!("{}</main>", reasons(errors)), 1);
-    answer.showing(page)
+    answer.with_page(page)
 }
 
-/// Each field that has to change, with what to do.
+/// Lists each refused field with its advice.
 fn reasons(errors: &[Value]) -> String {
     if errors.is_empty() {
         return String::new();
@@ -92,12 +92,12 @@ fn reasons(errors: &[Value]) -> String {
     let mut list = Html::default();
     list.raw("<ul>\n");
     for error in errors {
-        let said = |name: &str| error.get(name).and_then(Value::as_str).unwrap_or_default();
-        let field = said("path").trim_start_matches('/');
+        let member = |name: &str| error.get(name).and_then(Value::as_str).unwrap_or_default();
+        let field = member("path").trim_start_matches('/');
         list.raw("<li><b dir=\"auto\">")
             .text(field)
             .raw("</b>: ")
-            .text(said("detail"))
+            .text(member("detail"))
             .raw("</li>\n");
     }
     list.raw("</ul>\n");

@@ -1,4 +1,4 @@
-//! Who sends a public form: somebody who has sent too many, or no person at all?
+//! Checks the sender of a public form: the rate limit and Turnstile.
 
 use core::net::Ipv6Addr;
 
@@ -10,14 +10,14 @@ use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::{Gate as _, Level, Log as _, Proof, World};
 
-/// Bytes of a widget's token at most, as its documentation says.
+/// The longest Turnstile token in bytes, according to its documentation.
 const TOKEN_BYTES_MAX: usize = 2048;
-/// When somebody who sent too many forms may come again, in seconds: the longest period of the platform's counter.
+/// `Retry-After` for a sender over the rate limit, in seconds: the longest period of the platform's counter.
 const ROOM_SECONDS: &str = "60";
 
-/// What stands against this form user, if anything does.
-/// `form` is its id: a token that was used for it may be checked for it again.
-pub(crate) async fn look_at<W: World>(
+/// Returns the refusal for this sender, if there is one. `form` is the form's id: a token that was used for this form may be
+/// checked for it again.
+pub(crate) async fn check_sender<W: World>(
     world: &W,
     config: &Config,
     visitor: Option<&str>,
@@ -34,7 +34,7 @@ pub(crate) async fn look_at<W: World>(
     let passed = match token.filter(|token| token.len() <= TOKEN_BYTES_MAX) {
         None => Some(false),
         Some(token) => {
-            // Turnstile takes a token again under the key of its first check. A new token is another check, with a key of its own.
+            // Turnstile accepts a token again under the idempotency key of its first check. A new token gets a key of its own.
             let key = uuid_of(&format!("{form} {token}"));
             let proof = Proof {
                 url: &config.forms.turnstile_url,
@@ -47,8 +47,8 @@ pub(crate) async fn look_at<W: World>(
         }
     };
     let passed = match passed {
-        // A token lives for five minutes, and then the widget empties its field. Whoever repeats a form that is recorded, because
-        // the answer was lost, needs none: it records nothing.
+        // A token lives for five minutes, and then the widget empties its field. Repeating a recorded form after a lost answer
+        // needs no token, because it records nothing.
         Some(false) => is_recorded(world.database(), form).await.ok(),
         Some(true) | None => passed,
     };
@@ -69,8 +69,7 @@ pub(crate) async fn look_at<W: World>(
     }
 }
 
-/// Whom a form user's forms are counted for: a customer of a network has 48 bits of IPv6 before theirs, and all behind them to
-/// choose from.
+/// Returns the key of the rate limit. An IPv6 address counts by its first 48 bits, because one customer may own all the rest.
 fn counted_as(visitor: &str) -> String {
     match visitor.parse::<Ipv6Addr>() {
         Ok(address) => {
@@ -81,7 +80,7 @@ fn counted_as(visitor: &str) -> String {
     }
 }
 
-/// A UUID that the same text has again (RFC 9562, section 5.8).
+/// Derives a UUID from a text (RFC 9562, section 5.8).
 fn uuid_of(text: &str) -> String {
     let hash = Sha256::digest(text.as_bytes());
     let mut uuid = String::with_capacity(36);

@@ -1,17 +1,16 @@
 //! The public side of the forms: who may send one, in which shape, and how the answer gets back to the page.
 //!
-//! A page with a script sends JSON and reads JSON. One without sends the form as browsers do, and is sent back to where
-//! `redirectTo` says, with `submitted` or `problem` in the address; without `redirectTo` a plain page says it.
+//! A page with a script sends and reads JSON. A page without one submits the form and is redirected to `redirectTo`, with
+//! `submitted` or `problem` in the query. Without `redirectTo`, the answer is a plain page.
 //!
-//! An app's own server sends its producer token with the form. It has looked at its users itself: origin, how many forms one
-//! sends and the check for a person are then its own business. How many mails one address gets is not: they can name
-//! any address, too.
+//! An app's own server sends its producer token with the form. It checks its users itself, so origin, rate limit and Turnstile
+//! are skipped. The limit of mails to one address still applies, because its users can also name any address.
 
 use serde_json::{Map, Value, json};
 
 use super::endpoints::is_public_form;
 use super::form_pages::{RECEIVED, for_browser};
-use super::form_users::look_at;
+use super::form_users::check_sender;
 use crate::config::Config;
 use crate::extras::flows::Done;
 use crate::http::auth;
@@ -23,17 +22,17 @@ use crate::ports::{Field, Level, Log as _, World};
 
 /// Bytes of a form: the longest message and the longest names fit several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
-/// A field that people do not see and programs fill in.
-const TRAP: &str = "leaveEmpty";
-/// Where a page without a script wants the person back.
+/// The honeypot: a hidden field that only bots fill in.
+const HONEYPOT: &str = "leaveEmpty";
+/// The field with the URL to which a page without a script is redirected.
 const REDIRECT: &str = "redirectTo";
-/// Where a browser names the character set of its page; the platform's part has read it.
+/// The field in which a browser names its page's character set. `src/cloudflare/charset.rs` has used it already.
 const CHARSET: &str = "_charset_";
-/// The widget's token: as the widget names it in a form, and as JSON does.
+/// The names of the Turnstile token in a submitted form and in JSON.
 const TOKEN_NAMES: [&str; 2] = ["cf-turnstile-response", "turnstileToken"];
-/// What the way back to a page says in its address.
+/// The query parameters that a redirect adds.
 const ANSWERS: [&str; 3] = ["submitted", "problem", "fields"];
-/// How long a page may remember that it may send forms, in seconds.
+/// How long a browser may cache the preflight, in seconds.
 const PREFLIGHT_SECONDS: &str = "600";
 
 /// A form that may be recorded, and how its sender wants the answer.
@@ -45,7 +44,7 @@ pub(crate) struct Form {
 
 /// How the answer goes back.
 enum Reply {
-    /// As JSON; with everything to an app, and without the mails to a form user.
+    /// As JSON. Only an app gets the whole answer; a form user gets it without the mails.
     Data { whole: bool },
     /// To a page of the app.
     Redirect(String),
@@ -53,8 +52,8 @@ enum Reply {
     Page,
 }
 
-/// Makes the answer one that its page can read, whatever it says: data for the scripts of an allowed origin, and a page for a
-/// browser that sent the form by itself.
+/// Adapts the answer to a public form, success or not: adds CORS headers for an allowed origin, and renders a page for a browser
+/// that submitted the form directly.
 pub(crate) fn for_page(origins: &[String], request: &Request<'_>, answer: Response) -> Response {
     if !is_public_form(request.path) {
         return answer;
@@ -63,20 +62,20 @@ pub(crate) fn for_page(origins: &[String], request: &Request<'_>, answer: Respon
     match allowed(origins, request) {
         Some(origin) => answer
             .with_header("access-control-allow-origin", origin)
-            // A browser hides from the page how long it should wait, unless this says otherwise.
+            // Without this header, the page's script cannot read `Retry-After`.
             .with_header("access-control-expose-headers", "retry-after"),
         None => answer,
     }
 }
 
-/// The origin of the page, where it may send forms.
+/// Returns the request's origin if it may send forms.
 fn allowed<'a>(origins: &'a [String], request: &Request<'_>) -> Option<&'a str> {
     let origin = request.origin?;
     let found = origins.iter().find(|allowed| allowed.eq_ignore_ascii_case(origin));
     found.map(String::as_str)
 }
 
-/// `OPTIONS`: whether this page may send what it is about to send.
+/// Answers a CORS preflight.
 pub(crate) fn preflight(config: &Config, request: &Request<'_>) -> Response {
     if allowed(&config.forms.origins, request).is_none() {
         return origin_refused();
@@ -94,7 +93,7 @@ fn origin_refused() -> Response {
     )
 }
 
-/// Reads a form and looks at its sender.
+/// Parses a form and checks its sender.
 ///
 /// # Errors
 /// The answer to give.
@@ -125,13 +124,13 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         Some(_) | None => None,
     };
     let redirect = take(REDIRECT);
-    let trap = take(TRAP);
+    let honeypot = take(HONEYPOT);
     let _ = take(CHARSET);
     let [form_token, data_token] = TOKEN_NAMES.map(take);
     let reply = match redirect {
         _ if data => Reply::Data { whole: trusted },
         None => Reply::Page,
-        Some(url) if leads_home(&config.forms.origins, &url) => Reply::Redirect(url),
+        Some(url) if is_within_origins(&config.forms.origins, &url) => Reply::Redirect(url),
         Some(_) => {
             return Err(Response::problem(
                 RefusalCode::RedirectNotAllowed,
@@ -143,8 +142,8 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         fields: Value::Object(fields),
         reply,
     };
-    let refused = match trap {
-        // Said aloud, because a browser may have filled it in for somebody who means it.
+    let refused = match honeypot {
+        // The refusal is explicit, because a browser's autofill may have filled the field for a real person.
         Some(_) => Some(Response::problem(
             RefusalCode::HiddenFieldFilled,
             "Leave the hidden field empty: only programs fill it in.",
@@ -152,7 +151,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         None if trusted => None,
         None => {
             let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
-            look_at(world, config, request.visitor, id, form_token.or(data_token)).await
+            check_sender(world, config, request.visitor, id, form_token.or(data_token)).await
         }
     };
     match refused {
@@ -171,7 +170,7 @@ fn read_json(body: &[u8]) -> Result<Map<String, Value>, Response> {
     }
 }
 
-/// A form as browsers send it. Of a name that stands there twice the first counts.
+/// Parses a URL-encoded form. Of a repeated name, the first value counts.
 fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Map<String, Value>, Response> {
     let media = request.content_type.and_then(|text| text.split(';').next());
     if !media.is_some_and(|media| media.trim().eq_ignore_ascii_case("application/x-www-form-urlencoded")) {
@@ -189,8 +188,8 @@ fn read_form(request: &Request<'_>, body: &[u8]) -> Result<Map<String, Value>, R
     Ok(fields)
 }
 
-/// Whether an address lies within an allowed origin: anything else would make this a way to send people anywhere.
-fn leads_home(origins: &[String], url: &str) -> bool {
+/// Whether a URL lies within an allowed origin. Anything else would be an open redirect.
+fn is_within_origins(origins: &[String], url: &str) -> bool {
     let legal = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'\\' | b'"' | b'<' | b'>');
     url.bytes().all(legal)
         && origins.iter().any(|origin| {
@@ -232,7 +231,7 @@ impl Form {
         world.log().note(Level::Info, LogCode::FormRecorded, &fields);
         let answer = match self.reply {
             Reply::Data { whole: true } => Response::json(202, &done),
-            // Whether an address is known to us is nobody's business; neither is where its mail stands.
+            // A form user must not learn whether we know an address, or the state of its mail.
             Reply::Data { whole: false } => Response::json(202, json!({ "id": done.id, "duplicate": done.duplicate })),
             Reply::Redirect(url) => back_to(&url, &[("submitted", &done.id)]),
             Reply::Page => Response::page(200, RECEIVED),
@@ -243,10 +242,10 @@ impl Form {
         }
     }
 
-    /// The refusal as it is, or the way back to the page with what is wrong.
+    /// Returns the refusal as it is, or a redirect to the page with the code and the refused fields.
     fn refuse(&self, fields: &[&str], answer: Response) -> Response {
         match &self.reply {
-            // Not back after a failure: the page would have a new id, and the same form sent from there would count twice.
+            // A server error is not redirected: the reloaded page would have a new id, and the same form would be recorded twice.
             Reply::Redirect(url) if answer.status < 500 => {
                 let code = answer.body.get("code").and_then(Value::as_str).unwrap_or_default();
                 let fields: Vec<&str> = fields.iter().map(|path| path.trim_start_matches('/')).collect();
@@ -257,11 +256,11 @@ impl Form {
     }
 }
 
-/// The browser loads the page again, so that going back or reloading sends nothing twice.
-fn back_to(url: &str, said: &[(&str, &str)]) -> Response {
-    // A place on the page stays at the end of its address.
+/// Redirects to the page, so that going back or reloading does not submit the form again.
+fn back_to(url: &str, parameters: &[(&str, &str)]) -> Response {
+    // The fragment stays at the end of the URL.
     let (page, place) = url.find('#').map_or((url, ""), |at| url.split_at(at));
-    // A page that names its own address still has our answer to the try before in it.
+    // A page that names its own URL still has the parameters of our previous redirect in it.
     let (path, query) = page.split_once('?').unwrap_or((page, ""));
     let is_answer = |pair: &str| pair.split_once('=').is_some_and(|(name, _)| ANSWERS.contains(&name));
     let mut location = path.to_owned();
@@ -269,7 +268,7 @@ fn back_to(url: &str, said: &[(&str, &str)]) -> Response {
         location.push(if location.contains('?') { '&' } else { '?' });
         location.push_str(pair);
     }
-    for (name, value) in said.iter().filter(|(_, value)| !value.is_empty()) {
+    for (name, value) in parameters.iter().filter(|(_, value)| !value.is_empty()) {
         location.push(if location.contains('?') { '&' } else { '?' });
         location.push_str(name);
         location.push('=');
@@ -292,7 +291,7 @@ mod tests {
             "https://www.example.com?x",
             "https://www.example.com/#contact",
         ] {
-            assert!(leads_home(&origins, right), "{right}");
+            assert!(is_within_origins(&origins, right), "{right}");
         }
         for wrong in [
             "/thanks",
@@ -303,14 +302,14 @@ mod tests {
             "https://www.example.com/\r\nset-cookie: a",
             "http://www.example.com/",
         ] {
-            assert!(!leads_home(&origins, wrong), "{wrong:?}");
+            assert!(!is_within_origins(&origins, wrong), "{wrong:?}");
         }
     }
 
     #[test]
-    fn what_is_said_goes_into_the_address() {
-        let location = |url: &str, said: &[(&str, &str)]| {
-            let answer = back_to(url, said);
+    fn the_result_goes_into_the_query() {
+        let location = |url: &str, parameters: &[(&str, &str)]| {
+            let answer = back_to(url, parameters);
             let header = answer.headers.iter().find(|(name, _)| *name == "location");
             header.map(|(_, value)| value.clone()).unwrap()
         };

@@ -20,8 +20,7 @@ use crate::provider::code::passes;
 /// Ticks that may be missed before the relay counts as stopped.
 const TICKS_MISSED_MAX: u32 = 5;
 
-/// Whether a pause keeps back every mail, or all those of a provider, until somebody does something. One without
-/// strikes was lifted.
+/// Whether a pause stops all mail, or all mail of a provider, until somebody acts. A pause without strikes was lifted.
 fn stops_sending(pause: &Pause, now: Millis) -> bool {
     let is_wide = pause.scope == "*" || pause.set_by == "system";
     is_wide && pause.strikes > 0 && pause.until > now.get() && !passes(&pause.reason)
@@ -84,7 +83,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         if config.parked_alarm_at > 0 && health.parked >= i64::from(config.parked_alarm_at) {
             troubles.push(Trouble::InputParked);
         }
-        // Without `ALARM_URL` the log is where alarms are told, and it has them.
+        // Without `ALARM_URL`, alarms go only to the log and cannot fail to be posted.
         if config.alarm_url.is_some() && health.alarms_unheard > 0 {
             troubles.push(Trouble::AlarmsUnheard);
         }

@@ -1,8 +1,8 @@
-//! `POST /v1/wake`: an app has put letters into the letterbox and does not want to wait for the relay. And where many
-//! intents stand, in one question.
+//! `POST /v1/wake` adopts letters from the letterbox without waiting for the relay. `GET /v1/intents` returns the states of many
+//! intents at once.
 //!
-//! IO steps of a wake, and what a death right after each leaves behind: those of an adoption (see
-//! [`crate::pipeline::letterbox`]), then a question for the answer, after which nothing is lost.
+//! The IO steps of a wake are those of an adoption (see [`crate::pipeline::letterbox`]), then one read for the answer. A crash
+//! after that read loses nothing.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -17,16 +17,16 @@ use crate::pipeline::letterbox::{LETTERS_MAX, Which, adopt_letters};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// How often one wake asks for letters: their texts come in parts, and one that repeats a fact comes after the first.
+/// Rounds of adoption in one wake. Letters are read in parts, and a letter that repeats a fact is adopted in a later round than the first.
 const PARTS_MAX: usize = 8;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct WakeOrder {
+struct WakeRequest {
     ids: Vec<String>,
 }
 
-/// Adopts the letters that the app names and says where they stand.
+/// Adopts the letters that the app names and returns their states.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -35,11 +35,11 @@ pub(crate) async fn wake<W: World>(
     config: &Config,
     request: &Request<'_>,
 ) -> Result<Response, DatabaseError> {
-    let order: WakeOrder = match request.order() {
-        Ok(order) => order,
+    let body: WakeRequest = match request.json_body() {
+        Ok(body) => body,
         Err(refusal) => return Ok(refusal),
     };
-    let ids: Vec<&str> = order.ids.iter().map(String::as_str).collect();
+    let ids: Vec<&str> = body.ids.iter().map(String::as_str).collect();
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
@@ -94,7 +94,7 @@ fn shown(rows: &[KnownStatus]) -> Response {
                 "delivery": row.delivery,
                 "updatedAt": time(row.updated_at),
             });
-            // As an intake's answer: only where the mail has codes.
+            // As in the intake's answer, the member is there only if the mail has secrets.
             if let (Some(secret), Value::Object(members)) = (&row.secret, &mut item) {
                 members.insert("secret".to_owned(), secret.as_str().into());
             }

@@ -1,4 +1,4 @@
-//! The HTTP API: which route leads where, and everything that is no operation of an operator.
+//! The HTTP API: the router, and the handlers of all routes that are no operations.
 
 pub(crate) mod bodies;
 pub(crate) mod confirm;
@@ -20,6 +20,6 @@ pub(crate) mod routes;
 pub(crate) mod unsubscribe;
 
 pub use bodies::body_bytes_max;
-pub use confirm::what_counts;
+pub use confirm::confirmed_part;
 pub use endpoints::{Access, ROUTES, Route};
 pub use routes::{BODY_BYTES_MAX, answer, not_configured};

@@ -16,7 +16,7 @@ use crate::operate::handler::{Context, Failure};
 use crate::operate::story::story;
 use crate::ports::World;
 
-/// What a producer may ask for of the operations: to look at a mail, and to call it off in their own way.
+/// Runs an operation for a producer, who may read a mail's history and cancel a mail.
 pub(super) async fn for_producer<W: World>(
     world: &W,
     request: &Request<'_>,
@@ -25,29 +25,29 @@ pub(super) async fn for_producer<W: World>(
 ) -> Result<Response, Failure> {
     match operation.name {
         "intent" => Ok(story(world, id).await?),
-        "cancel" => call_off(world, request, id).await,
+        "cancel" => cancel_for_producer(world, request, id).await,
         _ => Ok(Response::no_such_endpoint()),
     }
 }
 
-/// What a producer says beside the id: nothing.
+/// The body of a producer's cancel, which has no arguments.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Nothing {}
+struct NoArguments {}
 
-/// Calls a mail off for its producer, who may try it first as an operator may.
-async fn call_off<W: World>(world: &W, request: &Request<'_>, id: &str) -> Result<Response, Failure> {
+/// Cancels a mail for its producer, who may ask for a dry run as an operator may.
+async fn cancel_for_producer<W: World>(world: &W, request: &Request<'_>, id: &str) -> Result<Response, Failure> {
     let mut options = options(request)?;
-    // A producer's ids are no operators': neither may use up the other's.
+    // The prefix keeps the operation ids of producers and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
     let rest = Request {
         body: options.body.as_deref().or(request.body),
         ..request.clone()
     };
-    // Whoever says something that cannot be read may have said that it is only a try.
+    // An unreadable body is refused, because it may have asked for a dry run.
     if rest.body != Some(&[]) {
-        rest.order::<Nothing>()?;
-        // What was said twice in one body was not understood above.
+        rest.json_body::<NoArguments>()?;
+        // A body with a repeated name was not parsed by `options`, so it is refused here.
         if rest.body.and_then(|body| json::read(body).ok()) != Some(Value::Object(Map::new())) {
             return Ok(Response::problem(
                 RefusalCode::OrderInvalid,
@@ -55,14 +55,14 @@ async fn call_off<W: World>(world: &W, request: &Request<'_>, id: &str) -> Resul
             ));
         }
     }
-    let ordered = OperationWorld::new(world, &options, true);
-    let done = cancel::cancel(&ordered, id, None).await;
-    let answer = done.unwrap_or_else(|error| operation_failed(&ordered, &options, &error));
+    let operation_world = OperationWorld::new(world, &options, true);
+    let done = cancel::cancel(&operation_world, id, None).await;
+    let answer = done.unwrap_or_else(|error| operation_failed(&operation_world, &options, &error));
     Ok(if options.dry { dry_run_answer(answer) } else { answer })
 }
 
-/// An operation that was asked for by another way than its own endpoint.
-pub(super) async fn carry_out<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Response {
+/// Runs an operation for the dashboard or `/mcp`.
+pub(super) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Response {
     let request = Request {
         method: call.method.as_str(),
         path: &call.path,
@@ -77,7 +77,7 @@ pub(super) async fn carry_out<W: World>(world: &W, config: &Config, operator: &O
     }
 }
 
-/// Carries out an operator's request, or tries it where it says `dryRun`.
+/// Runs an operator's request, or its dry run if the body has `dryRun`.
 pub(super) async fn operate<W: World>(
     world: &W,
     config: &Config,
@@ -91,12 +91,12 @@ pub(super) async fn operate<W: World>(
         Err(refusal) => return refusal,
     };
     if options.dry && operation.effect == Effect::Reveals {
-        // What was shown cannot be taken back, and neither can its line in the log.
+        // Revealed data cannot be rolled back, so its line in the operator log must not be either.
         return Response::problem(RefusalCode::OrderInvalid, "To reveal has no dry run.");
     }
-    let ordered = OperationWorld::new(world, &options, operation.is_one_write);
+    let operation_world = OperationWorld::new(world, &options, operation.is_one_write);
     let context = Context {
-        world: &ordered,
+        world: &operation_world,
         config,
         request: &Request {
             body: options.body.as_deref().or(request.body),
@@ -108,7 +108,7 @@ pub(super) async fn operate<W: World>(
     let answer = match handle(operation, context).await {
         Ok(answer) | Err(Failure::Refused(answer)) => answer.with_header("cache-control", "no-store"),
         Err(Failure::Database(error)) if operation.method == Method::Post => {
-            operation_failed(&ordered, &options, &error)
+            operation_failed(&operation_world, &options, &error)
         }
         Err(Failure::Database(error)) => database_failed(world, &error),
     };

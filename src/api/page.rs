@@ -1,4 +1,4 @@
-//! Pages for people who came here by a link or a form. All of a page is constant, so nothing of a request can get into it.
+//! Pages for people who followed a link or submitted a form. They are constant, so no input can get into them.
 
 /// A whole page with this title and these parts.
 macro_rules! page {

@@ -1,4 +1,4 @@
-//! `POST /v1/replays`: a backlog is brought once more.
+//! `POST /v1/replays`: records a backlog again without repeating its known mails.
 
 use serde_json::json;
 
@@ -33,7 +33,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             json!({ "batch": batch, "mode": mode.as_str(), "dryRun": true, "forecast": forecast }),
         ),
         Answered::Done(done) => {
-            // What another system sent is owed by nobody any more.
+            // A backfill only records what another system sent, so no work is pending.
             let status = match mode {
                 ReplayMode::Send => 202,
                 ReplayMode::Backfill => 200,

@@ -1,4 +1,4 @@
-//! `POST /v1/resubscribe`: an app says that somebody who had unsubscribed wants these mails again.
+//! `POST /v1/resubscribe`: an app resubscribes a recipient who had unsubscribed from a family.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -29,17 +29,17 @@ pub(crate) async fn answer<W: World>(
     config: &Config,
     request: &Request<'_>,
 ) -> Result<Response, DatabaseError> {
-    let order: ResubscribeRequest = match request.order() {
-        Ok(order) => order,
+    let body: ResubscribeRequest = match request.json_body() {
+        Ok(body) => body,
         Err(refusal) => return Ok(refusal),
     };
-    let Ok(address) = address::parse(&order.to) else {
+    let Ok(address) = address::parse(&body.to) else {
         return Ok(Response::problem(
             RefusalCode::AddressInvalid,
             "Send one address in to, as an intent has it.",
         ));
     };
-    if config.policy.family(&order.family).is_none() {
+    if config.policy.family(&body.family).is_none() {
         return Ok(Response::problem(
             RefusalCode::FamilyUnknown,
             "Send a family of this version.",
@@ -48,11 +48,11 @@ pub(crate) async fn answer<W: World>(
     let hash = recipient_hash(&config.recipient_secret, &address);
     let subscriber = Subscriber::Of(Subject {
         recipient_hash: &hash,
-        family: &order.family,
+        family: &body.family,
     });
     let kept_by = resubscribe(world.database(), subscriber, world.clock().now()).await?;
     Ok(Response::json(
         200,
-        json!({ "family": order.family, "subscribed": kept_by.is_none(), "suppressedFor": kept_by }),
+        json!({ "family": body.family, "subscribed": kept_by.is_none(), "suppressedFor": kept_by }),
     ))
 }

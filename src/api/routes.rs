@@ -1,4 +1,4 @@
-//! What answers at which endpoint, and who may ask there.
+//! Checks a request's token and calls the handler of its endpoint.
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::health::health;
@@ -19,24 +19,24 @@ use crate::ports::World;
 /// The longest body that is read at any endpoint.
 pub use crate::mail::intent::BODY_BYTES_MAX;
 
-/// Taken by every endpoint that takes GET.
+/// Every endpoint that takes GET also takes HEAD.
 const HEAD: &str = "HEAD";
 
-/// Answers a request. Never fails: whatever happens is an answer.
+/// Answers a request. Every failure becomes a response.
 pub async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let is_head = request.method == HEAD;
     let asked = Request {
         method: if is_head { "GET" } else { request.method },
         ..request.clone()
     };
-    let answer = enter(world, config, &asked).await;
+    let answer = dispatch(world, config, &asked).await;
     let answer = answer.unwrap_or_else(|failure| failure.answer(world));
     // RFC 9110, section 9.3.2: HEAD as GET, without the body.
     let answer = if is_head { answer.without_body() } else { answer };
     forms::for_page(&config.forms.origins, request, answer)
 }
 
-async fn enter<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
+async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
     let Some((endpoint, access)) = endpoint(request.method, request.path) else {
         let allowed = methods(request.path).join(", ").replace("GET", "GET, HEAD");
         if allowed.is_empty() {
@@ -79,7 +79,7 @@ async fn enter<W: World>(world: &W, config: &Config, request: &Request<'_>) -> R
     })
 }
 
-/// The answer where the configuration cannot be read: every endpoint is closed, and says so, to pages as well.
+/// The answer of every endpoint while the configuration is invalid. Pages that sent a form can read it too.
 pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Request<'_>) -> Response {
     let mut answer = Response::problem(
         error.refusal(),
@@ -92,7 +92,7 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
     if request.path == "/health"
         && let serde_json::Value::Object(members) = &mut answer.body
     {
-        // Names a setting and its rule, never a value.
+        // The error names a setting and its rule, never a value.
         members.insert("detail".to_owned(), error.to_string().into());
     }
     forms::for_page(&Forms::origins(settings).unwrap_or_default(), request, answer)

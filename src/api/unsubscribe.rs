@@ -1,8 +1,8 @@
-//! `/v1/unsubscribe/{token}`: the recipient's own endpoint. The token is the proof: no cookie, no sign-in, no redirect.
+//! `/v1/unsubscribe/{token}`: the recipient's own endpoint. The token authorises the request; there is no cookie, sign-in or redirect.
 //!
-//! Looking changes nothing, because scanners open every link of a mail. Posting does it, whatever is posted: a mail
-//! program sends `List-Unsubscribe=One-Click` as a form of either kind (RFC 8058, section 3.2), the page an empty one. Only
-//! the button of the last page takes it back.
+//! GET changes nothing, because scanners open every link of a mail. POST unsubscribes whatever its body is: a mail program sends
+//! `List-Unsubscribe=One-Click` in either form encoding (RFC 8058, section 3.2), and our page sends an empty form. The one
+//! exception is the button on the final page, which resubscribes.
 
 use super::page::page;
 use crate::config::Config;
@@ -14,7 +14,7 @@ use crate::mail::message::unsubscribe::verify;
 use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-/// Answers a recipient, or a mail program in their name. Every answer is a page that names nobody.
+/// Answers a recipient or their mail program. Every answer is a page without personal data.
 pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     let Some(outbox_id) = verify(&config.recipient_secret, token) else {
         return Response::page(404, NOT_OURS);
@@ -57,10 +57,10 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     }
 }
 
-/// When a mail program may come again: most failures of the database pass within a minute.
+/// `Retry-After` after a database failure, most of which pass within a minute.
 const RETRY_AFTER_SECONDS: &str = "60";
 
-/// What the button posts with which somebody takes it back.
+/// The body that the resubscribe button posts.
 const AGAIN: &str = "again=yes";
 
 const ASK: &str = page!(

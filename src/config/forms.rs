@@ -16,7 +16,7 @@ const TURNSTILE_URL: &str = "https://challenges.cloudflare.com/turnstile/v0/site
 pub struct Forms {
     /// `FORM_ORIGINS`: the origins of pages that may send forms from a browser. Empty means that the public endpoints are closed.
     pub origins: Vec<String>,
-    /// `TEAM_MAIL`: who is told of demo requests. Without it, whoever reads the answers to mails.
+    /// `TEAM_MAIL`: who is told of demo requests. The default is the reply address, or else the sender.
     pub team: String,
     /// `TURNSTILE_SECRET`: with it, public forms need a token of the widget.
     pub turnstile_secret: Option<String>,
@@ -46,7 +46,7 @@ impl Forms {
         })
     }
 
-    /// The origins alone, for answers where the rest of the configuration cannot be read.
+    /// Reads only the origins, for answers while the rest of the configuration is invalid.
     ///
     /// # Errors
     /// [`SettingError`].
@@ -68,7 +68,7 @@ impl Forms {
     }
 }
 
-/// An origin without what people copy with it: a slash at the end, and the port that its scheme has anyway.
+/// Normalises an origin as browsers send it: in lower case, without a trailing slash or a default port.
 fn as_browsers_send(origin: &str) -> String {
     let origin = origin.to_ascii_lowercase();
     let origin = origin.strip_suffix('/').unwrap_or(&origin);
@@ -76,7 +76,7 @@ fn as_browsers_send(origin: &str) -> String {
     origin.strip_suffix(port).unwrap_or(origin).to_owned()
 }
 
-/// `COMPANY_NAME`: how mails name whoever sends them. Without it, as the sender's mailbox does.
+/// `COMPANY_NAME`: the sender's name in templates. The default comes from the sender's mailbox.
 ///
 /// # Errors
 /// [`SettingError`].
@@ -91,7 +91,7 @@ pub(super) fn company(lookup: &dyn Lookup, from: &str) -> Result<String, Setting
     }
 }
 
-/// How a mailbox calls itself: by its name, or by its domain.
+/// Returns a mailbox's display name, or else its domain.
 fn named(mailbox: &str) -> String {
     match address::parse(mailbox) {
         Ok(address::Address { name: Some(name), .. }) => name,

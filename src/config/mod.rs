@@ -8,8 +8,8 @@ pub mod timing;
 mod tokens;
 
 pub use forms::Forms;
-pub use read::{Lookup, SettingError};
-pub use timing::{Timing, TimingError};
+pub use read::{Lookup, SettingError, TimingError};
+pub use timing::Timing;
 pub use tokens::TokenList;
 
 use std::collections::BTreeMap;
@@ -23,15 +23,14 @@ use crate::mail::providers::Providers;
 use crate::provider::{self, Access};
 use crate::render::Sender;
 
-/// Everything the program is told from outside. `Debug` shows no secret.
+/// The whole configuration. `Debug` shows no secret.
 #[derive(Clone, Debug)]
 pub struct Config {
     /// Who the mails are from, and the environment that every mail is tagged with.
     pub sender: Sender,
     /// Where the database is, as an `http(s)` address without a trailing slash.
     pub database_url: String,
-    /// Where recipients reach this Worker, without a trailing slash; there wherever a family that is sent has
-    /// unsubscribe links.
+    /// Where recipients reach this Worker, without a trailing slash. It is set whenever a family that is sent has unsubscribe links.
     pub public_url: Option<String>,
     /// Which provider sends what.
     pub providers: Providers,
@@ -49,11 +48,11 @@ pub struct Config {
     pub recipient_secret: Secret,
     /// Who may record intents.
     pub producers: TokenList,
-    /// Who may look at health and more.
+    /// Who may run operations and see the details of `/health`.
     pub operators: TokenList,
-    /// What the provider's events are signed with. A wrong setting closes that endpoint alone: mail goes on.
+    /// The secrets that sign the provider's events. An invalid setting closes only that endpoint, and mail still goes out.
     pub webhooks: WebhookSecrets,
-    /// `PARKED_ALARM_AT`: how many unreadable inputs make `/health` complain; 0 for none.
+    /// `PARKED_ALARM_AT`: how many parked inputs make `/health` report a trouble; 0 turns that off.
     pub parked_alarm_at: u32,
     /// `ALARM_URL`: where alarms are sent to, beside the log.
     pub alarm_url: Option<String>,
@@ -72,12 +71,12 @@ pub struct Config {
 pub struct Credentials {
     /// For the database; a local one needs none.
     pub database: Option<String>,
-    /// For the providers that are open, by their names.
+    /// For each configured provider, by its name.
     pub providers: BTreeMap<&'static str, Access>,
 }
 
 impl Credentials {
-    /// The providers at which mails may be read back by the program itself.
+    /// The providers that have a key with which the program can look mails up.
     pub fn readable(&self) -> Vec<&'static str> {
         let readable = self.providers.iter().filter(|(_, access)| access.reading_key.is_some());
         readable.map(|(provider, _)| *provider).collect()
@@ -95,7 +94,7 @@ const ENVIRONMENT_BYTES_MAX: usize = 64;
 
 /// Longest public address: with path and token it has to fit a header line of 998 bytes.
 const PUBLIC_URL_BYTES_MAX: usize = 512;
-/// The most unreadable inputs that may be waited for: `/health` counts no further.
+/// The highest `PARKED_ALARM_AT`: `/health` counts no further.
 const PARKED_ALARM_AT_MAX: u64 = 1_000;
 
 impl Config {
@@ -158,7 +157,7 @@ impl Config {
         })
     }
 
-    /// What the program knows of itself when it decides about a mail.
+    /// The part of the configuration that `next_step` needs.
     pub fn program(&self) -> Program<'_> {
         Program {
             kinds: self.policy.kinds(),
@@ -176,7 +175,7 @@ impl Config {
         }
     }
 
-    /// What is paused where a provider takes nothing: everything, or the families that it sends.
+    /// Returns the scopes to pause when a provider takes no mail: everything, or only the families that it sends.
     pub fn paused_with(&self, provider: &str) -> Vec<String> {
         let is_its_own = |family: &&Family| self.providers.of_family(family.name) == provider;
         if self.policy.families().all(|family| is_its_own(&family)) {
@@ -186,10 +185,10 @@ impl Config {
         families.map(|family| family.name.to_owned()).collect()
     }
 
-    /// Whether each provider that sends can tell what became of its mails.
+    /// Whether events can arrive from every provider in use.
     pub fn gets_events(&self) -> bool {
         let by_webhook = |name: &str| provider::named(name).is_some_and(|provider| provider.settings().url.is_some());
-        let is_heard = |name: &str| {
+        let has_events = |name: &str| {
             if by_webhook(name) {
                 !matches!(self.webhooks, WebhookSecrets::Closed)
             } else {
@@ -197,23 +196,23 @@ impl Config {
             }
         };
         let mut families = self.policy.families();
-        families.all(|family| is_heard(self.providers.of_family(family.name)))
+        families.all(|family| has_events(self.providers.of_family(family.name)))
     }
 
-    /// JSON array of the families whose mails go out together.
+    /// JSON array of the families whose mails go out in batch calls.
     pub fn list_families(&self) -> String {
-        let goes_in_lists = |family: &&Family| family.batch && self.providers.takes_lists_of(family.name);
+        let goes_in_batch_calls = |family: &&Family| family.batch && self.providers.takes_lists_of(family.name);
         let names: Vec<&str> = self
             .policy
             .families()
-            .filter(goes_in_lists)
+            .filter(goes_in_batch_calls)
             .map(|family| family.name)
             .collect();
         serde_json::Value::from(names).to_string()
     }
 }
 
-/// Where links in mails lead. Without it no family that has such links may be sent.
+/// Reads the base URL of links in mails. It is required if any family that is sent has unsubscribe links.
 fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, SettingError> {
     const NAME: &str = "PUBLIC_URL";
     if read::optional(lookup, NAME).is_none() {
@@ -228,7 +227,7 @@ fn public_url(lookup: &dyn Lookup, policy: &Policy) -> Result<Option<String>, Se
         return Err(SettingError::invalid(NAME, "must have at most 512 bytes"));
     }
     if read::is_reserved_to_fail(&url) {
-        // The placeholder of the shipped file would be frozen into mails, and their links lead nowhere for ever.
+        // The shipped file's placeholder would be frozen into mails, whose links would then never work.
         return Err(SettingError::invalid(
             NAME,
             "must be the address of this Worker, not a placeholder under .invalid",

@@ -1,4 +1,4 @@
-//! What one version of the program can do: its families and their templates, as the paths and the database ask for it.
+//! The families and template versions of this version of the program, in the forms that the pipeline and the statements need.
 
 use std::sync::OnceLock;
 
@@ -9,8 +9,7 @@ pub use crate::mail::family::FamilyVersion;
 use crate::mail::family::{Family, Mode, families};
 use crate::render::template;
 
-/// Everything that this version of the program can do. Constant for the life of an instance; two versions that run at
-/// once differ in it.
+/// What this version of the program can send. It is constant within an instance, but two versions that run at once may differ.
 #[derive(Clone, Debug)]
 pub struct Policy {
     kinds: Vec<FamilyVersion>,
@@ -19,13 +18,13 @@ pub struct Policy {
 }
 
 impl Policy {
-    /// What was built in.
+    /// The policy of the installed or built-in families.
     pub fn built_in() -> &'static Self {
         static BUILT_IN: OnceLock<Policy> = OnceLock::new();
         BUILT_IN.get_or_init(|| Self::of(Self::built_in_kinds()))
     }
 
-    /// The kinds that were built in.
+    /// The installed or built-in families, with their template versions.
     pub fn built_in_kinds() -> Vec<FamilyVersion> {
         families()
             .iter()
@@ -36,7 +35,7 @@ impl Policy {
             .collect()
     }
 
-    /// A version of the program that has these kinds and no others.
+    /// Makes the policy of a version that has exactly these families.
     pub fn of(kinds: Vec<FamilyVersion>) -> Self {
         let known: Vec<_> = kinds
             .iter()
@@ -49,8 +48,7 @@ impl Policy {
                 })
             })
             .collect();
-        // Whatever is not live: what was recorded while a family was live must not go out beside the system that sends it
-        // since the family runs in shadow.
+        // Shadow counts as held: another system sends such a family, so mails recorded while it was live must not go out as well.
         let held: serde_json::Map<_, _> = kinds
             .iter()
             .map(|kind| {
@@ -101,7 +99,7 @@ impl Policy {
         &self.known_templates
     }
 
-    /// JSON object: of each family that this version knows, 1 where its mails are kept back, since it is not live.
+    /// JSON object with each family that this version knows: 1 if its mails are held because it is not live, and otherwise 0.
     pub fn held_families(&self) -> &str {
         &self.held_families
     }

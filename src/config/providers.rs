@@ -9,11 +9,11 @@ use crate::mail::providers::{Account, Providers};
 use crate::provider::{self, Access, Provider};
 
 const NAME: &str = "PROVIDER";
-/// What sends where `PROVIDER` is not set.
+/// The provider where `PROVIDER` is not set.
 const DEFAULT: &str = "resend";
 
-/// Reads which provider sends what. One that sends nothing now stays open where its settings are there: mails whose request is frozen
-/// for it go out through it.
+/// Reads which provider sends which family. A provider without families stays usable if it is configured, because mails that are
+/// frozen for it still go out through it.
 pub(super) fn read(
     lookup: &dyn Lookup,
     policy: &Policy,

@@ -41,7 +41,28 @@ pub enum SettingError {
     },
     /// Two settings contradict each other.
     #[error(transparent)]
-    Timing(#[from] super::timing::TimingError),
+    Timing(#[from] TimingError),
+}
+
+/// Two settings that contradict each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum TimingError {
+    /// The lease would end while calls are still planned.
+    #[error(
+        "LEASE_MS must be at least {needed_ms}: the calls of one batch, the pace's wait and two database requests must fit"
+    )]
+    LeaseTooShort {
+        /// What would be enough.
+        needed_ms: u64,
+    },
+    /// A mail that may have been accepted could be repeated when the provider has forgotten it.
+    #[error(
+        "PROVIDER_WINDOW_MARGIN_MS must be at least PROVIDER_TIMEOUT_MS + PACE_WAIT_MS + CLOCK_SKEW_MS = {needed_ms}"
+    )]
+    MarginTooShort {
+        /// What would be enough.
+        needed_ms: u64,
+    },
 }
 
 impl SettingError {
@@ -74,7 +95,7 @@ pub(super) fn optional(lookup: &dyn Lookup, name: &str) -> Option<String> {
         .filter(|value| !value.is_empty())
 }
 
-/// Entries with commas between them; one after the last entry is no entry.
+/// Reads a comma-separated list, ignoring a trailing comma.
 pub(super) fn list(lookup: &dyn Lookup, name: &str) -> Option<String> {
     let text = optional(lookup, name)?;
     let entries = text.trim_end_matches([',', ' ']);
@@ -93,7 +114,7 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
         .map_or_else(|| text.clone(), |rest| format!("https://{rest}"));
     let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
     match host {
-        // Tokens and letters go there: without encryption no further than this machine.
+        // Tokens and letters are sent there, so plain HTTP is allowed only on this machine.
         Some(host) if is_plain(host) && (text.starts_with("https://") || is_loopback(&text)) => {
             Ok(text.trim_end_matches('/').to_owned())
         }
@@ -104,7 +125,7 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
     }
 }
 
-/// An address to call that may have a query, as chat services give them.
+/// Reads a webhook URL, which may have a query, as those of chat services do.
 pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<String>, SettingError> {
     let Some(text) = optional(lookup, name) else {
         return Ok(None);
@@ -121,15 +142,15 @@ pub(super) fn hook(lookup: &dyn Lookup, name: &'static str) -> Result<Option<Str
     Ok(Some(if query.is_empty() { checked } else { text }))
 }
 
-/// Whether this, the part of an address after `//`, begins with a host and leads nowhere else: no sign-in, no query,
-/// and no character that a reader of addresses drops (tab, line end) or takes for another (backslash).
+/// Whether the part of a URL after `//` begins with a host and cannot be parsed as another: it has no credentials, no query, and
+/// no character that URL parsers drop (tab, line end) or replace (backslash).
 fn is_plain(rest: &str) -> bool {
     let authority = rest.split('/').next().unwrap_or_default();
     let legal = |byte: u8| byte.is_ascii_graphic() && !b"?#@\\\"'<>^`{|}".contains(&byte);
     !authority.is_empty() && !authority.starts_with(':') && rest.bytes().all(legal)
 }
 
-/// Whether a plain address stays on this machine.
+/// Whether an HTTP address is on this machine.
 pub(super) fn is_loopback(address: &str) -> bool {
     ["http://127.0.0.1", "http://localhost", "http://[::1]"]
         .iter()
@@ -140,7 +161,7 @@ pub(super) fn is_loopback(address: &str) -> bool {
         })
 }
 
-/// Whether an address as [`address`] gives it has a host under `.invalid`, which leads nowhere by its own rule (RFC 2606).
+/// Whether an address from [`address`] has a host under `.invalid`, which never resolves (RFC 2606).
 pub(super) fn is_reserved_to_fail(address: &str) -> bool {
     let rest = address.split_once("//").map_or(address, |(_, rest)| rest);
     let authority = rest.split('/').next().unwrap_or_default();

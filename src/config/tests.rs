@@ -1,4 +1,4 @@
-//! The rules between settings, and the table of the documents against what the code reads.
+//! Tests the rules between settings, and compares the table in `docs/configuration.md` with what the code reads.
 
 use core::time::Duration;
 use std::cell::RefCell;
@@ -87,7 +87,7 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
         for value in [least_alone, most_alone] {
             assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
         }
-        // Said aloud, the default changes nothing; and it is one that the code would take.
+        // The documented default is valid, and setting it changes nothing.
         assert_eq!(read(&[(&name, &default)]).unwrap().timing, usual, "{name}");
     }
     assert!(numbers >= 16, "only {numbers} numbers are in the table");

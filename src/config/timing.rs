@@ -2,28 +2,28 @@
 
 use core::time::Duration;
 
-use super::read::{Lookup, SettingError, number};
+use super::read::{Lookup, SettingError, TimingError, number};
 use crate::mail::time::window::ProviderWindow;
 
 /// Messages in one batch of the queue, rows in one claim, rows in one page of the relay: the platform's own limit.
 pub const BATCH_MAX: usize = 100;
 /// Requests of one invocation that are kept for the database: three round trips, their repetitions, and unreadable input.
 pub const DATABASE_SUBREQUESTS: u32 = 8;
-/// The platform ends a consumer after 15 minutes; a lease that is longer would outlive every owner for nothing.
+/// The platform ends a consumer after 15 minutes, so a longer lease would only delay recovery.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The shortest lease that any other settings allow: one call, two requests to the database and the margin.
 const LEASE_MS_MIN: u64 = 1_300;
 /// The lease where `LEASE_MS` is not set and a batch needs no longer.
 const LEASE_MS_DEFAULT: u64 = 300_000;
-/// Requests of one invocation that may wait for the headers of their answers at the same time, as the platform has it.
+/// The platform's limit of requests in one invocation that wait for their response headers at the same time.
 const CONNECTIONS_MAX: usize = 6;
-/// The part of the distance between two calls by which they are planned farther apart: a timer always ends a little late, and a
-/// call that is late must not come too close to the next worker's first.
+/// Slots are planned farther apart than the pace requires, by the interval divided by this. A timer always fires a little late,
+/// and a late call must not come too close to the next worker's first.
 const PACE_MARGIN_SHARE: i64 = 50;
-/// What the lease has in hand beyond calls, pace and the database: scheduling, rendering.
+/// The lease's reserve for scheduling and rendering, beyond calls, pace and database.
 const LEASE_MARGIN_MS: u64 = 1_000;
 
-/// The part of a shorter window that is its margin, as an hour is of a day.
+/// The margin of a shorter provider window is its length divided by this, like an hour of a day.
 const MARGIN_SHARE: u32 = 24;
 
 /// Times and numbers. Each is a setting with a default that fits Resend and a paid plan.
@@ -51,11 +51,11 @@ pub struct Timing {
     pub window: ProviderWindow,
     /// `SUBREQUEST_BUDGET`: requests that one invocation may make.
     pub subrequest_budget: u32,
-    /// `LONE_DEATHS_MAX`: how often a row may kill the worker that runs it alone.
+    /// `LONE_DEATHS_MAX`: how often a poison message may crash its worker in isolation.
     pub lone_deaths_max: u32,
     /// `PENDING_GRACE_MS`: how long the relay leaves a fresh row to the intake's own publication.
     pub pending_grace: Duration,
-    /// `ENQUEUED_PATIENCE_MS`: when a message in the queue is taken for lost.
+    /// `ENQUEUED_PATIENCE_MS`: after how long a queue message counts as lost.
     pub enqueued_patience: Duration,
     /// `TICK_MS`: the schedule's interval. Shorter waits may use the queue's delay.
     pub tick: Duration,
@@ -63,27 +63,6 @@ pub struct Timing {
     pub retention: Duration,
     /// `PAUSE_MS`: the first pause after a broken configuration; it doubles up to a quarter of an hour.
     pub pause: Duration,
-}
-
-/// Two settings that contradict each other.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum TimingError {
-    /// The lease would end while calls are still planned.
-    #[error(
-        "LEASE_MS must be at least {needed_ms}: the calls of one batch, the pace's wait and two database requests must fit"
-    )]
-    LeaseTooShort {
-        /// What would be enough.
-        needed_ms: u64,
-    },
-    /// A mail that may have been accepted could be repeated when the provider has forgotten it.
-    #[error(
-        "PROVIDER_WINDOW_MARGIN_MS must be at least PROVIDER_TIMEOUT_MS + PACE_WAIT_MS + CLOCK_SKEW_MS = {needed_ms}"
-    )]
-    MarginTooShort {
-        /// What would be enough.
-        needed_ms: u64,
-    },
 }
 
 impl Timing {
@@ -149,13 +128,13 @@ impl Timing {
             .saturating_add(LEASE_MARGIN_MS)
     }
 
-    /// What must be left of a provider's window at least: a call that begins within it has to end within it.
+    /// The least margin of a provider window, so that a call that begins within the window also ends within it.
     fn margin_min(&self) -> Duration {
         let call = self.provider_timeout.saturating_add(self.pace_wait);
         call.saturating_add(self.skew)
     }
 
-    /// The window of a provider that honours keys for so long. Where that is shorter than the settings say, so is the margin.
+    /// Returns the window of a provider that honours keys for `length`. If that is shorter than the settings say, the margin shrinks too.
     pub fn window_of(&self, length: Duration) -> ProviderWindow {
         if length >= self.window.length {
             return self.window;
@@ -167,8 +146,7 @@ impl Timing {
         }
     }
 
-    /// How many provider calls run side by side: more than the platform has connections would wait while their time
-    /// limit runs.
+    /// How many provider calls run at once. Calls beyond the platform's connections would use up their timeout while they wait.
     pub fn connections(&self) -> usize {
         self.calls_at_once.min(CONNECTIONS_MAX)
     }
@@ -204,7 +182,7 @@ fn whole_ms(duration: Duration) -> u64 {
     u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
 }
 
-/// Time between two of so many in `within_ms`, in ms, rounded up: a pace is never exceeded. 0 for no limit.
+/// Returns the interval in ms for `count` events in `within_ms`, rounded up so that the pace is never exceeded; 0 for no limit.
 pub(crate) fn interval_ms(within_ms: u32, count: u32) -> i64 {
     if count == 0 {
         0

@@ -29,8 +29,7 @@ impl core::fmt::Debug for TokenList {
 }
 
 impl TokenList {
-    /// Reads SHA-256 hashes in hex, separated by commas, each with or without a name before it: `night-shift:9f86…`. Not set
-    /// means closed.
+    /// Parses comma-separated SHA-256 hashes in hex, each with an optional name: `night-shift:9f86…`. An unset list closes the role.
     pub(super) fn parse(name: &'static str, text: Option<String>) -> Result<Self, SettingError> {
         let wrong = || {
             SettingError::invalid(
@@ -48,7 +47,7 @@ impl TokenList {
         Ok(Self(tokens))
     }
 
-    /// Whether there is any token at all.
+    /// Whether the role has no token, so that its endpoints are closed.
     pub fn is_closed(&self) -> bool {
         self.0.is_empty()
     }
@@ -66,7 +65,7 @@ impl TokenList {
         self.admits(token).then(|| hex(&hash))
     }
 
-    /// The whole hashes, in hex, of the tokens whose holder is called so.
+    /// The whole hashes, in hex, of the tokens with this name.
     pub fn hashes_called(&self, name: &str) -> impl Iterator<Item = String> {
         self.0
             .iter()
@@ -107,7 +106,7 @@ fn hex(bytes: &[u8]) -> String {
 
 fn unhex(text: &str) -> Option<[u8; 32]> {
     let mut bytes = [0; 32];
-    // Each is looked at: as a number, a pair of digits may have a sign.
+    // Each digit is checked, because `from_str_radix` would accept a sign.
     if text.len() != 64 || !text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
         return None;
     }

@@ -1,4 +1,4 @@
-//! What an app may leave out: flows of several mails, and replays of what another system owed.
+//! Optional features: flows of several mails, and replays of backlogs.
 
 pub mod flows;
 pub mod replay;

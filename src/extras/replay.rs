@@ -1,13 +1,12 @@
-//! Replays: an operator brings a backlog once more, and what has happened already does not happen again.
+//! Replays: an operator submits a backlog again, and mails that are already recorded are not repeated.
 //!
-//! A replay is an ordinary producer. Its name goes into logs, into the new rows and their first events, and never into a
-//! key. IO steps, and what a death right after each leaves behind:
+//! A replay is an ordinary producer. Its name goes into logs, the new rows and their first events, but never into a key. IO
+//! steps, and what a crash right after each leaves behind:
 //!
-//! 1. *Count* (one transaction that reads), for a dry run: nothing.
-//! 1. *Record* (one transaction): the intake's own, with the line of the request in the list of replays. What is known
-//!    with another meaning is answered for itself and keeps back nothing else. Dead after it: the same request again finds
-//!    its rows, and is counted as one that found everything known; the relay publishes.
-//! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]). What another system sent is not published.
+//! 1. *Record* (one transaction): the intake's own, plus the request's line in the list of replays. An intent that conflicts with
+//!    a recorded one is reported and does not hold back the others. After a crash the same request finds its rows and counts them
+//!    all as known; the relay publishes. A dry run only counts instead, in one transaction that reads and leaves nothing.
+//! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]). Backfilled mails are not published.
 
 use serde::Serialize;
 
@@ -30,16 +29,16 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 /// Positions that a dry run names of each kind: enough to look at, few enough to read.
 pub const SAMPLES_MAX: usize = 10;
 
-/// Fingerprints of facts that another system sent: no meaning is known of them, so none contradicts them.
+/// The fingerprint version of backfilled mails. Their content is unknown, so no later intent conflicts with them.
 const NO_FINGERPRINT_VERSION: u32 = 0;
 
-/// The schema wants a letter to have a length; one that is not stored has this.
+/// The schema requires a letter's length, even where no letter is stored.
 const NO_LETTER_BYTES: usize = 1;
 
-/// A row that is never sent takes nobody's turn.
+/// A backfilled row is never sent, so it gets the lowest priority.
 const PRIORITY_LAST: u8 = 9;
 
-/// What one intent of a replay came to.
+/// The result for one intent of a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
@@ -51,10 +50,10 @@ pub enum Outcome {
     Changed,
 }
 
-/// What is said of one intent.
+/// The answer for one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Item {
-    /// What it came to.
+    /// Its result.
     pub outcome: Outcome,
     /// The row, new or known.
     pub id: String,
@@ -62,7 +61,7 @@ pub struct Item {
     pub seq: i64,
     /// Its state.
     pub status: Status,
-    /// Of what is known: whether its fact is, or the name of its send alone. As for an intake.
+    /// For a known intent, whether its key or only its send's name matched, as for an intake.
     #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
     pub duplicate_of: Option<&'static str>,
     /// As for an intake.
@@ -70,7 +69,7 @@ pub struct Item {
     pub secret: Option<&'static str>,
 }
 
-/// What a request of a replay came to.
+/// The result of one request of a replay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// One for each intent, in the order of the request.
@@ -80,7 +79,7 @@ pub struct Done {
 }
 
 impl Done {
-    /// How many came to this.
+    /// Counts the intents with this result.
     pub fn count(&self, outcome: Outcome) -> usize {
         self.items.iter().filter(|item| item.outcome == outcome).count()
     }
@@ -108,7 +107,7 @@ pub struct OutcomeGroup {
     pub samples: Vec<Sample>,
 }
 
-/// What a replay would come to. What lies outside its window and what is suppressed counts among the new ones.
+/// The result of a dry run. Intents outside their window and suppressed ones also count as new.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Forecast {
@@ -204,7 +203,7 @@ async fn record<W: World>(
     Ok(done)
 }
 
-/// The rows of facts that another system sent: settled, with their keys, and without a word of the mail.
+/// Builds the rows of a backfill: settled, with their keys, and without a letter.
 fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
     facts
         .iter()
@@ -253,12 +252,12 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
         .collect()
 }
 
-/// The intents of a request, and what they are to each other.
+/// The intents of a request, and which of them repeat each other.
 struct Work {
     new: Vec<NewIntent>,
-    /// For each the first one that says the very same.
+    /// For each intent, the position of the first identical one.
     first_of: Vec<usize>,
-    /// Everything that is said once: of a fact in two versions both, so that each is held against what is stored.
+    /// The intents without identical repetitions. Two versions of one fact both stay, so that each is compared with what is stored.
     unique: Vec<NewIntent>,
     now: Millis,
 }
@@ -275,7 +274,7 @@ impl Work {
         }
     }
 
-    /// Where among the unique ones the intent at `position` stands.
+    /// Returns the index in `unique` of the intent at `position`.
     fn place(&self, position: usize) -> Option<usize> {
         let first = self.new.get(*self.first_of.get(position)?)?;
         self.unique.iter().position(|other| other.id == first.id)
@@ -310,7 +309,7 @@ impl Work {
 
     fn forecast(&self, mode: ReplayMode, foreseen: &[Foreseen]) -> Forecast {
         let mut forecast = Forecast::default();
-        // One that is over before it began keeps back none that can still go out.
+        // An expired mail does not hold the name of a send.
         let mut named: Vec<(&str, bool)> = Vec::new();
         for (position, intent) in self.new.iter().enumerate() {
             let place = self.place(position);

@@ -1,4 +1,4 @@
-//! Who is at the endpoint.
+//! Authenticates callers by their bearer tokens.
 
 use crate::config::TokenList;
 use crate::db::operate::operator_log::Attribution;
@@ -6,7 +6,7 @@ use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
-/// Lets a bearer token of the role pass (RFC 6750, section 2.1).
+/// Requires a bearer token of this role (RFC 6750, section 2.1).
 ///
 /// # Errors
 /// The answer to give: 403 where the role has no token at all (the endpoint is closed), 401 otherwise.
@@ -27,15 +27,15 @@ pub(crate) fn require(role: &TokenList, request: &Request<'_>) -> Result<(), Res
     .with_header("www-authenticate", "Bearer"))
 }
 
-/// Who gives an order, as the operators' log names them.
+/// An authenticated operator, as the operator log names them.
 pub(crate) struct Operator {
     /// The name of their token, or the beginning of its hash.
     pub(crate) name: String,
 }
 
 impl Operator {
-    /// An order of theirs that is given now.
-    pub(crate) fn order<'a>(&'a self, note: Option<&'a str>, now: Millis) -> Attribution<'a> {
+    /// Attributes a change at `now` to this operator, for the operator log.
+    pub(crate) fn attribution<'a>(&'a self, note: Option<&'a str>, now: Millis) -> Attribution<'a> {
         Attribution {
             operator: &self.name,
             note,
@@ -45,7 +45,7 @@ impl Operator {
     }
 }
 
-/// Lets an operator pass.
+/// Requires an operator token, and returns its holder.
 ///
 /// # Errors
 /// As for [`require`].

@@ -1,4 +1,4 @@
-//! Lists for operators, a page at a time, and what every order has in common.
+//! Paging of operators' lists, and the checks that several operations share.
 
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
@@ -14,7 +14,7 @@ const LIMIT_DEFAULT: usize = 50;
 const LIMIT_MAX: usize = 100;
 /// Bytes of a cursor at most; ours have far fewer.
 const CURSOR_BYTES_MAX: usize = 200;
-/// Bytes of the word for some rows: chance makes the same one of others once in four thousand million times.
+/// Bytes of a [`mark`]. Two different sets of rows have the same one by a chance of one in four billion.
 const MARK_BYTES: usize = 4;
 /// Hexadecimal digits of a SHA-256.
 const HASH_DIGITS: usize = 64;
@@ -31,7 +31,7 @@ impl Page {
     /// Reads `after` and `limit`.
     ///
     /// # Errors
-    /// The answer to give: 422 where one of them is not what a list takes.
+    /// The answer to give: 422 where one of them is invalid.
     pub(crate) fn of(request: &Request<'_>) -> Result<Self, Response> {
         let limit = match request.parameter("limit") {
             None => LIMIT_DEFAULT,
@@ -48,13 +48,12 @@ impl Page {
         Ok(Self { after, limit })
     }
 
-    /// The sequence number behind which this page begins, for a list in that order; `None` where the cursor is no number.
+    /// Returns the sequence number after which this page begins; `None` where the cursor is no number.
     pub(crate) fn after_seq(&self) -> Option<i64> {
         self.after.as_deref().map_or(Some(0), |cursor| cursor.parse().ok())
     }
 
-    /// The moment and the sequence number behind which this page begins, for a list in that order; `first` for the first
-    /// page, `None` where the cursor is none of these.
+    /// Returns the time and sequence number after which this page begins: `first` for the first page, `None` for a malformed cursor.
     pub(crate) fn after_place(&self, first: (i64, i64)) -> Option<(i64, i64)> {
         match self.after.as_deref() {
             None => Some(first),
@@ -65,7 +64,7 @@ impl Page {
         }
     }
 
-    /// One more than the page holds: it tells whether there is another page.
+    /// The rows to read: one more than the page holds, to tell whether another page follows.
     pub(crate) fn rows_max(&self) -> i64 {
         i64::try_from(self.limit.saturating_add(1)).unwrap_or(i64::MAX)
     }
@@ -80,7 +79,7 @@ impl Page {
     }
 }
 
-/// The answer to a query that this list does not take.
+/// The refusal of an invalid query.
 pub(crate) fn query_invalid() -> Response {
     Response::problem(
         RefusalCode::QueryInvalid,
@@ -88,9 +87,9 @@ pub(crate) fn query_invalid() -> Response {
     )
 }
 
-/// The refusal of a family that this version does not have, where nothing of it was found either: a misspelt name would look
-/// like one without mails.
-pub(crate) fn misspelt(config: &Config, family: Option<&str>, found: bool) -> Option<Response> {
+/// Refuses a family that this version does not know and of which no rows were found. Otherwise a misspelt name would look like a
+/// family without mails.
+pub(crate) fn refuse_unknown_family(config: &Config, family: Option<&str>, found: bool) -> Option<Response> {
     let unknown = family.is_some_and(|family| config.policy.family(family).is_none());
     (unknown && !found).then(|| {
         Response::problem(
@@ -100,13 +99,13 @@ pub(crate) fn misspelt(config: &Config, family: Option<&str>, found: bool) -> Op
     })
 }
 
-/// Whether a text is a hash as we write them, in whatever case: 64 hexadecimal digits.
+/// Whether a text is 64 hexadecimal digits, in either case.
 pub(crate) fn is_sha256(text: &str) -> bool {
     text.len() == HASH_DIGITS && text.bytes().all(|digit| digit.is_ascii_hexdigit())
 }
 
-/// An operator's note, or its absence; one of nothing but spaces is none. The operator log is kept for good and is no
-/// table for personal data: a note with an address in it is refused.
+/// Checks an operator's optional note; a blank one counts as none. A note with an address is refused, because the operator log is
+/// kept for ever and must hold no personal data.
 ///
 /// # Errors
 /// The answer to give where it is too long, or names somebody.
@@ -124,11 +123,11 @@ pub(crate) fn note(text: Option<String>) -> Result<Option<String>, Response> {
     }
 }
 
-/// The note of an order that throws something away, which must not do without.
+/// Checks the note of an operation that discards something, where a note is required.
 ///
 /// # Errors
 /// As [`note`], and where there is none.
-pub(crate) fn reason_why(text: Option<String>) -> Result<String, Response> {
+pub(crate) fn required_note(text: Option<String>) -> Result<String, Response> {
     note(text)?.ok_or_else(|| {
         Response::problem(
             RefusalCode::NoteRequired,
@@ -137,7 +136,7 @@ pub(crate) fn reason_why(text: Option<String>) -> Result<String, Response> {
     })
 }
 
-/// How an order chose its rows, for the operator log: what it did not ask for is left out.
+/// Formats an operation's filter for the operator log, without the members that were not set.
 pub(crate) fn selection(mut chosen: Value) -> String {
     if let Value::Object(members) = &mut chosen {
         members.retain(|_, value| !value.is_null());
@@ -145,7 +144,7 @@ pub(crate) fn selection(mut chosen: Value) -> String {
     chosen.to_string()
 }
 
-/// A word for exactly these rows: an order that is agreed to means them and no others.
+/// Returns a short hash of exactly these rows, so that a confirmation holds for them and no others.
 pub(crate) fn mark(mut ids: Vec<String>) -> String {
     ids.sort_unstable();
     let digest = Sha256::digest(ids.join(" ").as_bytes());

@@ -8,10 +8,10 @@ use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
 use crate::mail::problem::Problem;
 
-/// The longest body that an operator's order has.
-const ORDER_BYTES_MAX: usize = 64 * 1024;
+/// The longest body of an operation.
+const JSON_BODY_BYTES_MAX: usize = 64 * 1024;
 
-/// What every page says to the browser.
+/// The security headers of every plain page.
 const PAGE_HEADERS: [(&str, &str); 4] = [
     (
         "content-security-policy",
@@ -37,11 +37,11 @@ pub struct Request<'a> {
     pub content_type: Option<&'a str>,
     /// The `Origin` header: the page that a browser sends from.
     pub origin: Option<&'a str>,
-    /// The form user's network address, as the platform saw it. Used to count, never kept.
+    /// The client's IP address, as the platform saw it. It is used for the rate limit and never stored.
     pub visitor: Option<&'a str>,
     /// The `Cookie` header; only the dashboard reads it.
     pub cookie: Option<&'a str>,
-    /// Every header, by its name in lower case: for those that one endpoint alone reads.
+    /// Every header, by its name in lower case, for those that only one endpoint reads.
     pub headers: &'a [(&'a str, &'a str)],
     /// The body; `None` where it is longer than [`crate::api::BODY_BYTES_MAX`].
     pub body: Option<&'a [u8]>,
@@ -61,15 +61,15 @@ impl<'a> Request<'a> {
             .map(|(_, value)| value.into_owned())
     }
 
-    /// An operator's order.
+    /// Parses a small JSON body, such as an operation's arguments.
     ///
     /// # Errors
-    /// The answer to give: 413, 415, or 422 with what the reader says of the field (names and types, never values).
-    pub(crate) fn order<T: DeserializeOwned>(&self) -> Result<T, Response> {
+    /// The answer to give: 413, 415 or 422. It repeats no value of the body.
+    pub(crate) fn json_body<T: DeserializeOwned>(&self) -> Result<T, Response> {
         if !is_json(self.content_type) {
             return Err(Response::problem(RefusalCode::JsonExpected, "Send application/json."));
         }
-        let body = self.body.filter(|body| body.len() <= ORDER_BYTES_MAX);
+        let body = self.body.filter(|body| body.len() <= JSON_BODY_BYTES_MAX);
         let Some(body) = body else {
             return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
         };
@@ -89,7 +89,7 @@ pub(crate) fn is_json(content_type: Option<&str>) -> bool {
         .is_some_and(|media| media.trim().eq_ignore_ascii_case("application/json"))
 }
 
-/// What goes back, and what is done after it went.
+/// The response, and the work to do after it is sent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Response {
     /// HTTP status.
@@ -98,13 +98,13 @@ pub struct Response {
     pub headers: Vec<(&'static str, String)>,
     /// `application/json`, `application/problem+json` or `text/html; charset=utf-8`.
     pub content_type: &'static str,
-    /// The body, where it is JSON; beside a page, what the page tells of.
+    /// The JSON body. Where `page` is set, it holds what the page reports and is not sent.
     pub body: Value,
     /// The body, where it is a page.
     pub page: Option<Box<str>>,
     /// Rows to publish after the answer.
     pub to_publish: Vec<Reservation>,
-    /// Whether it has made mails due: the relay's pages are run after the answer, without waiting for a tick.
+    /// Whether the request made mails due. The relay's sweep then runs after the answer, without waiting for a tick.
     pub sweeps: bool,
 }
 
@@ -122,14 +122,14 @@ impl Response {
         }
     }
 
-    /// A page for a person: constant text that runs nothing, loads nothing, is kept by nobody, and tells no other site
-    /// where it was, because its address is the proof that it was opened with.
+    /// A constant page for a person. It runs and loads nothing, is not cached, and sends no referrer, because its URL holds the
+    /// token that opened it.
     pub(crate) fn page(status: u16, page: &'static str) -> Self {
-        Self::json(status, Value::Null).showing(page)
+        Self::json(status, Value::Null).with_page(page)
     }
 
-    /// The same answer, said by such a page.
-    pub(crate) fn showing(mut self, page: impl Into<Box<str>>) -> Self {
+    /// The same answer, sent as such a page.
+    pub(crate) fn with_page(mut self, page: impl Into<Box<str>>) -> Self {
         let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
         self.content_type = "text/html; charset=utf-8";
@@ -137,7 +137,7 @@ impl Response {
         self
     }
 
-    /// What HEAD is answered with: everything but the body.
+    /// The same answer without its body, as for HEAD.
     pub(crate) fn without_body(self) -> Self {
         Self {
             body: Value::Null,
@@ -154,7 +154,7 @@ impl Response {
         }
     }
 
-    /// A failure: problem details (RFC 9457) with a stable code and nothing of what the request carried.
+    /// A failure as problem details (RFC 9457), with a stable code and no content of the request.
     pub(crate) fn problem(code: RefusalCode, detail: &'static str) -> Self {
         let status = code.status();
         Self {
@@ -172,7 +172,7 @@ impl Response {
         }
     }
 
-    /// The answer where nothing is at a path.
+    /// The answer for an unknown path.
     pub(crate) fn no_such_endpoint() -> Self {
         Self::problem(RefusalCode::NoSuchDoor, "See docs/api.md for the endpoints there are.")
     }
@@ -194,8 +194,8 @@ impl Response {
         answer
     }
 
-    /// The same problem with another advice.
-    pub(crate) fn saying(mut self, detail: &'static str) -> Self {
+    /// The same problem with another `detail`.
+    pub(crate) fn with_detail(mut self, detail: &'static str) -> Self {
         if let Value::Object(members) = &mut self.body {
             members.insert("detail".to_owned(), detail.into());
         }

@@ -1,4 +1,4 @@
-//! Requests and answers as plain values, and who may ask.
+//! Requests and answers as plain values, and authentication.
 
 pub(crate) mod auth;
 pub(crate) mod lists;

@@ -1,19 +1,19 @@
-//! What a person must do something about. Everything else mends itself, and is no alarm.
+//! Alarms: conditions that need a person. Whatever recovers by itself raises no alarm.
 
 use crate::mail::codes::Trouble;
 use core::time::Duration;
 
 use serde::Serialize;
 
-/// How late the pipeline may be before somebody should look: longer than every wait that is meant.
+/// How late the pipeline may be before it raises an alarm: longer than every intended wait.
 pub const LATE_MAX: Duration = Duration::from_secs(600);
 
-/// The trouble that `ALARM_URL` does not take alarms. It is no alarm itself: nobody would hear it.
+/// The trouble that posting to `ALARM_URL` fails. It is no alarm itself, because it could not be posted either.
 pub const UNHEARD: &str = Trouble::AlarmsUnheard.as_str();
-/// What to do about it.
+/// The advice for that trouble.
 pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not answer within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
 
-/// A reason to call somebody. The words stand in the database, in the log and in answers.
+/// A reason to call somebody. The codes appear in the database, in the log and in answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Alarm {
@@ -23,21 +23,21 @@ pub enum Alarm {
     LettersLate,
     /// The queue holds messages that nobody takes.
     QueueStuck,
-    /// The queue has taken nothing for too long.
+    /// The queue has refused messages for too long.
     QueueRefuses,
     /// The provider gives errors, or no answer at all.
     ProviderFails,
-    /// The provider takes nothing, for a reason that concerns every mail.
+    /// Sending is paused for a reason that concerns every mail.
     SendingPaused,
     /// Nobody knows whether these mails went out.
     OutcomesUnknown,
-    /// Input that nobody understood.
+    /// Unreadable input is parked.
     InputParked,
-    /// Mails that no version here can send.
+    /// Some mails are dead letters: no deployed version can send them.
     DeadLetters,
-    /// The provider took these mails, and then did not send them.
+    /// The provider accepted these mails and then did not send them.
     MailsDropped,
-    /// Fewer rows are there than were recorded.
+    /// Fewer rows exist than were recorded.
     RowsMissing,
 }
 
@@ -62,7 +62,7 @@ impl Alarm {
         Self::ALL.into_iter().find(|alarm| alarm.as_str() == text)
     }
 
-    /// The word in the database.
+    /// The code in the database.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::RowsLate => "rows_late",

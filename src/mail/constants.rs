@@ -1,5 +1,4 @@
-//! Reads what is the same for every event from JSON that stays for good: the kinds of mail and their templates are read once,
-//! when the program starts, and used like constants from then on.
+//! Deserializers that leak their values as `'static`. Families and templates are read once at start-up and used like constants afterwards.
 
 use serde::{Deserialize, Deserializer};
 
@@ -20,12 +19,12 @@ pub(crate) fn texts<'de, D: Deserializer<'de>>(from: D) -> Result<&'static [&'st
     Ok(texts.leak())
 }
 
-/// Anything else, many.
+/// A list of any type.
 pub(crate) fn list<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<&'static [T], D::Error> {
     Vec::<T>::deserialize(from).map(|list| &*list.leak())
 }
 
-/// Anything else, one.
+/// One value of any type.
 pub(crate) fn one<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<&'static T, D::Error> {
     T::deserialize(from).map(|one| &*Box::leak(Box::new(one)))
 }

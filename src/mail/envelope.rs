@@ -1,17 +1,17 @@
-//! The queue message: a pointer to a row, and nothing about a person.
+//! The queue message. It holds a mail's id and no personal data.
 
 use serde::{Deserialize, Serialize};
 
 use super::id::is_outbox_id;
 
-/// What kind of message it is; the queue may be shared one day.
+/// The kind of message, in case the queue is shared one day.
 pub const KIND: &str = "sealpost-outbox";
 /// The version that this program writes.
 pub const VERSION: u32 = 1;
 /// The longest body that is read. An envelope has about 100 bytes; trace ids may add some.
 pub const BODY_BYTES_MAX: usize = 4_096;
 
-/// Begins what stands for a body that is no text, so that it can be kept. No JSON begins so.
+/// The prefix of the text that is parked in place of a binary body. No JSON begins with it.
 pub const NOT_TEXT_MARK: &str = "(not a text) ";
 
 /// A queue message as it is written and read, always as JSON text.
@@ -26,7 +26,7 @@ pub struct Envelope {
     pub outbox_id: String,
 }
 
-/// Why a body is no envelope of ours. It is kept under this code.
+/// Why a body is no envelope of ours. The body is parked under this code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum EnvelopeError {
     /// Not a text: another producer, or another content type.
@@ -75,7 +75,7 @@ impl Envelope {
         if text.len() > BODY_BYTES_MAX {
             return Err(EnvelopeError::TooLong);
         }
-        // A list would be read as an object's values in their order.
+        // Serde would read a JSON list as the struct's fields in order.
         if !text.trim_start().starts_with('{') {
             return Err(EnvelopeError::Unreadable);
         }

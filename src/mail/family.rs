@@ -1,5 +1,5 @@
-//! The kinds of mail and the policy of each. They are data, compiled from a `families.toml`: those of a project that hands its
-//! own to the program when it starts, or else those that were built in.
+//! Families: the kinds of mail, each with its policy. They are compiled from a `families.toml`: a project installs its own at
+//! start-up, and otherwise the built-in ones apply.
 
 use std::sync::OnceLock;
 
@@ -45,27 +45,27 @@ pub struct Family {
     /// The fields of the business key, in the order in which they are encoded.
     #[serde(deserialize_with = "constants::texts")]
     pub key_fields: &'static [&'static str],
-    /// How many tries a mail may use before it asks for a person, 1 to 100.
+    /// How many tries a mail may use before it becomes a dead letter, 1 to 100.
     pub retry_limit: u32,
     /// 0 (first) to 9 (last).
     pub priority: u8,
-    /// Admitted only as fast as the pace drains it.
+    /// Whether its mails enter the queue only as fast as the pace lets them out.
     pub bulk: bool,
     /// What happens to a mail that is due.
     pub mode: Mode,
     /// Whether the mail carries `List-Unsubscribe` headers.
     pub unsubscribe: bool,
-    /// When nothing is sent: minutes since midnight in the recipient's time zone, from (included) until (excluded).
-    /// Where `from` is the later one, they run over midnight. Never equal.
+    /// When nothing is sent, as minutes since midnight in the recipient's time zone: from (included) and until (excluded). If
+    /// `from` is later, they run over midnight. The two are never equal.
     pub quiet_hours: Option<(u16, u16)>,
-    /// The zone of recipients of whom none is known, an IANA name.
+    /// The IANA name of the zone for recipients whose own is unknown.
     #[serde(deserialize_with = "constants::text")]
     pub time_zone: &'static str,
     /// Hours from an intent's business instant to the opening and to the closing of its window; negative is before.
     pub window_hours: Option<(i32, i32)>,
     /// Mails a minute at most; 0 for no limit of the family's own.
     pub pace_per_minute: u32,
-    /// Whether up to a hundred mails may go out in one call.
+    /// Whether up to a hundred mails may go out in one batch call.
     pub batch: bool,
     /// Whether mails may carry attachments.
     pub attachments: bool,
@@ -81,13 +81,13 @@ pub struct FamilyVersion {
 }
 
 impl FamilyVersion {
-    /// Whether the program can make a request of such a mail.
+    /// Whether this program can render the family's mails.
     pub fn can_be_written(&self) -> bool {
         self.family.template.is_none() || self.version.is_some()
     }
 }
 
-/// What was compiled with the native program. A Worker is handed its own.
+/// The families compiled into the native program. A Worker installs its own.
 #[cfg(not(target_arch = "wasm32"))]
 const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/families.json"));
 #[cfg(target_arch = "wasm32")]
@@ -95,10 +95,10 @@ const BUILT_IN: &str = "[]";
 
 static FAMILIES: OnceLock<Vec<Family>> = OnceLock::new();
 
-/// Takes the families of a project, before anybody asks for one.
+/// Installs a project's families. Call it before the first look-up.
 ///
 /// # Errors
-/// What is wrong with the text, or that there are families already.
+/// What is wrong with the text, or that families are installed already.
 pub fn install(text: &str) -> Result<(), String> {
     let families = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
     FAMILIES
@@ -121,8 +121,8 @@ pub fn by_prefix(prefix: &str) -> Option<&'static Family> {
     families().iter().find(|family| family.prefix == prefix)
 }
 
-/// The family that an outbox id belongs to. It looks at the prefix alone: a row may outlive the id's exact shape, and
-/// an id that finds no family here is unclaimed, never dropped.
+/// Finds the family of an outbox id by its prefix alone, because old rows may have ids of another shape. A row whose id has no
+/// family here becomes a dead letter and is never dropped.
 pub fn of_outbox_id(outbox_id: &str) -> Option<&'static Family> {
     let (prefix, _random) = outbox_id.split_once('_')?;
     by_prefix(prefix)

@@ -1,4 +1,4 @@
-//! Names that the program gives: rows, attempts, claims.
+//! Generates and checks the ids of mails, attempts and claims.
 
 use crate::mail::time::Millis;
 
@@ -8,25 +8,25 @@ pub trait Random {
     fn fill(&self, buffer: &mut [u8]);
 }
 
-/// Bytes of an outbox id. 88 bits are random: no two ever meet, and no id can be guessed from another.
+/// Bytes of an outbox id. 88 bits are random, so ids do not collide and none can be guessed from another.
 const OUTBOX_BYTES: usize = 15;
 /// Bytes of a claim token or an attempt id.
 const TOKEN_RANDOM_BYTES: usize = 16;
-/// Length of the longest outbox id we ever made or will: a bound for reading envelopes.
+/// The longest outbox id of any version. It bounds what an envelope may hold.
 pub const OUTBOX_ID_BYTES_MAX: usize = 64;
 
-/// Longest message id of the provider that is believed, in characters; its own are UUIDs of 36.
+/// The longest provider message id that is accepted, in characters. The provider's own are UUIDs of 36.
 pub const MESSAGE_ID_CHARS_MAX: usize = 128;
 
 /// Lower-case Crockford-like digits: legal in a provider tag, in a URL and in an e-mail header, and no two look alike.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// A new row's id: the family's prefix, its second, then a random part.
+/// A new mail's id: the family's prefix, the current second, then a random part.
 pub fn outbox_id(prefix: &str, now: Millis, random: &impl Random) -> String {
     named_in_order::<OUTBOX_BYTES>(prefix, now, random)
 }
 
-/// The proof of one claim; nobody else can know it.
+/// A new claim's token, which nobody else can guess.
 pub fn claim_token(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("clm", random)
 }
@@ -36,12 +36,12 @@ pub fn attempt_id(now: Millis, random: &impl Random) -> String {
     named_in_order::<TOKEN_RANDOM_BYTES>("att", now, random)
 }
 
-/// A new batch's id, which is its idempotency key at the provider: it was never a mail's key, and is never one again.
+/// A new batch request's id, which is its idempotency key at the provider. It never equals the key of a single mail.
 pub fn batch_id(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("bat", random)
 }
 
-/// A request's own name: where its answer was lost, it finds what it wrote.
+/// A new id for a database request, by which it finds what it wrote if its answer was lost.
 pub fn request_id(random: &impl Random) -> String {
     named::<TOKEN_RANDOM_BYTES>("req", random)
 }
@@ -55,17 +55,16 @@ pub fn is_outbox_id(text: &str) -> bool {
             .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-')
 }
 
-/// Whether a text can be the provider's id of a mail: one that can be stored, looked up and shown without a second
-/// thought.
+/// Whether a text can be the provider's id of a mail, safe to store, look up and show.
 pub fn is_message_id(text: &str) -> bool {
     let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
-    // An id of dots alone leads elsewhere when it stands in a path.
+    // An id of only dots would change the meaning of a URL path.
     let leads_somewhere = text.bytes().any(|byte| byte.is_ascii_alphanumeric());
     (1..=MESSAGE_ID_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal) && leads_somewhere
 }
 
-/// The row and the environment that a `Message-ID` of ours names, `<{outbox id}.{environment}@{host}>`. The header alone
-/// proves nothing: a copy of a database names the same rows, and whoever got the mail can write the same header.
+/// Parses the outbox id and the environment from a `Message-ID` of ours, `<{outbox id}.{environment}@{host}>`. The header alone
+/// proves nothing: a copy of a database has the same ids, and a recipient can write the same header.
 ///
 /// `None` for a header that is not of this form. The angle brackets may be left out; the host is not looked at.
 pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
@@ -83,8 +82,8 @@ pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
     (named && !host.is_empty() && !host.contains('@')).then_some((id, environment))
 }
 
-/// Names of the same time stand side by side in an index. A batch of mails then changes a few of its pages, and not one for
-/// each mail.
+/// Makes an id that begins with the current second. Ids of the same time are then neighbours in an index, so a batch of mails
+/// changes a few pages instead of one for each mail.
 fn named_in_order<const BYTES: usize>(prefix: &str, now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; BYTES];
     random.fill(&mut bytes);

@@ -1,4 +1,4 @@
-//! Reads JSON from outside more strictly than JSON asks: no name twice, no depth, size or number that could hurt later.
+//! Parses outside JSON strictly: it refuses repeated names, and depths, sizes and numbers that could cause harm later.
 
 use core::cell::{Cell, RefCell};
 use core::fmt;
@@ -20,7 +20,7 @@ pub const VALUES_MAX: usize = 50_000;
 /// Levels around the data of an intent: the document, the list, the intent.
 const LEVELS_AROUND_DATA: usize = 3;
 
-/// Names that a path repeats (`/intents/3/data`); below that, names are the caller's own data.
+/// Levels that an error's path names (`/intents/3/data`). Deeper names are the caller's own data.
 const PATH_LEVELS_MAX: usize = LEVELS_AROUND_DATA;
 
 /// 2^53: from here on a floating-point number cannot hold every integer.
@@ -40,7 +40,7 @@ const NUMBER_INEXACT: Fault = Fault::new(
 /// Why a document was not read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
-    /// Not one JSON document in UTF-8, from this place on.
+    /// The bytes are not one JSON document in UTF-8; with the position of the error.
     #[error("json_invalid")]
     Syntax {
         /// Counted from 1.
@@ -48,18 +48,18 @@ pub enum ReadError {
         /// In bytes, counted from 1; 0 at the end of the line before.
         column: usize,
     },
-    /// JSON, and refused all the same; only the first such place is named.
+    /// Valid JSON that breaks one of our limits. Only the first such place is named.
     #[error("{}", .0.code)]
     Refused(FieldError),
 }
 
-/// What some programs write before a text to say that it is UTF-8.
+/// The UTF-8 byte order mark.
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
-/// How every gzipped text begins (RFC 1952, section 2.3.1).
+/// The first bytes of gzip data (RFC 1952, section 2.3.1).
 const GZIP: &[u8] = b"\x1f\x8b";
 
-/// What to do about bytes that are not JSON from this place on.
+/// Returns the advice for a syntax error at this position.
 pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
     if bytes.starts_with(GZIP) {
         "Send the body as it is: this one is compressed.".to_owned()
@@ -68,8 +68,8 @@ pub fn advice(bytes: &[u8], line: usize, column: usize) -> String {
     }
 }
 
-/// Reads one whole JSON document. A mark of the byte order before it is no part of it, and half an emoji, which is what
-/// programs leave that cut texts by their length, is read as browsers read it: as U+FFFD.
+/// Parses one whole JSON document, skipping a byte order mark. An unpaired surrogate, which programs leave when they truncate a
+/// text, is read as U+FFFD, as browsers do.
 ///
 /// # Errors
 /// [`ReadError`]: not JSON, or a name twice in one object (RFC 8259 leaves its meaning open), more than
@@ -86,8 +86,7 @@ pub fn read(bytes: &[u8]) -> Result<Value, ReadError> {
     }
 }
 
-/// The same text where each escape of half a character (a surrogate without the other one) names U+FFFD; `None` where there
-/// is none.
+/// Replaces each escaped unpaired surrogate with U+FFFD; `None` if there is none.
 fn without_halves(bytes: &[u8]) -> Option<Vec<u8>> {
     const ESCAPE_BYTES: usize = 6;
     let unit = |at: usize| {
@@ -151,7 +150,7 @@ struct Node<'a> {
 }
 
 impl Node<'_> {
-    /// Ends the reading; the error that serde carries has no text of its own, the state has it.
+    /// Aborts the parsing. Serde's error cannot carry the field's error, so the state holds it.
     fn refuse<E: Error>(self, fault: Fault) -> E {
         self.state.refused.replace(Some(fault.at(self.place)));
         E::custom(fault.code)
@@ -166,7 +165,7 @@ impl Node<'_> {
         Ok(())
     }
 
-    /// Checked before the members are read, so that depth is bounded while it grows.
+    /// Checks the depth before the members are read, so that the recursion stays bounded.
     fn enter<E: Error>(self) -> Result<(), E> {
         if self.depth >= DATA_DEPTH_MAX.saturating_add(LEVELS_AROUND_DATA) {
             return Err(self.refuse(TOO_DEEP));

@@ -1,4 +1,4 @@
-//! The domain: what a mail that is owed may become, and who decides. Pure functions over values.
+//! The domain: mails, their states, and the rules that change them. It holds pure functions over values and does no IO.
 
 pub mod alarm;
 pub mod attempt;

@@ -1,11 +1,11 @@
-//! What was wrong with a request, told field by field, without a word of what the request said.
+//! Describes what is wrong with a request, field by field, without repeating its values.
 
 use crate::mail::codes::{FieldCode, RefusalCode};
 use std::borrow::Cow;
 
 use serde::Serialize;
 
-/// Field errors that one answer names; more than a screenful helps nobody and lets a caller buy work.
+/// Field errors in one answer. More would help nobody, and would let a caller cause more work.
 pub const FIELD_ERRORS_MAX: usize = 20;
 
 /// Characters of a caller's own field name that a path repeats; enough to find the field again.
@@ -15,7 +15,7 @@ const PATH_NAME_CHARS_MAX: usize = 64;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[error("{code}")]
 pub struct Problem {
-    /// What a program branches on.
+    /// The stable code.
     pub code: RefusalCode,
     /// At most [`FIELD_ERRORS_MAX`] errors, in the order in which they were found.
     pub errors: Vec<FieldError>,
@@ -36,16 +36,16 @@ impl Problem {
 pub struct FieldError {
     /// JSON pointer (RFC 6901) to the field; the names in it are cut to 64 printable ASCII characters.
     pub path: String,
-    /// What a program branches on.
+    /// The stable code.
     pub code: FieldCode,
     /// A sentence for a person: what to do next.
     pub detail: Cow<'static, str>,
 }
 
-/// Why one value was refused, before anybody says where it stood.
+/// Why one value was refused, without its path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What a program branches on.
+    /// The stable code.
     pub(crate) code: FieldCode,
     /// A sentence for a person: what to do next.
     pub(crate) detail: &'static str,
@@ -56,7 +56,7 @@ impl Fault {
         Self { code, detail }
     }
 
-    /// The same fault with its place.
+    /// Adds the field's path.
     pub(crate) fn at(self, place: &Pointer) -> FieldError {
         FieldError {
             path: place.0.clone(),
@@ -97,7 +97,7 @@ impl Pointer {
     }
 }
 
-/// Collects what is wrong, so that a caller can mend everything at once.
+/// Collects errors, so that a caller can fix all of them at once.
 #[derive(Debug, Default)]
 pub(crate) struct Problems {
     errors: Vec<FieldError>,
@@ -105,12 +105,12 @@ pub(crate) struct Problems {
 }
 
 impl Problems {
-    /// Notes one refused field; only the first [`FIELD_ERRORS_MAX`] are kept, all are counted.
+    /// Adds one refused field. Only the first [`FIELD_ERRORS_MAX`] are kept, but all are counted.
     pub(crate) fn refuse(&mut self, place: &Pointer, fault: Fault) {
         self.add(fault.at(place));
     }
 
-    /// Notes an error that says more than its fault.
+    /// Adds an error that has a detail of its own.
     pub(crate) fn add(&mut self, error: FieldError) {
         self.found = self.found.saturating_add(1);
         if self.errors.len() < FIELD_ERRORS_MAX {
@@ -118,7 +118,7 @@ impl Problems {
         }
     }
 
-    /// The value, or a note that it was refused.
+    /// Returns the value, or adds its error and returns `None`.
     pub(crate) fn keep<T>(&mut self, place: &Pointer, result: Result<T, Fault>) -> Option<T> {
         match result {
             Ok(value) => Some(value),

@@ -9,11 +9,11 @@ use super::time::window::ProviderWindow;
 pub struct Account {
     /// Its name, as the database has it.
     pub provider: &'static str,
-    /// Whether its settings are there: mails can go out through it.
+    /// Whether it is configured, so that mails can go out through it.
     pub is_open: bool,
     /// How long it recognises a repeated request.
     pub window: ProviderWindow,
-    /// Whether up to a hundred mails may go out in one request.
+    /// Whether it takes batch requests of up to a hundred mails.
     pub takes_lists: bool,
 }
 
@@ -22,30 +22,30 @@ pub struct Account {
 pub struct Providers {
     /// All of them, each once.
     pub accounts: Vec<Account>,
-    /// What sends every family that has no provider of its own.
+    /// The provider of every family that has none of its own.
     pub usual: &'static str,
-    /// The families that have one.
+    /// The families that have a provider of their own.
     pub of_families: BTreeMap<String, &'static str>,
 }
 
 impl Providers {
-    /// What sends this family.
+    /// Returns the provider of this family.
     pub fn of_family(&self, family: &str) -> &'static str {
         self.of_families.get(family).copied().unwrap_or(self.usual)
     }
 
-    /// The provider of a mail of this family: the one that its request is frozen for, whether mails can go out through it now or not.
+    /// Returns a mail's provider: the one that its request is frozen for, configured or not, or else its family's.
     pub fn of_mail(&self, family: &str, frozen_for: Option<&str>) -> &'static str {
         let known = frozen_for.and_then(|provider| self.account(provider));
         known.map_or_else(|| self.of_family(family), |account| account.provider)
     }
 
-    /// Whether families go out through different ones.
+    /// Whether the families use more than one provider.
     pub fn are_several(&self) -> bool {
         self.of_families.values().any(|provider| *provider != self.usual)
     }
 
-    /// Those through which mails can go out.
+    /// The providers that are configured.
     pub fn open(&self) -> impl Iterator<Item = &'static str> {
         self.accounts
             .iter()
@@ -53,12 +53,12 @@ impl Providers {
             .map(|account| account.provider)
     }
 
-    /// How long a provider recognises a repeated request; one that nobody knows never does.
+    /// How long a provider recognises a repeated request; zero for an unknown provider.
     pub fn window(&self, provider: &str) -> ProviderWindow {
         self.account(provider).map(|account| account.window).unwrap_or_default()
     }
 
-    /// Whether up to a hundred mails of a family may go out in one request.
+    /// Whether the family's provider takes batch requests.
     pub fn takes_lists_of(&self, family: &str) -> bool {
         self.account(self.of_family(family))
             .is_some_and(|account| account.takes_lists)

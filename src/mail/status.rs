@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// Where an intent stands. The words are those of the database column.
+/// An intent's state. The names are the values of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
@@ -22,15 +22,15 @@ pub enum Status {
     Suppressed,
     /// Its window closed before it could leave.
     Expired,
-    /// Called off by its producer.
+    /// Canceled by its producer or an operator.
     Canceled,
     /// Another system sent it.
     External,
     /// Its family ran in shadow mode: recorded, counted, never sent.
     Shadowed,
-    /// Asks for a person: it cannot go on by itself, and nothing went out.
+    /// Needs an operator: it cannot go on by itself, and nothing went out.
     DeadLetter,
-    /// Asks for a person: nobody can know whether it went out.
+    /// Needs an operator: it is unknown whether it went out.
     Unknown,
 }
 
@@ -92,7 +92,7 @@ impl Status {
         matches!(self, Self::Failed | Self::Suppressed | Self::Expired | Self::Canceled)
     }
 
-    /// Whether the pipeline, nobody or a person has the next word.
+    /// Whether the state is open, settled, or waits for an operator.
     pub const fn standing(self) -> Standing {
         match self {
             Self::Pending | Self::Enqueued | Self::Processing | Self::Retry => Standing::Open,

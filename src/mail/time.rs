@@ -55,7 +55,7 @@ impl Millis {
         Duration::from_millis(u64::try_from(self.0.saturating_sub(earlier.0)).unwrap_or(0))
     }
 
-    /// This instant moved by so many milliseconds; `None` where nobody could have sent the result as a time.
+    /// Moves this instant by so many milliseconds; `None` if the result is outside the range of accepted times.
     pub fn shifted(self, ms: i64) -> Option<Self> {
         let at = self.0.saturating_add(ms);
         (0..=LAST_MS).contains(&at).then_some(Self(at))
@@ -80,7 +80,7 @@ impl Millis {
     }
 }
 
-/// How far the clock that wrote an RFC 3339 time is ahead of UTC, in ms; `None` where the time does not say it.
+/// Returns the UTC offset of an RFC 3339 time in ms; `None` if it has none.
 pub fn written_offset_ms(text: &str) -> Option<i64> {
     match split_offset(text)?.1 {
         Offset::Right { minutes } => Some(minutes.saturating_mul(MINUTE_MS)),
@@ -106,7 +106,7 @@ const FIRST_MS: i64 = -62_167_219_200_000;
 /// Bytes of a date and a time of day down to the second, as RFC 3339 writes them.
 const LOCAL_SHAPE: &[u8] = b"0000-00-00T00:00:00";
 
-/// A time's date and time of day with its fraction, and what follows; `None` where it does not begin so.
+/// Splits a time into its local date and time, fraction included, and its offset; `None` if it has another shape.
 fn split_offset(text: &str) -> Option<(&str, Offset)> {
     let fits = |(byte, shape): (u8, &u8)| match shape {
         b'0' => byte.is_ascii_digit(),

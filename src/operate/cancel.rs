@@ -1,10 +1,9 @@
-//! `POST /v1/intents/{id}/cancel`: the second thought of its producer, or an operator's.
+//! `POST /v1/intents/{id}/cancel`: a producer or an operator cancels a mail.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! IO steps, and what a crash right after each leaves behind:
 //!
-//! 1. *Cancel* (one transaction) the mail, and what a person had sent again in its place. Dead after it: it is
-//!    canceled, and whoever asks again is told so. A message that is still in the queue finds a settled row and is
-//!    acknowledged.
+//! 1. *Cancel* (one transaction) the mail and any resend of it. After a crash it is canceled, and a repeated request says so. A
+//!    message that is still in the queue finds a settled row and is acknowledged.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -22,30 +21,32 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct CancelOrder {
+struct CancelArguments {
     note: Option<String>,
 }
 
 /// Cancels for an operator, who is named in the operator log.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let id = intent_id(context.value)?;
-    let order: CancelOrder = context.request.order()?;
-    let note = note(order.note)?;
-    let order = context.operator.order(note.as_deref(), context.world.clock().now());
-    Ok(cancel(context.world, id, Some(&order)).await?)
+    let arguments: CancelArguments = context.request.json_body()?;
+    let note = note(arguments.note)?;
+    let attribution = context
+        .operator
+        .attribution(note.as_deref(), context.world.clock().now());
+    Ok(cancel(context.world, id, Some(&attribution)).await?)
 }
 
-/// Cancels a mail that nobody is sending at the moment.
+/// Cancels a mail unless it is being sent.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub(crate) async fn cancel<W: World>(
     world: &W,
     id: &str,
-    order: Option<&Attribution<'_>>,
+    attribution: Option<&Attribution<'_>>,
 ) -> Result<Response, DatabaseError> {
-    let now = order.map_or_else(|| world.clock().now(), |order| order.now);
-    let rows = cancel_rows(world.database(), id, now, order).await?;
+    let now = attribution.map_or_else(|| world.clock().now(), |attribution| attribution.now);
+    let rows = cancel_rows(world.database(), id, now, attribution).await?;
     let Some(newest) = rows.last() else {
         return Ok(no_such_intent());
     };
@@ -57,8 +58,8 @@ pub(crate) async fn cancel<W: World>(
             world.log().note(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
-    // A mail that may have been accepted is not sent again by itself either. Whether it, or the one before it, went
-    // out, the status says.
+    // A mail with an ambiguous attempt is not repeated after a cancel either. The status says whether it, or the mail that it
+    // resends, may have gone out.
     if newest.status == Status::Canceled || (newest.status == Status::Unknown && is_called_off(&newest.cause)) {
         let may_be_there = [Status::Sent, Status::Unknown]
             .into_iter()

@@ -13,7 +13,7 @@ use crate::ports::{Clock as _, World};
 use crate::provider;
 use crate::provider::code::{OF_OUR_ACCOUNT, passes};
 
-/// Whose turn it is. The order is that of the answer: what keeps the most mails back comes first.
+/// Where a cause lies. The answer is sorted in this order, with the classes that hold back the most mails first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Class {
@@ -23,7 +23,7 @@ enum Class {
     Paused,
     /// Mails are late, and none of them has failed.
     Queue,
-    /// Ours to mend.
+    /// The operators have to fix it.
     Ours,
     /// Nobody knows whether they went out.
     Unknown,
@@ -38,7 +38,7 @@ const EVERYTHING: &str = "*";
 /// The classes of dead letters.
 const DEAD: [&str; 2] = ["pipeline", "recipient"];
 
-/// What to do where the provider of the family knows nothing closer, as after a change of `PROVIDER`.
+/// The advice where the family's provider has none for the cause, as after a change of `PROVIDER`.
 const MEND_THE_SET_UP: &str = "Mend that at the provider, and then lift the pause.";
 
 /// What a cause means for a person.
@@ -56,7 +56,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let kept = causes(world.database(), world.clock().now()).await?;
     let providers = &context.config.providers;
     let mut groups: Vec<(Meaning, &Kept)> = kept.iter().map(|kept| (meaning(kept, providers), kept)).collect();
-    // Those that mean the same stand together; the oldest of them comes first, as the database has them.
+    // The sort is stable, so causes with the same title keep the database's order, the oldest first.
     groups.sort_by_key(|(meaning, _)| (meaning.class, meaning.title));
     let items: Vec<Value> = groups.iter().map(|(meaning, kept)| shown(meaning, kept)).collect();
     Ok(Response::json(200, json!({ "items": items })))
@@ -190,12 +190,12 @@ fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) ->
     means(class, title, text, &[May::LiftPause])
 }
 
-/// Whether a provider stands in the way of all our requests. The one that sends a family now pauses it for such a reason.
+/// Whether the cause is a provider's refusal of all our requests. A family's current provider would be paused for it instead.
 fn is_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || OF_OUR_ACCOUNT.contains(&cause)
 }
 
-/// What it means that mails are late which have met no error of the provider's service.
+/// Explains late mails that have met no outage of the provider.
 fn late(cause: &str) -> Meaning {
     match cause {
         "published" => means(
@@ -243,7 +243,7 @@ fn late(cause: &str) -> Meaning {
     }
 }
 
-/// What a dead letter means that is ours to mend.
+/// Explains a dead letter of the class `pipeline`.
 fn unsendable(cause: &str) -> Meaning {
     const TITLE: &str = "Mails cannot be sent as they are";
     let (text, may): (_, &[May]) = match cause {

@@ -1,4 +1,4 @@
-//! Dead letters that an operator wants retried.
+//! Retries dead letters for an operator.
 
 use crate::config::Config;
 use crate::db::facts;
@@ -10,11 +10,12 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// Others may retry the same dead letters at the same time: what they have moved is read again, so often at most.
+/// How often the mails are read again because a concurrent retry changed them.
 const ROUNDS_MAX: u32 = 3;
 
-/// Retries these mails as this version judges them: as if each were delivered now. What must not be sent any more ends, what this
-/// version cannot write stays dead, and the rest goes back to `retry`. Mails that do not exist are not in the answer.
+/// Retries these mails by the rules of this version, as if each had just been dequeued. A mail that must not be sent any more is
+/// stopped, one that this version cannot render stays dead, and the rest go back to `retry`. Unknown ids are left out of the
+/// result.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -22,7 +23,7 @@ pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
     ids: &[&str],
-    order: &Attribution<'_>,
+    attribution: &Attribution<'_>,
 ) -> Result<Vec<Retried>, DatabaseError> {
     let mut retried: Vec<Retried> = Vec::new();
     let mut ids = ids.to_vec();
@@ -30,13 +31,13 @@ pub(crate) async fn retry<W: World>(
         let (mails, around) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
-            .map(|mail| decide(mail, around.clone(), order.now))
+            .map(|mail| decide(mail, around.clone(), attribution.now))
             .collect();
         if decisions.iter().all(|one| one.result == "not_dead") {
             retried.extend(decisions);
             break;
         }
-        let moved = retry_dead(world.database(), &decisions, order).await?;
+        let moved = retry_dead(world.database(), &decisions, attribution).await?;
         let (done, changed): (Vec<Retried>, Vec<Retried>) = decisions
             .into_iter()
             .partition(|one| one.status.is_none() || moved.contains(&one.id));
@@ -50,11 +51,11 @@ pub(crate) async fn retry<W: World>(
     Ok(retried)
 }
 
-/// What becomes of a mail, by what would happen to it if it were delivered now.
+/// Works out a dead letter's new state from the step that it would take if it were dequeued now.
 fn decide(mail: &Mail, mut around: Surroundings<'_>, now: Millis) -> Retried {
     let (result, why, status) = if mail.status == Status::DeadLetter {
         around.is_dequeued = true;
-        // How often it ended its worker is forgotten, as its tries are.
+        // Its count of crashes in isolation is reset, as its tries are.
         let anew = Mail {
             status: Status::Retry,
             lone_deaths: 0,

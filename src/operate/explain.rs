@@ -25,7 +25,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         return Ok(no_such_intent());
     };
     let (mail, around) = (known.mail, known.surroundings);
-    // Said of the version that runs now: the one that gave up may have been another.
+    // The data are checked against this version's template. The version that gave up may have had another.
     let invalid_data = known.letter.and_then(|text| {
         let families = Families::of(config, world.zones());
         let letter = Letter::from_json(&text).ok()?;

@@ -1,4 +1,4 @@
-//! What an endpoint answers where the database could not do its part.
+//! The answers to a failure of the database.
 
 use super::dry_run::{OperationWorld, Options};
 use crate::http::message::Response;
@@ -6,7 +6,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
 
-/// A failure of ours. The code says which; the advice is the same for all that may pass: repeat the very same request.
+/// Logs a database failure and returns its answer. For every transient failure, the advice is to repeat the same request.
 pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Response {
     world.log().note(
         Level::Warn,
@@ -35,7 +35,7 @@ pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Res
     }
 }
 
-/// The answer to an order that is given again after it was carried out.
+/// The answer to an operation whose id has run before.
 pub(crate) fn operation_known() -> Response {
     Response::problem(
         RefusalCode::OrderKnown,
@@ -43,7 +43,7 @@ pub(crate) fn operation_known() -> Response {
     )
 }
 
-/// The same for an order, whose repetition may do more of the same.
+/// As [`database_failed`], with the advice for an operation, whose repetition may affect further rows.
 pub(crate) fn operation_failed<W: World>(
     world: &OperationWorld<'_, W>,
     options: &Options,
@@ -67,5 +67,5 @@ pub(crate) fn operation_failed<W: World>(
         | DatabaseError::Failed { .. }
         | DatabaseError::Shape => return database_failed(world, error),
     };
-    database_failed(world, error).saying(detail)
+    database_failed(world, error).with_detail(detail)
 }

@@ -12,30 +12,30 @@ use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::ports::{Clock as _, World};
 
-/// What is to be done where some of it had to stay.
+/// The warning where some data had to stay.
 const STILL_THERE: &str =
     "Mails to this person are still owed, or nobody has decided about them. Run this again when they are over.";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct ForgetOrder {
+struct ForgetArguments {
     address: String,
     #[serde(default)]
     keep_pledges: bool,
     note: Option<String>,
 }
 
-/// Forgets somebody.
+/// Removes a person's data.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
-    let asked: ForgetOrder = context.request.order()?;
-    let Ok(address) = address::parse(&asked.address) else {
+    let arguments: ForgetArguments = context.request.json_body()?;
+    let Ok(address) = address::parse(&arguments.address) else {
         return Ok(Response::problem(
             RefusalCode::AddressInvalid,
             "Send one address, as an intent has it in to.",
         ));
     };
-    let note = note(asked.note)?;
+    let note = note(arguments.note)?;
     let hash = recipient_hash(&config.recipient_secret, &address);
     let team_hash = address::parse(&config.forms.team)
         .map_or_else(|_| hash.clone(), |team| recipient_hash(&config.recipient_secret, &team));
@@ -44,10 +44,10 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         team_hash: &team_hash,
         email: &address.hash_input(),
         counted_as: &address.counted_as(),
-        keeps_pledges: asked.keep_pledges,
+        keeps_pledges: arguments.keep_pledges,
     };
-    let order = context.operator.order(note.as_deref(), world.clock().now());
-    let done = forget(world.database(), person, &order).await?;
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let done = forget(world.database(), person, &attribution).await?;
     Ok(Response::json(
         200,
         json!({

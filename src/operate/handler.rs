@@ -13,20 +13,20 @@ pub(crate) struct Context<'a, W> {
     pub(crate) config: &'a Config,
     pub(crate) request: &'a Request<'a>,
     pub(crate) operator: &'a Operator,
-    /// What the path has in the place of its placeholder, as it was sent; empty where the operation's path has none.
+    /// The value of the path's placeholder, as it was sent; empty where the operation's path has none.
     pub(crate) value: &'a str,
 }
 
-/// Why a request was not carried out.
+/// Why a request failed.
 pub(crate) enum Failure {
     /// It is refused with this answer.
     Refused(Response),
-    /// The database could not do its part.
+    /// The database failed.
     Database(DatabaseError),
 }
 
 impl Failure {
-    /// The answer to a request that is no order.
+    /// The answer to a request that is no operation.
     pub(crate) fn answer<W: World>(self, world: &W) -> Response {
         match self {
             Self::Refused(answer) => answer,

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::operate::mails::{ListedMail, Of, Which, beginning, mails};
-use crate::http::lists::{Page, misspelt, query_invalid};
+use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
@@ -38,7 +38,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     };
     let (from, until) = match (time("settledFrom"), time("settledUntil")) {
         (Ok(None), Ok(None)) => (None, None),
-        // What waits has no time at which it went out or ended.
+        // A waiting mail has no time of settling to filter by.
         (Ok(from), Ok(until)) if which != Which::Waiting => (from, until),
         _ => {
             return Ok(Response::problem(
@@ -62,7 +62,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         until,
     };
     let rows = mails(world.database(), which, of, after, page.rows_max()).await?;
-    if let Some(refusal) = misspelt(config, family.as_deref(), !rows.is_empty()) {
+    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), !rows.is_empty()) {
         return Ok(refusal);
     }
     Ok(page.answer(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))

@@ -8,13 +8,13 @@ use crate::http::message::Response;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
-/// What the format is called.
+/// The content type of the text format.
 const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 
 /// Milliseconds of a second.
 const MS: i64 = 1_000;
 
-/// The figures.
+/// Answers with the metrics.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -139,7 +139,7 @@ impl Exposition {
         }
     }
 
-    /// What each family counted under a name, with a label more where there is one.
+    /// Writes each family's tally of this name, with the extra label `more` if given.
     fn families(&mut self, metric: &str, name: &str, more: Option<(&str, &str)>, tallies: &[Tally]) {
         for tally in tallies.iter().filter(|tally| tally.name == name) {
             let labels: Vec<_> = [("family", tally.family.as_str())].into_iter().chain(more).collect();
@@ -153,7 +153,7 @@ fn escaped(value: &str) -> String {
     value.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n")
 }
 
-/// Milliseconds in seconds, all three places.
+/// Formats milliseconds as seconds with three decimals.
 fn seconds(ms: i64) -> String {
     format!("{}.{:03}", ms / MS, ms.rem_euclid(MS))
 }

@@ -1,4 +1,4 @@
-//! Pauses: what must not be sent for a while, of everything or of one family, and who said so.
+//! Lists, sets and lifts pauses, of everything or of one family.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -15,7 +15,7 @@ use crate::ports::{Clock as _, World};
 
 /// The scope of a pause of everything.
 const EVERYTHING: &str = "*";
-/// The longest pause that may be ordered, in ms: 90 days. What is to wait longer has a family on hold.
+/// The longest pause that an operator may set, in ms: 90 days. For a longer wait, put the family on hold.
 const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
 /// The longest scope that is looked for; a family's name is shorter.
 const SCOPE_BYTES_MAX: usize = 64;
@@ -53,7 +53,7 @@ impl Reason {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct PauseOrder {
+struct PauseArguments {
     scope: String,
     until: String,
     reason: Reason,
@@ -62,22 +62,22 @@ struct PauseOrder {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct LiftOrder {
+struct LiftArguments {
     note: Option<String>,
 }
 
 pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
-    let order: PauseOrder = context.request.order()?;
-    if order.scope != EVERYTHING && config.policy.family(&order.scope).is_none() {
+    let arguments: PauseArguments = context.request.json_body()?;
+    if arguments.scope != EVERYTHING && config.policy.family(&arguments.scope).is_none() {
         return Ok(Response::problem(
             RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
     }
     let latest = now.get().saturating_add(UNTIL_MS_MAX);
-    let until = match Millis::parse_rfc3339(&order.until) {
+    let until = match Millis::parse_rfc3339(&arguments.until) {
         Ok(until) if until > now && until.get() <= latest => until,
         Ok(_) | Err(_) => {
             return Ok(Response::problem(
@@ -86,16 +86,23 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
             ));
         }
     };
-    let note = note(order.note)?;
+    let note = note(arguments.note)?;
     let selection = selection(json!({ "until": time(until.get()) }));
-    let line = Attribution {
+    let attribution = Attribution {
         selection: Some(&selection),
-        ..context.operator.order(note.as_deref(), now)
+        ..context.operator.attribution(note.as_deref(), now)
     };
-    let (pause, under_way) = pauses::set(world.database(), &order.scope, order.reason.as_str(), until, &line).await?;
+    let (pause, under_way) = pauses::set(
+        world.database(),
+        &arguments.scope,
+        arguments.reason.as_str(),
+        until,
+        &attribution,
+    )
+    .await?;
     let mut answer = shown(&pause, now);
     if let Value::Object(members) = &mut answer {
-        // What is in force and lasts longer stays, with this one behind it: to shorten a pause is to lift it first.
+        // A longer pause in force stays, and this one is recorded behind it. To shorten a pause, lift it first.
         members.insert("longerOneStays".to_owned(), json!(pause.until > until.get()));
         members.insert("underWay".to_owned(), json!(under_way));
     }
@@ -105,9 +112,9 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, value, .. } = context;
     let now = world.clock().now();
-    let order: LiftOrder = context.request.order()?;
-    let note = note(order.note)?;
-    // A browser's or a client's spelling of the same path.
+    let arguments: LiftArguments = context.request.json_body()?;
+    let note = note(arguments.note)?;
+    // Browsers and clients may percent-encode the `*`.
     let scope = if value.eq_ignore_ascii_case("%2A") {
         EVERYTHING
     } else {
@@ -123,8 +130,8 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
     if scope != EVERYTHING && (scope.len() > SCOPE_BYTES_MAX || !scope.bytes().all(named)) {
         return Ok(none());
     }
-    let order = context.operator.order(note.as_deref(), now);
-    let lifted = pauses::lift(world.database(), scope, &order).await?;
+    let attribution = context.operator.attribution(note.as_deref(), now);
+    let lifted = pauses::lift(world.database(), scope, &attribution).await?;
     if lifted.pause.is_none() && lifted.woken == 0 {
         return Ok(none());
     }
@@ -140,7 +147,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
     .then_sweep())
 }
 
-/// The pauses that mean anything now.
+/// Formats the pauses, without those that ran out behind another.
 pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<Value> {
     pauses
         .iter()

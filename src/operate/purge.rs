@@ -1,11 +1,11 @@
-//! `POST /v1/queues/{name}/purge`: mails that nobody needs any more, many at once.
+//! `POST /v1/queues/{name}/purge`: cancels many mails at once.
 //!
-//! IO steps, and what a death right after each leaves behind:
+//! IO steps, and what a crash right after each leaves behind:
 //!
-//! 1. *Choose* (one transaction that only reads). Dead after it: nothing has happened.
-//! 2. *Purge* (one transaction): the rows are canceled, and each has its line in the operator log. Messages of
-//!    theirs that are still in the queue find settled rows and are acknowledged. Who got no answer gives the order
-//!    again, which takes the next ones.
+//! 1. *Choose* (one transaction that only reads). After a crash nothing has changed.
+//! 2. *Purge* (one transaction): the rows are canceled, each with a line in the operator log. Their messages that are still in
+//!    the queue find settled rows and are acknowledged. An operator who got no answer repeats the operation, which takes the next
+//!    rows.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -16,13 +16,13 @@ use super::story::time;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
-use crate::http::lists::{mark, misspelt, reason_why, selection};
+use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// Rows that one order takes at most: one transaction changes them all, and writes an event and a line for each.
+/// The most rows of one purge. One transaction changes them all, and writes an event and a log line for each.
 const PURGES_MAX: i64 = 1_000;
 
 /// What becomes of the mails that a purge passes over.
@@ -30,7 +30,7 @@ const GOES_ON: &str = "Those passed over are being sent, may have gone out, or a
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct PurgeOrder {
+struct PurgeArguments {
     #[serde(default)]
     scope: Scope,
     family: Option<String>,
@@ -41,17 +41,17 @@ struct PurgeOrder {
     note: Option<String>,
 }
 
-/// Purges.
+/// Cancels the mails that the request selects.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
-    let asked: PurgeOrder = context.request.order()?;
-    let (scope, family, class) = (asked.scope, asked.family, asked.class);
-    let rows_max = asked.limit.unwrap_or(PURGES_MAX);
+    let arguments: PurgeArguments = context.request.json_body()?;
+    let (scope, family, class) = (arguments.scope, arguments.family, arguments.class);
+    let rows_max = arguments.limit.unwrap_or(PURGES_MAX);
     let time_of = |text: Option<String>| text.as_deref().map(Millis::parse_rfc3339).transpose();
     let (Ok(recorded_from), Ok(recorded_until), true) = (
-        time_of(asked.recorded_from),
-        time_of(asked.recorded_until),
+        time_of(arguments.recorded_from),
+        time_of(arguments.recorded_until),
         (1..=PURGES_MAX).contains(&rows_max) && (class.is_none() || scope == Scope::Dead),
     ) else {
         return Ok(Response::problem(
@@ -59,7 +59,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             "Send limit as 1 to 1000, recordedFrom and recordedUntil as RFC 3339 times with an offset, and class with scope dead alone.",
         ));
     };
-    let note = reason_why(asked.note)?;
+    let note = required_note(arguments.note)?;
     let chosen = Purge {
         scope,
         family: family.as_deref(),
@@ -76,13 +76,13 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         "recordedUntil": recorded_until.map(|until| time(until.get())),
         "limit": rows_max,
     }));
-    let order = Attribution {
+    let attribution = Attribution {
         selection: Some(&selection),
-        ..context.operator.order(Some(&note), world.clock().now())
+        ..context.operator.attribution(Some(&note), world.clock().now())
     };
-    let purged = purge(world.database(), &chosen, &order).await?;
+    let purged = purge(world.database(), &chosen, &attribution).await?;
     let found = !purged.ids.is_empty() || purged.passed_over > 0;
-    if let Some(refusal) = misspelt(config, family.as_deref(), found) {
+    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), found) {
         return Ok(refusal);
     }
     Ok(Response::json(

@@ -18,12 +18,12 @@ use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// Rows that one order retries at most.
+/// The most rows that one operation retries.
 const RETRIES_MAX: usize = 100;
 /// Another name of the main queue, the same wherever Sealpost runs.
 const MAIN: &str = "main";
 
-/// Lets an order pass that names the main queue: the other one has no mails of its own.
+/// Requires the name of the main queue. The dead-letter queue has no mails of its own.
 ///
 /// # Errors
 /// The answer to give to any other name.
@@ -37,7 +37,7 @@ pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
     ))
 }
 
-/// The queues, and what steers the mails in them.
+/// Lists the queues with their settings and families.
 pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Response, Failure> {
     let ms = |duration: Duration| u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
     let timing = &config.timing;
@@ -125,14 +125,14 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Re
     let (Ok(after), Ok(class)) = (after, class) else {
         return Ok(query_invalid());
     };
-    // Any family: one that this version does not know is often the reason.
+    // Any family is accepted, because one that this version does not know is often the cause.
     let family = request.parameter("family");
     let filter = Filter {
         class,
         family: family.as_deref(),
     };
     let letters = queues::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
-    if let Some(refusal) = lists::misspelt(config, family.as_deref(), !letters.is_empty()) {
+    if let Some(refusal) = lists::refuse_unknown_family(config, family.as_deref(), !letters.is_empty()) {
         return Ok(refusal);
     }
     Ok(page.answer(&letters, |letter| letter.seq.to_string(), shown))
@@ -153,7 +153,7 @@ fn shown(letter: &DeadLetter) -> Value {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct RetryOrder {
+struct RetryArguments {
     seq: Option<i64>,
     ids: Option<Vec<String>>,
     class: Option<DeadClass>,
@@ -163,7 +163,7 @@ struct RetryOrder {
     note: Option<String>,
 }
 
-/// Which rows an order means: exactly one of the three ways.
+/// The rows to retry, selected in exactly one of three ways.
 enum Selection {
     Seq(i64),
     Ids(Vec<String>),
@@ -175,17 +175,17 @@ enum Selection {
     },
 }
 
-impl RetryOrder {
+impl RetryArguments {
     fn selection(self) -> Option<Selection> {
         match (self.seq, self.ids, self.class, self.family, self.limit) {
-            // A place in the order belongs to the third way alone.
+            // The cursor `after` is valid only with a filter.
             (Some(_), _, _, _, _) | (_, Some(_), _, _, _) if self.after.is_some() => None,
             (Some(seq), None, None, None, None) => Some(Selection::Seq(seq)),
             (None, Some(ids), None, None, None) => {
                 let legal = (1..=RETRIES_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
                 legal.then_some(Selection::Ids(ids))
             }
-            // All of them by accident is not what an empty order means.
+            // An empty request is refused, so that nobody retries everything by accident.
             (None, None, None, None, None) => None,
             (None, None, class, family, limit) => {
                 let limit = limit.unwrap_or(RETRIES_MAX);
@@ -204,15 +204,15 @@ impl RetryOrder {
 pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
-    let mut order: RetryOrder = context.request.order()?;
-    let note = note(order.note.take())?;
-    let Some(selection) = order.selection() else {
+    let mut arguments: RetryArguments = context.request.json_body()?;
+    let note = note(arguments.note.take())?;
+    let Some(selection) = arguments.selection() else {
         return Ok(Response::problem(
             RefusalCode::SelectionInvalid,
             "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
         ));
     };
-    let order = context.operator.order(note.as_deref(), world.clock().now());
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let (seq, ids, next, chosen_by) = match selection {
         Selection::Seq(seq) => {
             let id = queues::id_of(world.database(), seq).await?;
@@ -229,7 +229,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
                 class,
                 family: family.as_deref(),
             };
-            // One more than is taken tells whether there is another page.
+            // One extra row tells whether there is another page.
             let rows_max = i64::try_from(limit.saturating_add(1)).unwrap_or(i64::MAX);
             let known = config.policy.known_templates();
             let mut chosen = queues::next_dead(world.database(), filter, after, rows_max, known).await?;
@@ -242,12 +242,12 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
             (None, ids, Some(next), Some(chosen_by))
         }
     };
-    let order = Attribution {
+    let attribution = Attribution {
         selection: chosen_by.as_deref(),
-        ..order
+        ..attribution
     };
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
-    let retried = retry(world, config, &ids, &order).await?;
+    let retried = retry(world, config, &ids, &attribution).await?;
     let mut items: Vec<Value> = retried.iter().map(item).collect();
     let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
     items.extend(

@@ -1,4 +1,4 @@
-//! What the replays of backlogs came to.
+//! Lists the replays of backlogs with their totals.
 
 use serde_json::{Map, Value, json};
 

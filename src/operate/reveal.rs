@@ -1,5 +1,5 @@
-//! `POST /v1/intents/{id}/reveal`: who a mail is for. The one place where an operator sees an address, and it is
-//! written down before it is shown.
+//! `POST /v1/intents/{id}/reveal`: shows a mail's recipient. It is the only place where an operator sees an address, and the
+//! operator log records it first.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -14,17 +14,17 @@ use crate::ports::{Clock as _, World};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct RevealOrder {
+struct RevealArguments {
     note: Option<String>,
 }
 
-/// Reveals.
+/// Logs the access, and answers with the recipient.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, value: id, .. } = context;
-    let order: RevealOrder = context.request.order()?;
-    let note = note(order.note)?;
-    let order = context.operator.order(note.as_deref(), world.clock().now());
-    let letter = reveal(world.database(), id, &order).await?;
+    let arguments: RevealArguments = context.request.json_body()?;
+    let note = note(arguments.note)?;
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let letter = reveal(world.database(), id, &attribution).await?;
     Ok(match letter.as_deref().map(Letter::from_json) {
         Some(Ok(letter)) => Response::json(200, json!({ "id": id, "to": letter.to.mailbox() })),
         Some(Err(_)) => Response::problem(

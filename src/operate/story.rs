@@ -1,4 +1,4 @@
-//! `GET /v1/intents/{id}`: one intent's story, without personal data.
+//! `GET /v1/intents/{id}`: one intent's history, without personal data.
 
 use serde_json::{Value, json};
 
@@ -11,7 +11,7 @@ use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
-/// A text from outside, where it can be the id of an intent.
+/// Checks that an outside text can be an intent's id.
 ///
 /// # Errors
 /// The answer to give where it cannot.
@@ -28,12 +28,12 @@ pub(crate) fn no_such_intent() -> Response {
     Response::problem(RefusalCode::NoSuchIntent, "There is no intent with this id.")
 }
 
-/// Tells the story to an operator.
+/// Answers an operator.
 pub(crate) async fn answer<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Response, Failure> {
     Ok(story(world, intent_id(value)?).await?)
 }
 
-/// The story of a row.
+/// Answers with a mail's state, attempts, state changes and receipts.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -41,17 +41,17 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
     ))
 }
 
-/// Whom an order is about: exactly one of the two.
+/// Names a recipient by exactly one of the two members.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct WhomOrder {
+struct RecipientArguments {
     address: Option<String>,
     recipient_hash: Option<String>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct SuppressOrder {
+struct SuppressArguments {
     address: Option<String>,
     recipient_hash: Option<String>,
     family: Option<String>,
@@ -63,7 +63,7 @@ struct SuppressOrder {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct LiftOrder {
+struct LiftArguments {
     address: Option<String>,
     recipient_hash: Option<String>,
     family: Option<String>,
@@ -93,8 +93,8 @@ impl Reason {
     }
 }
 
-/// The recipient's hash, however the order names them.
-fn whom(config: &Config, address: Option<&str>, hash: Option<&str>) -> Result<String, Response> {
+/// Returns the recipient's hash from the address or the hash in the request.
+fn recipient_hash_of(config: &Config, address: Option<&str>, hash: Option<&str>) -> Result<String, Response> {
     match (address, hash) {
         (Some(text), None) => match address::parse(text) {
             Ok(address) => Ok(recipient_hash(&config.recipient_secret, &address)),
@@ -114,52 +114,67 @@ fn whom(config: &Config, address: Option<&str>, hash: Option<&str>) -> Result<St
 pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
-    let order: SuppressOrder = context.request.order()?;
-    let recipient_hash = whom(config, order.address.as_deref(), order.recipient_hash.as_deref())?;
-    let family = order.family.as_deref().unwrap_or(ALL_FAMILIES);
+    let arguments: SuppressArguments = context.request.json_body()?;
+    let recipient_hash = recipient_hash_of(
+        config,
+        arguments.address.as_deref(),
+        arguments.recipient_hash.as_deref(),
+    )?;
+    let family = arguments.family.as_deref().unwrap_or(ALL_FAMILIES);
     if family != ALL_FAMILIES && config.policy.family(family).is_none() {
         return Ok(Response::problem(
             RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
     }
-    let until = order.until.as_deref().map(Millis::parse_rfc3339).transpose();
+    let until = arguments.until.as_deref().map(Millis::parse_rfc3339).transpose();
     let Some(until) = until.ok().filter(|until| until.is_none_or(|at| at > now)) else {
         return Ok(Response::problem(
             RefusalCode::UntilInvalid,
             "Send an RFC 3339 time with an offset that is still to come, or leave until out.",
         ));
     };
-    let note = note(order.note)?;
+    let note = note(arguments.note)?;
     let subject = Subject {
         recipient_hash: &recipient_hash,
         family,
     };
-    let line = context.operator.order(note.as_deref(), now);
-    let entry = suppressions::suppress(world.database(), subject, order.reason.as_str(), until, &line).await?;
+    let attribution = context.operator.attribution(note.as_deref(), now);
+    let entry = suppressions::suppress(
+        world.database(),
+        subject,
+        arguments.reason.as_str(),
+        until,
+        &attribution,
+    )
+    .await?;
     Ok(Response::json(200, shown(&entry, now)))
 }
 
 pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
-    let order: LiftOrder = context.request.order()?;
-    let recipient_hash = whom(config, order.address.as_deref(), order.recipient_hash.as_deref())?;
-    let Ok(created_at) = order.created_at.as_deref().map(Millis::parse_rfc3339).transpose() else {
+    let arguments: LiftArguments = context.request.json_body()?;
+    let recipient_hash = recipient_hash_of(
+        config,
+        arguments.address.as_deref(),
+        arguments.recipient_hash.as_deref(),
+    )?;
+    let Ok(created_at) = arguments.created_at.as_deref().map(Millis::parse_rfc3339).transpose() else {
         return Ok(Response::problem(
             RefusalCode::CreatedAtInvalid,
             "Send createdAt as the list or the look-up shows it, or leave it out.",
         ));
     };
-    let note = note(order.note)?;
+    let note = note(arguments.note)?;
     let subject = Subject {
         recipient_hash: &recipient_hash,
-        // Any family: one that this version no longer has may have left entries.
-        family: order.family.as_deref().unwrap_or(ALL_FAMILIES),
+        // Any family is accepted, because one that was removed may have left entries.
+        family: arguments.family.as_deref().unwrap_or(ALL_FAMILIES),
     };
-    let line = context.operator.order(note.as_deref(), now);
+    let attribution = context.operator.attribution(note.as_deref(), now);
     Ok(
-        match suppressions::lift(world.database(), subject, created_at, &line).await? {
+        match suppressions::lift(world.database(), subject, created_at, &attribution).await? {
             Lifted::Done(entry) => Response::json(200, shown(&entry, now)),
             Lifted::Changed => Response::problem(
                 RefusalCode::SuppressionChanged,
@@ -175,8 +190,12 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
 
 pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
-    let order: WhomOrder = context.request.order()?;
-    let hash = whom(config, order.address.as_deref(), order.recipient_hash.as_deref())?;
+    let arguments: RecipientArguments = context.request.json_body()?;
+    let hash = recipient_hash_of(
+        config,
+        arguments.address.as_deref(),
+        arguments.recipient_hash.as_deref(),
+    )?;
     let now = world.clock().now();
     let (entries, history, mails) = suppressions::look_up(world.database(), &hash).await?;
     Ok(Response::json(

@@ -8,18 +8,18 @@ use super::handler::{Context, Failure};
 use super::queues::is_main;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::try_now::try_now;
-use crate::http::lists::{misspelt, note, selection};
+use crate::http::lists::{note, refuse_unknown_family, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::ports::{Clock as _, World};
 
-/// Mails that one order names at most.
+/// The most ids in one operation.
 const IDS_MAX: usize = 100;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct TryOrder {
+struct TryNowArguments {
     family: Option<String>,
     ids: Option<Vec<String>>,
     note: Option<String>,
@@ -29,11 +29,11 @@ struct TryOrder {
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
-    let TryOrder {
+    let TryNowArguments {
         family,
         ids,
         note: text,
-    } = context.request.order()?;
+    } = context.request.json_body()?;
     let legal = |ids: &Vec<String>| (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
     if !ids.as_ref().is_none_or(legal) {
         return Ok(Response::problem(
@@ -43,12 +43,12 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     }
     let note = note(text)?;
     let chosen_by = selection(json!({ "family": family, "ids": ids.as_ref().map(Vec::len) }));
-    let order = Attribution {
+    let attribution = Attribution {
         selection: Some(&chosen_by),
-        ..context.operator.order(note.as_deref(), world.clock().now())
+        ..context.operator.attribution(note.as_deref(), world.clock().now())
     };
-    let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &order).await?;
-    if let Some(refusal) = misspelt(config, family.as_deref(), done.woken > 0) {
+    let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
+    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), done.woken > 0) {
         return Ok(refusal);
     }
     Ok(Response::json(200, json!({ "woken": done.woken, "remaining": done.remaining })).then_sweep())

@@ -1,4 +1,4 @@
-//! Unknown outcomes: the quarantine, look-ups and verdicts.
+//! Unknown outcomes: lists them, looks them up at the provider, and records operators' verdicts.
 
 use core::time::Duration;
 
@@ -22,27 +22,27 @@ use crate::pipeline::reconcile::{self, Asked, Conclusion, Report};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
-/// Longer than this no operator waits at the endpoint: the pace's wait, and some calls that come to their limit.
+/// The longest that an operator waits for a look-up: the pace's wait and a few calls that time out.
 const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
 
-/// A person's verdict about one mail.
+/// Records an operator's verdict on one mail.
 pub(crate) async fn resolve_one<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let verdict = Verdict::of(context.request)?;
-    let order = context.operator.order(None, world.clock().now());
-    Ok(resolve(world, config, id, &verdict, order).await?)
+    let attribution = context.operator.attribution(None, world.clock().now());
+    Ok(resolve(world, config, id, &verdict, attribution).await?)
 }
 
-/// A look at the provider for one mail.
+/// Looks one mail up at the provider.
 pub(crate) async fn look_up_one<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, request, .. } = context;
     let id = intent_id(context.value)?;
     if request.body != Some(&[]) {
-        request.order::<LookUpOrder>()?;
+        request.json_body::<LookUpArguments>()?;
     }
-    let order = context.operator.order(None, world.clock().now());
-    Ok(look_up(world, context.config, id, &order).await?)
+    let attribution = context.operator.attribution(None, world.clock().now());
+    Ok(look_up(world, context.config, id, &attribution).await?)
 }
 
 pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
@@ -74,12 +74,12 @@ fn item(row: &UnknownRow) -> Value {
     })
 }
 
-/// A look-up needs no words, and takes none that would be overheard.
+/// A look-up has no arguments, and refuses any instead of ignoring them.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct LookUpOrder {}
+struct LookUpArguments {}
 
-/// What a person says of an unknown outcome.
+/// An operator's verdict on an unknown outcome.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct Verdict {
@@ -97,9 +97,9 @@ enum VerdictWord {
 }
 
 impl Verdict {
-    /// Reads and checks the order.
+    /// Parses and checks the request.
     fn of(request: &Request<'_>) -> Result<Self, Response> {
-        let verdict: Self = request.order()?;
+        let verdict: Self = request.json_body()?;
         if note(Some(verdict.note.clone()))?.is_none() {
             return Err(Response::problem(
                 RefusalCode::NoteRequired,
@@ -131,12 +131,12 @@ async fn resolve<W: World>(
     config: &Config,
     id: &str,
     verdict: &Verdict,
-    order: Attribution<'_>,
+    attribution: Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let database = world.database();
-    let order = Attribution {
+    let attribution = Attribution {
         note: Some(&verdict.note),
-        ..order
+        ..attribution
     };
     let message_id = verdict.message_id.as_deref().unwrap_or_default();
     let (judged, resend) = match verdict.kind() {
@@ -145,18 +145,18 @@ async fn resolve<W: World>(
                 provider: config.providers.usual,
                 scope: &config.provider_scope,
             };
-            let judged = unknown::judge_sent(database, id, message_id, &account, &order).await?;
+            let judged = unknown::judge_sent(database, id, message_id, &account, &attribution).await?;
             (judged, None)
         }
-        VerdictWord::NotSent => (unknown::judge_not_sent(database, id, &order).await?, None),
+        VerdictWord::NotSent => (unknown::judge_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
-            // The family's prefix as it was when the first row got its id.
+            // The resend keeps the prefix of the first row, even if the family's has changed since.
             let Some((prefix, _)) = id.rsplit_once('_') else {
                 return Ok(no_such_intent());
             };
-            let new_id = outbox_id(prefix, order.now, world.random());
-            let relay_at = order.now.plus(config.timing.pending_grace);
-            unknown::judge_send_again(database, id, &new_id, relay_at, &order).await?
+            let new_id = outbox_id(prefix, attribution.now, world.random());
+            let relay_at = attribution.now.plus(config.timing.pending_grace);
+            unknown::judge_send_again(database, id, &new_id, relay_at, &attribution).await?
         }
     };
     match judged {
@@ -165,7 +165,7 @@ async fn resolve<W: World>(
             if let (true, VerdictWord::SendAgain, Value::Object(members)) =
                 (world.is_dry_run(), verdict.kind(), &mut answer.body)
             {
-                // The mail that would be made has no name yet.
+                // In a dry run, the resend has no id yet.
                 members.extend(["id", "seq"].map(|name| (name.to_owned(), Value::Null)));
             }
             Ok(answer)
@@ -190,7 +190,7 @@ async fn resolve<W: World>(
     }
 }
 
-/// The answer to a verdict that was carried out, now or (`duplicate`) before.
+/// The answer to a verdict that was applied now, or earlier if `duplicate`.
 fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) -> Response {
     match (verdict.kind(), resend) {
         (VerdictWord::SendAgain, Some(resend)) => Response {
@@ -228,7 +228,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) ->
     }
 }
 
-/// A verdict about a row that no longer asks: the same one again is answered as before, another one is refused.
+/// Answers a verdict on a mail that is not unknown. A repeated verdict gets the same answer, and any other is refused.
 async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Response, DatabaseError> {
     let Some((row, resend)) = unknown::standing(world.database(), id).await? else {
         return Ok(no_such_intent());
@@ -261,18 +261,18 @@ async fn look_up<W: World>(
     world: &W,
     config: &Config,
     id: &str,
-    order: &Attribution<'_>,
+    attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let calls = config.timing.subrequest_budget.saturating_sub(DATABASE_SUBREQUESTS);
     let asked = Asked {
-        order: Some(order),
-        // The provider's answers and the slots of the pace are no rehearsal.
+        order: Some(attribution),
+        // A dry run makes no calls, because calls and slots of the pace cannot be rolled back.
         calls_max: if world.is_dry_run() {
             0
         } else {
             reconcile::CALLS_MAX.min(calls)
         },
-        ends_at: order.now.plus(LOOK_UP_TIME_MAX),
+        ends_at: attribution.now.plus(LOOK_UP_TIME_MAX),
     };
     let reports = reconcile::look_up(world, config, &[id], &asked).await?;
     if let Some(report) = reports.into_iter().next() {
@@ -289,7 +289,7 @@ async fn look_up<W: World>(
     }
     Ok(match unknown::standing(world.database(), id).await? {
         None => no_such_intent(),
-        // It was found before, by whatever way.
+        // The mail was proved sent earlier, in whatever way.
         Some((row, _)) if row.status == Status::Sent => looked_up(&Report {
             id: id.to_owned(),
             conclusion: Conclusion::Sent,

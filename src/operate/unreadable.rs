@@ -1,5 +1,5 @@
-//! Parking: what nobody understood, until somebody decides. A body is shown one at a time and on demand alone: it may
-//! hold personal data.
+//! The parking holds unreadable input until an operator replays or discards it. A body may hold personal data, so it is shown
+//! only singly and on request.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -11,7 +11,7 @@ use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::unreadable::{self, Entry, State, Whole};
-use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, reason_why, selection};
+use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, required_note, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
@@ -23,14 +23,14 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 use crate::provider::author_of;
 
-/// Entries that one order discards at most.
+/// The most entries that one operation discards.
 const DISCARDS_MAX: usize = 100;
-/// Begins the name of an entry that is a row of the outbox.
+/// The prefix of an entry that is a row of the outbox.
 const ROW_PREFIX: &str = "row-";
-/// Begins the name of an entry that is a letter in the letterbox.
+/// The prefix of an entry that is a letter in the letterbox.
 const LETTER_PREFIX: &str = "box-";
 
-/// A text from outside, where it can name an entry at all.
+/// Checks that an outside text can name an entry.
 ///
 /// # Errors
 /// The answer to give where it cannot.
@@ -72,8 +72,8 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, value, .. } = context;
     let hash = entry_hash(value)?;
-    let order = context.operator.order(None, world.clock().now());
-    Ok(match unreadable::show(world.database(), hash, &order).await? {
+    let attribution = context.operator.attribution(None, world.clock().now());
+    Ok(match unreadable::show(world.database(), hash, &attribution).await? {
         Some(Whole { entry, body }) => {
             let mut members = shown(&entry);
             members.insert("body".to_owned(), body.into());
@@ -85,17 +85,17 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, 
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct NoteOrder {
+struct NoteArguments {
     note: Option<String>,
 }
 
 pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, value, .. } = context;
     let hash = entry_hash(value)?;
-    let order: NoteOrder = context.request.order()?;
-    let note = reason_why(order.note)?;
-    let order = context.operator.order(Some(&note), world.clock().now());
-    Ok(match discard::discard(world.database(), hash, &order).await? {
+    let arguments: NoteArguments = context.request.json_body()?;
+    let note = required_note(arguments.note)?;
+    let attribution = context.operator.attribution(Some(&note), world.clock().now());
+    Ok(match discard::discard(world.database(), hash, &attribution).await? {
         None => no_such_entry(),
         Some((_, false)) => entry_closed(),
         Some((entry, true)) => Response::json(200, shown(&entry)),
@@ -104,7 +104,7 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Respons
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct ManyOrder {
+struct DiscardManyArguments {
     source: Option<String>,
     reason: Option<String>,
     limit: Option<usize>,
@@ -113,27 +113,27 @@ struct ManyOrder {
 
 pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let world = context.world;
-    let asked: ManyOrder = context.request.order()?;
-    let note = reason_why(asked.note)?;
-    let limit = asked.limit.unwrap_or(DISCARDS_MAX);
-    // All of them by accident is not what an empty order means.
-    if (asked.source.is_none() && asked.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
+    let arguments: DiscardManyArguments = context.request.json_body()?;
+    let note = required_note(arguments.note)?;
+    let limit = arguments.limit.unwrap_or(DISCARDS_MAX);
+    // An empty request is refused, so that nobody discards everything by accident.
+    if (arguments.source.is_none() && arguments.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
         return Ok(Response::problem(
             RefusalCode::SelectionInvalid,
             "Send at least one of source and reason; limit is 1 to 100.",
         ));
     }
     let kind = EntryFilter {
-        source: asked.source.as_deref(),
-        reason: asked.reason.as_deref(),
+        source: arguments.source.as_deref(),
+        reason: arguments.reason.as_deref(),
     };
     let rows_max = i64::try_from(limit).unwrap_or(i64::MAX);
-    let selection = selection(json!({ "source": asked.source, "reason": asked.reason, "limit": limit }));
-    let order = Attribution {
+    let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
+    let attribution = Attribution {
         selection: Some(&selection),
-        ..context.operator.order(Some(&note), world.clock().now())
+        ..context.operator.attribution(Some(&note), world.clock().now())
     };
-    let discarded = discard::discard_many(world.database(), kind, rows_max, &order).await?;
+    let discarded = discard::discard_many(world.database(), kind, rows_max, &attribution).await?;
     Ok(Response::json(
         200,
         json!({ "discarded": discarded.hashes.len(), "more": discarded.more, "mark": mark(discarded.hashes) }),
@@ -143,9 +143,9 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Re
 pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, config, .. } = context;
     let hash = entry_hash(context.value)?;
-    let order: NoteOrder = context.request.order()?;
-    let note = note(order.note)?;
-    let order = context.operator.order(note.as_deref(), world.clock().now());
+    let arguments: NoteArguments = context.request.json_body()?;
+    let note = note(arguments.note)?;
+    let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let Some(whole) = unreadable::whole(world.database(), hash).await? else {
         return Ok(no_such_entry());
     };
@@ -165,38 +165,38 @@ pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Response
         ));
     }
     Ok(match whole.entry.source.as_str() {
-        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &order).await?,
-        "outbox" => replay_row(world, config, &whole.entry, &order).await?,
-        "receipts" => replay_event(world, config, &whole, &order).await?,
-        "letterbox" => replay_letter(world, config, &whole.entry, &order).await?,
+        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?,
+        "outbox" => replay_row(world, config, &whole.entry, &attribution).await?,
+        "receipts" => replay_event(world, config, &whole, &attribution).await?,
+        "letterbox" => replay_letter(world, config, &whole.entry, &attribution).await?,
         _ => still_not_understood(),
     })
 }
 
-/// A message of a queue, read by the program that runs now.
+/// Replays a queue message with this version of the program.
 async fn replay_envelope<W: World>(
     world: &W,
     hash: &str,
     body: &str,
-    order: &Attribution<'_>,
+    attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let Ok(envelope) = Envelope::read(Some(body)) else {
         return Ok(still_not_understood());
     };
-    let replayed = unreadable::replay_envelope(world.database(), hash, &envelope.outbox_id, order).await?;
+    let replayed = unreadable::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
     Ok(match replayed {
         Some(entry) => Response::json(200, shown(&entry)),
         None => still_not_understood(),
     })
 }
 
-/// An event of the provider, read by the program that runs now. Its signature was good when it came. It is heard first:
-/// who dies in between leaves an entry that can be replayed again, and an event that is known.
+/// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is closed, so
+/// a crash in between leaves an entry that can be replayed again and an event that is then a duplicate.
 async fn replay_event<W: World>(
     world: &W,
     config: &Config,
     whole: &Whole,
-    order: &Attribution<'_>,
+    attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
     let body = whole.body.as_bytes();
@@ -207,7 +207,7 @@ async fn replay_event<W: World>(
         Reception::TooEarly => return Ok(call_runs()),
         Reception::Heard | Reception::Known | Reception::Waits | Reception::Skipped => {}
     }
-    let Some(entry) = unreadable::understood(world.database(), &whole.entry.hash, order).await? else {
+    let Some(entry) = unreadable::understood(world.database(), &whole.entry.hash, attribution).await? else {
         return Ok(entry_closed());
     };
     let mut members = shown(&entry);
@@ -215,15 +215,15 @@ async fn replay_event<W: World>(
     Ok(Response::json(200, members))
 }
 
-/// A row that no version could read: its retry is the replay. The row's own change of state closes the entry.
+/// Replays an unreadable outbox row by retrying it. The row's change of state closes the entry.
 async fn replay_row<W: World>(
     world: &W,
     config: &Config,
     entry: &Entry,
-    order: &Attribution<'_>,
+    attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let id = entry.origin.as_deref().unwrap_or_default();
-    let retried = retry(world, config, &[id], order).await?;
+    let retried = retry(world, config, &[id], attribution).await?;
     let Some(row) = retried.first().filter(|row| row.result != "still_unreadable") else {
         return Ok(still_not_understood());
     };
@@ -235,18 +235,18 @@ async fn replay_row<W: World>(
     Ok(Response::json(200, members))
 }
 
-/// A letter that no intent could be made of: it is adopted as it stands now. That itself closes the entry.
+/// Replays an invalid letter by adopting it as it is now. The adoption closes the entry.
 async fn replay_letter<W: World>(
     world: &W,
     config: &Config,
     entry: &Entry,
-    order: &Attribution<'_>,
+    attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let id = entry.origin.as_deref().unwrap_or_default();
-    // First, so that nothing is recorded without its line.
-    unreadable::note_replay(world.database(), &entry.hash, order).await?;
+    // The operator log is written first, so that nothing is recorded without its line.
+    unreadable::note_replay(world.database(), &entry.hash, attribution).await?;
     let adopted = adopt_letters(world, config, Which::Named(&[id])).await?;
-    // A dry run leaves the entry open: what it came to tells whether the letter was understood.
+    // A dry run leaves the entry open, so the adoption's result tells whether the letter was valid.
     let understood = adopted.adopted.iter().any(|letter| letter == id);
     let whole = unreadable::whole(world.database(), &entry.hash).await?;
     Ok(

@@ -1,4 +1,4 @@
-//! What people who run it look at: alarms, the day's reckoning, mails that nobody heard of again, and who ordered what.
+//! Operations that watch the service: alarms, the daily reconciliation, undelivered mails and the operator log.
 
 use core::time::Duration;
 
@@ -13,20 +13,20 @@ use crate::db::operate::operator_log::{Linked, lines};
 use crate::db::receipts::differences::{self, Gap, Stray};
 use crate::db::receipts::reconciliations::{self, days};
 use crate::db::watch::alarms;
-use crate::http::lists::{Page, query_invalid, reason_why};
+use crate::http::lists::{Page, query_invalid, required_note};
 use crate::http::message::Response;
 use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// After so many hours without news a mail counts as undelivered, where the request names no number: greylisting and
-/// full mailboxes are over by then, or will not be.
+/// The default number of hours without a final event after which a mail counts as undelivered. Greylisting and full mailboxes
+/// have cleared by then, or never will.
 const HOURS_DEFAULT: u32 = 24;
-/// The most hours that may be named: news is kept for a week.
+/// The most hours that may be named, because events are kept for a week.
 const HOURS_MAX: u32 = 168;
 
-/// The words for where the operator log begins.
+/// The values of `first`, which says where the operator log's list begins.
 const NEWEST: &str = "newest";
 const OLDEST: &str = "oldest";
 
@@ -38,7 +38,7 @@ pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Response
     Ok(Response::json(200, json!({ "items": items })))
 }
 
-/// One alarm, as lists have it. Where alarms are posted, it is told when it was taken; elsewhere, when the log has it.
+/// Formats one alarm. If alarms are posted, `toldAt` is set once the post was accepted; otherwise, once the alarm is logged.
 fn shown(alarm: &alarms::Raised, posts: bool) -> Value {
     json!({
         "alarm": alarm.code,
@@ -50,7 +50,7 @@ fn shown(alarm: &alarms::Raised, posts: bool) -> Value {
     })
 }
 
-/// The overview: what keeps mails from going out, and last that alarms reach nobody, where they do not.
+/// Lists the causes that keep mails from going out, and adds a last entry if alarms cannot be posted.
 pub(crate) async fn overview<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let (world, config) = (context.world, context.config);
     let mut answer = causes::answer(context).await?;
@@ -69,7 +69,7 @@ pub(crate) async fn overview<W: World>(context: Context<'_, W>) -> Result<Respon
     Ok(answer)
 }
 
-/// The newest days. There are never many, so that one page is all there is.
+/// Lists the newest days. There are never many, so the list has only one page.
 pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let page = Page::of(context.request)?;
     let rows_max = i64::try_from(page.limit).unwrap_or(i64::MAX);
@@ -92,7 +92,7 @@ pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<
     Ok(Response::json(200, json!({ "items": items })))
 }
 
-/// What did not add up on a day, thing by thing.
+/// Lists each difference that a day's reconciliation found.
 pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, value: day, .. } = context;
     let page = Page::of(context.request)?;
@@ -132,19 +132,18 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Res
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct AcceptOrder {
+struct AcceptArguments {
     note: Option<String>,
 }
 
-/// Missing rows that somebody has looked into. Nothing brings them back, and the alarm has
-/// done its work.
+/// Accepts a day's missing rows after an operator has looked into them. It ends the alarm and restores nothing.
 pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let Context { world, value: day, .. } = context;
-    let order: AcceptOrder = context.request.order()?;
-    let note = reason_why(order.note)?;
-    let order = context.operator.order(Some(&note), world.clock().now());
+    let arguments: AcceptArguments = context.request.json_body()?;
+    let note = required_note(arguments.note)?;
+    let attribution = context.operator.attribution(Some(&note), world.clock().now());
     let accepted = match Millis::parse_rfc3339(&format!("{day}T00:00:00Z")) {
-        Ok(beginning) => reconciliations::accept(world.database(), (beginning, day), &order).await?,
+        Ok(beginning) => reconciliations::accept(world.database(), (beginning, day), &attribution).await?,
         Err(_) => None,
     };
     Ok(match accepted {
@@ -202,10 +201,10 @@ pub(crate) async fn audit<W: World>(Context { world, request, .. }: Context<'_, 
         after
     };
     let log = lines(world.database(), newest, after, page.rows_max()).await?;
-    Ok(page.answer(&log, |entry| entry.line.seq.to_string(), ordered))
+    Ok(page.answer(&log, |entry| entry.line.seq.to_string(), log_entry))
 }
 
-fn ordered(entry: &Linked) -> Value {
+fn log_entry(entry: &Linked) -> Value {
     let line = &entry.line;
     json!({
         "seq": line.seq,

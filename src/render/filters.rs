@@ -1,4 +1,4 @@
-//! What templates may do with a value: print it, link to it, quote it, refuse it.
+//! Template filters: print a value, link to it, quote it, or refuse it.
 
 use std::borrow::Cow;
 
@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use url::Url;
 
 use crate::mail::message::invisible::{is_direction_control, is_direction_mark, is_right_to_left};
-use crate::render::template::RenderError;
+use crate::render::error::RenderError;
 
 /// Longest link in a template's data, in bytes: what every browser and mail program takes.
 pub const LINK_BYTES_MAX: usize = 2048;
@@ -20,18 +20,17 @@ pub(super) const ISOLATE: char = '\u{2068}';
 pub(crate) enum Filter {
     /// As it is, escaped in HTML.
     Plain,
-    /// A web address, or an error. Anything else behind a button (`javascript:`, a relative path) is a trap or a mistake.
+    /// A web address. Anything else (`javascript:`, a relative path) is an attack or a mistake, and an error.
     Link,
     /// Text that a person typed, with its line breaks. In HTML it is escaped and each break becomes `<br>`.
     Paragraph,
     /// As `Plain`, and [`isolated`] from the words around it.
     Isolate,
-    /// A value that the template has no words for.
+    /// Fails the rendering, for a value that the template has no text for.
     Refuse,
 }
 
-/// What stands in the letter for a value. Text, numbers and truth values can be printed; a null would be a hole, and a
-/// list program text.
+/// Formats a value for the letter. Texts, numbers and booleans can be printed. Null would leave a gap, and a list would print as code.
 ///
 /// # Errors
 /// [`RenderError::DataIncomplete`] where the value is missing or null, [`RenderError::DataInvalid`] where it cannot
@@ -60,14 +59,15 @@ pub(crate) fn print(filter: Filter, value: Option<&Json>, html: bool) -> Result<
     }
 }
 
-/// Text that cannot reorder the words around it, and runs in its own direction. Text that runs from left to right stays as it is.
+/// Isolates text, so that it runs in its own direction and cannot reorder the words around it. Left-to-right text stays as it is.
 ///
-/// With `markup` it is an element, since not every mail program knows Unicode's isolates; and no `<bdi>`, which fewer know than `dir`.
+/// With `markup` it uses an element, because some mail programs do not know Unicode's isolates. It uses `dir`, which more of them
+/// know than `<bdi>`.
 pub fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, str> {
     if !text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c)) {
         return text;
     }
-    // One of its own could close ours.
+    // A control character in the text could close our isolate.
     let text = text.replace(is_direction_control, "");
     if markup() {
         format!("<span dir=\"auto\">{text}</span>").into()
@@ -85,8 +85,8 @@ fn decimal(float: f64) -> String {
     text
 }
 
-/// The address that a template links to: as it was written, or as a browser would send it. Outer spaces, letters of other
-/// scripts, quotation marks and an upper-case scheme are what people copy; what could lead it elsewhere is refused.
+/// Returns a link's URL as written, or normalised as a browser would send it. It accepts what people copy: outer spaces, other
+/// scripts, quotation marks and an upper-case scheme. It refuses characters that could change the target.
 pub(crate) fn link_to(text: &str) -> Option<Cow<'_, str>> {
     let text = text.trim();
     if is_plain_link(text) {

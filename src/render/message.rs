@@ -1,4 +1,4 @@
-//! A letter becomes a message: words, headers and tags, whichever provider it goes to.
+//! Composes a letter into a message that is the same for every provider: content, headers and tags.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -7,13 +7,14 @@ use serde_json::Value as Json;
 
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::tags;
-use crate::render::template::{self, InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
+use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
+use crate::render::template;
 
 /// Longest request body, in bytes: JSON may spell one byte of a letter with two, and headers and tags come on top.
 pub const REQUEST_BYTES_MAX: usize = 1_200_000;
 
-/// The same beside attachments, without their content. A frozen request travels as a text within JSON, where each quotation
-/// mark and backslash takes two bytes: twice this and 2 MiB in base64 stay below the 5 MB that the database takes.
+/// The limit for a request with attachments, not counting their content. A frozen request travels as a JSON string, where each
+/// quotation mark and backslash takes two bytes: twice this and 2 MiB in base64 stay below the database's 5 MB.
 pub const REQUEST_BYTES_BESIDE_ATTACHMENTS_MAX: usize = 1_000_000;
 
 /// What this deployment adds to every mail.
@@ -21,14 +22,14 @@ pub const REQUEST_BYTES_BESIDE_ATTACHMENTS_MAX: usize = 1_000_000;
 pub struct Sender {
     /// The mailbox that mails come from, such as `Northwind <post@example.com>`.
     pub from: String,
-    /// Where answers go; `None` leaves the field out.
+    /// The reply address; `None` leaves the field out.
     pub reply_to: Option<String>,
     /// The environment's name, such as `production`; becomes the tag `sealpost_env`.
     pub environment: String,
-    /// Whether every mail names its outbox id as its `Message-ID`. The provider may put one of its own in its place on
-    /// the wire, and still repeats ours in its events.
+    /// Whether every mail has its outbox id in its `Message-ID`. The provider may replace the header on the wire, and still
+    /// repeats ours in its events.
     pub message_id: bool,
-    /// How mails name whoever sends them, where their data do not say `company`. It is part of no mail's meaning.
+    /// The default for `company` in a template's data. It is not part of the fingerprint.
     pub company: String,
 }
 
@@ -47,7 +48,7 @@ pub struct Draft<'a> {
     pub tags: &'a BTreeMap<String, String>,
     /// Becomes the tag `sealpost_id`, and the `Message-ID`.
     pub outbox_id: &'a str,
-    /// Where the recipient can end this kind of mail; `None` where that is not offered.
+    /// The unsubscribe link, if the family has one.
     pub unsubscribe: Option<&'a str>,
     /// What the mail says.
     pub body: DraftBody<'a>,
@@ -55,7 +56,7 @@ pub struct Draft<'a> {
     pub attachments: &'a [Attachment],
 }
 
-/// What a mail says: a template with data, or words that the caller brought.
+/// A mail's body: a template with data, or the caller's ready content.
 #[derive(Clone, Copy, Debug)]
 pub enum DraftBody<'a> {
     /// A built-in template.
@@ -76,7 +77,7 @@ pub enum DraftBody<'a> {
     },
 }
 
-/// A message as it goes to a provider, which only has to put it into its own words. Every part was checked.
+/// A checked message, which a provider only has to encode for its API.
 #[derive(Clone, Debug)]
 pub struct Message<'a> {
     /// One mailbox.
@@ -87,7 +88,7 @@ pub struct Message<'a> {
     pub reply_to: Option<&'a str>,
     /// One line.
     pub subject: Cow<'a, str>,
-    /// A whole HTML document. One of the two is there.
+    /// A whole HTML document. At least one of `html` and `text` is set.
     pub html: Option<Cow<'a, str>>,
     /// Plain text.
     pub text: Option<Cow<'a, str>>,
@@ -97,16 +98,15 @@ pub struct Message<'a> {
     pub message_id: Option<String>,
     /// The caller's tags, and two of ours that name the mail and the environment.
     pub tags: Vec<tags::Tag>,
-    /// The mail.
+    /// The mail's id.
     pub outbox_id: &'a str,
-    /// Where it is sent from.
+    /// The environment that sends it.
     pub environment: &'a str,
     /// Files that go with it.
     pub attachments: &'a [Attachment],
 }
 
-/// Puts a message together. The same draft gives the same message anywhere: nothing of the process (time, randomness, hash order)
-/// gets in.
+/// Composes a message. The same draft always gives the same message: time, randomness and hash order have no effect.
 ///
 /// # Errors
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
@@ -147,7 +147,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
     Ok(message)
 }
 
-/// Whether a frozen request of this size can be kept and sent: beside attachments there is room for less.
+/// Whether a frozen request of this size can be stored and sent. The limit is lower with attachments.
 pub fn fits(body: &str, attachments: &[Attachment]) -> bool {
     let content: usize = attachments.iter().map(|one| one.content.len()).sum();
     let rest_max = if content == 0 {
@@ -158,7 +158,7 @@ pub fn fits(body: &str, attachments: &[Attachment]) -> bool {
     body.len().saturating_sub(content) <= rest_max
 }
 
-/// Whether a template can write a mail with these data, from a sender that calls itself so.
+/// Checks that a template renders with these data and this default for `company`.
 ///
 /// # Errors
 /// [`InvalidData`].
@@ -166,7 +166,7 @@ pub fn check_data(template: &str, data: &Json, company: &str) -> Result<(), Inva
     template::fill(template, &with_company(data, company)).map(drop)
 }
 
-/// The data with the sender's name where they have none.
+/// Adds `company` to data that lack it.
 fn with_company<'a>(data: &'a Json, company: &str) -> Cow<'a, Json> {
     let Some(members) = data.as_object().filter(|members| !members.contains_key("company")) else {
         return Cow::Borrowed(data);
@@ -176,7 +176,7 @@ fn with_company<'a>(data: &'a Json, company: &str) -> Cow<'a, Json> {
     Cow::Owned(Json::Object(members))
 }
 
-/// Ready content obeys the rules of a rendered letter.
+/// Checks ready content by the same rules as a rendered letter.
 fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Result<(), RenderError> {
     template::check_subject(subject)?;
     let (html, text) = (html.unwrap_or_default(), text.unwrap_or_default());
@@ -190,7 +190,7 @@ fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Resul
     Ok(())
 }
 
-/// The caller's headers and those of the link, ordered by name. Ours are reserved names, which no caller's header has.
+/// Merges the caller's headers with those of the unsubscribe link. Ours have reserved names, so they cannot collide.
 fn headers<'a>(own: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMap<&'a str, Cow<'a, str>> {
     let mut all = BTreeMap::new();
     all.extend(own.iter().map(|(name, value)| (name.as_str(), Cow::from(value))));
@@ -202,15 +202,15 @@ fn headers<'a>(own: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMa
     all
 }
 
-/// The outbox id and the environment at the sender's domain: staging's database may be a copy of production's, with the
-/// same ids. A sender is a checked mailbox: what follows its last `@` is a domain in ASCII
-/// and perhaps the closing bracket.
+/// Builds the `Message-ID` at the sender's domain. It includes the environment, because staging's database may be a copy of
+/// production's, with the same ids. `from` is a checked mailbox, so its last `@` is followed by an ASCII domain and perhaps a
+/// closing bracket.
 fn message_id(outbox_id: &str, environment: &str, from: &str) -> String {
     let domain = from.rsplit_once('@').map_or(from, |(_, domain)| domain);
     format!("<{outbox_id}.{environment}@{}>", domain.trim_end_matches('>'))
 }
 
-/// The last look before the bytes are final. The intake refuses these with the field's path; here it only must not pass.
+/// Checks the headers a last time before the request is frozen. The intake has refused the same errors with the field's path.
 fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
     let named = message.headers.iter().flat_map(|(name, value)| [*name, value.as_ref()]);
     let broken = [message.from, message.to]
@@ -227,7 +227,7 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
     Ok(())
 }
 
-/// As for headers: the intake refuses these, here they only must not pass.
+/// Checks the attachments' names and types a last time, as [`check_headers`] does for headers.
 fn check_attachments(attachments: &[Attachment]) -> Result<(), RenderError> {
     let mut lines = attachments
         .iter()

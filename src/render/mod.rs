@@ -1,8 +1,10 @@
-//! What a mail says: templates, and how they and a letter become a message.
+//! Renders templates, and composes letters into messages.
 
+mod error;
 pub mod filters;
 pub mod message;
 mod printed;
+mod source;
 pub mod template;
 mod tree;
 pub(crate) mod types;

@@ -1,14 +1,14 @@
-//! What of the data a template may print, told from its nodes: before there is a letter, and whatever its data will be.
+//! Finds out from a template's nodes which values it may print, whatever the data are.
 
 use crate::render::filters::Filter;
 use crate::render::tree::{Node, Part};
 
-/// Whether a part prints the member `name` of `object` on any way through its conditions.
+/// Whether any branch of a part prints the member `name` of `object`.
 pub(crate) fn prints(part: &Part, object: &str, name: &str) -> bool {
     nodes_print(part, part.frame, object, name)
 }
 
-/// A value that is only asked for is not printed, and within a loop the elements hide what has their name.
+/// A value that only appears in a condition is not printed. Within a loop, the loop's variable shadows data of the same name.
 fn nodes_print(part: &Part, nodes: &[Node], object: &str, name: &str) -> bool {
     let print = |nodes: &[Node]| nodes_print(part, nodes, object, name);
     nodes.iter().any(|node| match node {

@@ -1,134 +1,19 @@
-//! The templates, and how one becomes a letter. They are data, compiled by a project or with the program, as its families are.
+//! Finds templates and renders them. Like the families, they are data that a project installs or that are built in.
 //!
-//! Escaping is on for the HTML part and undefined names are errors, so a letter never goes out with a hole in it or
-//! with a stranger's markup. The version of a template is a hash of its files and the layout.
+//! The HTML part is escaped and undefined names are errors, so a letter never goes out with a gap or with injected markup. A
+//! template's version is a hash of its files and the layout.
 
 use std::sync::OnceLock;
 
-use serde::Deserialize;
 use serde_json::Value as Json;
 
-use crate::mail::constants;
 use crate::mail::message::letter::SECRET;
+pub use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, SUBJECT_BYTES_MAX, check_subject};
 use crate::render::printed::prints;
-use crate::render::tree::{self, Form, Part};
+pub use crate::render::source::Rendered;
+use crate::render::source::Source;
 
-/// Most bytes of one letter (subject, HTML and text together): twice the data that the intake takes. Bodies are held in
-/// memory and in the database, a whole batch of them at once.
-pub const LETTER_BYTES_MAX: usize = 512 * 1000;
-/// Longest subject, in bytes: one header line (RFC 5322, section 2.1.1).
-pub const SUBJECT_BYTES_MAX: usize = 998;
-
-/// Why a letter could not be rendered. The text is a stable code; nothing of the data is ever in it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum RenderError {
-    /// This version of the Worker has no template of that name.
-    #[error("template_missing")]
-    TemplateMissing,
-    /// The template names a value that the data does not have, or has as null.
-    #[error("template_data_incomplete")]
-    DataIncomplete,
-    /// A value cannot stand where the template puts it: a list as text, a link that is not http or https.
-    #[error("template_data_invalid")]
-    DataInvalid,
-    /// The template itself is wrong.
-    #[error("template_failed")]
-    TemplateFailed,
-    /// The subject is empty, too long, or has a line break or another control character.
-    #[error("subject_invalid")]
-    SubjectInvalid,
-    /// Ready content with neither an HTML nor a text part.
-    #[error("letter_empty")]
-    LetterEmpty,
-    /// More than [`LETTER_BYTES_MAX`], or more work than any letter may cost.
-    #[error("letter_too_large")]
-    LetterTooLarge,
-    /// A mailbox or a header has a control character, which could start a header of its own.
-    #[error("header_invalid")]
-    HeaderInvalid,
-    /// A tag that the intake should have refused.
-    #[error("tags_invalid")]
-    TagsInvalid,
-}
-
-impl RenderError {
-    /// The stable code, as it is kept with the row.
-    pub const fn code(self) -> &'static str {
-        match self {
-            Self::TemplateMissing => "template_missing",
-            Self::DataIncomplete => "template_data_incomplete",
-            Self::DataInvalid => "template_data_invalid",
-            Self::TemplateFailed => "template_failed",
-            Self::SubjectInvalid => "subject_invalid",
-            Self::LetterEmpty => "letter_empty",
-            Self::LetterTooLarge => "letter_too_large",
-            Self::HeaderInvalid => "header_invalid",
-            Self::TagsInvalid => "tags_invalid",
-        }
-    }
-}
-
-/// Why a template cannot be filled, and with which value.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct InvalidData {
-    /// What is wrong.
-    pub error: RenderError,
-    /// Where the value stands, or should stand, in the data: one name for each level. Empty where it is no single value's
-    /// fault.
-    pub place: Vec<String>,
-}
-
-impl From<RenderError> for InvalidData {
-    fn from(error: RenderError) -> Self {
-        Self {
-            error,
-            place: Vec::new(),
-        }
-    }
-}
-
-/// A letter, ready to go into a request.
-#[derive(Clone, PartialEq, Eq)]
-pub struct Rendered {
-    /// One line.
-    pub subject: String,
-    /// A whole HTML document.
-    pub html: String,
-    /// The same in plain text.
-    pub text: String,
-}
-
-/// One template as it was compiled.
-#[derive(Deserialize)]
-pub(crate) struct Source {
-    #[serde(deserialize_with = "constants::text")]
-    pub(crate) name: &'static str,
-    #[serde(deserialize_with = "constants::text")]
-    version: &'static str,
-    pub(crate) subject: Part,
-    pub(crate) html: Part,
-    pub(crate) text: Part,
-}
-
-impl Source {
-    pub(crate) fn fill(&self, data: &Json) -> Result<Rendered, InvalidData> {
-        let mut room = LETTER_BYTES_MAX;
-        let mut part = |part: &Part, form| {
-            let text = tree::render(part, data, form, room)?;
-            room = room.saturating_sub(text.len());
-            Ok::<_, InvalidData>(text)
-        };
-        let subject = part(&self.subject, Form::Subject)?;
-        check_subject(&subject)?;
-        Ok(Rendered {
-            subject,
-            html: part(&self.html, Form::Html)?,
-            text: part(&self.text, Form::Text)?,
-        })
-    }
-}
-
-/// What was compiled with the native program. A Worker is handed its own.
+/// The templates compiled into the native program. A Worker installs its own.
 #[cfg(not(target_arch = "wasm32"))]
 const BUILT_IN: &str = include_str!(concat!(env!("OUT_DIR"), "/templates.json"));
 #[cfg(target_arch = "wasm32")]
@@ -136,10 +21,10 @@ const BUILT_IN: &str = "[]";
 
 static TEMPLATES: OnceLock<Vec<Source>> = OnceLock::new();
 
-/// Takes the templates of a project, before anybody asks for one.
+/// Installs a project's templates. Call it before the first look-up.
 ///
 /// # Errors
-/// What is wrong with the text, or that there are templates already.
+/// What is wrong with the text, or that templates are installed already.
 pub fn install(text: &str) -> Result<(), String> {
     let templates = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
     TEMPLATES
@@ -152,8 +37,8 @@ pub fn version_of(template: &str) -> Option<&'static str> {
     find(template).map(|source| source.version)
 }
 
-/// Whether a template prints the secret of this name, in any part and on any way through its conditions. What a template
-/// prints that this version does not have is for the version that has it to say.
+/// Whether any branch of any part of a template prints this secret. True for a template that this version lacks, because only a
+/// version that has it can tell.
 pub fn prints_secret(template: &str, name: &str) -> bool {
     find(template).is_none_or(|source| {
         let parts = [&source.text, &source.html, &source.subject];
@@ -169,31 +54,13 @@ pub fn render(template: &str, data: &Json) -> Result<Rendered, RenderError> {
     fill(template, data).map_err(|invalid_data| invalid_data.error)
 }
 
-/// The same for those who tell the caller which value does not fit.
+/// As [`render`], but the error names the invalid value.
 ///
 /// # Errors
 /// [`InvalidData`].
 pub fn fill(template: &str, data: &Json) -> Result<Rendered, InvalidData> {
     let source = find(template).ok_or(RenderError::TemplateMissing)?;
     source.fill(data)
-}
-
-/// A subject is one line with something in it. It is checked after rendering, so no value can bring a second line.
-///
-/// # Errors
-/// [`RenderError::SubjectInvalid`].
-pub fn check_subject(subject: &str) -> Result<(), RenderError> {
-    let fits = subject.len() <= SUBJECT_BYTES_MAX && !subject.trim().is_empty();
-    if fits && !subject.contains(breaks_line) {
-        Ok(())
-    } else {
-        Err(RenderError::SubjectInvalid)
-    }
-}
-
-/// Control characters (CR and LF among them) and Unicode's two separators, which some programs turn into line breaks.
-pub(crate) fn breaks_line(character: char) -> bool {
-    character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
 }
 
 /// Every template.
@@ -205,7 +72,7 @@ fn find(template: &str) -> Option<&'static Source> {
     templates().iter().find(|source| source.name == template)
 }
 
-/// The members of the TypeScript interface `Families` for a project, from what it was compiled to.
+/// Generates the members of the TypeScript interface `Families` from a project's compiled families and templates.
 ///
 /// # Errors
 /// What is wrong with the texts.
@@ -223,7 +90,7 @@ pub fn types() -> String {
 
 /// One part of a template by its file's name.
 #[cfg(test)]
-pub(crate) fn part(template: &str, file: &str) -> Option<&'static Part> {
+pub(crate) fn part(template: &str, file: &str) -> Option<&'static super::tree::Part> {
     let source = find(template)?;
     match file {
         "subject.txt" => Some(&source.subject),

@@ -183,7 +183,7 @@ fn bare_data_is_enough_and_each_needed_value_is_needed() {
             );
             let null = with(&needed, &json!({ field: null }));
             let refused = render(name, &null).err();
-            // A decision of null is no decision that the template has words for.
+            // The template has no text for a decision of null.
             let code = if field == "decision" {
                 RenderError::DataInvalid
             } else {

@@ -6,8 +6,8 @@ use serde_json::Value as Json;
 use crate::mail::constants;
 use crate::mail::message::invisible::is_right_to_left;
 
+use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
 use crate::render::filters::{self, Filter};
-use crate::render::template::{InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
 
 /// A value's place in the data: a name, and names of members below it.
 pub(crate) type Path = &'static [&'static str];
@@ -19,20 +19,20 @@ pub(crate) enum Node {
     Text(#[serde(deserialize_with = "constants::text")] &'static str),
     /// A value.
     Print(#[serde(deserialize_with = "constants::texts")] Path, Filter),
-    /// One of two ways to go on.
+    /// A branch.
     If {
-        /// Which.
+        /// The condition.
         when: Condition,
-        /// Where it holds.
+        /// Rendered if it holds.
         #[serde(deserialize_with = "constants::list")]
         then: &'static [Node],
-        /// Where it does not.
+        /// Rendered otherwise.
         #[serde(deserialize_with = "constants::list")]
         otherwise: &'static [Node],
     },
-    /// The same once for each element of a list.
+    /// A loop over a list.
     For {
-        /// What the element is called.
+        /// The loop's variable.
         #[serde(deserialize_with = "constants::text")]
         name: &'static str,
         /// The list.
@@ -41,18 +41,18 @@ pub(crate) enum Node {
         /// What is repeated.
         #[serde(deserialize_with = "constants::list")]
         each: &'static [Node],
-        /// What stands in its place where the list is empty.
+        /// Rendered instead if the list is empty.
         #[serde(deserialize_with = "constants::list")]
         none: &'static [Node],
     },
-    /// What the template has for a place in the layout.
+    /// A place in the layout that the template's block of this name fills.
     Block(#[serde(deserialize_with = "constants::text")] &'static str),
 }
 
-/// What an [`Node::If`] asks.
+/// The condition of a [`Node::If`].
 #[derive(Debug, PartialEq, Deserialize)]
 pub(crate) enum Condition {
-    /// The data has the value, be it null.
+    /// The data has the value, even if it is null.
     Defined(#[serde(deserialize_with = "constants::texts")] Path),
     /// The value is there and not null, false, zero or empty.
     Filled(#[serde(deserialize_with = "constants::texts")] Path),
@@ -61,14 +61,14 @@ pub(crate) enum Condition {
         #[serde(deserialize_with = "constants::texts")] Path,
         #[serde(deserialize_with = "constants::text")] &'static str,
     ),
-    /// The contrary.
+    /// The negation.
     Not(#[serde(deserialize_with = "constants::one")] &'static Condition),
-    /// Both; the second is not asked where the first fails.
+    /// Both hold; the second is not evaluated if the first fails.
     And(
         #[serde(deserialize_with = "constants::one")] &'static Condition,
         #[serde(deserialize_with = "constants::one")] &'static Condition,
     ),
-    /// One of them; the second is not asked where the first holds.
+    /// Either holds; the second is not evaluated if the first holds.
     Or(
         #[serde(deserialize_with = "constants::one")] &'static Condition,
         #[serde(deserialize_with = "constants::one")] &'static Condition,
@@ -99,7 +99,7 @@ fn blocks<'de: 'static, D: Deserializer<'de>>(from: D) -> Result<&'static [Block
     Ok(blocks.leak())
 }
 
-/// Where a part stands in the mail, and so what a value may be there.
+/// Which part of the mail is rendered. It decides how values are checked and escaped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Form {
     /// One line.
@@ -110,8 +110,8 @@ pub(crate) enum Form {
     Text,
 }
 
-/// Nodes that rendering one part may visit: over ten times what the largest letter needs, a fraction of a second. A list
-/// within a list within a list is the one way to come here.
+/// The most nodes that rendering one part may visit: over ten times what the largest letter needs, and a fraction of a second.
+/// Only deeply nested loops reach it.
 const NODES_MAX: u32 = 200_000;
 
 const LEFT_TO_RIGHT_MARK: &str = "\u{200e}";
@@ -153,7 +153,7 @@ struct Writer<'a> {
     text: String,
 }
 
-/// Where a value stands in the data: what a template calls an element is one of a list.
+/// Resolves a template's path to a path in the data, replacing loop variables with their list and index.
 fn place(loops: &[Loop<'_>], path: Path) -> Vec<String> {
     let own = |names: Path| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
     let Some((first, members)) = path.split_first() else {
@@ -173,7 +173,7 @@ fn place(loops: &[Loop<'_>], path: Path) -> Vec<String> {
 }
 
 impl<'a> Writer<'a> {
-    /// The depth is that of the template's own tags: no data makes it deeper, and no block holds another.
+    /// Renders nodes recursively. The depth is that of the template's own tags: data cannot increase it, and blocks do not nest.
     fn nodes(&mut self, nodes: &'static [Node]) -> Result<(), InvalidData> {
         for (position, node) in nodes.iter().enumerate() {
             self.nodes_left = self.nodes_left.checked_sub(1).ok_or(RenderError::LetterTooLarge)?;
@@ -229,7 +229,7 @@ impl<'a> Writer<'a> {
             return self.nodes(none);
         }
         for (index, element) in elements.iter().enumerate() {
-            // An empty loop is work, too.
+            // An iteration counts even if its body is empty.
             self.nodes_left = self.nodes_left.checked_sub(1).ok_or(RenderError::LetterTooLarge)?;
             self.loops.push(Loop {
                 name,
@@ -243,7 +243,7 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Whether an element may stand here: in HTML, but not within a tag, nor in the title, which a layout may share with a heading.
+    /// Whether an element may be written here: in HTML, but not within a tag or the title, whose block a layout may share with a heading.
     fn takes_elements(&self) -> bool {
         let is_title = |tag: &str| {
             tag.get(.."title".len())
@@ -253,8 +253,8 @@ impl<'a> Writer<'a> {
         self.form == Form::Html && self.text.rsplit_once('<').is_none_or(is_closed)
     }
 
-    /// Whether a value stands first in a line whose own words, which come `next`, run from left to right. Browsers give such a line
-    /// the direction of its first letter, even of one within an isolate.
+    /// Whether a value begins a line whose following text, `next`, runs from left to right. Browsers give such a line the
+    /// direction of its first letter, even one within an isolate.
     fn opens_line_before(&self, next: Option<&Node>) -> bool {
         let Some(Node::Text(words)) = next else {
             return false;
@@ -267,14 +267,14 @@ impl<'a> Writer<'a> {
         runs_to_the_right && self.text.chars().rfind(is_start).is_none_or(|c| c == '\n')
     }
 
-    /// Stops at the limit instead of growing past it.
+    /// Appends text, or fails if it would exceed the limit.
     fn write(&mut self, text: &str) -> Result<(), InvalidData> {
         self.room = self.room.checked_sub(text.len()).ok_or(RenderError::LetterTooLarge)?;
         self.text.push_str(text);
         Ok(())
     }
 
-    /// The value at a path; `None` where only the last name is missing. A member of what is not there is an error.
+    /// Returns the value at a path; `None` if only the last name is missing. A missing parent is an error.
     fn find(&self, path: Path) -> Result<Option<&'a Json>, InvalidData> {
         let Some((first, members)) = path.split_first() else {
             return Err(RenderError::TemplateFailed.into());

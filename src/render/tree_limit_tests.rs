@@ -1,4 +1,4 @@
-//! Where a part stops: at its room, at too much work, and at a value that does not fit.
+//! Tests the limits of rendering: size, work, and invalid values.
 
 use serde_json::json;
 

@@ -1,5 +1,5 @@
-//! What the compiled templates say is what the engine says that the language comes from: for every shipped template
-//! with data of every kind, and for whatever else may stand in a template.
+//! Compares our renderer with `minijinja`, whose language the templates use: on every shipped template with data of every kind,
+//! and on every construct that a template may use.
 
 use std::sync::LazyLock;
 
@@ -31,7 +31,7 @@ const FILES: [(&str, &str); 20] = {
     }
 };
 
-/// The letter or what is wrong with it, as the engine says it too.
+/// Renders a part, with the result in the form that the engine's has.
 fn render(part: &Part, data: &Json, html: bool, room: usize) -> Result<String, RenderError> {
     let form = if html { Form::Html } else { Form::Text };
     super::render(part, data, form, room).map_err(|invalid_data| invalid_data.error)
@@ -56,7 +56,7 @@ fn printable(value: &Value) -> Result<(), Error> {
     }
 }
 
-/// A filter of the engine that gives a text to one of ours.
+/// Wraps one of our filters for the engine.
 fn filter(filter: Filter) -> impl Fn(&State, &Value) -> Result<Value, Error> {
     move |state, value| {
         printable(value)?;
@@ -97,7 +97,7 @@ fn engine() -> Environment<'static> {
     engine
 }
 
-fn judge(error: &Error) -> RenderError {
+fn our_error(error: &Error) -> RenderError {
     let mut cause: Option<&(dyn std::error::Error + 'static)> = Some(error);
     while let Some(current) = cause {
         if current.is::<Refused>() {
@@ -114,7 +114,9 @@ fn judge(error: &Error) -> RenderError {
 fn by_engine(name: &str, data: &Json) -> Result<String, RenderError> {
     static ENGINE: LazyLock<Environment<'static>> = LazyLock::new(engine);
     let template = ENGINE.get_template(name).unwrap();
-    template.render(Value::from(Serde(data))).map_err(|error| judge(&error))
+    template
+        .render(Value::from(Serde(data)))
+        .map_err(|error| our_error(&error))
 }
 
 /// Every name that a shipped template may ask for.
@@ -189,7 +191,7 @@ fn generated_data_fills_most_letters() {
     assert!(filled > 50, "{filled}");
 }
 
-/// Holds a template to the nodes that it is compiled to, and the nodes to the engine.
+/// Checks that a template compiles to these nodes, and that they render as the engine renders the template.
 macro_rules! same {
     ($name:literal, $source:literal, $nodes:tt, $data:expr) => {{
         static NODES: &[Node] = &$nodes;
@@ -205,7 +207,7 @@ macro_rules! same {
                 blocks: &[],
             };
             let ours = render(&part, &data, $name.ends_with(".html"), LETTER_BYTES_MAX);
-            assert_eq!(ours, wanted.map_err(|error| judge(&error)), "{data}");
+            assert_eq!(ours, wanted.map_err(|error| our_error(&error)), "{data}");
         }
     }};
 }

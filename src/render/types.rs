@@ -1,4 +1,4 @@
-//! What each kind of mail takes, as TypeScript: an app that forgets a value, or misspells one, is told by its compiler.
+//! Generates TypeScript types for each family's intents, so that an app's compiler finds a missing or misspelt value.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use serde_json::{Map, Value as Json, json};
 use crate::mail::family::Family;
 use crate::mail::message::letter::SECRET;
 use crate::render::filters::Filter;
-use crate::render::template::Source;
+use crate::render::source::Source;
 use crate::render::tree::{Condition, Node, Part, Path};
 
 /// The members of the interface `Families`.
@@ -46,14 +46,14 @@ fn takes(family: &Family, template: Option<&Source>) -> String {
     lines.iter().map(|line| format!("    {line};\n")).collect()
 }
 
-/// What a template asks the data for.
+/// The values that a template uses.
 #[derive(Default)]
 struct Asked {
     /// Every name, with the texts that it is compared with.
     names: BTreeMap<&'static str, BTreeSet<&'static str>>,
     /// Names of lists.
     lists: BTreeSet<&'static str>,
-    /// The paths that go on below a name, with the name.
+    /// The paths that reach into an object, from their first name on.
     members: BTreeSet<Path>,
     /// Names of one-time codes and links that it prints.
     secrets: BTreeSet<&'static str>,
@@ -75,7 +75,7 @@ impl Asked {
         }
     }
 
-    /// `elements`: what open loops call their elements, which are no names of the data.
+    /// `elements` are the variables of the open loops, which are not names in the data.
     fn nodes(&mut self, nodes: &'static [Node], elements: &mut Vec<&'static str>) {
         for node in nodes {
             match node {
@@ -137,7 +137,7 @@ impl Asked {
         }
     }
 
-    /// The type of each name, as the template itself judges: it is filled without the name, and with a number in its place.
+    /// Infers each name's type by rendering the template without the value, and with a number in its place.
     fn types(&self, template: &Source) -> Vec<String> {
         let mut full: Map<String, Json> = self
             .names
@@ -181,10 +181,10 @@ impl Asked {
     }
 }
 
-/// A text that may stand anywhere.
+/// A text that every filter accepts.
 const SAMPLE: &str = "https://www.example.com/";
 
-/// Puts a text at a path, and objects on the way there.
+/// Sets a sample text at a path, and creates the objects that lead to it.
 fn set(data: &mut Map<String, Json>, path: &[&str]) {
     let Some((name, members)) = path.split_first() else {
         return;

@@ -1,4 +1,4 @@
-//! `sealpost audit verify`: follows the chain of the operators' log on this machine, which trusts no server for it.
+//! `sealpost audit verify`: recomputes the hash chain of the operator log on this machine, so that it need not trust the server.
 
 use anyhow::Context as _;
 use serde_json::{Map, Value};
@@ -13,8 +13,8 @@ use sealpost::operate::catalogue::Operation;
 /// Lines of a page: the most that the endpoint gives.
 const PAGE_LINES: u32 = 100;
 
-/// Walks through the whole log. Its numbers have no gaps: an order that was taken back gives its own back. `noted`: a link
-/// that somebody kept elsewhere, which the log must still have.
+/// Verifies the whole log. Its numbers have no gaps, because a rolled-back operation releases its own. `noted` is a link that
+/// somebody kept elsewhere and that the log must still contain.
 pub(super) async fn verify(
     client: &Client<'_, impl Host>,
     operation: &Operation,
@@ -31,8 +31,8 @@ pub(super) async fn verify(
         arguments.insert("first".to_owned(), "oldest".into());
         arguments.insert("limit".to_owned(), PAGE_LINES.into());
         arguments.insert("after".to_owned(), after);
-        let said = client.ask(&operation.call(&arguments)?).await?;
-        let items = said.body.get("items").and_then(Value::as_array);
+        let response = client.ask(&operation.call(&arguments)?).await?;
+        let items = response.body.get("items").and_then(Value::as_array);
         for item in items.context("the Worker refused to show its log: is this an operator's token?")? {
             let line =
                 read(item).context("a line of the log has another shape: is this command as new as the Worker?")?;
@@ -64,7 +64,7 @@ pub(super) async fn verify(
                 None => waiting += 1,
             }
         }
-        after = said.body.get("next").cloned().unwrap_or_default();
+        after = response.body.get("next").cloned().unwrap_or_default();
         if after.is_null() && !is_there {
             say("broken: no line has the link that you noted, so lines were taken out or written anew");
             return Ok(BROKEN);

@@ -9,7 +9,7 @@ use super::host::{Host, Request};
 use super::settings::Settings;
 use sealpost::operate::catalogue::{Call, Method};
 
-/// One request, its body included. A look-up at the provider waits for its turn there for a minute and a half.
+/// The timeout of one request, its body included. A look-up may wait a minute and a half for the provider's pace.
 const TIMEOUT: Duration = Duration::from_secs(120);
 /// Bytes of an answer that are read: a page of a hundred entries has far fewer.
 const ANSWER_BYTES_MAX: u32 = 4 * 1024 * 1024;
@@ -20,18 +20,18 @@ pub(super) struct Client<'a, H> {
 }
 
 /// What the Worker answered.
-pub(super) struct Said {
+pub(super) struct Response {
     status: u16,
     pub(super) body: Value,
 }
 
-impl Said {
+impl Response {
     /// Whether the Worker refuses with this code.
-    pub(super) fn says(&self, code: &str) -> bool {
+    pub(super) fn has_code(&self, code: &str) -> bool {
         self.is_refused() && self.body.get("code").and_then(Value::as_str) == Some(code)
     }
 
-    /// Whether the Worker says that the order is wrong, and nothing was changed.
+    /// Whether the Worker refused the request, so that nothing was changed.
     pub(super) fn is_refused(&self) -> bool {
         (400..500).contains(&self.status)
     }
@@ -39,7 +39,7 @@ impl Said {
 
 impl<H: Host> Client<'_, H> {
     /// Makes one call.
-    pub(super) async fn ask(&self, call: &Call) -> anyhow::Result<Said> {
+    pub(super) async fn ask(&self, call: &Call) -> anyhow::Result<Response> {
         let url = &self.settings.url;
         let mark = if call.query.is_empty() { "" } else { "?" };
         let (method, body) = match call.method {
@@ -65,6 +65,6 @@ impl<H: Host> Client<'_, H> {
             let code = body.get("code").and_then(Value::as_str).unwrap_or("unknown");
             anyhow::bail!("the Worker failed with {status} ({code})");
         }
-        Ok(Said { status, body })
+        Ok(Response { status, body })
     }
 }

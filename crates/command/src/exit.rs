@@ -10,7 +10,7 @@ pub(super) const NOT_CONFIRMED: u8 = 4;
 /// The hash chain of the operator log is broken.
 pub(super) const BROKEN: u8 = 5;
 /// The operation ran, but had no effect on any of the mails that it named.
-pub(super) const IN_VAIN: u8 = 6;
+pub(super) const NO_EFFECT: u8 = 6;
 
 /// The codes as the help lists them. Code 2 is the argument parser's.
 pub(super) const EXIT_CODES: &str = "Exit codes:

@@ -1,4 +1,4 @@
-//! What the command asks of the machine that it runs on.
+//! The command's interface to the machine that it runs on.
 
 use core::time::Duration;
 
@@ -15,7 +15,7 @@ pub enum Stream {
     Errors,
 }
 
-/// One request over HTTP. Redirects are not followed: a token goes to the address that was named, and nowhere else.
+/// One HTTP request. Redirects are not followed, so that a token goes only to the address that was named.
 #[derive(Clone, Debug)]
 pub struct Request {
     /// `GET` or `POST`.
@@ -26,7 +26,7 @@ pub struct Request {
     pub token: Option<String>,
     /// JSON.
     pub body: Option<String>,
-    /// For the whole exchange, the answer's body included.
+    /// The timeout of the whole exchange, the answer's body included.
     pub timeout: Duration,
     /// Bytes of an answer that are read; a longer one is an error.
     pub answer_bytes_max: u32,
@@ -47,12 +47,12 @@ pub enum NoReply {
     /// The time ran out.
     #[error("no answer in time")]
     TimedOut,
-    /// No connection, or it broke; with what the machine says of it.
+    /// The connection failed or broke; with the system's message.
     #[error("{0}")]
     Disconnected(String),
 }
 
-/// The machine.
+/// The machine that the command runs on.
 #[allow(
     async_fn_in_trait,
     reason = "every implementation is single-threaded; no caller needs a Send bound"
@@ -64,24 +64,24 @@ pub trait Host: Clock + Clone {
     /// The text of a file; `None` where there is none.
     ///
     /// # Errors
-    /// What the machine says of a file that it cannot read.
+    /// The system's message for a file that cannot be read.
     fn read(&self, path: &str) -> Result<Option<String>, String>;
 
-    /// Writes a text, and says whether anybody still reads: a pipe that was closed is no failure.
+    /// Writes a text, and returns whether the stream is still open. A closed pipe is no failure.
     fn write(&self, stream: Stream, text: &str) -> bool;
 
     /// Columns of the terminal that shows a stream; `None` where it is no terminal.
     fn columns(&self, stream: Stream) -> Option<u16>;
 
-    /// Asks on standard error, and gives the line that a person types; `None` where nobody can, and nothing was asked.
+    /// Prompts on standard error and returns the line that was typed; `None`, without a prompt, where there is no terminal.
     async fn ask(&self, question: &str) -> Option<String>;
 
     /// Makes one request.
     ///
     /// # Errors
-    /// [`NoReply`]; the request may have been worked off all the same.
+    /// [`NoReply`]; the server may have processed the request all the same.
     async fn exchange(&self, request: Request) -> Result<Reply, NoReply>;
 
-    /// Carries out a verb that is not the program's own, with its options as texts, and gives the exit code.
+    /// Runs a subcommand that the host implements, with its options as texts, and returns the exit code.
     async fn run(&self, verb: &str, options: Map<String, Value>) -> u8;
 }

@@ -1,4 +1,4 @@
-//! Where names and values stand on the screen. No value is broken, so that each can be copied.
+//! Lays out names and values for a terminal. Values are not wrapped, so that each can be copied.
 
 use std::collections::HashSet;
 
@@ -10,14 +10,14 @@ use sealpost::operate::catalogue::place;
 /// A name and its value as text.
 pub(super) type Fact = (String, String);
 
-/// Members that are sentences: they are read, not copied, and may go on in the next line.
+/// Members that hold prose, which may be wrapped.
 const SENTENCES: [&str; 1] = ["text"];
-/// A sentence in fewer columns would be a column of words.
+/// The narrowest width to which prose is wrapped.
 const SENTENCE_COLUMNS_MIN: usize = 20;
 /// Spaces around a name that stands before its value.
 const AROUND_NAME: usize = 3;
 
-/// Things with the same members: a table where it fits, and a block for each where it does not.
+/// Formats entries as a table where it fits, and otherwise as one block each.
 pub(super) fn entries(entries: &[Vec<Fact>], width: Option<usize>) -> String {
     let table = table(entries);
     // Each column has a space on both sides, of which the last is not printed.
@@ -69,13 +69,13 @@ fn longest_name<'a>(facts: impl Iterator<Item = &'a Fact>) -> usize {
     facts.map(|(name, _)| name.chars().count()).max().unwrap_or_default()
 }
 
-/// Without the spaces at their ends.
+/// Joins lines without their trailing spaces.
 fn lines(lines: impl Iterator<Item = String>) -> String {
     let trimmed: Vec<String> = lines.map(|line| line.trim_end().to_owned()).collect();
     trimmed.join("\n")
 }
 
-/// A sentence with line breaks between its words.
+/// Wraps a sentence between its words.
 fn wrapped(sentence: &str, room: usize) -> String {
     let (mut text, mut used) = (String::new(), 0);
     for word in sentence.split_whitespace() {

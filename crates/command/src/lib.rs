@@ -1,19 +1,19 @@
-//! The command `sealpost`: reads its words, asks the Worker or the database, and shows the answer. Everything that it needs
-//! of the machine comes through [`Host`]; `node` brings the one under Node.js.
+//! The command `sealpost`: parses its arguments, asks the Worker or the database, and shows the answer. It reaches the machine
+//! only through [`Host`], which `crates/node` implements for Node.js.
 
 mod audit;
 mod client;
+mod command_line;
 mod exit;
 mod host;
 mod layout;
 mod migrate;
 mod operate;
-mod order;
+mod send;
 mod settings;
 mod show;
 mod tools;
 mod values;
-mod words;
 
 use clap::error::Error;
 use clap::{ArgMatches, Command};
@@ -21,15 +21,15 @@ use exit::{DONE, FAILED};
 pub use host::{Host, NoReply, Reply, Request, Stream};
 use serde_json::Map;
 
-/// Carries out the command with these words, the first of which is its own name. Returns the exit code.
-pub async fn run(host: &impl Host, words: Vec<String>) -> u8 {
-    let command = words::command(|name| host.variable(name));
-    match command.clone().try_get_matches_from(words) {
+/// Runs the command with these arguments, the first of which is its own name. Returns the exit code.
+pub async fn run(host: &impl Host, arguments: Vec<String>) -> u8 {
+    let command = command_line::command(|name| host.variable(name));
+    match command.clone().try_get_matches_from(arguments) {
         Err(error) => explain(host, &error),
-        Ok(given) => match carry_out(host, &given, command).await {
+        Ok(given) => match dispatch(host, &given, command).await {
             Ok(code) => code,
             Err(error) => {
-                // One sentence for a person; a backtrace of ours would not tell them more.
+                // The error is one sentence; a backtrace would not help the user.
                 host.write(Stream::Errors, &format!("sealpost: {error:#}\n"));
                 FAILED
             }
@@ -37,11 +37,11 @@ pub async fn run(host: &impl Host, words: Vec<String>) -> u8 {
     }
 }
 
-async fn carry_out(host: &impl Host, given: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
+async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) -> anyhow::Result<u8> {
     let Some((verb, given)) = given.subcommand() else {
         return Ok(DONE);
     };
-    if let Some(operation) = words::operation(verb) {
+    if let Some(operation) = command_line::operation(verb) {
         return operate::run(host, operation, given).await;
     }
     match verb {
@@ -49,7 +49,7 @@ async fn carry_out(host: &impl Host, given: &ArgMatches, mut command: Command) -
         tools::COMPLETIONS => {
             if let Some(shell) = given.get_one::<clap_complete::Shell>(tools::SHELL) {
                 let mut script = Vec::new();
-                clap_complete::generate(*shell, &mut command, words::NAME, &mut script);
+                clap_complete::generate(*shell, &mut command, command_line::NAME, &mut script);
                 host.write(Stream::Output, &String::from_utf8_lossy(&script));
             }
             Ok(DONE)
@@ -66,7 +66,7 @@ async fn carry_out(host: &impl Host, given: &ArgMatches, mut command: Command) -
     }
 }
 
-/// Shows help, or what is wrong with the words.
+/// Shows the help or a usage error.
 fn explain(host: &impl Host, error: &Error) -> u8 {
     let stream = if error.use_stderr() {
         Stream::Errors

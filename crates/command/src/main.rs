@@ -1,4 +1,4 @@
-//! The command `sealpost` of a clone. It is a program for Node.js, as in the npm package, and this only starts it.
+//! The command `sealpost` in a clone of the repository. It only starts the Node.js program that the npm package also has.
 
 use std::io;
 use std::process::{Command, ExitCode};
@@ -17,7 +17,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// The program takes the place of this one, and with it the signals.
+/// Replaces this process with the program, which then receives the signals itself.
 #[cfg(unix)]
 fn run(mut program: Command) -> io::Result<ExitCode> {
     use std::os::unix::process::CommandExt as _;

@@ -45,15 +45,15 @@ impl<H: Host> Transport for Server<H> {
     }
 }
 
-pub(super) async fn run(host: &impl Host, words: &ArgMatches) -> anyhow::Result<u8> {
-    let said = |name: &str| words.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
+pub(super) async fn run(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<u8> {
+    let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     let server = Server {
         host: host.clone(),
-        url: address(&said(URL).unwrap_or_default()),
-        token: said(TOKEN),
+        url: address(&given(URL).unwrap_or_default()),
+        token: given(TOKEN),
     };
     let database = Hrana::new(server, host.clone());
-    if said(VERB).as_deref() == Some(STATUS) {
+    if given(VERB).as_deref() == Some(STATUS) {
         let had = applied(&database).await;
         let had = had.map_err(|error| explained(error.into(), "the database could not be asked"))?;
         return Ok(status(host, &had));
@@ -68,7 +68,7 @@ pub(super) async fn run(host: &impl Host, words: &ArgMatches) -> anyhow::Result<
     Ok(DONE)
 }
 
-/// An error with what to do about it; `usual` stands before those that speak for themselves.
+/// Adds advice to an error. `usual` is the prefix for errors that need no special advice.
 fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
     let cause = match &error {
         MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
@@ -95,8 +95,8 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
     anyhow::anyhow!("{advice} ({error}, HTTP {status})")
 }
 
-/// The address as HTTP has it. It may begin with `libsql://` or `wss://`, which mean HTTPS, or with `ws://`, and stand in
-/// quotation marks, as it does where a shell or a file leaves them.
+/// Converts a database address to HTTP: `libsql://` and `wss://` mean HTTPS, and `ws://` means HTTP. Quotation marks that a shell
+/// or a file left around it are removed.
 fn address(url: &str) -> String {
     let url = url.trim().trim_matches(['"', '\'']);
     let schemes = [("libsql://", "https://"), ("wss://", "https://"), ("ws://", "http://")];
@@ -106,8 +106,8 @@ fn address(url: &str) -> String {
     known.unwrap_or_else(|| url.to_owned())
 }
 
-/// Says of each migration whether the database has had it. A database that lacks one, or is newer, is a failure, so that a
-/// deployment can ask first.
+/// Prints for each migration whether it is applied. A database that lacks one, or is newer, is a failure, so that a deployment
+/// can check first.
 fn status(host: &impl Host, had: &[Applied]) -> u8 {
     let mut lines = Vec::new();
     for migration in MIGRATIONS {

@@ -1,45 +1,45 @@
-//! The operators' verbs: one for each operation of the catalogue, carried out by the Worker.
+//! The operators' subcommands: one for each operation of the catalogue, run by the Worker.
 
 use core::time::Duration;
 
 use clap::ArgMatches;
 use serde_json::{Map, Value};
 
-use super::client::{Client, Said};
-use super::exit::{DONE, IN_VAIN, NOT_CONFIRMED, REFUSED};
+use super::client::{Client, Response};
+use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED, REFUSED};
 use super::host::{Host, Stream};
-use super::order::{Given, give};
-use super::{audit, settings, show, words};
-use sealpost::api::what_counts;
+use super::send::{Outcome, send};
+use super::{audit, command_line, settings, show};
+use sealpost::api::confirmed_part;
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 
-/// Carries out the operation that these words name.
+/// Runs an operation with the parsed arguments.
 ///
 /// # Errors
-/// Where the Worker cannot be asked, or did not answer as one.
-pub(super) async fn run(host: &impl Host, operation: &Operation, words: &ArgMatches) -> anyhow::Result<u8> {
+/// Where the Worker cannot be reached, or the answer is not Sealpost's.
+pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMatches) -> anyhow::Result<u8> {
     let client = Client {
         host,
-        settings: settings::read(host, words)?,
+        settings: settings::read(host, matches)?,
     };
-    if words::verifies(operation, words) {
-        return audit::verify(&client, operation, words::noted(words)).await;
+    if command_line::verifies(operation, matches) {
+        return audit::verify(&client, operation, command_line::noted(matches)).await;
     }
-    let arguments = words::arguments(operation, words, host.now())?;
-    let json = words.get_flag(words::JSON);
+    let arguments = command_line::arguments(operation, matches, host.now())?;
+    let json = matches.get_flag(command_line::JSON);
     if operation.effect == Effect::Changes {
-        let only_try = words.get_flag(words::DRY);
-        if only_try || !words.get_flag(words::YES) {
-            let tried = ask(&client, operation, &with_dry_run(&arguments)).await?;
-            if only_try || tried.is_refused() {
-                return Ok(outcome(host, &tried, json));
+        let is_dry_run = matches.get_flag(command_line::DRY);
+        if is_dry_run || !matches.get_flag(command_line::YES) {
+            let dry_run = ask(&client, operation, &with_dry_run(&arguments)).await?;
+            if is_dry_run || dry_run.is_refused() {
+                return Ok(outcome(host, &dry_run, json));
             }
-            if !is_agreed(host, &tried).await {
+            if !is_confirmed(host, &dry_run).await {
                 return Ok(NOT_CONFIRMED);
             }
-            // Somebody may have read for long.
+            // The result may have changed while the person read it.
             let now = ask(&client, operation, &with_dry_run(&arguments)).await?;
-            if what_counts(&now.body) != what_counts(&tried.body) {
+            if confirmed_part(&now.body) != confirmed_part(&dry_run.body) {
                 say(
                     host,
                     "nothing was changed: by now it would come to something else. Look again.",
@@ -47,9 +47,9 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, words: &ArgMatc
                 return Ok(NOT_CONFIRMED);
             }
         }
-        return Ok(match give(&client, operation, &arguments).await? {
-            Given::Answered(said) => outcome(host, &said, json),
-            Given::Done => {
+        return Ok(match send(&client, operation, &arguments).await? {
+            Outcome::Answered(response) => outcome(host, &response, json),
+            Outcome::Done => {
                 say(
                     host,
                     "it was carried out; the answer to it was lost. `sealpost audit` shows what it did.",
@@ -58,17 +58,17 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, words: &ArgMatc
             }
         });
     }
-    let Some(seconds) = words::watch(operation, words) else {
+    let Some(seconds) = command_line::watch(operation, matches) else {
         return Ok(answer(host, &ask(&client, operation, &arguments).await?, json));
     };
     loop {
-        let said = ask(&client, operation, &arguments).await?;
+        let response = ask(&client, operation, &arguments).await?;
         if host.columns(Stream::Output).is_some() && !json {
-            // To the upper left corner, with nothing below: one picture that changes, not a roll of them.
+            // Clears the screen, so that each answer replaces the previous one.
             host.write(Stream::Output, "\x1b[H\x1b[2J");
         }
-        if !print(host, &said, json) || said.is_refused() {
-            return Ok(code(&said));
+        if !print(host, &response, json) || response.is_refused() {
+            return Ok(code(&response));
         }
         host.sleep(Duration::from_secs(seconds)).await;
     }
@@ -84,18 +84,18 @@ async fn ask(
     client: &Client<'_, impl Host>,
     operation: &Operation,
     arguments: &Map<String, Value>,
-) -> anyhow::Result<Said> {
+) -> anyhow::Result<Response> {
     client.ask(&operation.call(arguments)?).await
 }
 
-/// A sentence about what the command did.
+/// Prints a status message to standard error.
 fn say(host: &impl Host, sentence: &str) {
     host.write(Stream::Errors, &format!("sealpost: {sentence}\n"));
 }
 
-/// Shows what a dry run came to, and asks whether it shall be done.
-async fn is_agreed(host: &impl Host, tried: &Said) -> bool {
-    let preview = show::text(&tried.body, width(host, Stream::Errors));
+/// Shows the result of a dry run, and asks for confirmation.
+async fn is_confirmed(host: &impl Host, dry_run: &Response) -> bool {
+    let preview = show::text(&dry_run.body, width(host, Stream::Errors));
     let answer = host.ask(&format!("{preview}\nDo it? [y/N] ")).await;
     if answer.is_none() {
         say(
@@ -106,32 +106,32 @@ async fn is_agreed(host: &impl Host, tried: &Said) -> bool {
     matches!(answer.as_deref().map(str::trim), Some("y" | "Y" | "yes"))
 }
 
-/// The answer to an order, and whether it achieved anything.
-fn outcome(host: &impl Host, said: &Said, json: bool) -> u8 {
-    let code = answer(host, said, json);
-    if !said.is_refused() && is_in_vain(&said.body) {
-        IN_VAIN
+/// Prints an operation's answer and returns the exit code, which also tells whether it had any effect.
+fn outcome(host: &impl Host, response: &Response, json: bool) -> u8 {
+    let code = answer(host, response, json);
+    if !response.is_refused() && had_no_effect(&response.body) {
+        NO_EFFECT
     } else {
         code
     }
 }
 
-fn answer(host: &impl Host, said: &Said, json: bool) -> u8 {
-    print(host, said, json);
-    code(said)
+fn answer(host: &impl Host, response: &Response, json: bool) -> u8 {
+    print(host, response, json);
+    code(response)
 }
 
-/// Shows what the Worker said, and says whether anybody still reads.
-fn print(host: &impl Host, said: &Said, json: bool) -> bool {
+/// Prints the Worker's answer, and returns whether the output is still open.
+fn print(host: &impl Host, response: &Response, json: bool) -> bool {
     if json {
-        return host.write(Stream::Output, &format!("{}\n", said.body));
+        return host.write(Stream::Output, &format!("{}\n", response.body));
     }
-    if said.is_refused() {
-        let text = |name: &str| said.body.get(name).and_then(Value::as_str).unwrap_or_default();
+    if response.is_refused() {
+        let text = |name: &str| response.body.get(name).and_then(Value::as_str).unwrap_or_default();
         say(host, &format!("{} ({})", text("detail"), text("code")));
         return true;
     }
-    let shown = show::text(&said.body, width(host, Stream::Output));
+    let shown = show::text(&response.body, width(host, Stream::Output));
     host.write(Stream::Output, &format!("{shown}\n"))
 }
 
@@ -139,13 +139,13 @@ fn width(host: &impl Host, stream: Stream) -> Option<usize> {
     host.columns(stream).map(usize::from)
 }
 
-fn code(said: &Said) -> u8 {
-    if said.is_refused() { REFUSED } else { DONE }
+fn code(response: &Response) -> u8 {
+    if response.is_refused() { REFUSED } else { DONE }
 }
 
-/// Whether an order named mails and none of them is where it was to go: called off, or tried once more. A script that goes on
-/// would believe that it is. A purge that took nothing and passed some over is such an order, too.
-fn is_in_vain(body: &Value) -> bool {
+/// Whether an operation named mails and canceled or retried none of them, which a script must not mistake for success. A purge
+/// that canceled nothing and passed over some mails counts too.
+fn had_no_effect(body: &Value) -> bool {
     let results: Vec<&str> = body
         .get("items")
         .and_then(Value::as_array)
@@ -165,10 +165,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_purge_that_only_passed_mails_over_was_in_vain() {
-        let said = |purged: i64, over: i64| is_in_vain(&json!({ "purged": purged, "passedOver": over, "items": [] }));
-        assert!(said(0, 3));
-        assert!(!said(0, 0), "nothing is there, as wanted");
-        assert!(!said(2, 3));
+    fn a_purge_that_only_passed_mails_over_had_no_effect() {
+        let no_effect =
+            |purged: i64, over: i64| had_no_effect(&json!({ "purged": purged, "passedOver": over, "items": [] }));
+        assert!(no_effect(0, 3));
+        assert!(!no_effect(0, 0), "nothing is there, as wanted");
+        assert!(!no_effect(2, 3));
     }
 }

@@ -1,18 +1,18 @@
-//! Where the Worker is and who asks: said with the command, in the environment, or in a file. Where nobody says anything, the
-//! stack is meant that runs in this folder.
+//! Finds the Worker's address and the operator's token in the arguments, the environment or a file. Without any of them, it uses
+//! the local stack of the current folder.
 
 use anyhow::Context as _;
 use clap::ArgMatches;
 use serde::Deserialize;
 
+use super::command_line::{CONFIG, ENV};
 use super::host::Host;
 use super::tools::{TOKEN, URL};
-use super::words::{CONFIG, ENV};
 
-/// Where `npm start` has the Worker.
+/// The Worker's address under `npm start`.
 const LOCAL: &str = "http://127.0.0.1:8787";
 
-/// What the file may say.
+/// The configuration file.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
@@ -20,7 +20,7 @@ struct File {
     token: Option<String>,
 }
 
-/// What a running stack says of itself in `dev.json`, and what `sealpost deploy` notes of a deployment.
+/// The file that a running stack writes as `dev.json`, and that `sealpost deploy` writes for a deployment.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Stack {
@@ -28,7 +28,7 @@ struct Stack {
     operator_token: String,
 }
 
-/// What is needed to ask.
+/// What a request to the Worker needs.
 pub(super) struct Settings {
     /// The Worker's address, without a trailing slash.
     pub(super) url: String,
@@ -37,23 +37,23 @@ pub(super) struct Settings {
 }
 
 /// Reads the settings; the command line outranks the environment, and both the file.
-pub(super) fn read(host: &impl Host, words: &ArgMatches) -> anyhow::Result<Settings> {
-    let said = |name: &str| words.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
-    if let Some(environment) = said(ENV) {
+pub(super) fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Settings> {
+    let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
+    if let Some(environment) = given(ENV) {
         return deployed(host, &environment);
     }
-    let file = match said(CONFIG) {
+    let file = match given(CONFIG) {
         Some(path) => parse(host, &path, true)?,
         None => match default_path(host) {
             Some(path) => parse(host, &path, false)?,
             None => File::default(),
         },
     };
-    let (url, token) = match (said(URL).or(file.url), said(TOKEN).or(file.token)) {
+    let (url, token) = match (given(URL).or(file.url), given(TOKEN).or(file.token)) {
         (None, None) => stack(host, "dev.json").map_or((None, None), |stack| {
             (Some(stack.worker_url), Some(stack.operator_token))
         }),
-        said => said,
+        given => given,
     };
     let url = url.unwrap_or_else(|| LOCAL.to_owned());
     let token = token.context(
@@ -91,7 +91,7 @@ fn default_path(host: &impl Host) -> Option<String> {
     Some(format!("{folder}/sealpost/config.toml"))
 }
 
-/// A file that was named must be there; the usual one need not.
+/// Parses the configuration file. A file that was named must exist; the default one need not.
 fn parse(host: &impl Host, path: &str, must: bool) -> anyhow::Result<File> {
     let text = match host.read(path) {
         Ok(Some(text)) => text,
@@ -99,7 +99,7 @@ fn parse(host: &impl Host, path: &str, must: bool) -> anyhow::Result<File> {
         Ok(None) => anyhow::bail!("{path} is not there"),
         Err(why) => anyhow::bail!("{path} cannot be read: {why}"),
     };
-    // The parser's own message would repeat the line, and the line may be the token.
+    // The parser's own message would repeat the line, which may hold the token.
     toml::from_str(&text)
         .ok()
         .with_context(|| format!("{path} must be TOML with url and token, each a text"))

@@ -5,28 +5,28 @@ use serde_json::{Map, Value};
 use super::layout::{self, Fact};
 use sealpost::operate::catalogue::{names_entry, place};
 
-/// The list that an answer is about; its name would say nothing.
+/// An answer's main list, which is printed without a heading.
 const ITEMS: &str = "items";
 
-/// An object taken apart.
+/// An object, split into single values and lists.
 #[derive(Default)]
-struct Thing<'a> {
+struct Object<'a> {
     facts: Vec<Fact>,
-    /// Lists of things of their own.
+    /// Its lists of objects.
     lists: Vec<(String, &'a [Value])>,
 }
 
-/// An answer as text, without a line break at its end. Without a width, no line is too long.
+/// Formats an answer, without a final line break. Without a width, lines may have any length.
 pub(super) fn text(body: &Value, width: Option<usize>) -> String {
     let Value::Object(members) = body else {
         return plain(body);
     };
-    let thing = Thing::of(members);
+    let object = Object::of(members);
     let mut parts = Vec::new();
-    if !thing.facts.is_empty() {
-        parts.push(layout::facts(&thing.facts, width));
+    if !object.facts.is_empty() {
+        parts.push(layout::facts(&object.facts, width));
     }
-    for (name, items) in &thing.lists {
+    for (name, items) in &object.lists {
         let heading = if name == ITEMS {
             String::new()
         } else {
@@ -34,12 +34,12 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         };
         list(&heading, items, width, &mut parts);
     }
-    // Empty lists are worth a word where nothing but the name of what was asked for stands beside them.
-    let only_names = thing.facts.iter().all(|(name, _)| names_entry(name));
+    // Empty lists are reported as "nothing" if the answer has only identifying members besides.
+    let only_names = object.facts.iter().all(|(name, _)| names_entry(name));
     let has_empty = members
         .values()
         .any(|value| value.as_array().is_some_and(Vec::is_empty));
-    if thing.lists.is_empty() && only_names && has_empty {
+    if object.lists.is_empty() && only_names && has_empty {
         parts.push("nothing".to_owned());
     }
     parts.join("\n\n")
@@ -47,8 +47,8 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
 
 /// A list below its heading, and then the lists that its entries have.
 fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<String>) {
-    let things: Vec<Thing<'_>> = items.iter().filter_map(Value::as_object).map(Thing::of).collect();
-    let (facts, lists): (Vec<_>, Vec<_>) = things.into_iter().map(|thing| (thing.facts, thing.lists)).unzip();
+    let objects: Vec<Object<'_>> = items.iter().filter_map(Value::as_object).map(Object::of).collect();
+    let (facts, lists): (Vec<_>, Vec<_>) = objects.into_iter().map(|object| (object.facts, object.lists)).unzip();
     parts.push(format!("{heading}{}", layout::entries(&facts, width)));
     for (facts, lists) in facts.iter().zip(lists) {
         let owner = facts
@@ -61,16 +61,16 @@ fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<St
     }
 }
 
-impl<'a> Thing<'a> {
+impl<'a> Object<'a> {
     fn of(members: &'a Map<String, Value>) -> Self {
-        let mut thing = Self::default();
+        let mut object = Self::default();
         for (name, value) in members {
-            thing.take(name.clone(), value);
+            object.take(name.clone(), value);
         }
-        thing
+        object
             .facts
             .sort_by(|(one, _), (other, _)| place(one).cmp(&place(other)));
-        thing
+        object
     }
 
     fn take(&mut self, name: String, value: &'a Value) {
@@ -85,7 +85,7 @@ impl<'a> Thing<'a> {
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) => {
                 let text = plain(value);
-                // What says nothing is not worth a line, or a column.
+                // Empty values get no line or column.
                 if !text.is_empty() {
                     self.facts.push((name, text));
                 }
@@ -97,7 +97,7 @@ impl<'a> Thing<'a> {
 fn plain(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
-        // A note may hold what moves the cursor of a terminal.
+        // A note may hold control characters that would move the terminal's cursor.
         Value::String(text) => text.replace(|c: char| c.is_control() && c != '\n', "\u{fffd}"),
         Value::Array(items) => items.iter().map(plain).collect::<Vec<_>>().join(", "),
         Value::Bool(_) | Value::Number(_) | Value::Object(_) => value.to_string(),
@@ -151,7 +151,7 @@ mod tests {
         );
         let nothing = json!({ "day": "2026-12-16", "missing": [], "owed": [] });
         assert_eq!(text(&nothing, None), " day  2026-12-16\n\nnothing");
-        // Beside what is there, an empty list is not worth a line.
+        // An empty list gets no line beside other values.
         assert_eq!(text(&json!({ "may": [], "status": "sent" }), None), " status  sent");
     }
 

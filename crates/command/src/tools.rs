@@ -1,4 +1,4 @@
-//! The verbs that are no operations of the Worker: a project's, the database's, and the servers of the local stack.
+//! The subcommands that are no operations of the Worker: those for a project, the database and the local stack's servers.
 
 use std::net::SocketAddr;
 
@@ -9,19 +9,19 @@ use clap_complete::Shell;
 pub(super) const URL: &str = "url";
 pub(super) const TOKEN: &str = "token";
 pub(super) const MIGRATE: &str = "migrate";
-/// What `migrate` does, and its value that changes nothing.
+/// The argument of `migrate`, and its value that changes nothing.
 pub(super) const VERB: &str = "verb";
 pub(super) const STATUS: &str = "status";
 pub(super) const COMPLETIONS: &str = "completions";
 pub(super) const SHELL: &str = "shell";
 
-/// Requests to the provider model may take so long, in milliseconds.
+/// The highest latency of the provider model, in milliseconds.
 const PROVIDER_LATENCY_MS_MAX: u64 = 600_000;
 
-/// `deploy` and `check` wait so long at most, in seconds.
+/// The longest wait of `deploy` and `check`, in seconds.
 const WAIT_SECONDS_MAX: u64 = 3_600;
 
-/// The verbs. Those that neither `migrate` nor `completions` names are the host's to carry out.
+/// The subcommands. The host runs all of them but `migrate` and `completions`.
 pub(super) fn tools() -> [Command; 9] {
     [
         Command::new("init")

@@ -1,12 +1,12 @@
-//! Values that may be typed in a shorter way than the Worker reads them, and what the help says of them.
+//! Shorthands for argument values, and their help texts.
 
 use jiff::tz::TimeZone;
 use jiff::{Span, Timestamp};
 
 use sealpost::operate::catalogue::{Argument, ArgumentType};
 
-/// The moment at which something ends, and the only one that may be a length of time. Counted from now, "3d" for
-/// "recorded until" could be meant forwards or backwards, and mails would be called off by the wrong reading.
+/// The only time argument that also takes a duration from now. For "recorded until", "3d" could count forwards or backwards, and
+/// the wrong reading would cancel mails.
 const UNTIL: &str = "until";
 
 /// What the help says of an argument.
@@ -20,14 +20,14 @@ pub(super) fn help(argument: &Argument) -> String {
     format!("{}{form}", argument.about)
 }
 
-/// A time as the Worker reads it. What is no length of time goes as it was typed: the Worker says what is wrong with it.
+/// Converts a duration to a time. Any other text is passed on as typed, and the Worker checks it.
 pub(super) fn time(argument: &Argument, typed: &str, now: Timestamp) -> String {
     let ends = (argument.name == UNTIL).then(|| after(typed, now)).flatten();
     ends.unwrap_or_else(|| typed.to_owned())
 }
 
 fn after(typed: &str, now: Timestamp) -> Option<String> {
-    // 16:00:00 is a time of day to whoever types it, and sixteen hours to the parser.
+    // A user means a time of day by 16:00:00, but the parser would read sixteen hours.
     if typed.contains(':') {
         return None;
     }
@@ -36,7 +36,7 @@ fn after(typed: &str, now: Timestamp) -> Option<String> {
     Some(format!("{:.0}", end.timestamp()))
 }
 
-/// Texts that were typed with commas, with spaces or with both between them.
+/// Splits texts at commas and spaces.
 pub(super) fn texts<'a>(typed: impl Iterator<Item = &'a String>) -> Vec<String> {
     typed
         .flat_map(|text| text.split(|c: char| c == ',' || c.is_whitespace()))
@@ -81,7 +81,7 @@ mod tests {
         ] {
             assert_eq!(time(until, typed, now), typed);
         }
-        // Which way it would count is not plain here.
+        // A duration is ambiguous for this argument.
         assert_eq!(time(argument("purge", "recordedUntil"), "3d", now), "3d");
     }
 

@@ -1,4 +1,4 @@
-//! The command of a clone hands its words to Node.js, and ends as the program there does.
+//! The clone's command passes its arguments to Node.js, and exits with that program's code.
 #![cfg(unix)]
 #![allow(clippy::unwrap_used, reason = "a test stops where something is not as expected")]
 

@@ -98,10 +98,10 @@ impl Host for Machine {
     }
 }
 
-/// Runs the command with its words; returns the exit code.
+/// Runs the command with its arguments, and returns the exit code.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
-pub async fn sealpost(machine: Machine, words: Vec<String>) -> u8 {
-    let words = std::iter::once("sealpost".to_owned()).chain(words).collect();
-    cli::run(&machine, words).await
+pub async fn sealpost(machine: Machine, argv: Vec<String>) -> u8 {
+    let argv = std::iter::once("sealpost".to_owned()).chain(argv).collect();
+    cli::run(&machine, argv).await
 }

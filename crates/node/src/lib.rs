@@ -1,5 +1,4 @@
-//! What the tools on Node take from the program, compiled to Wasm for them: the very code that the Worker runs, without the
-//! Worker.
+//! The Rust code that the Node.js tools use, compiled to Wasm. It is the same code that the Worker runs, without the Worker.
 #![cfg(target_arch = "wasm32")]
 
 mod command;

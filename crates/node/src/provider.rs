@@ -13,7 +13,7 @@ use sealpost_provider_model::cut::Cut;
 use sealpost_provider_model::model::Settings;
 use sealpost_provider_model::{Options, server};
 
-/// The provider model: answers like Resend, and brings its news to the Worker.
+/// The provider model: answers like Resend, and posts its events to the Worker.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct Provider(Router);
@@ -21,7 +21,7 @@ pub struct Provider(Router);
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 impl Provider {
-    /// Takes so many requests a second, 0 for no limit, and answers each after so long at least.
+    /// Starts a model with a rate limit per second (0 for none) and a least latency for each request.
     #[wasm_bindgen(constructor)]
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
         let (app, rounds) = server(Options {
@@ -36,10 +36,10 @@ impl Provider {
         Self(app)
     }
 
-    /// Answers one request. `headers`: names and values in turn.
+    /// Answers one request. `headers` alternates names and values.
     ///
     /// # Errors
-    /// A text, where the request is none of HTTP.
+    /// A text, where the method or the URL is invalid.
     pub async fn answer(
         &self,
         method: String,
@@ -96,7 +96,7 @@ impl Answer {
         self.status
     }
 
-    /// Names and values in turn.
+    /// Its headers, alternating names and values.
     #[wasm_bindgen(getter)]
     pub fn headers(&self) -> Vec<String> {
         self.headers.clone()

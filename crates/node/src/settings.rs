@@ -19,7 +19,7 @@ use sealpost::mail::proof::signature::WebhookSecrets;
 #[wasm_bindgen(js_name = readSettings)]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn read_settings(families: &str, get: &Function) -> Result<String, JsValue> {
-    // One process serves one project: at a second call its families are there already.
+    // One process serves one project, so on a second call its families are installed already.
     let _ = family::install(families);
     let lookup = |name: &str| get.call1(&JsValue::NULL, &name.into()).ok()?.as_string();
     let config = Config::read(&lookup).map_err(|error| error.to_string())?;

@@ -1,9 +1,9 @@
-//! The text of a file that a person saved. Where its encoding would be a guess, the file is refused: a wrong guess would go out
+//! Decodes the files that a person saved. A file whose encoding would be a guess is refused, because a wrong guess would go out
 //! in every mail.
 
 const CURE: &str = "save it as UTF-8";
 
-/// Reads UTF-8, and UTF-16 that begins with the mark of its byte order.
+/// Decodes UTF-8, or UTF-16 with a byte order mark.
 ///
 /// # Errors
 /// A text that names the file, its encoding and what to do.
@@ -29,12 +29,12 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
         .ok_or_else(|| "this file begins in the encoding UTF-16, and not all of it is".to_owned())
 }
 
-/// In UTF-16 every second byte of Latin, Greek, Cyrillic, Hebrew or Arabic text is below that of a tab, and no text file has those.
+/// In UTF-16, every second byte of Latin, Greek, Cyrillic, Hebrew or Arabic text is below a tab's. No text file has such bytes.
 fn looks_like_utf16(bytes: &[u8]) -> bool {
     bytes.windows(3).any(|three| matches!(three, [0..=8, 9..=255, 0..=8]))
 }
 
-/// Bytes of another encoding do no harm in a comment, which is in no mail.
+/// Decodes UTF-8. Invalid bytes are tolerated in comments, which reach no mail.
 fn utf8(path: &str, bytes: &[u8]) -> Result<String, String> {
     let mut text = String::with_capacity(bytes.len());
     for chunk in bytes.utf8_chunks() {

@@ -10,11 +10,11 @@ pub const FILE: &str = "families.toml";
 const FAMILIES_MAX: usize = 64;
 /// Longest family or template name, in characters: it stands in every row and every metric label.
 const NAME_CHARS_MAX: usize = 40;
-/// Fewest letters of an id prefix: shorter ones are taken for abbreviations of each other.
+/// Fewest letters of an id prefix: shorter ones are easily confused.
 const PREFIX_CHARS_MIN: usize = 3;
 /// Most letters of an id prefix: the rest of an id must fit into a provider tag.
 const PREFIX_CHARS_MAX: usize = 8;
-/// Most fields of one business key: a tuple nobody can name from memory is not a business fact.
+/// Most fields of one business key. A business fact that needs more is probably modelled wrongly.
 const KEY_FIELDS_MAX: usize = 8;
 /// Longest name of a key field, in characters.
 const KEY_FIELD_CHARS_MAX: usize = 40;
@@ -24,7 +24,7 @@ const RETRY_LIMIT_MAX: u32 = 100;
 const PRIORITY_MAX: u8 = 9;
 /// The farthest edge of a window from its business instant, in hours: a year and a day.
 const WINDOW_HOURS_MAX: i32 = 366 * 24;
-/// The fastest pace of a family, in mails a minute: more is no limit.
+/// The fastest pace of a family, in mails a minute. Anything faster is in effect no limit.
 const PACE_PER_MINUTE_MAX: u32 = 60_000;
 
 /// What a family does with a mail that is due.
@@ -50,11 +50,11 @@ pub struct FileFamily {
     pub template: Option<String>,
     /// Names of the business key's fields, in order.
     pub key: Vec<String>,
-    /// Tries before a mail asks for a person.
+    /// Tries before a mail becomes a dead letter.
     pub retry_limit: u32,
     /// 0 is first.
     pub priority: u8,
-    /// Admitted only as fast as the pace drains it.
+    /// Its mails enter the queue only as fast as the pace lets them out.
     #[serde(default)]
     pub bulk: bool,
     /// What happens to a mail that is due.
@@ -65,13 +65,13 @@ pub struct FileFamily {
     pub unsubscribe: bool,
     /// When nothing is sent, `"HH:MM-HH:MM"` in the recipient's time zone; may run over midnight.
     pub quiet_hours: Option<QuietHours>,
-    /// The zone of recipients of whom none is known, an IANA name.
+    /// The IANA name of the zone for recipients whose own is unknown.
     pub time_zone: Option<String>,
     /// Hours from the business instant to the opening and to the closing of the family's window; negative is before.
     pub window_hours: Option<[i32; 2]>,
     /// Mails a minute at most; absent: the provider's pace alone.
     pub pace_per_minute: Option<u32>,
-    /// Up to a hundred mails may go out in one call.
+    /// Up to a hundred mails may go out in one batch call.
     #[serde(default)]
     pub batch: bool,
     /// Mails may carry attachments.

@@ -1,5 +1,5 @@
-//! Turns `families.toml` and `templates/` into what a Worker reads when it starts, so that a mistake in either is told before
-//! anything is deployed. The build script and the tools on Node use it; nothing of it is in the Worker.
+//! Compiles `families.toml` and `templates/` into the JSON that a Worker reads at start-up, so that mistakes show before a
+//! deployment. The build script and the Node.js tools use this crate; the Worker does not contain it.
 
 mod encoding;
 pub mod families;
@@ -20,9 +20,9 @@ const VERSION_CHARS: usize = 16;
 
 /// The kinds of mail and their templates, as JSON.
 pub struct Compiled {
-    /// What `outbox::family` reads.
+    /// What `sealpost::mail::family` reads.
     pub families: String,
-    /// What `render::template` reads.
+    /// What `sealpost::render::template` reads.
     pub templates: String,
 }
 
@@ -92,17 +92,17 @@ fn family((name, family): &(String, FileFamily)) -> Json {
     })
 }
 
-/// Words of the message about a file that is not there.
+/// The phrase that marks the error for an unreadable file.
 const CANNOT_BE_READ: &str = "cannot be read";
 
-/// A file of `templates/`, as it is saved: with its line ends and the mark of its byte order.
+/// Reads a file of `templates/` as it is saved, with its line ends and byte order mark.
 fn template_saved(read: Read<'_>, name: &str) -> Result<String, String> {
     let path = format!("templates/{name}");
     let bytes = read(&path).map_err(|error| format!("{path} {CANNOT_BE_READ}: {error}"))?;
     encoding::decode(&path, &bytes)
 }
 
-/// The same as its editor shows it.
+/// Reads a file of `templates/`, normalised by [`as_edited`].
 fn template_text(read: Read<'_>, name: &str) -> Result<String, String> {
     as_edited(&format!("templates/{name}"), &template_saved(read, name)?)
 }
@@ -137,7 +137,7 @@ fn template(read: Read<'_>, name: &str, layouts: &[templates::Layout]) -> Result
     Ok(json!({ "name": name, "version": version, "subject": subject?, "html": html?, "text": text? }))
 }
 
-/// A file as its editor shows it: without the mark of its byte order, and with one kind of line ends.
+/// Removes the byte order mark and unifies line ends. Control characters are refused.
 fn as_edited(name: &str, text: &str) -> Result<String, String> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = text.replace("\r\n", "\n").replace('\r', "\n");

@@ -1,4 +1,4 @@
-//! Compiles the files of `templates/` into nodes, as JSON that a Worker reads when it starts. So the Worker carries no parser.
+//! Compiles the files of `templates/` into nodes, as JSON that a Worker reads at start-up, so that the Worker needs no parser.
 //!
 //! Templates are written in Jinja and parsed by `minijinja`. What may stand in them is text, values with one of the
 //! filters, conditions, loops over lists, and the blocks of a layout. Messages are for the person who edits the
@@ -15,7 +15,7 @@ use minijinja::{
 };
 use serde_json::{Value as Json, json};
 
-/// What a template may print a value through, with its name in the nodes.
+/// The filters that a template may use, each with its name in the nodes.
 const FILTERS: [(&str, &str); 4] = [
     ("isolate", "Isolate"),
     ("link", "Link"),
@@ -136,7 +136,7 @@ impl<'a> Compiler<'a> {
     fn file(&mut self, source: &str) -> Result<Json, String> {
         let parsed = parse(source, self.file, syntax()?).map_err(|error| {
             let line = error.line().unwrap_or(0);
-            // Text that was copied from a web page has them, and they look like spaces.
+            // Text copied from a web page often has no-break spaces, which look like spaces.
             let hint = match source.lines().nth(line.saturating_sub(1)) {
                 Some(text) if text.contains('\u{a0}') => {
                     "; this line has a no-break space (U+00A0), which no tag may have"
@@ -169,7 +169,7 @@ impl<'a> Compiler<'a> {
         Ok(nodes.into())
     }
 
-    /// `None` where a statement writes nothing where it stands.
+    /// Compiles a statement; `None` if it writes nothing at its own place.
     fn node(&mut self, statement: &Stmt<'_>) -> Result<Option<Json>, String> {
         let line = line_of(statement);
         match statement {
@@ -271,7 +271,7 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    /// Whatever else the parser knows, today or in its next version, is refused.
+    /// Compiles a condition. Any other expression that the parser knows, in this or a later version, is refused.
     fn condition(&self, expression: &Expr<'_>) -> Result<Json, String> {
         if let Expr::UnaryOp(not) = expression
             && matches!(not.op, UnaryOpKind::Not)
@@ -318,7 +318,7 @@ impl<'a> Compiler<'a> {
         }
     }
 
-    /// `name` or `name.member`, as deep as it likes.
+    /// Compiles `name` or `name.member`, to any depth.
     fn path(&self, expression: &Expr<'_>) -> Result<Json, String> {
         let line = expression.span().start_line;
         let mut names = Vec::new();

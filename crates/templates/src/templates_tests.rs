@@ -1,4 +1,4 @@
-//! What stops the build, and what it says. What compiled templates say is held in the tests of `render::tree`.
+//! Tests what stops the build, and its messages. The tests of `render::tree` cover the rendering.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! A picture of a day: a bar for every ten minutes. Its text says the same to whoever does not see it.
+//! Draws a day as a bar chart, one bar for every ten minutes. The caption serves readers who cannot see it.
 
 use super::html::Html;
 use crate::db::watch::samples::{SAMPLE_MS, Sample};
@@ -6,7 +6,7 @@ use crate::mail::time::Millis;
 
 /// Bars of a day.
 const BARS: i64 = 144;
-/// Units of the picture from one bar to the next, and its height.
+/// The distance between bars and the chart's height, in SVG units.
 const STEP: i64 = 4;
 const HEIGHT: i64 = 96;
 
@@ -26,7 +26,7 @@ pub(super) fn draw(title: &'static str, now: Millis, samples: &[Sample], value: 
         let place = BARS
             .saturating_sub(1)
             .saturating_sub(last.saturating_sub(sample.at.div_euclid(SAMPLE_MS)));
-        // A value that is there is seen, however small it is beside the largest.
+        // A value above zero stays visible, however small it is beside the largest.
         let height = match (value(sample), most) {
             (0, _) | (_, 0) => continue,
             (value, most) => value

@@ -6,12 +6,12 @@ use super::html::{Html, title, words};
 use crate::http::message::Request;
 use crate::operate::catalogue::{Argument, ArgumentType, Need, Operation};
 
-/// The argument that bounds an order about many.
+/// The argument that limits how many rows an operation takes.
 pub(super) const LIMIT: &str = "limit";
 /// Bytes of a form: a hundred ids fit several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
 
-/// The fields of a form, as a browser sends them; none where it is too long.
+/// Parses a posted form. A body that is too long yields no fields.
 pub(super) fn read(request: &Request<'_>) -> Vec<(String, String)> {
     let body = request
         .body
@@ -20,13 +20,13 @@ pub(super) fn read(request: &Request<'_>) -> Vec<(String, String)> {
     form_urlencoded::parse(body).into_owned().collect()
 }
 
-/// A field of this name, where somebody filled it in.
+/// Returns the field of this name, unless it is empty.
 pub(super) fn field<'a>(fields: &'a [(String, String)], name: &str) -> Option<&'a str> {
     let found = fields.iter().find(|(other, value)| other == name && !value.is_empty());
     found.map(|(_, value)| value.as_str())
 }
 
-/// What was filled in, as the operation's arguments.
+/// Converts the filled fields to the operation's arguments.
 pub(super) fn arguments(operation: &Operation, fields: &[(String, String)]) -> Map<String, Value> {
     let mut arguments = Map::new();
     for argument in operation.arguments {
@@ -35,7 +35,7 @@ pub(super) fn arguments(operation: &Operation, fields: &[(String, String)]) -> M
         };
         let value = match argument.kind {
             ArgumentType::Text | ArgumentType::Time | ArgumentType::Word(_) => Value::from(text.trim()),
-            // A word that is no number is for the endpoint to refuse.
+            // Text that is no number is passed on, and the operation refuses it.
             ArgumentType::Number(_, _) => text
                 .trim()
                 .parse::<i64>()
@@ -52,7 +52,7 @@ pub(super) fn arguments(operation: &Operation, fields: &[(String, String)]) -> M
     arguments
 }
 
-/// One field with its label.
+/// Writes one field with its label.
 pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
     let value = given.unwrap_or(match argument.need {
         Need::Default(text) => text,
@@ -76,7 +76,7 @@ pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
                 .raw("\"")
                 .raw(required);
             html.raw(">\n");
-            // Nothing is chosen for a person who has to decide.
+            // A required choice has no preselected option.
             html.raw(match argument.need {
                 Need::Required => "<option value=\"\">choose</option>\n",
                 Need::Optional => "<option value=\"\">any</option>\n",

@@ -1,40 +1,49 @@
-//! Orders as forms: asked for, tried, shown, and then done.
+//! Operations as forms: shows the form, then the dry run, and runs the operation once it is confirmed.
 
 use serde_json::Value;
 
 use super::super::confirm::{CONFIRM, Step, step};
 use super::fields::{LIMIT, arguments, field, input};
-use super::frame::{Desk, WORD, page};
+use super::frame::{CSRF_FIELD, PageContext, page};
 use super::html::{Html, title};
 use super::lists;
 use crate::http::message::{Request, Response};
 use crate::operate::catalogue::{Effect, Need, Operation};
 use crate::ports::World;
 
-/// The argument behind which such an order goes on.
+/// The cursor argument with which an operation on many rows continues.
 const AFTER: &str = "after";
-/// Arguments that say which one is meant.
+/// Arguments that select specific entries.
 const ONE: [&str; 6] = ["id", "ids", "seq", "hash", "scope", "recipientHash"];
 
-/// The form of an order, with what the address says filled in.
-pub(super) fn show<W: World>(desk: &Desk<'_, W>, operation: &'static Operation, request: &Request<'_>) -> Response {
+/// Shows an operation's form, prefilled from the URL's query.
+pub(super) fn show<W: World>(
+    context: &PageContext<'_, W>,
+    operation: &'static Operation,
+    request: &Request<'_>,
+) -> Response {
     let given: Vec<(String, String)> = form_urlencoded::parse(request.query.unwrap_or_default().as_bytes())
         .into_owned()
         .collect();
     let mut html = Html::default();
-    write(desk, operation, &given, &mut html);
-    page(200, &title(operation.name), None, Some(&desk.word), &html)
+    write(context, operation, &given, &mut html);
+    page(200, &title(operation.name), None, Some(&context.csrf_token), &html)
 }
 
-fn write<W: World>(desk: &Desk<'_, W>, operation: &'static Operation, given: &[(String, String)], html: &mut Html) {
+fn write<W: World>(
+    context: &PageContext<'_, W>,
+    operation: &'static Operation,
+    given: &[(String, String)],
+    html: &mut Html,
+) {
     html.raw("<p>")
         .text(operation.about)
         .raw("</p>\n<form class=\"card\" method=\"post\" action=\"/dashboard/");
     html.text(operation.name)
         .raw("\">\n")
-        .hidden(WORD, &desk.word)
+        .hidden(CSRF_FIELD, &context.csrf_token)
         .raw("\n");
-    // Whoever comes from one entry has said which: what else the order takes is for those who want it.
+    // When the link names one entry, the other optional arguments are folded away.
     let about_one = operation
         .arguments
         .iter()
@@ -60,75 +69,89 @@ fn write<W: World>(desk: &Desk<'_, W>, operation: &'static Operation, given: &[(
     });
 }
 
-/// An order that was sent: tried, or, with the proof of that, done.
-pub(super) async fn order<W: World>(
-    desk: &Desk<'_, W>,
+/// Handles a posted form: runs the dry run, or the operation itself if the form has a confirmation token.
+pub(super) async fn submit<W: World>(
+    context: &PageContext<'_, W>,
     operation: &'static Operation,
     fields: &[(String, String)],
 ) -> Response {
     let arguments = arguments(operation, fields);
-    let unfilled = || refused(desk, operation, fields, "Fill in every field that is required.");
+    let unfilled = || refused(context, operation, fields, "Fill in every field that is required.");
     let mut html = Html::default();
     if operation.effect != Effect::Changes {
         let Ok(call) = operation.call(&arguments) else {
             return unfilled();
         };
-        let shown = desk.ask(&call).await;
+        let shown = context.ask(&call).await;
         if shown.status >= 400 {
-            return refused(desk, operation, fields, detail(&shown.body));
+            return refused(context, operation, fields, detail(&shown.body));
         }
         lists::write(&shown.body, "", &mut html);
-        return page(200, &title(operation.name), None, Some(&desk.word), &html);
+        return page(200, &title(operation.name), None, Some(&context.csrf_token), &html);
     }
     let proof = field(fields, CONFIRM);
-    let operator = &desk.session.operator;
-    let (tried, proof) = match step(desk.world, desk.config, operator, operation, &arguments, proof).await {
+    let operator = &context.session.operator;
+    let (dry_run, proof) = match step(context.world, context.config, operator, operation, &arguments, proof).await {
         Err(_) => return unfilled(),
         Ok(Step::Done(done)) if done.status == 503 => {
             html.raw("<p class=\"wrong\" role=\"alert\">")
                 .text(detail(&done.body))
                 .raw("</p>\n");
-            agree(operation, fields, &desk.word, proof, "Do the same again", &mut html);
-            return page(503, &title(operation.name), None, Some(&desk.word), &html);
+            confirm_form(
+                operation,
+                fields,
+                &context.csrf_token,
+                proof,
+                "Do the same again",
+                &mut html,
+            );
+            return page(503, &title(operation.name), None, Some(&context.csrf_token), &html);
         }
-        Ok(Step::Done(done) | Step::Tried(done, None)) if done.status >= 400 => {
-            return refused(desk, operation, fields, detail(&done.body));
+        Ok(Step::Done(done) | Step::DryRun(done, None)) if done.status >= 400 => {
+            return refused(context, operation, fields, detail(&done.body));
         }
         Ok(Step::Done(done)) => {
             html.raw("<p class=\"good\" role=\"status\">Done.</p>\n");
             lists::write(&done.body, "", &mut html);
             if let Some((sentence, after)) = rest(operation, &done.body) {
                 html.raw("<p>").text(&sentence).raw("</p>\n");
-                go_on(operation, fields, &desk.word, after.as_deref(), &mut html);
+                continue_form(operation, fields, &context.csrf_token, after.as_deref(), &mut html);
             }
             return Response {
                 to_publish: done.to_publish,
                 sweeps: done.sweeps,
-                ..page(200, &title(operation.name), None, Some(&desk.word), &html)
+                ..page(200, &title(operation.name), None, Some(&context.csrf_token), &html)
             };
         }
-        Ok(Step::Changed(tried, proof)) => {
+        Ok(Step::Changed(dry_run, proof)) => {
             html.raw("<p class=\"wrong\" role=\"alert\">By now it would come to something else than you saw. Nothing has been changed.</p>\n");
-            (tried, proof)
+            (dry_run, proof)
         }
-        Ok(Step::Tried(tried, proof)) => (tried, proof),
+        Ok(Step::DryRun(dry_run, proof)) => (dry_run, proof),
     };
     html.raw("<p>This is what it would come to. Nothing has been changed yet.</p>\n");
-    lists::write(&tried.body, "", &mut html);
-    if let Some((sentence, _)) = rest(operation, &tried.body) {
+    lists::write(&dry_run.body, "", &mut html);
+    if let Some((sentence, _)) = rest(operation, &dry_run.body) {
         html.raw("<p>")
             .text(&sentence)
             .raw(" You can go on with them afterwards.</p>\n");
     }
-    agree(operation, fields, &desk.word, proof.as_deref(), "Do it", &mut html);
-    page(200, &title(operation.name), None, Some(&desk.word), &html)
+    confirm_form(
+        operation,
+        fields,
+        &context.csrf_token,
+        proof.as_deref(),
+        "Do it",
+        &mut html,
+    );
+    page(200, &title(operation.name), None, Some(&context.csrf_token), &html)
 }
 
-/// The button behind what somebody has read, with the order as it was and the proof that it was tried.
-fn agree(
+/// Writes the form that confirms a dry run. It repeats the arguments and holds the confirmation token.
+fn confirm_form(
     operation: &Operation,
     fields: &[(String, String)],
-    word: &str,
+    csrf_token: &str,
     proof: Option<&str>,
     button: &'static str,
     html: &mut Html,
@@ -136,7 +159,7 @@ fn agree(
     html.raw("<form class=\"act\" method=\"post\" action=\"/dashboard/")
         .text(operation.name)
         .raw("\">\n");
-    html.hidden(WORD, word);
+    html.hidden(CSRF_FIELD, csrf_token);
     html.hidden(CONFIRM, proof.unwrap_or_default());
     for argument in operation.arguments {
         if let Some(value) = field(fields, argument.name) {
@@ -148,7 +171,7 @@ fn agree(
         .raw("</button> <a href=\"/dashboard\">Leave everything as it is</a>\n</form>\n");
 }
 
-/// What an order about many left because of its limit, in a sentence, and where the next one goes on, if it has to be told.
+/// Returns a sentence about the rows that an operation left because of its limit, and the cursor to continue from if it needs one.
 fn rest(operation: &Operation, body: &Value) -> Option<(String, Option<String>)> {
     if !operation.arguments.iter().any(|argument| argument.name == LIMIT) {
         return None;
@@ -165,12 +188,18 @@ fn rest(operation: &Operation, body: &Value) -> Option<(String, Option<String>)>
     more.then(|| ("More match: this takes no more at a time.".to_owned(), after))
 }
 
-/// The button that tries the same order about the next ones.
-fn go_on(operation: &Operation, fields: &[(String, String)], word: &str, after: Option<&str>, html: &mut Html) {
+/// Writes the form that starts a dry run of the same operation on the next rows.
+fn continue_form(
+    operation: &Operation,
+    fields: &[(String, String)],
+    csrf_token: &str,
+    after: Option<&str>,
+    html: &mut Html,
+) {
     html.raw("<form class=\"act\" method=\"post\" action=\"/dashboard/")
         .text(operation.name)
         .raw("\">\n");
-    html.hidden(WORD, word);
+    html.hidden(CSRF_FIELD, csrf_token);
     for argument in operation.arguments {
         let given = if argument.name == AFTER && after.is_some() {
             after
@@ -191,13 +220,13 @@ fn detail(body: &Value) -> &str {
 }
 
 fn refused<W: World>(
-    desk: &Desk<'_, W>,
+    context: &PageContext<'_, W>,
     operation: &'static Operation,
     fields: &[(String, String)],
     why: &str,
 ) -> Response {
     let mut html = Html::default();
     html.raw("<p class=\"wrong\" role=\"alert\">").text(why).raw("</p>\n");
-    write(desk, operation, fields, &mut html);
-    page(422, &title(operation.name), None, Some(&desk.word), &html)
+    write(context, operation, fields, &mut html);
+    page(422, &title(operation.name), None, Some(&context.csrf_token), &html)
 }

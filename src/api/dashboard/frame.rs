@@ -4,20 +4,20 @@ use serde_json::{Map, Value};
 
 use super::html::Html;
 use super::session::Session;
-use crate::api::operations::carry_out;
+use crate::api::operations::run_call;
 use crate::config::Config;
 use crate::http::message::Response;
 use crate::operate::catalogue::{Call, Operation};
 use crate::ports::World;
 
-/// The field that proves where a form came from.
-pub(super) const WORD: &str = "formWord";
+/// The form field that holds the CSRF token.
+pub(super) const CSRF_FIELD: &str = "formWord";
 
-/// What a browser may do with these pages: nothing from elsewhere, no script but ours, no form to another place.
+/// The content security policy: nothing loads from other origins, only our script runs, and forms post only to us.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; \
     form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// The pages that stand in the menu: address and name.
+/// The menu: each page's path and name.
 pub(super) const MENU: [(&str, &str); 10] = [
     ("/dashboard", "Overview"),
     ("/dashboard/mails", "Mails"),
@@ -31,22 +31,22 @@ pub(super) const MENU: [(&str, &str); 10] = [
     ("/dashboard/audit", "Log"),
 ];
 
-/// What a page needs to ask and to answer.
-pub(super) struct Desk<'a, W: World> {
+/// What a page needs to run operations and to render itself.
+pub(super) struct PageContext<'a, W: World> {
     pub(super) world: &'a W,
     pub(super) config: &'a Config,
     pub(super) session: Session,
-    /// Stands in every form.
-    pub(super) word: String,
+    /// The CSRF token of every form on the page.
+    pub(super) csrf_token: String,
 }
 
-impl<W: World> Desk<'_, W> {
-    /// Asks at an endpoint, in the operator's name.
+impl<W: World> PageContext<'_, W> {
+    /// Runs an operation in the operator's name.
     pub(super) async fn ask(&self, call: &Call) -> Response {
-        carry_out(self.world, self.config, &self.session.operator, call).await
+        run_call(self.world, self.config, &self.session.operator, call).await
     }
 
-    /// What an operation answers to these arguments; an empty object where it cannot be asked.
+    /// Returns the body that an operation answers to these arguments; null for an unknown operation or invalid arguments.
     pub(super) async fn read(&self, name: &str, arguments: &Map<String, Value>) -> Value {
         match Operation::named(name).and_then(|operation| operation.call(arguments).ok()) {
             Some(call) => self.ask(&call).await.body,
@@ -55,14 +55,14 @@ impl<W: World> Desk<'_, W> {
     }
 }
 
-pub(super) fn to(address: &str) -> Response {
+pub(super) fn redirect(address: &str) -> Response {
     Response::json(303, Value::Null)
         .without_body()
         .with_header("location", address)
 }
 
-/// A whole page. `here` is the entry of the menu that it belongs to, `word` that of the session's forms.
-pub(super) fn page(status: u16, title: &str, here: Option<&str>, word: Option<&str>, body: &Html) -> Response {
+/// Wraps `body` in a whole page. `here` is the current entry of the menu. Without a CSRF token, the page has no menu.
+pub(super) fn page(status: u16, title: &str, here: Option<&str>, csrf_token: Option<&str>, body: &Html) -> Response {
     let mut html = Html::default();
     html.raw(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -73,7 +73,7 @@ pub(super) fn page(status: u16, title: &str, here: Option<&str>, word: Option<&s
     .text(title)
     .raw(" · Sealpost</title>\n</head>\n<body>\n<a class=\"skip\" href=\"#main\">To the content</a>\n<header>\n");
     html.raw("<strong class=\"name\">Sealpost</strong>\n");
-    if let Some(word) = word {
+    if let Some(csrf_token) = csrf_token {
         html.raw(
             "<form class=\"find\" action=\"/dashboard/mail\" role=\"search\">\n\
              <label for=\"find\">Find a mail by its id</label>\n\
@@ -81,7 +81,7 @@ pub(super) fn page(status: u16, title: &str, here: Option<&str>, word: Option<&s
              pattern=\"\\s*[\\w\\-]{8,64}\\s*\" title=\"A mail's id. To find a person's mails, open Mails and look for the person.\">\n\
              <button>Find</button>\n</form>\n<form method=\"post\" action=\"/dashboard/sign-out\">",
         )
-        .hidden(WORD, word)
+        .hidden(CSRF_FIELD, csrf_token)
         .raw("<button class=\"quiet\">Sign out</button></form>\n<nav aria-label=\"Pages\">\n<ul>\n");
         for (address, name) in MENU {
             html.raw("<li><a href=\"").text(address).raw("\"");

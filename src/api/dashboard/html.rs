@@ -1,20 +1,19 @@
-//! HTML that is written piece by piece. What does not come from this program's own text is escaped, because there is no
-//! other way to write it.
+//! Builds HTML piece by piece. Only static strings can be written as markup, so all outside text is escaped.
 
 use serde_json::Value;
 
-/// A page that grows.
+/// HTML under construction.
 #[derive(Default)]
 pub(crate) struct Html(String);
 
 impl Html {
-    /// Text of this program: markup.
+    /// Appends markup unescaped.
     pub(crate) fn raw(&mut self, markup: &'static str) -> &mut Self {
         self.0.push_str(markup);
         self
     }
 
-    /// Any other text, also within an attribute in double quotes.
+    /// Appends escaped text, which is also safe in an attribute in double quotes.
     pub(crate) fn text(&mut self, text: &str) -> &mut Self {
         for letter in text.chars() {
             match letter {
@@ -29,13 +28,13 @@ impl Html {
         self
     }
 
-    /// Another piece.
+    /// Appends other HTML.
     pub(crate) fn append(&mut self, other: &Self) -> &mut Self {
         self.0.push_str(&other.0);
         self
     }
 
-    /// A number.
+    /// Appends a number.
     pub(crate) fn number(&mut self, number: i64) -> &mut Self {
         self.text(&number.to_string())
     }
@@ -45,7 +44,7 @@ impl Html {
         self.raw("<a href=\"").text(address).raw("\">").text(text).raw("</a>")
     }
 
-    /// A field that nobody sees.
+    /// Appends a hidden form field.
     pub(crate) fn hidden(&mut self, name: &str, value: &str) -> &mut Self {
         self.raw("<input type=\"hidden\" name=\"")
             .text(name)
@@ -54,13 +53,13 @@ impl Html {
             .raw("\">")
     }
 
-    /// The page.
+    /// Returns the finished HTML.
     pub(crate) fn done(self) -> String {
         self.0
     }
 }
 
-/// A value as a person reads it.
+/// Formats a value for a person.
 pub(super) fn plain(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
@@ -70,13 +69,13 @@ pub(super) fn plain(value: &Value) -> String {
         Value::Array(items) => items.iter().map(plain).collect::<Vec<_>>().join(", "),
         Value::Number(_) => value.to_string(),
         Value::Object(members) => {
-            let said = |(name, value): (&String, &Value)| format!("{}: {}", words(name), plain(value));
-            members.iter().map(said).collect::<Vec<_>>().join(", ")
+            let line = |(name, value): (&String, &Value)| format!("{}: {}", words(name), plain(value));
+            members.iter().map(line).collect::<Vec<_>>().join(", ")
         }
     }
 }
 
-/// The entries of a list; none where it could not be read.
+/// Returns the entries of a list answer; none if the answer is an error.
 pub(super) fn items(body: &Value) -> &[Value] {
     body.get("items")
         .and_then(Value::as_array)
@@ -84,26 +83,25 @@ pub(super) fn items(body: &Value) -> &[Value] {
         .unwrap_or_default()
 }
 
-/// A member of an entry as a person reads it; empty where it has none.
-pub(super) fn said(item: &Value, name: &str) -> String {
+/// Formats a member of an entry for a person; empty if the member is absent.
+pub(super) fn member_text(item: &Value, name: &str) -> String {
     item.get(name).map(plain).unwrap_or_default()
 }
 
-/// The value of a member as a person reads it: what counts milliseconds lasts so long, and an
-/// empty list says that it is one.
+/// Formats a member's value for a person: milliseconds become a duration, and an empty list becomes "none".
 pub(super) fn member(name: &str, value: &Value) -> String {
     match value.as_i64().filter(|_| name.ends_with(MILLISECONDS)) {
-        Some(ms) => lasting(ms),
+        Some(ms) => duration_text(ms),
         None if value.as_array().is_some_and(Vec::is_empty) => "none".to_owned(),
         None => plain(value),
     }
 }
 
-/// How names end whose values count milliseconds.
+/// The suffix of members that count milliseconds.
 const MILLISECONDS: &str = "Ms";
 
-/// A time that passed, in the unit in which a person would say it.
-pub(super) fn lasting(ms: i64) -> String {
+/// Formats a duration in the unit that suits its length.
+pub(super) fn duration_text(ms: i64) -> String {
     let seconds = ms / 1_000;
     match seconds {
         ..120 => format!("{seconds} s"),
@@ -113,7 +111,7 @@ pub(super) fn lasting(ms: i64) -> String {
     }
 }
 
-/// A time without what a person does not need: `2026-01-31 09:00:00 UTC`.
+/// Shortens an RFC 3339 time to `2026-01-31 09:00:00 UTC`.
 fn moment(text: &str) -> Option<String> {
     let (day, time) = text.strip_suffix('Z')?.split_once('T')?;
     (day.len() == 10 && time.len() == 12).then(|| format!("{day} {} UTC", time.get(..8).unwrap_or(time)))
@@ -135,7 +133,7 @@ pub(super) fn words(name: &str) -> String {
     words
 }
 
-/// A code of ours as words. Ids and whatever else has a digit or another sign in it stay as they are.
+/// Formats one of our codes as words. Ids and other texts with digits or signs stay as they are.
 pub(super) fn readable(text: &str) -> String {
     if text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') {
         words(text)
@@ -144,7 +142,7 @@ pub(super) fn readable(text: &str) -> String {
     }
 }
 
-/// The same, as it stands at the beginning of something. The unit stands with the value.
+/// Formats a name as capitalised words, without the suffix `Ms`: the value shows its unit.
 pub(super) fn title(name: &str) -> String {
     let mut title = words(name.strip_suffix(MILLISECONDS).unwrap_or(name));
     if let Some(first) = title.get_mut(..1) {

@@ -1,20 +1,20 @@
-//! Lists: what an operation answers, as a table with its filters, and what may be done with each entry or with all.
+//! Shows an operation's answer as a table, with its filters and the actions on each entry or on all.
 
 use serde_json::{Map, Value};
 
 use super::fields;
-use super::frame::{Desk, MENU, page};
+use super::frame::{MENU, PageContext, page};
 use super::html::{Html, member, plain, readable, title, words};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{ArgumentType, Need, Operation, place};
 use crate::ports::World;
 
-/// Arguments of an order, each with the entry's member that it takes; behind an equals sign stands the word itself.
-type Told = &'static [(&'static str, &'static str)];
+/// Pairs of an operation's argument and the entry's member that fills it. After a leading `=` stands a literal value instead.
+type Prefill = &'static [(&'static str, &'static str)];
 
-/// What may be done with an entry of a list: the list, the order, what it is told, and the words.
-const EACH: [(&str, &str, Told, &str); 13] = [
+/// The actions on one entry: the list, the operation, its arguments, and the label.
+const EACH: [(&str, &str, Prefill, &str); 13] = [
     ("mails", "cancel", &[("id", "id")], "Cancel"),
     ("reconciliation", "differences", &[("day", "day")], "What differs"),
     (
@@ -50,7 +50,7 @@ const EACH: [(&str, &str, Told, &str); 13] = [
     (
         "suppressions",
         "lift_suppression",
-        // The very one that was seen: neither another family's nor a newer one.
+        // These select exactly the suppression that was shown, not another family's or a newer one.
         &[
             ("recipientHash", "recipientHash"),
             ("family", "family"),
@@ -60,7 +60,7 @@ const EACH: [(&str, &str, Told, &str); 13] = [
     ),
 ];
 
-/// What may be done with all that match: the list, the order, what it is to be told beside the filter, and the words.
+/// The actions on all matching entries: the list, the operation, a query to add to the filter, and the label.
 const ALL: [(&str, &str, &str, &str); 10] = [
     ("mails", "try_now", "", "Try now what waits for its next try"),
     ("mails", "purge", "scope=pending", "Cancel many that wait"),
@@ -74,10 +74,10 @@ const ALL: [(&str, &str, &str, &str); 10] = [
     ("suppressions", "forget", "", "Remove somebody's data"),
 ];
 
-/// How many of all that match one order takes, unless the person says otherwise: as many as it may. What remains is offered
-/// when they are done.
-pub(super) fn all_at_once(order: &str) -> Option<String> {
-    let limit = Operation::named(order)?
+/// Returns the operation's highest `limit`, which is the default of an action on all entries. The dashboard offers the remaining
+/// entries afterwards.
+pub(super) fn all_at_once(action: &str) -> Option<String> {
+    let limit = Operation::named(action)?
         .arguments
         .iter()
         .find(|argument| argument.name == fields::LIMIT)?;
@@ -93,7 +93,7 @@ pub(super) fn all_at_once(order: &str) -> Option<String> {
 
 /// Shows a list.
 pub(super) async fn show<W: World>(
-    desk: &Desk<'_, W>,
+    context: &PageContext<'_, W>,
     operation: &'static Operation,
     request: &Request<'_>,
 ) -> Response {
@@ -112,10 +112,10 @@ pub(super) async fn show<W: World>(
         .any(|argument| argument.need == Need::Required);
     filters(operation, &given, &mut html);
     if needs && arguments.is_empty() {
-        return page(200, &heading, Some(&address), Some(&desk.word), &html);
+        return page(200, &heading, Some(&address), Some(&context.csrf_token), &html);
     }
     let answer = match operation.call(&arguments) {
-        Ok(call) => desk.ask(&call).await,
+        Ok(call) => context.ask(&call).await,
         Err(_) => Response::problem(RefusalCode::QueryInvalid, "Fill in every field that is required."),
     };
     if answer.status >= 400 {
@@ -123,7 +123,13 @@ pub(super) async fn show<W: World>(
         html.raw("<p class=\"wrong\" role=\"alert\">")
             .text(detail)
             .raw("</p>\n");
-        return page(answer.status, &heading, Some(&address), Some(&desk.word), &html);
+        return page(
+            answer.status,
+            &heading,
+            Some(&address),
+            Some(&context.csrf_token),
+            &html,
+        );
     }
     write(&answer.body, operation.name, &mut html);
     if let Some(next) = answer.body.get("next").filter(|next| !next.is_null()) {
@@ -133,33 +139,33 @@ pub(super) async fn show<W: World>(
             .text(&query(&given, "after", &plain(next)));
         html.raw("\">The next ones</a></p>\n");
     }
-    // A purge knows no cause: it would cancel more than this list shows.
-    let is_more = |order: &str| order == "purge" && fields::field(&given, "cause").is_some();
+    // A purge cannot filter by cause, so it would cancel more than this list shows.
+    let is_more = |action: &str| action == "purge" && fields::field(&given, "cause").is_some();
     let all: Vec<_> = ALL
         .iter()
-        .filter(|(list, order, ..)| *list == operation.name && !is_more(order))
+        .filter(|(list, action, ..)| *list == operation.name && !is_more(action))
         .collect();
     if !all.is_empty() {
         html.raw("<p class=\"act\">");
-        for (_, order, told, text) in all {
+        for (_, action, prefill, text) in all {
             html.raw("<a class=\"button\" href=\"/dashboard/")
-                .text(order)
+                .text(action)
                 .raw("?")
-                .text(&match all_at_once(order) {
+                .text(&match all_at_once(action) {
                     Some(most) => query(&given, fields::LIMIT, &most),
                     None => query(&given, "", ""),
                 })
-                .raw(if told.is_empty() { "" } else { "&amp;" })
-                .raw(told)
+                .raw(if prefill.is_empty() { "" } else { "&amp;" })
+                .raw(prefill)
                 .raw("\">");
             html.text(text).raw("</a> ");
         }
         html.raw("</p>\n");
     }
-    page(200, &heading, Some(&address), Some(&desk.word), &html)
+    page(200, &heading, Some(&address), Some(&context.csrf_token), &html)
 }
 
-/// The query of this page with one value changed. The place in the list belongs to the page alone.
+/// Returns this page's query with one value changed. The cursor `after` is not carried over.
 fn query(given: &[(String, String)], name: &str, value: &str) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
     for (other, value) in given {
@@ -183,7 +189,7 @@ fn filters(operation: &'static Operation, given: &[(String, String)], html: &mut
     if arguments.is_empty() {
         return;
     }
-    // Whoever comes with a choice made wants to see what it found: on a phone the fields fill the screen.
+    // The filters are folded once one is set, because on a phone they would push the results off the screen.
     let chosen: Vec<String> = arguments
         .iter()
         .filter_map(|argument| Some((argument.name, fields::field(given, argument.name)?)))
@@ -205,7 +211,7 @@ fn filters(operation: &'static Operation, given: &[(String, String)], html: &mut
     html.raw("<button>Show</button>\n</form>\n</details>\n");
 }
 
-/// An answer: its facts, and its list as a table.
+/// Writes an answer: its single values as a description list, and its lists as tables.
 pub(super) fn write(body: &Value, list: &str, html: &mut Html) {
     let none = Map::new();
     let members = body.as_object().unwrap_or(&none);
@@ -246,7 +252,7 @@ fn is_list(value: &Value) -> bool {
         .is_some_and(Value::is_object)
 }
 
-/// A table that a phone shows as cards: each cell knows the name of its column.
+/// Writes a table. Each cell carries its column's name, so that a phone can show the rows as cards.
 pub(super) fn table(items: &[Value], list: &str, html: &mut Html) {
     let rows: Vec<&Map<String, Value>> = items.iter().filter_map(Value::as_object).collect();
     if rows.is_empty() {
@@ -256,20 +262,20 @@ pub(super) fn table(items: &[Value], list: &str, html: &mut Html) {
     let mut columns: Vec<&str> = Vec::new();
     for row in &rows {
         for (name, value) in *row {
-            // A column in which no row says anything is none.
+            // A column that is null in every row is left out.
             if !value.is_null() && !columns.contains(&name.as_str()) {
                 columns.push(name);
             }
         }
     }
     columns.sort_by_key(|column| place(column));
-    // What went out or ended otherwise cannot be called off.
+    // A settled mail cannot be canceled.
     let is_over = |row: &&Map<String, Value>| row.get("settledAt").is_some_and(|at| !at.is_null());
     let are_over = rows.iter().all(is_over);
-    let offered = |order: &str| order != "cancel" || !are_over;
+    let offered = |action: &str| action != "cancel" || !are_over;
     let actions: Vec<_> = EACH
         .iter()
-        .filter(|(of, order, ..)| *of == list && offered(order))
+        .filter(|(of, action, ..)| *of == list && offered(action))
         .collect();
     html.raw("<div class=\"scroll\"><table>\n<thead><tr>");
     for column in &columns {
@@ -295,10 +301,10 @@ pub(super) fn table(items: &[Value], list: &str, html: &mut Html) {
         }
         if !actions.is_empty() {
             html.raw("<td data-name=\"What to do\" class=\"acts\"><span>");
-            for (_, order, told, text) in &actions {
+            for (_, action, prefill, text) in &actions {
                 let mut query = form_urlencoded::Serializer::new(String::new());
-                for (argument, member) in *told {
-                    // As it stands in the answer: a time that was made readable is no time.
+                for (argument, member) in *prefill {
+                    // The raw value is used, because the operation cannot parse a time that was formatted for reading.
                     let value = match (member.strip_prefix('='), row.get(*member)) {
                         (Some(word), _) => word.to_owned(),
                         (None, Some(Value::String(text))) => text.clone(),
@@ -307,7 +313,7 @@ pub(super) fn table(items: &[Value], list: &str, html: &mut Html) {
                     query.append_pair(argument, &value);
                 }
                 let query = query.finish();
-                html.link(&format!("/dashboard/{order}?{query}"), text).raw(" ");
+                html.link(&format!("/dashboard/{action}?{query}"), text).raw(" ");
             }
             html.raw("</span></td>");
         }

@@ -1,4 +1,4 @@
-// Keeps the overview's figures fresh while somebody looks, and lets nobody send an order twice by a double click.
+// Keeps the overview's figures fresh while somebody looks, and keeps a double click from submitting a form twice.
 'use strict';
 
 const EVERY_MS = 5000;
@@ -24,7 +24,7 @@ async function refresh() {
     const next = page.getElementById('live');
     if (next) renew(document.getElementById('live'), next);
   } catch {
-    // No network for a moment: the next look may have one.
+    // The network failed; the next poll tries again.
     stale.hidden = false;
   }
 }
@@ -36,7 +36,7 @@ for (const form of document.querySelectorAll('form[method="post"]')) {
     for (const button of form.querySelectorAll('button')) setTimeout(() => (button.disabled = true));
   });
 }
-// A page that the browser brings back has its buttons again.
+// Enables the buttons again when the browser restores the page.
 addEventListener('pageshow', () => {
   for (const button of document.querySelectorAll('button')) button.disabled = false;
 });

@@ -1,48 +1,54 @@
-//! One mail: where it stands and why, what may be done, and everything that happened to it, in order.
+//! The page of one mail: its state and the reason for it, the possible actions, and its history.
 
 use serde_json::{Map, Value};
 
-use super::frame::{Desk, page, to};
-use super::html::{Html, plain, readable, said, title, words};
+use super::frame::{PageContext, page, redirect};
+use super::html::{Html, member_text, plain, readable, title, words};
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
 use crate::operate::catalogue::Operation;
 use crate::ports::World;
 
 /// Shows one mail.
-pub(super) async fn show<W: World>(desk: &Desk<'_, W>, id: &str) -> Response {
-    // It may be a person's address: no page has it in its own, where the browser's history would keep it.
+pub(super) async fn show<W: World>(context: &PageContext<'_, W>, id: &str) -> Response {
+    // The text may be a person's address. The redirect keeps it out of the page's URL and the browser's history.
     if !is_outbox_id(id) {
-        return to("/dashboard/mail");
+        return redirect("/dashboard/mail");
     }
     let mut arguments = Map::new();
     arguments.insert("id".to_owned(), id.into());
-    let explained = desk.read("explain", &arguments).await;
+    let explained = context.read("explain", &arguments).await;
     let mut html = Html::default();
     if explained.get("why").is_none() {
-        let detail = said(&explained, "detail");
-        if said(&explained, "status") == "404" {
-            return missing(desk, &detail);
+        let detail = member_text(&explained, "detail");
+        if member_text(&explained, "status") == "404" {
+            return missing(context, &detail);
         }
         html.raw("<p class=\"wrong\" role=\"alert\">")
             .text(&detail)
             .raw("</p>\n");
-        return page(503, "This mail cannot be shown now", None, Some(&desk.word), &html);
+        return page(
+            503,
+            "This mail cannot be shown now",
+            None,
+            Some(&context.csrf_token),
+            &html,
+        );
     }
-    let story = desk.read("intent", &arguments).await;
-    let status = said(&explained, "status");
-    // What the provider took and could not deliver is not well.
-    let why = said(&explained, "why");
+    let story = context.read("intent", &arguments).await;
+    let status = member_text(&explained, "status");
+    // A mail that the provider accepted and could not deliver is coloured as failed.
+    let why = member_text(&explained, "why");
     let state = if why == "not_delivered" { "failed" } else { &status };
     html.raw("<section class=\"card\">\n<p><strong class=\"state\" data-state=\"")
         .text(state)
         .raw("\">");
     html.text(&title(if status == "sent" { &why } else { &status }))
         .raw("</strong> ")
-        .text(&said(&explained, "text"))
+        .text(&member_text(&explained, "text"))
         .raw("</p>\n<dl>\n");
     for name in ["family", "cause", "stop", "until", "pauseReason", "repeatedUntil"] {
-        fact(name, &said(&explained, name), &mut html);
+        fact(name, &member_text(&explained, name), &mut html);
     }
     for name in [
         "delivery",
@@ -52,10 +58,10 @@ pub(super) async fn show<W: World>(desk: &Desk<'_, W>, id: &str) -> Response {
         "batchId",
         "providerMessageId",
     ] {
-        fact(name, &said(&story, name), &mut html);
+        fact(name, &member_text(&story, name), &mut html);
     }
     for error in explained.get("errors").and_then(Value::as_array).into_iter().flatten() {
-        fact(&said(error, "path"), &said(error, "detail"), &mut html);
+        fact(&member_text(error, "path"), &member_text(error, "detail"), &mut html);
     }
     html.raw("</dl>\n</section>\n<p class=\"act\">");
     let may = explained
@@ -63,8 +69,11 @@ pub(super) async fn show<W: World>(desk: &Desk<'_, W>, id: &str) -> Response {
         .and_then(Value::as_array)
         .map(Vec::as_slice)
         .unwrap_or_default();
-    let paused = said(&explained, "pausedFor");
-    let (recipient, scope) = (said(&explained, "recipientHash"), said(&explained, "suppressedFor"));
+    let paused = member_text(&explained, "pausedFor");
+    let (recipient, scope) = (
+        member_text(&explained, "recipientHash"),
+        member_text(&explained, "suppressedFor"),
+    );
     for name in may.iter().filter_map(Value::as_str).chain(["reveal"]) {
         if let Some(operation) = Operation::named(name) {
             let given = match name {
@@ -100,19 +109,19 @@ pub(super) async fn show<W: World>(desk: &Desk<'_, W>, id: &str) -> Response {
             .raw("</li>\n");
     }
     html.raw("</ol>\n");
-    page(200, id, None, Some(&desk.word), &html)
+    page(200, id, None, Some(&context.csrf_token), &html)
 }
 
-/// Nothing was found by an id: whoever has none finds the mail by its recipient.
-pub(super) fn missing<W: World>(desk: &Desk<'_, W>, why: &str) -> Response {
+/// Shows that no mail has the id, with a link to the search by recipient.
+pub(super) fn missing<W: World>(context: &PageContext<'_, W>, why: &str) -> Response {
     let mut html = Html::default();
     html.raw("<p class=\"wrong\" role=\"alert\">").text(why).raw(
         "</p>\n<p class=\"act\"><a class=\"button\" href=\"/dashboard/recipient\">Look for a person's mails</a></p>\n",
     );
-    page(404, "No such mail", None, Some(&desk.word), &html)
+    page(404, "No such mail", None, Some(&context.csrf_token), &html)
 }
 
-/// What a person may have found out about a mail of which nobody knows.
+/// Writes a button for each verdict that an operator can give on an unknown mail.
 fn verdicts(id: &str, html: &mut Html) {
     for (verdict, text) in [
         ("sent", "It was sent"),
@@ -143,7 +152,7 @@ fn fact(name: &str, value: &str, html: &mut Html) {
     }
 }
 
-/// Changes of state, calls to the provider and its news: when, what, and of which kind.
+/// Merges state changes, attempts and the provider's events into sorted lines of time, text and kind.
 fn timeline(story: &Value) -> Vec<(String, String, &'static str)> {
     let list = |name: &str| story.get(name).and_then(Value::as_array).cloned().unwrap_or_default();
     let text = |item: &Value, name: &str| item.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
@@ -159,11 +168,11 @@ fn timeline(story: &Value) -> Vec<(String, String, &'static str)> {
         };
         let status = attempt.get("httpStatus").map(plain).unwrap_or_default();
         let code = words(&text(&attempt, "code"));
-        let said = [outcome, status, code].into_iter().filter(|part| !part.is_empty());
-        let said = said.collect::<Vec<_>>().join(", ");
+        let parts = [outcome, status, code].into_iter().filter(|part| !part.is_empty());
+        let summary = parts.collect::<Vec<_>>().join(", ");
         lines.push((
             text(&attempt, "openedAt"),
-            format!("call to the provider: {said}"),
+            format!("call to the provider: {summary}"),
             "call",
         ));
     }

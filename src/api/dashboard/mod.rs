@@ -1,7 +1,7 @@
 //! `/dashboard`: the operations as pages. They work without a script; a small one keeps the overview's figures fresh.
 //!
-//! Every page asks the same endpoints as any other operator, so that nothing is decided here. What changes something is tried
-//! first, and done when the person has seen what it comes to.
+//! The pages run the same operations as the API and hold no rules of their own. An operation that changes something gets a dry
+//! run first, and runs once the person has confirmed the result.
 
 mod chart;
 mod fields;
@@ -22,7 +22,7 @@ use crate::http::auth;
 use crate::http::message::{Request, Response};
 use crate::operate::catalogue::{Effect, Method, Operation};
 use crate::ports::{Clock as _, World};
-use frame::{Desk, WORD, page, to};
+use frame::{CSRF_FIELD, PageContext, page, redirect};
 pub(crate) use html::Html;
 use session::Session;
 
@@ -53,12 +53,12 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         return sign_in(config, &fields, now);
     }
     let Some(session) = Session::of(config, request, now) else {
-        return page(401, "Sign in", None, None, &endpoint(None));
+        return page(401, "Sign in", None, None, &sign_in_form(None));
     };
     match once::is_over(world.database(), &session.end_id()).await {
         Ok(false) => {}
-        Ok(true) => return page(401, "Sign in", None, None, &endpoint(None)),
-        // Nobody can say whether this session was ended.
+        Ok(true) => return page(401, "Sign in", None, None, &sign_in_form(None)),
+        // Without the database, it is unknown whether this session was signed out.
         Err(_) => {
             return notice(
                 503,
@@ -67,15 +67,15 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             );
         }
     }
-    let desk = Desk {
+    let context = PageContext {
         world,
         config,
-        word: session.form_word(config, now),
+        csrf_token: session.csrf_token(config, now),
         session,
     };
     if request.method == "POST" {
-        let word = fields::field(&fields, WORD).unwrap_or_default();
-        if !desk.session.wrote(config, word, now) {
+        let csrf_token = fields::field(&fields, CSRF_FIELD).unwrap_or_default();
+        if !context.session.accepts_csrf_token(config, csrf_token, now) {
             return notice(
                 403,
                 "This form is too old",
@@ -83,8 +83,8 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             );
         }
         return match rest {
-            ["sign-out"] => match once::end(world.database(), &desk.session.end_id(), now).await {
-                Ok(()) => to("/dashboard").with_header("set-cookie", Session::end(config)),
+            ["sign-out"] => match once::end(world.database(), &context.session.end_id(), now).await {
+                Ok(()) => redirect("/dashboard").with_header("set-cookie", Session::end(config)),
                 Err(_) => notice(
                     503,
                     "You are not signed out yet",
@@ -92,30 +92,30 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
                 ),
             },
             [name] => match Operation::named(name).filter(|operation| by_form(operation)) {
-                Some(operation) => forms::order(&desk, operation, &fields).await,
-                None => nowhere(),
+                Some(operation) => forms::submit(&context, operation, &fields).await,
+                None => not_found(),
             },
-            _ => nowhere(),
+            _ => not_found(),
         };
     }
     match rest {
-        [] => overview::show(&desk).await,
+        [] => overview::show(&context).await,
         ["mail"] => match request.parameter("id") {
-            Some(id) => mail::show(&desk, id.trim()).await,
-            None => mail::missing(&desk, "This is no id of a mail. One begins like ntc_."),
+            Some(id) => mail::show(&context, id.trim()).await,
+            None => mail::missing(&context, "This is no id of a mail. One begins like ntc_."),
         },
-        ["mail", id] => mail::show(&desk, id).await,
+        ["mail", id] => mail::show(&context, id).await,
         [name] => match Operation::named(name) {
-            Some(operation) if !by_form(operation) => lists::show(&desk, operation, request).await,
-            Some(operation) => forms::show(&desk, operation, request),
-            None => nowhere(),
+            Some(operation) if !by_form(operation) => lists::show(&context, operation, request).await,
+            Some(operation) => forms::show(&context, operation, request),
+            None => not_found(),
         },
-        _ => nowhere(),
+        _ => not_found(),
     }
 }
 
-/// Whether an operation is asked for by a form that is posted: what changes or reveals something, and what takes an address,
-/// which no history of a browser and no log of requests should keep.
+/// Whether an operation needs a posted form: it changes or reveals something, or it takes an address, which must stay out of
+/// browser histories and request logs.
 fn by_form(operation: &Operation) -> bool {
     operation.effect != Effect::Reads || operation.method == Method::Post
 }
@@ -132,19 +132,19 @@ fn sign_in(config: &Config, fields: &[(String, String)], now: crate::mail::time:
         config.operators.hash_of(token),
     ) {
         (Ok(operator), Some(hash)) => {
-            to("/dashboard").with_header("set-cookie", Session::begin(config, &operator, &hash, now))
+            redirect("/dashboard").with_header("set-cookie", Session::begin(config, &operator, &hash, now))
         }
         (Ok(_) | Err(_), _) => page(
             401,
             "Sign in",
             None,
             None,
-            &endpoint(Some("This is no operator token. Producer tokens open no page.")),
+            &sign_in_form(Some("This is no operator token. Producer tokens open no page.")),
         ),
     }
 }
 
-fn endpoint(error: Option<&'static str>) -> Html {
+fn sign_in_form(error: Option<&'static str>) -> Html {
     let mut html = Html::default();
     html.raw("<form class=\"card narrow\" method=\"post\" action=\"/dashboard/sign-in\">\n");
     if let Some(error) = error {
@@ -161,7 +161,7 @@ fn endpoint(error: Option<&'static str>) -> Html {
     html
 }
 
-fn nowhere() -> Response {
+fn not_found() -> Response {
     notice(
         404,
         "There is no such page",

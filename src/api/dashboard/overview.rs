@@ -1,21 +1,21 @@
-//! The overview: what is wrong and what to do, the pipeline as a picture, and how the day went.
+//! The overview: current troubles with advice, the stages of the pipeline, and charts of the last day.
 
 use core::time::Duration;
 
 use serde_json::{Map, Value};
 
-use super::frame::{Desk, page};
-use super::html::{Html, items, lasting, plain, said};
+use super::frame::{PageContext, page};
+use super::html::{Html, duration_text, items, member_text, plain};
 use super::{chart, lists, troubles};
 use crate::db::watch::samples;
 use crate::http::message::Response;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
-/// How long the pictures look back.
+/// The period that the charts cover.
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// The stages that a mail goes through, and what may wait beside them: member of the figures, name, meaning, page.
+/// The stages of a mail, and below them the states outside that path: JSON pointer into the stats, name, meaning, and page.
 const STAGES: [(&str, &str, &str, &str); 3] = [
     (
         "/delayed",
@@ -26,7 +26,7 @@ const STAGES: [(&str, &str, &str, &str); 3] = [
     ("/ready", "Ready", "due, on its way to a worker", "/dashboard/mails"),
     ("/inFlight", "In flight", "a worker holds it", "/dashboard/mails"),
 ];
-const BESIDE: [(&str, &str, &str, &str); 5] = [
+const OFF_PATH: [(&str, &str, &str, &str); 5] = [
     (
         "/unknown",
         "Unknown",
@@ -60,13 +60,13 @@ const BESIDE: [(&str, &str, &str, &str); 5] = [
 ];
 
 /// Shows the overview.
-pub(super) async fn show<W: World>(desk: &Desk<'_, W>) -> Response {
+pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let none = Map::new();
-    let now = desk.world.clock().now();
-    let stats = desk.read("stats", &none).await;
-    let days = desk.read("reconciliation", &none).await;
-    let samples = samples::since(desk.world.database(), now.minus(DAY)).await;
-    let is_blind = samples.is_err();
+    let now = context.world.clock().now();
+    let stats = context.read("stats", &none).await;
+    let days = context.read("reconciliation", &none).await;
+    let samples = samples::since(context.world.database(), now.minus(DAY)).await;
+    let is_unavailable = samples.is_err();
     let samples = samples.unwrap_or_default();
     let mut html = Html::default();
     html.raw("<p id=\"stale\" class=\"wrong\" role=\"alert\" hidden>These figures are old: the Worker does not answer, or your session is over. <a href=\"/dashboard\">Load the page again</a></p>\n");
@@ -75,15 +75,19 @@ pub(super) async fn show<W: World>(desk: &Desk<'_, W>) -> Response {
         html.raw("<p class=\"wrong\" role=\"alert\">The database does not answer. What is recorded is safe, and this page cannot show it now.</p>\n");
     }
     let last_tick = samples.last().map(|sample| Millis::new(sample.seen_at));
-    troubles::write(desk, &stats, last_tick, &mut html).await;
+    troubles::write(context, &stats, last_tick, &mut html).await;
     html.raw("<h2>The way of a mail</h2>\n<ol class=\"pipeline\">\n");
     stages(&stats, &STAGES, &mut html);
     let last = samples.iter().map(|sample| sample.sent).sum::<i64>();
     html.raw("<li><b>")
-        .text(&if is_blind { "?".to_owned() } else { last.to_string() })
+        .text(&if is_unavailable {
+            "?".to_owned()
+        } else {
+            last.to_string()
+        })
         .raw("</b> <span>Sent</span> <small>taken by the provider in a day</small></li>\n</ol>\n");
     html.raw("<ul class=\"pipeline beside\">\n");
-    stages(&stats, &BESIDE, &mut html);
+    stages(&stats, &OFF_PATH, &mut html);
     html.raw("</ul>\n<h2>The last day</h2>\n<div class=\"charts\">\n");
     let late = stats.get("pendingAgeMs").and_then(Value::as_i64).unwrap_or_default();
     chart::draw(
@@ -101,7 +105,7 @@ pub(super) async fn show<W: World>(desk: &Desk<'_, W>) -> Response {
         &mut html,
     );
     html.raw("</div>\n<p>The oldest mail that could move has waited for ")
-        .text(&lasting(late))
+        .text(&duration_text(late))
         .raw(".</p>\n");
     let families = stats.get("families").cloned().unwrap_or_default();
     if families.as_array().is_some_and(|families| !families.is_empty()) {
@@ -114,15 +118,15 @@ pub(super) async fn show<W: World>(desk: &Desk<'_, W>) -> Response {
     }
     if let Some(day) = items(&days).first() {
         html.raw("<p>On ")
-            .text(&said(day, "day"))
+            .text(&member_text(day, "day"))
             .raw(", ")
-            .text(&said(day, "recorded"));
+            .text(&member_text(day, "recorded"));
         html.raw(" mails had ever been recorded, and <strong>")
-            .text(&said(day, "missing"));
+            .text(&member_text(day, "missing"));
         html.raw("</strong> of them were missing. <a href=\"/dashboard/reconciliation\">All days</a></p>\n");
     }
     html.raw("</div>\n");
-    page(200, "Overview", Some("/dashboard"), Some(&desk.word), &html)
+    page(200, "Overview", Some("/dashboard"), Some(&context.csrf_token), &html)
 }
 
 fn stages(stats: &Value, stages: &[(&str, &'static str, &'static str, &'static str)], html: &mut Html) {

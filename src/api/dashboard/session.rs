@@ -1,6 +1,5 @@
-//! Who sits in front of the dashboard: an operator's token once, then a cookie that proves it, and a word in every form that
-//! no other site knows. A session ends with its time, with the button, or when its token is taken out of the configuration;
-//! only the ones that were ended are stored.
+//! Dashboard sessions. An operator shows a token once and gets a signed cookie, and every form carries a CSRF token. A session
+//! ends when it expires, at sign-out, or when its token is removed from the configuration. Only signed-out sessions are stored.
 
 use core::time::Duration;
 
@@ -12,33 +11,33 @@ use crate::mail::time::Millis;
 
 /// Name of the cookie.
 const COOKIE: &str = "sealpost_operator";
-/// A working day: who comes back tomorrow shows the token again.
+/// A session lasts one working day.
 const SESSION: Duration = Duration::from_secs(8 * 3_600);
-/// What a session's proof is about, and a form's.
+/// The paths that are signed into the session's cookie and into a CSRF token. They differ, so that neither can pass for the other.
 const ABOUT: [&str; 2] = ["/dashboard", "/dashboard form"];
 
 /// Somebody who signed in.
 pub(super) struct Session {
-    /// Whom the operator log names.
+    /// The operator, as the operator log names them.
     pub(super) operator: Operator,
     proof: String,
 }
 
 impl Session {
-    /// The cookie for an operator who showed a token, of which this is the whole hash. Nobody makes one who does not have it,
-    /// and the secret that signs it, too; and it ends with the token.
+    /// Returns the cookie for an operator whose token has this hash. Forging it takes both the hash and the signing secret, and
+    /// it is valid only while the token is configured.
     pub(super) fn begin(config: &Config, operator: &Operator, token_hash: &str, now: Millis) -> String {
-        let order = session(&operator.name, token_hash);
-        let proof = confirmation(&config.recipient_secret, &order, now.plus(SESSION));
+        let signed = session(&operator.name, token_hash);
+        let proof = confirmation(&config.recipient_secret, &signed, now.plus(SESSION));
         cookie(config, &format!("{}.{proof}", operator.name), SESSION.as_secs())
     }
 
-    /// The cookie that takes it back.
+    /// Returns the cookie that signs out.
     pub(super) fn end(config: &Config) -> String {
         cookie(config, "", 0)
     }
 
-    /// Whoever sends this request, where they have signed in.
+    /// Returns the session of a request that has a valid cookie.
     pub(super) fn of(config: &Config, request: &Request<'_>, now: Millis) -> Option<Self> {
         let cookies = request
             .cookie?
@@ -56,19 +55,19 @@ impl Session {
         })
     }
 
-    /// Under which id it is known that it was ended.
+    /// The id under which the database records this session's sign-out.
     pub(super) fn end_id(&self) -> String {
         format!("session-{}", self.proof)
     }
 
-    /// What every form of this session carries.
-    pub(super) fn form_word(&self, config: &Config, now: Millis) -> String {
+    /// Returns the CSRF token for this session's forms.
+    pub(super) fn csrf_token(&self, config: &Config, now: Millis) -> String {
         confirmation(&config.recipient_secret, &self.form(), now.plus(SESSION))
     }
 
-    /// Whether a form came from a page of this session.
-    pub(super) fn wrote(&self, config: &Config, word: &str, now: Millis) -> bool {
-        is_confirmed(&config.recipient_secret, &self.form(), word, now)
+    /// Whether a CSRF token belongs to this session and has not expired.
+    pub(super) fn accepts_csrf_token(&self, config: &Config, csrf_token: &str, now: Millis) -> bool {
+        is_confirmed(&config.recipient_secret, &self.form(), csrf_token, now)
     }
 
     fn form(&self) -> ConfirmedRequest<'_> {
@@ -81,7 +80,7 @@ impl Session {
     }
 }
 
-/// What the proof in a cookie is about.
+/// What the cookie's signature covers.
 fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     let [about, _] = ABOUT;
     ConfirmedRequest {
@@ -91,7 +90,7 @@ fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     }
 }
 
-/// Scripts cannot read it, other sites cannot have it sent, and only a local stack is without HTTPS.
+/// Formats the cookie. Scripts cannot read it, other sites cannot have it sent, and it needs HTTPS except on a local stack.
 fn cookie(config: &Config, value: &str, seconds: u64) -> String {
     let local = config
         .public_url

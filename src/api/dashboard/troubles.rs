@@ -1,12 +1,11 @@
-//! What is wrong now, and what to do: the first thing on the overview. Each trouble leads to its mails, and to the operation
-//! that mends it.
+//! The troubles at the top of the overview. Each links to its mails and to the operation that fixes it.
 
 use serde_json::{Map, Value};
 
 use super::super::health::health;
 use super::fields::LIMIT;
-use super::frame::Desk;
-use super::html::{Html, items, lasting, plain, said, title, words};
+use super::frame::PageContext;
+use super::html::{Html, duration_text, items, member_text, plain, title, words};
 use super::lists::all_at_once;
 use crate::db::watch::causes::CAUSE_ROWS_MAX;
 use crate::http::message::Request;
@@ -17,7 +16,7 @@ use crate::ports::{Clock as _, World};
 
 /// The class of causes that are no trouble.
 const ON_PURPOSE: &str = "on_purpose";
-/// The classes of causes, each with the word that tells it from the others at a glance.
+/// The classes of causes, each with its label.
 const CLASSES: [(&str, &str); 7] = [
     ("provider", "Provider"),
     ("paused", "Paused"),
@@ -28,8 +27,8 @@ const CLASSES: [(&str, &str); 7] = [
     (ON_PURPOSE, "On purpose"),
 ];
 
-/// Alarms, and troubles of `/health`, of which causes of these classes say more.
-const TOLD: [(&str, &[&str]); 5] = [
+/// Alarms and troubles of `/health` that are hidden while a cause of one of these classes explains them better.
+const EXPLAINED_BY: [(&str, &[&str]); 5] = [
     ("provider_fails", &["provider", "recovering"]),
     ("sending_paused", &["paused"]),
     ("rows_late", &["provider", "recovering", "queue", "ours"]),
@@ -37,12 +36,12 @@ const TOLD: [(&str, &[&str]); 5] = [
     ("outcomes_unknown", &["unknown"]),
 ];
 
-/// How the troubles of the relay begin.
+/// The prefix of the relay's trouble codes.
 const RELAY: &str = "relay_";
-/// Ticks without which the relay is said to have stopped. `/health` waits for more of them, because it calls people.
+/// Missed ticks after which the dashboard shows the relay as stopped. `/health` waits for more, because it pages people.
 const TICKS_MISSED_MAX: u32 = 2;
 
-/// How a trouble begins: its class for the colour, its word, what it is, and what to do.
+/// The head of a trouble: its class for the colour, its label, its title, and the advice.
 struct Trouble<'a> {
     class: &'a str,
     word: &'a str,
@@ -51,29 +50,36 @@ struct Trouble<'a> {
 }
 
 /// Writes everything that is wrong, or that nothing is.
-pub(super) async fn write<W: World>(desk: &Desk<'_, W>, stats: &Value, last_tick: Option<Millis>, html: &mut Html) {
+pub(super) async fn write<W: World>(
+    context: &PageContext<'_, W>,
+    stats: &Value,
+    last_tick: Option<Millis>,
+    html: &mut Html,
+) {
     let none = Map::new();
-    let now = desk.world.clock().now();
-    let (causes, alarms) = (desk.read("causes", &none).await, desk.read("alarms", &none).await);
-    let is_blind = causes.get("items").is_none() || alarms.get("items").is_none();
-    if is_blind {
+    let now = context.world.clock().now();
+    let (causes, alarms) = (context.read("causes", &none).await, context.read("alarms", &none).await);
+    let is_unavailable = causes.get("items").is_none() || alarms.get("items").is_none();
+    if is_unavailable {
         html.raw("<p class=\"wrong\" role=\"alert\">Why mails do not go out cannot be read now.</p>\n");
     }
-    // That alarms reach nobody is about no mails: it is shown as the trouble of `/health` that it is.
-    let of_mails = items(&causes).iter().filter(|cause| said(cause, "cause") != UNHEARD);
+    // Undelivered alarms concern no mails, so they are shown as the trouble of `/health` instead.
+    let of_mails = items(&causes)
+        .iter()
+        .filter(|cause| member_text(cause, "cause") != UNHEARD);
     let causes: &[Value] = &of_mails.cloned().collect::<Vec<_>>();
-    let mut codes = codes(desk, &alarms, stats).await;
-    codes.retain(|code| !is_told(code, causes));
+    let mut codes = codes(context, &alarms, stats).await;
+    codes.retain(|code| !is_explained(code, causes));
     let silence = last_tick.map(|at| now.since(at));
-    let has_stopped = silence.is_some_and(|time| time > desk.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
+    let has_stopped = silence.is_some_and(|time| time > context.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
         || codes.iter().any(|code| code.starts_with(RELAY));
     codes.retain(|code| !code.starts_with(RELAY));
-    // Those that mean the same stand together in the answer.
-    let groups = causes.chunk_by(|one, other| said(one, "title") == said(other, "title"));
-    let is = |group: &[Value], class: &str| group.iter().any(|cause| said(cause, "class") == class);
+    // The answer lists causes with the same title next to each other.
+    let groups = causes.chunk_by(|one, other| member_text(one, "title") == member_text(other, "title"));
+    let is = |group: &[Value], class: &str| group.iter().any(|cause| member_text(cause, "class") == class);
     let (on_purpose, mut wrong): (Vec<_>, Vec<_>) = groups.partition(|group| is(group, ON_PURPOSE));
     if has_stopped {
-        // Mails are late because of it.
+        // The stopped relay explains the late mails.
         wrong.retain(|group| !is(group, "queue"));
         relay(silence.map(whole_ms), stats, html);
     }
@@ -83,7 +89,7 @@ pub(super) async fn write<W: World>(desk: &Desk<'_, W>, stats: &Value, last_tick
     for code in &codes {
         other(code, html);
     }
-    if !is_blind && !has_stopped && wrong.is_empty() && codes.is_empty() {
+    if !is_unavailable && !has_stopped && wrong.is_empty() && codes.is_empty() {
         html.raw("<p class=\"good\">Nothing asks for a person.</p>\n");
     }
     for group in on_purpose {
@@ -91,14 +97,14 @@ pub(super) async fn write<W: World>(desk: &Desk<'_, W>, stats: &Value, last_tick
     }
 }
 
-/// The alarms that stand and what `/health` complains of, each once. The relay raises the alarms: whether it runs, only
-/// somebody else can say.
-async fn codes<W: World>(desk: &Desk<'_, W>, alarms: &Value, stats: &Value) -> Vec<String> {
-    let healthy = health(desk.world, desk.config, &Request::default()).await.body;
+/// Returns the codes of the raised alarms and of the troubles of `/health`, each once. The relay raises the alarms, so only
+/// `/health` can tell that it has stopped.
+async fn codes<W: World>(context: &PageContext<'_, W>, alarms: &Value, stats: &Value) -> Vec<String> {
+    let healthy = health(context.world, context.config, &Request::default()).await.body;
     let troubles = healthy.get("troubles").and_then(Value::as_array);
     let mut codes: Vec<String> = troubles.into_iter().flatten().map(plain).collect();
-    codes.extend(items(alarms).iter().map(|alarm| said(alarm, "alarm")));
-    // Fewer than the alarm takes are worth a look, too.
+    codes.extend(items(alarms).iter().map(|alarm| member_text(alarm, "alarm")));
+    // Parked input is shown even below the alarm's threshold.
     let parked = stats.get("parked").and_then(Value::as_i64);
     if parked.is_some_and(|parked| parked > 0) {
         codes.push(Alarm::InputParked.as_str().to_owned());
@@ -108,13 +114,16 @@ async fn codes<W: World>(desk: &Desk<'_, W>, alarms: &Value, stats: &Value) -> V
     codes
 }
 
-/// Whether the causes say more than this alarm or trouble does.
-fn is_told(code: &str, causes: &[Value]) -> bool {
-    let mut classes = TOLD.iter().filter(|(told, _)| *told == code).flat_map(|(_, by)| *by);
-    classes.any(|class| causes.iter().any(|cause| said(cause, "class") == *class))
+/// Whether one of the causes explains this alarm or trouble better.
+fn is_explained(code: &str, causes: &[Value]) -> bool {
+    let mut classes = EXPLAINED_BY
+        .iter()
+        .filter(|(explained, _)| *explained == code)
+        .flat_map(|(_, by)| *by);
+    classes.any(|class| causes.iter().any(|cause| member_text(cause, "class") == *class))
 }
 
-/// A trouble with the mails that it is about, and what may be done.
+/// Writes one trouble with its mails and its actions.
 fn write_one(trouble: &Trouble<'_>, mails: &Html, links: &[(String, String)], html: &mut Html) {
     html.raw("<section class=\"trouble\" data-class=\"")
         .text(trouble.class)
@@ -141,18 +150,18 @@ fn write_one(trouble: &Trouble<'_>, mails: &Html, links: &[(String, String)], ht
     html.raw("</section>\n");
 }
 
-/// Causes that mean the same: each with its mails, and what may be done about all of them.
+/// Writes a group of causes with the same title: a line for each, and the actions on all of them.
 fn cause(group: &[Value], now: Millis, html: &mut Html) {
     let Some(first) = group.first() else {
         return;
     };
-    let class = said(first, "class");
+    let class = member_text(first, "class");
     let word = CLASSES.iter().find(|(known, _)| *known == class);
     let trouble = Trouble {
         class: &class,
         word: word.map_or("", |(_, word)| word),
-        title: &said(first, "title"),
-        text: &said(first, "text"),
+        title: &member_text(first, "title"),
+        text: &member_text(first, "text"),
     };
     let mut mails = Html::default();
     for cause in group {
@@ -165,19 +174,19 @@ fn cause(group: &[Value], now: Millis, html: &mut Html) {
         .into_iter()
         .flatten()
         .filter_map(Value::as_str)
-        .filter_map(|name| Some((order(name, group)?, title(name))))
+        .filter_map(|name| Some((action_url(name, group)?, title(name))))
         .collect();
     write_one(&trouble, &mails, &links, html);
 }
 
-/// One cause in a line: how many mails, why, since when, and of which family.
+/// Writes one cause: how many mails, why, since when, and of which family.
 fn line(cause: &Value, now: Millis, html: &mut Html) {
     let mails = cause.get("mails").and_then(Value::as_i64).unwrap_or_default();
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let count = counted(mails) + more;
-    let reason = said(cause, "pauseReason");
+    let reason = member_text(cause, "pauseReason");
     let why = if reason.is_empty() {
-        said(cause, "cause")
+        member_text(cause, "cause")
     } else {
         reason
     };
@@ -187,25 +196,29 @@ fn line(cause: &Value, now: Millis, html: &mut Html) {
         html.raw(", for <time datetime=\"")
             .text(since)
             .raw("\" title=\"since ")
-            .text(&said(cause, "since"))
+            .text(&member_text(cause, "since"))
             .raw("\">");
-        html.text(&lasting(whole_ms(now.since(at)))).raw("</time>");
+        html.text(&duration_text(whole_ms(now.since(at)))).raw("</time>");
     }
     let until = cause.get("until").and_then(Value::as_str).unwrap_or_default();
     if Millis::parse_rfc3339(until).is_ok_and(|at| at > now) {
-        html.raw(", until ").text(&said(cause, "until"));
+        html.raw(", until ").text(&member_text(cause, "until"));
     }
-    let family = said(cause, "family");
+    let family = member_text(cause, "family");
     if !family.is_empty() {
         html.raw(", all of the family ")
             .link(&address("mails", &[("family", &family)]), &family);
     }
 }
 
-/// The list in which the mails of a cause are.
+/// Returns the URL of the list that holds a cause's mails.
 fn mails_of(cause: &Value) -> String {
-    let (name, dead, scope) = (said(cause, "cause"), said(cause, "deadClass"), said(cause, "pausedFor"));
-    match said(cause, "class").as_str() {
+    let (name, dead, scope) = (
+        member_text(cause, "cause"),
+        member_text(cause, "deadClass"),
+        member_text(cause, "pausedFor"),
+    );
+    match member_text(cause, "class").as_str() {
         "unknown" => address("unknown", &[]),
         _ if !dead.is_empty() => address("dead_letters", &[("class", &dead)]),
         _ if scope == "*" => address("mails", &[("cause", &name)]),
@@ -213,10 +226,10 @@ fn mails_of(cause: &Value) -> String {
     }
 }
 
-/// Where an operation is given about these mails; `None` where it takes a single one, and these are more.
-fn order(name: &str, group: &[Value]) -> Option<String> {
+/// Returns the URL of an operation's form for these mails; `None` if the operation takes one mail and there are several.
+fn action_url(name: &str, group: &[Value]) -> Option<String> {
     let first = group.first()?;
-    let [dead, scope, id] = ["deadClass", "pausedFor", "example"].map(|member| said(first, member));
+    let [dead, scope, id] = ["deadClass", "pausedFor", "example"].map(|member| member_text(first, member));
     let takes_one = Operation::named(name)?
         .arguments
         .iter()
@@ -235,7 +248,7 @@ fn order(name: &str, group: &[Value]) -> Option<String> {
     }
 }
 
-/// A page of the dashboard, with what is filled in there.
+/// Returns the URL of a dashboard page with these values prefilled.
 fn address(page: &str, given: &[(&str, &str)]) -> String {
     let filled = given.iter().filter(|(_, value)| !value.is_empty());
     let query = form_urlencoded::Serializer::new(String::new())
@@ -244,7 +257,7 @@ fn address(page: &str, given: &[(&str, &str)]) -> String {
     format!("/dashboard/{page}?{query}")
 }
 
-/// The relay has not run as it should.
+/// Writes the trouble that the relay has stopped.
 fn relay(silent_ms: Option<i64>, stats: &Value, html: &mut Html) {
     let trouble = Trouble {
         class: "relay",
@@ -259,13 +272,13 @@ fn relay(silent_ms: Option<i64>, stats: &Value, html: &mut Html) {
         .link("/dashboard/mails", &counted(waiting.iter().sum()))
         .raw(" not out yet");
     if let Some(ms) = silent_ms {
-        mails.raw(", last run ").text(&lasting(ms)).raw(" ago");
+        mails.raw(", last run ").text(&duration_text(ms)).raw(" ago");
     }
     mails.raw("</p>\n");
     write_one(&trouble, &mails, &[], html);
 }
 
-/// What else `/health` or an alarm says.
+/// Writes any other trouble of `/health`, or an alarm.
 fn other(code: &str, html: &mut Html) {
     let alarm = Alarm::of(code);
     let text = match code {
@@ -310,7 +323,7 @@ fn other(code: &str, html: &mut Html) {
     write_one(&trouble, &Html::default(), &links, html);
 }
 
-/// So many mails, in words.
+/// Formats a count of mails.
 fn counted(mails: i64) -> String {
     match mails {
         1 => "1 mail".to_owned(),

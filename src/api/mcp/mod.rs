@@ -1,8 +1,8 @@
 //! `POST /mcp`: the operations as tools of the Model Context Protocol, over streamable HTTP and without a session.
 //!
-//! Two generations of clients are served: those that say with each request which revision they speak (2026-07-28), and
-//! those that shake hands first (2025-11-25 and before). A tool that changes something answers its first call with a
-//! dry run and a proof; only a second call with that proof is carried out. What could show personal data is no tool.
+//! It serves two generations of clients: those that name their revision in each request (2026-07-28), and those that begin with a
+//! handshake (2025-11-25 and before). A tool that changes something answers its first call with a dry run and a confirmation
+//! token, and runs on a second call with that token. Operations that could show personal data are not offered.
 //!
 //! Source: <https://modelcontextprotocol.io/specification/2026-07-28/basic/transports/streamable-http>.
 
@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 use revision::{MODERN, McpHeaders, Refusal, WITH_HANDSHAKE, is_modern, refusal};
 
 use super::confirm::{CONFIRM, Step, step};
-use super::operations::carry_out;
+use super::operations::run_call;
 use crate::config::Config;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response, is_json};
@@ -21,11 +21,11 @@ use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{DRY_RUN, Effect, OPERATIONS, ORDER_ID, Operation};
 use crate::ports::World;
 
-/// What a client that names no revision is taken to speak.
+/// The revision assumed for a client that names none.
 const UNNAMED: &str = "2025-03-26";
-/// Bytes of a message: an order and what the protocol adds to it.
+/// The longest message: an operation's body and the protocol's envelope.
 const MESSAGE_BYTES_MAX: usize = 96 * 1024;
-/// How long a client may keep the list of tools, in ms: it changes with a deployment alone.
+/// How long a client may cache the list of tools, in ms. Only a deployment changes it.
 const LIST_GOOD_FOR_MS: u32 = 300_000;
 
 const SERVER_KEY: &str = "io.modelcontextprotocol/serverInfo";
@@ -39,8 +39,7 @@ pub(crate) async fn answer<W: World>(
     request: &Request<'_>,
     operator: &Operator,
 ) -> Response {
-    // A page that was led here by a name of its own for this address would send its origin. No page calls this
-    // endpoint.
+    // This guards against DNS rebinding: a browser would send its origin, and no page has a reason to call this endpoint.
     if request.origin.is_some() {
         return refused(&Value::Null, refusal(403, -32600, "No page may call this endpoint."));
     }
@@ -100,15 +99,15 @@ pub(crate) async fn answer<W: World>(
 }
 
 fn refused(id: &Value, error: Refusal) -> Response {
-    let mut said = Map::new();
-    said.insert("code".to_owned(), error.code.into());
-    said.insert("message".to_owned(), error.message.into());
+    let mut members = Map::new();
+    members.insert("code".to_owned(), error.code.into());
+    members.insert("message".to_owned(), error.message.into());
     if let Some(data) = error.data {
-        said.insert("data".to_owned(), data);
+        members.insert("data".to_owned(), data);
     }
     let mut body = Map::new();
     body.insert("jsonrpc".to_owned(), "2.0".into());
-    body.insert("error".to_owned(), Value::Object(said));
+    body.insert("error".to_owned(), Value::Object(members));
     if !id.is_null() {
         body.insert("id".to_owned(), id.clone());
     }
@@ -146,7 +145,7 @@ fn discovered() -> Value {
     })
 }
 
-/// What is offered as a tool: everything but what could show personal data.
+/// The operations offered as tools: all but those that could show personal data.
 fn offered() -> impl Iterator<Item = &'static Operation> {
     OPERATIONS
         .iter()
@@ -196,8 +195,8 @@ async fn call<W: World>(
         .unwrap_or_default();
     let given = arguments.remove(CONFIRM);
     let hidden = [DRY_RUN, ORDER_ID].map(|name| arguments.remove(name));
-    let unfit = || {
-        said(
+    let invalid_arguments = || {
+        tool_result(
             Response::problem(
                 RefusalCode::OrderInvalid,
                 "Send the arguments that the tool's schema names, and no others.",
@@ -206,21 +205,21 @@ async fn call<W: World>(
         )
     };
     if hidden != [None, None] {
-        return Ok(unfit());
+        return Ok(invalid_arguments());
     }
     if operation.effect != Effect::Changes {
         return Ok(match operation.call(&arguments) {
-            Ok(call) => said(carry_out(world, config, operator, &call).await, None),
-            Err(_) => unfit(),
+            Ok(call) => tool_result(run_call(world, config, operator, &call).await, None),
+            Err(_) => invalid_arguments(),
         });
     }
     let proof = given.as_ref().map(|proof| proof.as_str().unwrap_or_default());
     Ok(
         match step(world, config, operator, operation, &arguments, proof).await {
-            Err(_) => unfit(),
-            Ok(Step::Done(answer)) => said(answer, None),
-            Ok(Step::Tried(answer, proof)) => said(answer, proof),
-            Ok(Step::Changed(_, _)) => said(
+            Err(_) => invalid_arguments(),
+            Ok(Step::Done(answer)) => tool_result(answer, None),
+            Ok(Step::DryRun(answer, proof)) => tool_result(answer, proof),
+            Ok(Step::Changed(_, _)) => tool_result(
                 Response::problem(
                     RefusalCode::ConfirmationInvalid,
                     "The proof is too old, or of another operation, or the operation would come to something else by now. Call the tool without it for a new dry run.",
@@ -231,8 +230,8 @@ async fn call<W: World>(
     )
 }
 
-/// What an endpoint answered, as the result of a tool. What is to be published goes on with it.
-fn said(answer: Response, proof: Option<String>) -> Response {
+/// Wraps an operation's answer as a tool's result, and keeps the work that follows the answer.
+fn tool_result(answer: Response, proof: Option<String>) -> Response {
     let mut body = answer.body;
     if let (Some(proof), Value::Object(members)) = (proof, &mut body) {
         members.insert(CONFIRM.to_owned(), proof.into());

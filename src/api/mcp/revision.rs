@@ -1,4 +1,4 @@
-//! Which revision of the protocol a request speaks, and whether its headers say what its body says.
+//! Finds the protocol revision of a request, and checks that its headers match its body.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -6,16 +6,15 @@ use serde_json::{Map, Value, json};
 
 use crate::http::message::Request;
 
-/// The revision that says with each request what it is.
+/// The revision in which each request names its version.
 pub(super) const MODERN: &str = "2026-07-28";
-/// Revisions that begin with a handshake, the newest first. The ones before ask for lists of messages, or for another
-/// transport.
+/// Revisions that begin with a handshake, the newest first. Older ones need message batches or another transport.
 pub(super) const WITH_HANDSHAKE: [&str; 2] = ["2025-11-25", "2025-06-18"];
 
 const VERSION_KEY: &str = "io.modelcontextprotocol/protocolVersion";
 const CAPABILITIES_KEY: &str = "io.modelcontextprotocol/clientCapabilities";
 
-/// The headers that say again what the body says, for whoever routes requests without reading them.
+/// The headers that repeat parts of the body, for proxies that route requests without parsing them.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct McpHeaders<'a> {
     version: Option<&'a str>,
@@ -41,7 +40,7 @@ pub(super) struct Refusal {
     pub(super) data: Option<Value>,
 }
 
-/// An error without more to say.
+/// Makes an error without data.
 pub(super) const fn refusal(status: u16, code: i32, message: &'static str) -> Refusal {
     Refusal {
         status,
@@ -51,10 +50,10 @@ pub(super) const fn refusal(status: u16, code: i32, message: &'static str) -> Re
     }
 }
 
-/// Whether the request says itself which revision it speaks, after its headers were held against its body.
+/// Whether the request uses the modern revision. Refuses one whose headers do not match its body.
 pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<String, Value>) -> Result<bool, Refusal> {
     let meta = params.get("_meta").and_then(Value::as_object);
-    let said = meta.and_then(|meta| meta.get(VERSION_KEY)).and_then(Value::as_str);
+    let in_body = meta.and_then(|meta| meta.get(VERSION_KEY)).and_then(Value::as_str);
     let unsupported = |version: &str| {
         let mut supported = vec![MODERN];
         supported.extend(WITH_HANDSHAKE);
@@ -63,7 +62,7 @@ pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<Str
             ..refusal(400, -32022, "Unsupported protocol version")
         }
     };
-    let Some(version) = said else {
+    let Some(version) = in_body else {
         return match headers.version {
             Some(MODERN) => Err(refusal(400, -32602, "Say the protocol version in _meta, too.")),
             Some(version) if !WITH_HANDSHAKE.contains(&version) => Err(unsupported(version)),
@@ -89,7 +88,7 @@ pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<Str
     Ok(true)
 }
 
-/// A header's value as its sender meant it: what no header may hold is sent in base64, between marks.
+/// Decodes a header's value. Text that a header cannot hold is sent as `=?base64?…?=`.
 fn plain(value: &str) -> Option<String> {
     match value.strip_prefix("=?base64?").and_then(|rest| rest.strip_suffix("?=")) {
         Some(encoded) => String::from_utf8(STANDARD.decode(encoded).ok()?).ok(),
@@ -105,7 +104,7 @@ mod tests {
         value.as_object().expect("an object").clone()
     }
 
-    fn verdict(headers: &McpHeaders<'_>, method: &str, value: Value) -> Result<bool, i32> {
+    fn outcome(headers: &McpHeaders<'_>, method: &str, value: Value) -> Result<bool, i32> {
         is_modern(headers, method, &params(value)).map_err(|refusal| refusal.code)
     }
 
@@ -118,12 +117,12 @@ mod tests {
             method: Some("tools/call"),
             name: Some("stats"),
         };
-        assert_eq!(verdict(&right, "tools/call", call.clone()), Ok(true));
+        assert_eq!(outcome(&right, "tools/call", call.clone()), Ok(true));
         let encoded = McpHeaders {
             name: Some("=?base64?c3RhdHM=?="),
             ..right
         };
-        assert_eq!(verdict(&encoded, "tools/call", call.clone()), Ok(true));
+        assert_eq!(outcome(&encoded, "tools/call", call.clone()), Ok(true));
         for wrong in [
             McpHeaders { name: None, ..right },
             McpHeaders {
@@ -140,10 +139,10 @@ mod tests {
             },
             McpHeaders { version: None, ..right },
         ] {
-            assert_eq!(verdict(&wrong, "tools/call", call.clone()), Err(-32020), "{wrong:?}");
+            assert_eq!(outcome(&wrong, "tools/call", call.clone()), Err(-32020), "{wrong:?}");
         }
         let without = json!({ "name": "stats", "_meta": { VERSION_KEY: MODERN } });
-        assert_eq!(verdict(&right, "tools/call", without), Err(-32602));
+        assert_eq!(outcome(&right, "tools/call", without), Err(-32602));
     }
 
     #[test]
@@ -152,8 +151,8 @@ mod tests {
             version,
             ..McpHeaders::default()
         };
-        assert_eq!(verdict(&named(None), "ping", json!({})), Ok(false));
-        assert_eq!(verdict(&named(Some("2025-06-18")), "ping", json!({})), Ok(false));
-        assert_eq!(verdict(&named(Some("1900-01-01")), "ping", json!({})), Err(-32022));
+        assert_eq!(outcome(&named(None), "ping", json!({})), Ok(false));
+        assert_eq!(outcome(&named(Some("2025-06-18")), "ping", json!({})), Ok(false));
+        assert_eq!(outcome(&named(Some("1900-01-01")), "ping", json!({})), Err(-32022));
     }
 }

@@ -1,10 +1,10 @@
 //! Applications: received by a form, decided by a person.
 //!
-//! IO steps of a decision, and what a death right after each leaves behind:
+//! IO steps of a decision, and what a crash right after each leaves behind:
 //!
-//! 1. *Read* the application: nothing.
-//! 2. *Decide* (one transaction): the decision and the mail that it owes, where the application is still as it was read. Not
-//!    repeated after a lost answer: whoever decides is told, and says it again, which changes nothing where it was written.
+//! 1. *Read* the application. A crash leaves nothing.
+//! 2. *Decide* (one transaction): writes the decision and its mail if the application is still as it was read. It is not repeated
+//!    after a lost answer. The caller gets an error and repeats the request, which changes nothing if it was written.
 //! 3. *Answer*; then *publish*.
 
 use serde_json::{Map, Value, json};
@@ -28,7 +28,7 @@ const DECISION_INVALID: Fault = Fault::new(FieldCode::DecisionInvalid, "Send acc
 /// The kind of mail that says what was decided.
 const FAMILY: &str = "application_decision";
 
-/// How often a decision looks at the application again that somebody else changed meanwhile.
+/// How often a decision reads the application again after a concurrent change.
 const LOOKS_MAX: u32 = 3;
 
 /// Records an application. It owes no mail until it is decided.
@@ -69,68 +69,70 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
     record_form(world, config, &submission, &fact, &[], now).await
 }
 
-/// A decision as it was ordered.
+/// The body of a request to decide.
 struct DecisionRequest {
     decision: Decision,
-    /// The mail of the decision that it takes back. Not its word: the same word may have come back since, and a repeated
-    /// order would take back a decision that it never saw.
+    /// The id of the mail of the decision to replace. The decision's value would not do: the same value may have been set again
+    /// since, and a repeated request would then replace a decision that it never saw.
     replaces: Option<String>,
     message: Option<String>,
     next_step: Option<String>,
 }
 
-/// What a decision came to.
+/// The result of a request to decide.
 #[derive(Clone, Debug)]
 pub enum Outcome {
-    /// It stands.
+    /// The decision is in force.
     Decided {
-        /// The decision that stands.
+        /// The decision.
         decision: Decision,
-        /// Its mail; `duplicate` where it was decided so before.
+        /// Its mail, with `duplicate` set if the same decision was made before.
         mail: OwedMail,
         /// To be published after the answer.
         to_publish: Vec<Reservation>,
     },
     /// There is no such application.
     Unknown,
-    /// It was decided otherwise, and the order does not say that it takes that back: the decision, and its mail.
+    /// Another decision is in force, and the request does not replace it. Holds that decision and its mail's id.
     Otherwise(Decision, Option<String>),
 }
 
-/// Decides about an application and owes the mail that says so. The same decision again changes nothing and sends nothing,
-/// unless its mail is known to have reached nobody and is named as what it replaces.
+/// Decides about an application and records the mail that says so. Repeating a decision changes and sends nothing, unless its
+/// mail is known to have reached nobody and the request names that mail in `replaces`.
 ///
 /// # Errors
-/// [`IntakeError`]; after an ambiguous database error the very same order may be given again.
+/// [`IntakeError`]; after an ambiguous database error the same request may be repeated.
 pub async fn decide_application<W: World>(
     world: &W,
     config: &Config,
     id: &str,
-    order: &Value,
+    request: &Value,
 ) -> Result<Outcome, IntakeError> {
-    let order = read_order(order)?;
+    let request = read_request(request)?;
     for _ in 0..LOOKS_MAX {
         let Some(seen) = application(world.database(), id).await.map_err(IntakeError::Database)? else {
             return Ok(Outcome::Unknown);
         };
         match (seen.decision, seen.mail()) {
-            // They were not told: whoever names that mail has seen it, and tells them anew.
+            // The applicant was not told, and the caller named the failed mail, so a new mail is sent.
             (Some(before), Some((mail, _, status)))
-                if before == order.decision && status.reached_nobody() && order.replaces.as_ref() == Some(&mail) => {}
-            (Some(before), Some(mail)) if before == order.decision => return Ok(stands(before, mail)),
-            (Some(before), _) if order.replaces != seen.outbox_id => {
+                if before == request.decision
+                    && status.reached_nobody()
+                    && request.replaces.as_ref() == Some(&mail) => {}
+            (Some(before), Some(mail)) if before == request.decision => return Ok(stands(before, mail)),
+            (Some(before), _) if request.replaces != seen.outbox_id => {
                 return Ok(Outcome::Otherwise(before, seen.outbox_id));
             }
             (_, _) => {}
         }
-        if let Some(outcome) = decide_once(world, config, &seen, &order).await? {
+        if let Some(outcome) = decide_once(world, config, &seen, &request).await? {
             return Ok(outcome);
         }
     }
     Err(IntakeError::Database(DatabaseError::Busy))
 }
 
-/// It was decided so before: nothing is written, and the mail of then stands.
+/// The outcome of a repeated decision: nothing is written, and the earlier mail is returned.
 fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outcome {
     Outcome::Decided {
         decision,
@@ -149,10 +151,10 @@ fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outco
     }
 }
 
-fn read_order(order: &Value) -> Result<DecisionRequest, IntakeError> {
+fn read_request(request: &Value) -> Result<DecisionRequest, IntakeError> {
     let mut problems = Problems::default();
     let known = |name: &str| matches!(name, "decision" | "replaces" | "message" | "nextStepUrl");
-    let read = Fields::open(order, &Pointer::default(), known, &mut problems).and_then(|fields| {
+    let read = Fields::open(request, &Pointer::default(), known, &mut problems).and_then(|fields| {
         let taken = fields.required("decision", &mut problems, decision);
         let replaces = text::filled(&fields, "replaces", &mut problems, text::id);
         let message = text::filled(&fields, "message", &mut problems, text::message);
@@ -176,22 +178,22 @@ async fn decide_once<W: World>(
     world: &W,
     config: &Config,
     seen: &Application,
-    order: &DecisionRequest,
+    request: &DecisionRequest,
 ) -> Result<Option<Outcome>, IntakeError> {
     let now = world.clock().now();
     let mut data = Map::new();
     data.insert("applicantName".to_owned(), json!(seen.name));
     data.insert("programme".to_owned(), json!(seen.programme));
-    data.insert("decision".to_owned(), json!(order.decision.as_str()));
-    for (name, text) in [("message", &order.message), ("nextStepUrl", &order.next_step)] {
+    data.insert("decision".to_owned(), json!(request.decision.as_str()));
+    for (name, text) in [("message", &request.message), ("nextStepUrl", &request.next_step)] {
         if let Some(text) = text {
             data.insert(name.to_owned(), json!(text));
         }
     }
     let draft = json!({
         "family": FAMILY,
-        "key": { "applicationId": seen.id, "decision": order.decision.as_str() },
-        // A decision that comes back after another one is a new letter.
+        "key": { "applicationId": seen.id, "decision": request.decision.as_str() },
+        // A decision that is made again after another one needs a new mail.
         "revision": seen.round,
         "to": { "email": seen.email, "name": seen.name },
         "data": data,
@@ -200,7 +202,7 @@ async fn decide_once<W: World>(
     let Some(intent) = new.first() else {
         return Err(IntakeError::Database(DatabaseError::Shape));
     };
-    match decide(world.database(), seen, order.decision, intent, now)
+    match decide(world.database(), seen, request.decision, intent, now)
         .await
         .map_err(IntakeError::Database)?
     {
@@ -209,7 +211,7 @@ async fn decide_once<W: World>(
             let (mails, to_publish) = mails_of(&new, &[recorded], config, now)?;
             let mail = mails.into_iter().next();
             Ok(mail.map(|mail| Outcome::Decided {
-                decision: order.decision,
+                decision: request.decision,
                 mail,
                 to_publish,
             }))

@@ -15,8 +15,7 @@ use crate::ports::{Clock as _, World};
 /// When the team writes back, as the mail to the form user says.
 const REPLY_WITHIN: &str = "one working day";
 
-/// Records a demo request. The form user's mail repeats nothing of what they wrote but their name: whoever is named here may
-/// never have seen the form.
+/// Records a demo request. The form user's mail repeats only their name, because the address may belong to somebody who never saw the form.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
@@ -34,7 +33,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         Some((id?, name?, email?, organisation, phone, message))
     });
     let (id, name, email, organisation, phone, message) = checked(read, problems)?;
-    let said = |line: fn(&str) -> String| {
+    let values = |line: fn(&str) -> String| {
         let texts = [
             ("name", Some(line(&name))),
             ("email", Some(email.email.clone())),
@@ -42,16 +41,16 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
             ("phone", phone.as_deref().map(line)),
             ("message", message.clone()),
         ];
-        let mut said = Map::new();
-        said.extend(
+        let mut values = Map::new();
+        values.extend(
             texts
                 .into_iter()
                 .filter_map(|(field, text)| Some((field.to_owned(), json!(text?)))),
         );
-        said
+        values
     };
-    let fields = Value::Object(said(text::compared)).to_string();
-    let mut for_team = said(str::to_owned);
+    let fields = Value::Object(values(text::compared)).to_string();
+    let mut for_team = values(str::to_owned);
     for_team.insert("submittedAt".to_owned(), json!(submitted_at(now)));
     let drafts = [
         json!({
@@ -80,7 +79,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
     };
     let mut intents = intents_of(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {
-        // Whoever answers writes to the form user.
+        // The team's reply goes to the form user.
         to_team.letter.reply_to = Some(Address {
             name: Some(name.clone()),
             ..email.clone()

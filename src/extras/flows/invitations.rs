@@ -1,4 +1,4 @@
-//! Invitations: a manager asks up to a hundred colleagues at once, and is told about each.
+//! Invitations: a manager invites up to a hundred colleagues at once, and gets a result for each.
 
 use serde::Serialize;
 use serde_json::{Map, Value, json};
@@ -14,7 +14,7 @@ use crate::mail::proof::keys::invitation_id;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents};
 use crate::ports::{Clock as _, World};
 
-/// Colleagues of one order: as many as an intake records.
+/// Colleagues in one request: as many as an intake records.
 pub const COLLEAGUES_MAX: usize = 100;
 
 const COLLEAGUES_EXPECTED: Fault = Fault::new(FieldCode::ColleaguesExpected, "Send a list of 1 to 100 addresses.");
@@ -26,7 +26,7 @@ const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a w
 
 /// Where the id of an invitation goes in its link.
 const PLACE: &str = "{invitation}";
-/// Stands for an id while the address is checked: one as long as ours.
+/// A stand-in as long as an invitation's id, used while the link is checked.
 const SAMPLE_ID: &str = "00000000000000000000000000000000";
 /// How often one person may be reminded of one invitation.
 const REVISION_MAX: u64 = 100;
@@ -39,7 +39,7 @@ pub enum Item {
     Invited(Invitation),
     /// They were invited before, or stand in the list twice: no second mail.
     AlreadyInvited(Invitation),
-    /// The address cannot be one.
+    /// The address is invalid.
     Refused {
         /// What has to change.
         error: FieldError,
@@ -50,14 +50,14 @@ pub enum Item {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Invitation {
-    /// Stands in the link.
+    /// The id in the link.
     pub invitation_id: String,
     /// As for an intake.
     #[serde(flatten)]
     pub receipt: AcceptedIntent,
 }
 
-/// What an order came to.
+/// The result of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// One for each colleague, in the order of the request.
@@ -66,7 +66,7 @@ pub struct Done {
     pub to_publish: Vec<Reservation>,
 }
 
-/// What all colleagues of an order are told.
+/// The parts of a request that all its colleagues share.
 struct InvitationRequest {
     programme_id: String,
     programme: String,
@@ -84,20 +84,20 @@ struct Colleague {
     name: Option<String>,
 }
 
-/// Invites colleagues. An address that is wrong keeps back nobody else.
+/// Invites colleagues. An invalid address does not hold back the others.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
-pub async fn invite_colleagues<W: World>(world: &W, config: &Config, order: &Value) -> Result<Done, IntakeError> {
+pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let mut problems = Problems::default();
-    let read = read(order, &mut problems);
-    let (order, list) = checked(read, problems)?;
+    let read = read(request, &mut problems);
+    let (request, list) = checked(read, problems)?;
     let mut colleagues: Vec<Colleague> = Vec::new();
-    // For each entry the colleague that it names, or what is wrong with it.
+    // For each entry, the colleague's position and whether it is their first mention, or the error.
     let mut named = Vec::with_capacity(list.len());
     for (index, entry) in list.iter().enumerate() {
-        named.push(colleague(config, &order, index, entry).map(|found| {
+        named.push(colleague(config, &request, index, entry).map(|found| {
             let known = colleagues
                 .iter()
                 .position(|other| other.invitation_id == found.invitation_id);
@@ -110,7 +110,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, order: &Val
             }
         }));
     }
-    let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(&order, colleague)).collect();
+    let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(&request, colleague)).collect();
     let new = new_intents(world, config, &intents_of(world, config, &drafts)?, now);
     let invited: Vec<Invited> = colleagues
         .iter()
@@ -125,9 +125,9 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, order: &Val
         })
         .collect();
     let programme = Programme {
-        id: &order.programme_id,
-        name: &order.programme,
-        inviter: &order.inviter,
+        id: &request.programme_id,
+        name: &request.programme,
+        inviter: &request.inviter,
     };
     let recorded = if new.is_empty() {
         Vec::new()
@@ -163,7 +163,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, order: &Val
     Ok(Done { items, to_publish })
 }
 
-fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(InvitationRequest, &'a [Value])> {
+fn read<'a>(request: &'a Value, problems: &mut Problems) -> Option<(InvitationRequest, &'a [Value])> {
     let known = |name: &str| {
         matches!(
             name,
@@ -177,7 +177,7 @@ fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(InvitationRequ
                 | "colleagues"
         )
     };
-    let fields = Fields::open(order, &Pointer::default(), known, problems)?;
+    let fields = Fields::open(request, &Pointer::default(), known, problems)?;
     let programme_id = fields.required("programmeId", problems, text::id);
     let programme = fields.required("programme", problems, text::line);
     let inviter = fields.required("inviterName", problems, text::line);
@@ -186,7 +186,7 @@ fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(InvitationRequ
         if !url.contains(PLACE) {
             return Err(PLACE_MISSING);
         }
-        // As long as it will be in the mail.
+        // The link is checked at the length that it will have in the mail.
         text::link(&url.replace(PLACE, SAMPLE_ID).into()).map(|_| url.to_owned())
     });
     let note = text::filled(&fields, "note", problems, text::message);
@@ -216,8 +216,13 @@ fn read<'a>(order: &'a Value, problems: &mut Problems) -> Option<(InvitationRequ
 }
 
 /// One entry of the list, or the first thing that is wrong with it.
-fn colleague(config: &Config, order: &InvitationRequest, index: usize, entry: &Value) -> Result<Colleague, FieldError> {
-    // As a member of an object, so that it is read like every other address.
+fn colleague(
+    config: &Config,
+    request: &InvitationRequest,
+    index: usize,
+    entry: &Value,
+) -> Result<Colleague, FieldError> {
+    // The entry is wrapped in an object, so that it is parsed like every other address.
     let holder = json!({ "colleagues": entry });
     let mut problems = Problems::default();
     let address = Fields::open(&holder, &Pointer::default(), |_| true, &mut problems)
@@ -225,7 +230,7 @@ fn colleague(config: &Config, order: &InvitationRequest, index: usize, entry: &V
     let wrong = problems.into_result(RefusalCode::FormInvalid).err();
     match (address, wrong.and_then(|problem| problem.errors.into_iter().next())) {
         (Some(address), None) => Ok(Colleague {
-            invitation_id: invitation_id(&config.recipient_secret, &order.programme_id, &address),
+            invitation_id: invitation_id(&config.recipient_secret, &request.programme_id, &address),
             email: address.email,
             name: address.name,
         }),
@@ -242,18 +247,18 @@ fn colleague(config: &Config, order: &InvitationRequest, index: usize, entry: &V
     }
 }
 
-fn draft(order: &InvitationRequest, colleague: &Colleague) -> Value {
+fn draft(request: &InvitationRequest, colleague: &Colleague) -> Value {
     let mut data = Map::new();
-    data.insert("inviterName".to_owned(), json!(order.inviter));
-    data.insert("programme".to_owned(), json!(order.programme));
+    data.insert("inviterName".to_owned(), json!(request.inviter));
+    data.insert("programme".to_owned(), json!(request.programme));
     data.insert(
         "acceptUrl".to_owned(),
-        json!(order.accept_url.replace(PLACE, &colleague.invitation_id)),
+        json!(request.accept_url.replace(PLACE, &colleague.invitation_id)),
     );
     for (name, text) in [
         ("recipientName", &colleague.name),
-        ("note", &order.note),
-        ("expiresOn", &order.expires_on),
+        ("note", &request.note),
+        ("expiresOn", &request.expires_on),
     ] {
         if let Some(text) = text {
             data.insert(name.to_owned(), json!(text));
@@ -262,7 +267,7 @@ fn draft(order: &InvitationRequest, colleague: &Colleague) -> Value {
     json!({
         "family": "invitation",
         "key": { "invitationId": colleague.invitation_id },
-        "revision": order.revision,
+        "revision": request.revision,
         "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
         "data": data,
     })

@@ -1,11 +1,11 @@
 //! Whether a mail program would make a link of a name that somebody typed.
 //!
 //! It does where a word, a dot and a top-level domain stand together. So `K.Ramesh` is no link, and `evil.shop` is one. Many
-//! surnames are top-level domains too (`Li`, `Ford`, `Green`): with a capital and behind initials or a title they count as names.
+//! surnames are top-level domains too (`Li`, `Ford`, `Green`): capitalised and after initials or a title, they count as names.
 
 use crate::mail::message::invisible::is_hidden;
 
-/// Endings that are a link behind any word: the best known domains, and those that are reserved and so not in IANA's list.
+/// Endings that make a link after any word: the best-known domains, and the reserved ones that IANA's list lacks.
 const ALWAYS: [&str; 9] = [
     "com",
     "example",
@@ -42,7 +42,7 @@ pub(super) fn has_link(text: &str) -> bool {
             .any(is_host)
 }
 
-/// A letter may be written as several characters, and a domain may have pictures in it.
+/// Whether a character can be part of a label. A letter may consist of several characters, and a domain may hold emoji.
 fn is_word(c: char) -> bool {
     c.is_alphanumeric() || (!c.is_ascii() && !c.is_whitespace())
 }
@@ -76,8 +76,8 @@ fn is_shortened(label: &str) -> bool {
     label.starts_with(char::is_uppercase) && (label.chars().count() == 1 || is_known)
 }
 
-/// What programs may take for the top-level domain, as IANA's list spells it. They differ in where it ends: at a sign, a picture,
-/// a digit or a letter of another script.
+/// Returns each prefix of a label that a mail program may take for the top-level domain, as IANA's list spells it. Programs
+/// differ in where it ends: at a sign, an emoji, a digit or a letter of another script.
 fn endings(label: &str) -> impl Iterator<Item = String> {
     let within: [fn(char) -> bool; 4] = [
         |c| is_word(c) || c == '-',

@@ -1,15 +1,15 @@
-//! Flows: what the pages of an app ask for, each as one transaction of business rows and the mails that they owe.
+//! Flows: each records an app's business rows and their mails in one transaction.
 //!
-//! IO steps of every flow, and what a death right after each leaves behind:
+//! IO steps of every flow, and what a crash right after each leaves behind:
 //!
-//! 1. *Record* (one transaction): the business rows, the intents with keys and letters. Dead after it: the page sends the
-//!    same form again, which changes nothing and is answered alike; the relay publishes.
+//! 1. *Record* (one transaction): the business rows, and the intents with keys and letters. After a crash the page sends the same
+//!    form again, which changes nothing and gets the same answer; the relay publishes.
 //! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]).
 //!
-//! Only a decision about an application reads first, because its mail goes to whom the application names.
+//! Only a decision about an application reads first, because the application holds its mail's recipient.
 //!
-//! A flow looks at what it is sent as a whole. What stands in a mail to somebody whom the sender merely names is kept
-//! short, on one line and without links: a public form must be no way to write to strangers.
+//! A flow validates its whole input. Text that goes to an address which the sender merely names is kept short, on one line and
+//! without links, so that a public form cannot be used to write to strangers.
 
 pub mod applications;
 pub mod demo_requests;
@@ -45,12 +45,12 @@ pub struct OwedMail {
     pub receipt: AcceptedIntent,
 }
 
-/// What a form came to.
+/// The result of a form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Done {
     /// The id that the page gave the form.
     pub id: String,
-    /// Whether it was there already.
+    /// Whether it was recorded before.
     pub duplicate: bool,
     /// The mails that it owes.
     pub mails: Vec<OwedMail>,
@@ -63,10 +63,10 @@ fn refused(problem: Problem) -> IntakeError {
     IntakeError::Request(problem)
 }
 
-/// What was read, or everything that is wrong with it.
+/// Returns the parsed value, or all errors.
 fn checked<T>(read: Option<T>, problems: Problems) -> Result<T, IntakeError> {
     problems.into_result(RefusalCode::FormInvalid).map_err(refused)?;
-    // Whatever is missing was noted, so there is something here.
+    // Every missing value has added an error, so `read` is set here.
     read.ok_or_else(|| refused(Problem::new(RefusalCode::FormInvalid)))
 }
 
@@ -79,7 +79,7 @@ fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<
         .collect()
 }
 
-/// The mails of new rows, each a fact of its own.
+/// Builds the receipts of recorded intents, none of which repeats another.
 fn mails_of(
     new: &[NewIntent],
     recorded: &[RecordedIntent],

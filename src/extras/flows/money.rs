@@ -6,11 +6,11 @@ const FRACTION_DIGITS: [(usize, &str); 3] = [
     (3, "BHD IQD JOD KWD LYD OMR TND"),
     (4, "CLF UYW"),
 ];
-/// What all others have.
+/// The digits of all other currencies.
 const FRACTION_DIGITS_USUAL: usize = 2;
 
-/// `EUR 1,250.50`: in groups, so that nobody takes it for a telephone number, and with the currency's own digits. An amount that
-/// has more is never rounded. `amount` is digits, with a point before the fraction if there is one.
+/// Formats an amount as `EUR 1,250.50`: in groups, so that it is not taken for a telephone number, and with the currency's own
+/// number of decimals. Further decimals are kept, never rounded. `amount` is digits with an optional decimal point.
 pub(super) fn written(currency: &str, amount: &str) -> String {
     let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
     let digits = FRACTION_DIGITS

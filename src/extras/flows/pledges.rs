@@ -12,7 +12,7 @@ use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Clock as _, World};
 
-/// Digits before the point of an amount: the largest pledge in the smallest currency, and fewer than a telephone number.
+/// Digits before the point of an amount: enough for the largest pledge in the weakest currency, and fewer than a telephone number has.
 const WHOLE_DIGITS_MAX: usize = 9;
 /// Digits after it: no currency has more.
 const FRACTION_DIGITS_MAX: usize = 3;
@@ -82,7 +82,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
             "donorName": name,
             "amount": money::written(&currency, &amount),
             "beneficiary": beneficiary,
-            // Not the form's id: its page could write anything into it, and have it mailed to whomever it names.
+            // The form's id is not used, because a page could put any text into it and have it mailed to any address.
             "reference": request,
             "pledgedOn": text::day(now),
         },
@@ -108,7 +108,7 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
 enum Amount {
     /// Digits with a point before the fraction, if there is one. Money is never a floating-point number.
     Clear(String),
-    /// A thousand times as much for one reader as for another: both readings, each written so that nobody mistakes it.
+    /// The separator may mark thousands or a fraction. Holds both readings, each in an unambiguous spelling.
     Ambiguous([String; 2]),
 }
 
@@ -130,7 +130,7 @@ fn amount(text: &str) -> Option<Amount> {
     };
     match (fraction, mark) {
         (None, _) | (_, None) => clear(whole, None),
-        // The same mark again: there is no fraction.
+        // A repeated separator marks thousands, so there is no fraction.
         (Some(_), Some(mark)) if whole.contains(mark) => {
             let one_mark = text.matches(['.', ',']).all(|other| other == mark);
             (one_mark && groups(&text)).then(|| clear(&text.replace(mark, ""), None))?
@@ -155,7 +155,7 @@ fn amount(text: &str) -> Option<Amount> {
 }
 
 fn clear(whole: &str, fraction: Option<&str>) -> Option<Amount> {
-    // One zero more says that there is a fraction: `1.0050`.
+    // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
     let fraction = fraction.map(|digits| match digits.strip_suffix('0') {
         Some(shorter) if shorter.len() == FRACTION_DIGITS_MAX => shorter,
         Some(_) | None => digits,
@@ -216,7 +216,7 @@ mod tests {
             ("1.005", ["1005", "1.0050"]),
         ] {
             assert_eq!(amount(text), Some(Amount::Ambiguous(readings.map(str::to_owned))));
-            // Whoever writes one of them is understood.
+            // Both suggested spellings are accepted.
             assert!(
                 readings
                     .iter()

@@ -1,4 +1,4 @@
-//! Renewal notices: told ahead of the charge, within the window that the family has.
+//! Renewal notices, which are sent ahead of the charge, within the family's window.
 
 use serde_json::{Map, Value, json};
 
@@ -16,32 +16,32 @@ use crate::pipeline::hours::is_zone;
 use crate::pipeline::intake::{Accepted, IntakeError, record_read};
 use crate::ports::{World, Zones};
 
-/// Notices of one order: as many as an intake records.
+/// Notices in one request: as many as an intake records.
 pub const NOTICES_MAX: usize = 100;
 
-/// Which notice of a period it is, where the app sends only one.
+/// The default `kind` of a notice, for apps that send only one in a period.
 const KIND: &str = "renewal";
 
 /// The member of the data that says the day.
 const RENEWS_ON: &str = "renewsOn";
 
-/// How many revisions below its own a correction looks for by their keys, beside revision 0. That finds notices which have no
-/// fact key: those of `/v1/intents` and of earlier versions.
+/// How many lower revisions a correction looks for by their business keys, beside revision 0. That finds notices without a fact
+/// key: those of `/v1/intents` and of earlier versions.
 const REVISIONS_BELOW_MAX: u32 = 16;
 
 const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
 const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
 
-/// Owes renewal notices. One that is known changes nothing; with other words it refuses the whole, since a corrected
-/// notice is a revision. Of the revisions of one notice, all but the highest are called off where they still wait.
+/// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request, because a
+/// correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
-pub async fn owe_notices<W: World>(world: &W, config: &Config, order: &Value) -> Result<Accepted, IntakeError> {
+pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
     let mut problems = Problems::default();
     let mut drafts = Vec::new();
     let root = Pointer::default();
-    if let Some(fields) = Fields::open(order, &root, |name| name == "notices", &mut problems) {
+    if let Some(fields) = Fields::open(request, &root, |name| name == "notices", &mut problems) {
         let list = fields.required("notices", &mut problems, |value| match value.as_array() {
             Some(list) if (1..=NOTICES_MAX).contains(&list.len()) => Ok(list),
             Some(_) | None => Err(NOTICES_EXPECTED),
@@ -88,8 +88,8 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     keys
 }
 
-/// An intake names the members of an intent, and the app knows its notices: the last name is the same in both. Without
-/// `index`, the path has the place in the list.
+/// Rewrites the paths of errors from intents to notices; the last name is the same in both. Without `index`, the path already has
+/// the position in the list.
 fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
     let IntakeError::Request(mut problem) = error else {
         return error;
@@ -106,8 +106,8 @@ fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
     IntakeError::Request(problem)
 }
 
-/// The notice with the day as its reader's calendar has it. It goes on meaning the day in UTC: one instant can be written in
-/// several ways, and is one fact in all of them. So is a text with and without marks.
+/// Puts the recipient's local day into the notice. The fingerprint keeps the day in UTC and texts without invisible marks, so
+/// that every spelling of an instant or a text is a duplicate.
 fn on_day(mut intent: Intent, day: &str) -> Intent {
     if let Body::Data(data) = &mut intent.letter.body {
         let mut meant = data.clone();
@@ -122,7 +122,7 @@ fn on_day(mut intent: Intent, day: &str) -> Intent {
     intent
 }
 
-/// What the reader's clock shows at this instant: by their zone, or as the time was written.
+/// Shifts an instant to the recipient's local time: by their zone, or else by the offset that it was written with.
 fn on_their_clock(zones: &impl Zones, zone: Option<&str>, written: &str, at: Millis) -> Millis {
     let zone = zone.filter(|zone| is_zone(zones, zone));
     let ahead_ms = zone
@@ -132,7 +132,7 @@ fn on_their_clock(zones: &impl Zones, zone: Option<&str>, written: &str, at: Mil
     ahead_ms.and_then(|ms| at.shifted(ms)).unwrap_or(at)
 }
 
-/// The intent of a notice, and the day that it says.
+/// Builds the intent of a notice, and the local day that it names.
 fn draft(zones: &impl Zones, notice: &Value, place: &Pointer, problems: &mut Problems) -> Option<(Value, String)> {
     let known = |name: &str| {
         matches!(

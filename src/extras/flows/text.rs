@@ -17,11 +17,10 @@ pub(super) const NAME_CHARS_MAX: usize = 120;
 pub(super) const MESSAGE_CHARS_MAX: usize = 4_000;
 /// Characters of an id that a page gives: a UUID has 36.
 const ID_CHARS_MAX: usize = 64;
-/// Fewer would meet by accident.
+/// Shorter ids would collide by accident.
 const ID_CHARS_MIN: usize = 8;
 
-/// Digits of a name, of a person or a thing: two years have as many as this where the second is short (`2026-27`). What can be
-/// called from abroad has more.
+/// The most digits in a name: enough for two years such as `2026-27`, and too few for an international telephone number.
 const NAME_DIGITS_MAX: usize = 6;
 
 const EMPTY: Fault = Fault::new(FieldCode::TextEmpty, "Fill in this field.");
@@ -47,14 +46,14 @@ const LINK_INVALID: Fault = Fault::new(
     "Send an address that begins with https:// or http://.",
 );
 
-/// A line that may stand in a mail to whomever the form names, in the name of its recipient, too.
+/// Checks a name that is mailed to any address that the form gives, also as its display name. It may hold no link or telephone number.
 pub(super) fn name(value: &Value) -> Result<String, Fault> {
     let text = person(value)?;
     if has_link(&text) {
         return Err(LINKS);
     }
-    // Digits of any script, in circles, raised or as words of one character, with whatever between them: people can read and
-    // call them.
+    // Every kind of digit counts (any script, circled, raised, or a numeral character), whatever separates them, because a reader
+    // could dial them.
     let is_digit = |c: &char| c.is_numeric() || "零〇一二三四五六七八九".contains(*c);
     if text.chars().filter(is_digit).count() > NAME_DIGITS_MAX {
         return Err(NUMBERS);
@@ -62,15 +61,14 @@ pub(super) fn name(value: &Value) -> Result<String, Fault> {
     Ok(text)
 }
 
-/// A name that may stand before an address.
+/// Checks a display name.
 pub(super) fn person(value: &Value) -> Result<String, Fault> {
     let text = line(value)?;
     check_name(&text).map_err(|error| error.fault())?;
     Ok(text)
 }
 
-/// One line. What word processors and web pages leave in copied text is taken out: invisible characters that its script does
-/// not need, and spaces that do not break.
+/// Checks one line, and cleans up what copying leaves in it: needless invisible characters and no-break spaces.
 pub(super) fn line(value: &Value) -> Result<String, Fault> {
     let is_space = |c: char| c.is_whitespace() && !breaks_a_header(c);
     let mut text = without_needless(fields::text(value)?).replace(is_space, " ");
@@ -84,7 +82,7 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
     if text.contains(breaks_a_header) || is_pile(text) {
         return Err(CONTROL);
     }
-    // What nobody can see is no name.
+    // A line without a letter or digit counts as empty.
     if !text.chars().any(char::is_alphanumeric) {
         return Err(EMPTY);
     }
@@ -94,20 +92,20 @@ pub(super) fn line(value: &Value) -> Result<String, Fault> {
     Ok(text.to_owned())
 }
 
-/// A line as keys and fingerprints have it, and as a repeated form is compared: marks do not make it another text. What is
-/// stored depends on this, so it never changes.
+/// Normalises a line for keys, fingerprints and the comparison of repeated forms, by removing invisible marks. Stored values
+/// depend on this, so it must never change.
 pub(super) fn compared(line: &str) -> String {
     line.replace(is_invisible, "").trim().to_owned()
 }
 
-/// Whether more marks stand on one letter than any script has: they are drawn over the lines around them.
+/// Whether a letter has more combining marks than any script needs. They would be drawn over the neighbouring lines.
 fn is_pile(text: &str) -> bool {
     let is_mark = |c: char| matches!(c, '\u{300}'..='\u{36f}' | '\u{1ab0}'..='\u{1aff}' | '\u{1dc0}'..='\u{1dff}' | '\u{20d0}'..='\u{20ff}' | '\u{fe20}'..='\u{fe2f}');
     text.split(|c| !is_mark(c))
         .any(|marks| marks.chars().count() > MARKS_MAX)
 }
 
-/// What somebody wrote, with its line breaks. A browser sends them as CR LF: the same words are the same form.
+/// Checks a message of several lines. A browser's CR LF becomes LF, so that the same words are the same form.
 pub(super) fn message(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?.replace("\r\n", "\n");
     let text = text.trim();
@@ -142,7 +140,7 @@ pub(super) fn link(value: &Value) -> Result<String, Fault> {
     link_to(fields::text(value)?).map(String::from).ok_or(LINK_INVALID)
 }
 
-/// A field that may be left out, or left empty, as forms do.
+/// Checks an optional field. A blank value, as forms send it, counts as absent.
 pub(super) fn filled<T>(
     fields: &Fields<'_>,
     name: &str,
@@ -156,7 +154,7 @@ pub(super) fn filled<T>(
     }
 }
 
-/// The day on a clock that shows this moment, as a mail says it: `17 December 2026`.
+/// Formats the date of an instant for a mail: `17 December 2026`.
 pub(super) fn day(at: Millis) -> String {
     const MONTHS: [&str; 12] = [
         "January",

@@ -1,4 +1,4 @@
-//! Why an intent stands where it stands, what happens next, and what a person may do about it.
+//! Explains why an intent is in its state, what happens next, and what an operator may do about it.
 
 mod why;
 
@@ -12,21 +12,21 @@ use super::status::Status;
 use super::time::Millis;
 pub use why::Why;
 
-/// What may be done about it now; the words are names of operations.
+/// An operation that applies to the mail now. The values are serialised as the names of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum May {
-    /// Nobody needs it any more.
+    /// Cancel the mail.
     Cancel,
-    /// It need not wait for its next try.
+    /// Skip the wait for its next try.
     TryNow,
-    /// Its pause is not needed any more.
+    /// Lift the pause that holds it.
     LiftPause,
     /// Try it once more.
     RetryDead,
     /// Ask the provider.
     LookUp,
-    /// Decide.
+    /// Give a verdict on the unknown outcome.
     Resolve,
     /// Let mails to this recipient go out again.
     LiftSuppression,
@@ -35,11 +35,11 @@ pub enum May {
 /// The whole explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation<'a> {
-    /// Why it stands where it stands.
+    /// Why the mail is in its state.
     pub why: Why,
     /// When that changes by itself, where the time is known.
     pub until: Option<Millis>,
-    /// Why its next turn ends it instead of sending it.
+    /// Why the consumer will stop the mail instead of sending it.
     pub stop: Option<StopCause>,
     /// The pause that keeps it back.
     pub pause: Option<&'a Pause>,
@@ -47,10 +47,10 @@ pub struct Explanation<'a> {
     pub may: Vec<May>,
 }
 
-/// Why a mail waits that has not failed: to try it at once would change nothing.
+/// Causes of a wait that follows no failure. Trying such a mail at once would change nothing.
 pub const KEPT_BACK: [&str; 5] = ["paused", "held", "outside_hours", "provider_scope_changed", "paced"];
 
-/// Why a letter cannot be written that no try makes better: what its producer said does not fit.
+/// Causes of a dead letter whose producer sent invalid data. A retry cannot help.
 pub const PRODUCERS: [&str; 7] = [
     "template_data_incomplete",
     "template_data_invalid",
@@ -98,7 +98,7 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
     }
 }
 
-/// Explains a mail that is still owed, by what happens to it next.
+/// Explains an open mail by its next step.
 fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanation<'a> {
     let (mut stop, mut pause) = (None, None);
     let (why, until) = match outlook(mail, around, now) {
@@ -138,7 +138,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     if why != Why::BeingSent && !mail.is_in_a_list() {
         may.push(May::Cancel);
     }
-    // What keeps it back may last longer than it can wait.
+    // The wait may last beyond the end of the mail's window.
     let (why, until) = match later(mail.not_after, now) {
         Some(end) if why != Why::BeingSent && until.is_some_and(|until| until >= end) => (Why::WillExpire, Some(end)),
         Some(_) | None => (why, until),
@@ -152,13 +152,13 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     }
 }
 
-/// What happens to it next; but of a mail that is not due, what will still keep it back when it is.
+/// Returns the next step. For a mail that is not due yet, it returns what will still hold it back when it is due.
 fn outlook<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> NextStep<'a> {
     let step = next_step(mail, around, now);
     let NextStep::Wait(Reason::TooEarly | Reason::NextTry | Reason::OutsideHours, _) = step else {
         return step;
     };
-    // The end of a pause makes due what it kept back.
+    // A mail that waits for a pause becomes due when the pause ends.
     let waits_for_a_pause = mail.cause == "paused";
     let due = if waits_for_a_pause {
         mail.not_before

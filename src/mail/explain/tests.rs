@@ -58,7 +58,7 @@ fn a_pause_that_ends_before_the_next_try_keeps_nobody_back() {
         ..in_state(Status::Retry)
     };
     assert_eq!(why(&row, &paused_until(NOW + 1)), (Why::WaitsForTry, Some(NOW + 5)));
-    // Unless it is the pause that set the next try.
+    // The exception is a next try that the pause itself set.
     row.cause = "paused".to_owned();
     assert_eq!(why(&row, &paused_until(NOW + 1)), (Why::Paused, Some(NOW + 1)));
 }

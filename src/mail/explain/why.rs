@@ -2,15 +2,15 @@
 
 use serde::Serialize;
 
-/// Why it has not gone, or why nothing is owed any more. The words stand in answers.
+/// Why a mail has not gone out, or how it ended. The codes appear in answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Why {
     /// A worker holds it.
     BeingSent,
-    /// Its worker's claim ended without a word.
+    /// Its claim expired before the worker settled it.
     ClaimLost,
-    /// It must not be sent any more; its next turn ends it.
+    /// It must not be sent any more, and the next claim will stop it.
     Stopped,
     /// Its window has not opened.
     TooEarly,
@@ -30,33 +30,33 @@ pub enum Why {
     ToBePublished,
     /// It waits in the queue.
     Queued,
-    /// The provider took it, and has said nothing final yet.
+    /// The provider accepted it and has sent no final event yet.
     Taken,
     /// It arrived.
     Delivered,
-    /// It arrived, and the recipient called it unwanted.
+    /// It arrived, and the recipient complained.
     Unwanted,
     /// The provider took it, and it did not arrive.
     NotDelivered,
-    /// Nothing went out: the provider refused it, or a person found it out.
+    /// Nothing went out: the provider refused it, or an operator gave that verdict.
     Refused,
     /// Its recipient must not be written to.
     Suppressed,
     /// Its window closed.
     Expired,
-    /// It was called off.
+    /// It was canceled.
     Canceled,
-    /// It was to be sent once more, and the first one had gone out.
+    /// It is a resend, and the first mail proved to have gone out.
     FirstWasSent,
     /// Another system sends it, or it was only counted.
     NotOurs,
-    /// It cannot go on by itself, and nothing went out.
+    /// It is a dead letter, and nothing went out.
     Dead,
-    /// What its producer said does not fit its template, and nothing went out.
+    /// Its data are invalid for its template, and nothing went out.
     Incomplete,
     /// Nobody knows whether it went out.
     Unknown,
-    /// Nobody knew, and a person had it sent again.
+    /// Its outcome was unknown, and an operator had it sent again.
     SentAgain,
 }
 

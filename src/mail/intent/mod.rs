@@ -1,4 +1,4 @@
-//! From the body of a request to intents that can be recorded: everything is checked here, once.
+//! Parses and validates a request's body into intents that can be recorded. All checks of the intake happen here, once.
 
 use core::fmt;
 use core::time::Duration;
@@ -18,10 +18,12 @@ use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::identity::{self, Identity};
 use crate::mail::time::Millis;
 
+mod families;
 mod replay;
 mod schedule;
 mod send;
 
+pub use families::{FamilyLookup, FamilyShape};
 pub use replay::{BATCH_CHARS_MAX, Fact, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay};
 pub use schedule::{DELAY_MS_MAX, Window};
 pub use send::{SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX, SEND_ID_BYTES_MAX};
@@ -56,57 +58,6 @@ const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a le
 const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 20 tags.");
 const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 80 bytes.");
 
-/// What intake has to know of a family.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FamilyShape {
-    /// The name that intents use.
-    pub name: String,
-    /// How the ids of its intents begin.
-    pub prefix: String,
-    /// The fields of its business key. Their names and their order are part of every key: changing either makes
-    /// the next repetition of an old fact a new fact.
-    pub key_fields: Vec<String>,
-    /// Whether a template writes the mail from data; otherwise the caller sends ready content.
-    pub has_template: bool,
-    /// Hours from the business instant to the opening and to the closing of the family's window.
-    pub window_hours: Option<(i32, i32)>,
-    /// Whether its mails may carry attachments.
-    pub attachments: bool,
-}
-
-/// Finds families by name.
-pub trait FamilyLookup {
-    /// The family of this name, if there is one.
-    fn shape(&self, name: &str) -> Option<&FamilyShape>;
-
-    /// Whether there is a zone of this name, which looks like one.
-    fn has_zone(&self, name: &str) -> bool;
-
-    /// Whether the family's template prints a secret of this name.
-    fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
-
-    /// What the family's template cannot write of this letter, by its place in the intent. Without templates to ask, nothing.
-    fn invalid_data(&self, _family: &FamilyShape, _letter: &Letter) -> Option<FieldError> {
-        None
-    }
-}
-
-impl FamilyLookup for Vec<FamilyShape> {
-    fn shape(&self, name: &str) -> Option<&FamilyShape> {
-        self.iter().find(|family| family.name == name)
-    }
-
-    /// Without a platform to ask there is one zone.
-    fn has_zone(&self, name: &str) -> bool {
-        name == "UTC"
-    }
-
-    /// Without templates to ask, whatever is sent may be printed.
-    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
-        true
-    }
-}
-
 /// The obligation to send one mail to one recipient, checked and normalised. Its `Debug` shows no personal data.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Intent {
@@ -114,7 +65,7 @@ pub struct Intent {
     pub family: String,
     /// How the id of this intent begins.
     pub prefix: String,
-    /// What makes another intent of the family the same fact.
+    /// The business key or the caller's key. Intents of a family with equal identity and revision are duplicates.
     pub identity: Identity,
     /// Counted by the producer: a higher one is a new mail about the same thing.
     pub revision: u32,
@@ -122,8 +73,8 @@ pub struct Intent {
     pub to: Address,
     /// What is stored in the table of letters.
     pub letter: Letter,
-    /// What its letter means, where that is said in the recipient's own terms, such as a day by their clock; otherwise the
-    /// letter's body is the meaning.
+    /// The body to fingerprint instead of the letter's, where the letter has values local to the recipient, such as a date in
+    /// their time zone.
     pub meant: Option<Body>,
     /// What is stored in the table of attachments.
     pub attachments: Vec<Attachment>,
@@ -131,14 +82,14 @@ pub struct Intent {
     pub not_before: Option<Millis>,
     /// No call to the provider after this time, as the caller said it.
     pub not_after: Option<Millis>,
-    /// The same within the family's window: what counts, and what is stored.
+    /// `not_before` and `not_after`, narrowed to the family's window. This is what is stored and enforced.
     pub window: Window,
-    /// How long after its recording it may go out at the earliest. An option of this send: no part of its meaning.
+    /// The least time between its recording and its sending. It is not part of the fingerprint.
     pub delay: Option<Duration>,
-    /// The caller's name of this send: while one of its family waits, another records nothing.
+    /// The caller's name of this send. While a mail of the family with this name waits, another intent with it records nothing.
     pub send_id: Option<String>,
-    /// What the family's template cannot write. Such an intent is refused unless it was recorded before: its template may
-    /// have changed since.
+    /// The field that the family's template cannot render. Such an intent is refused unless it is a duplicate, because the
+    /// template may have changed since it was recorded.
     pub invalid_data: Option<FieldError>,
 }
 
@@ -153,7 +104,7 @@ impl fmt::Debug for Intent {
     }
 }
 
-/// Reads `{"intents": [...]}`: all intents, or everything that is wrong with them.
+/// Parses `{"intents": [...]}`, and returns all intents or all errors.
 ///
 /// # Errors
 /// [`Problem`]: 413 `body_too_large`, 400 `json_invalid`, 422 `intents_invalid` with the fields.
@@ -166,7 +117,7 @@ pub fn parse_intents(body: &[u8], families: &dyn FamilyLookup) -> Result<Vec<Int
     Ok(intents)
 }
 
-/// What a request with these errors is answered.
+/// The refusal of a request with these errors.
 pub(crate) fn invalid(errors: Vec<FieldError>) -> Problem {
     Problem {
         errors,
@@ -221,7 +172,7 @@ pub struct IntentRequest<'a> {
 }
 
 impl<'a> IntentRequest<'a> {
-    /// An intent that the program itself makes, as a flow does; it passes the same checks as a caller's.
+    /// Wraps an intent that the program itself makes, as a flow does. It gets the same checks as a caller's.
     pub fn new(value: &'a Value) -> Self {
         Self {
             value,
@@ -244,14 +195,14 @@ impl<'a> IntentRequest<'a> {
         }
     }
 
-    /// `None` exactly where something was noted.
+    /// Returns `None` exactly if it added an error to `problems`.
     fn check(&self, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Intent> {
         let before = problems.found();
         let fields = Fields::open(self.value, &self.place, is_field, problems)?;
         let family = fields.required("family", problems, |value| {
             families.shape(fields::text(value)?).ok_or(FAMILY_UNKNOWN)
         });
-        let identity = identity::check(&fields, family, problems);
+        let identity = identity::check(&fields, family.map(FamilyShape::key_fields), problems);
         let revision = fields.optional("revision", problems, |value| {
             let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
             number.ok_or(REVISION_INVALID)
@@ -283,7 +234,7 @@ impl<'a> IntentRequest<'a> {
         let revision = revision.unwrap_or(0);
         let invalid_data = families
             .invalid_data(family, &letter)
-            // A revision may go out with the codes and links of an earlier one.
+            // A later revision may reuse the secrets of an earlier one.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| FieldError {
                 path: format!("{}{}", self.place.as_str(), error.path),
@@ -298,8 +249,8 @@ impl<'a> IntentRequest<'a> {
             letter,
             meant: None,
             attachments,
-            not_before: schedule.said.opens,
-            not_after: schedule.said.closes,
+            not_before: schedule.requested.opens,
+            not_after: schedule.requested.closes,
             window: schedule.window,
             delay: schedule.delay,
             send_id,
@@ -330,7 +281,7 @@ fn is_field(name: &str) -> bool {
     )
 }
 
-/// Data for a family with a template, content for one without. What was sent is checked either way.
+/// Requires data for a family with a template, and content for one without. Whatever was sent is checked either way.
 fn check_body(intent: &Fields<'_>, family: Option<&FamilyShape>, problems: &mut Problems) -> Option<Body> {
     let data = intent.optional("data", problems, |value| fields::object(value).cloned());
     let content = content::check(intent, problems);
@@ -378,7 +329,7 @@ fn check_tags(intent: &Fields<'_>, problems: &mut Problems) -> BTreeMap<String, 
             tags.insert(name.clone(), value.to_owned());
         }
     }
-    // Refused here, not after the provider has refused the mail.
+    // Invalid tags are refused here, so that the provider never refuses a mail for them.
     if let Err(error) = tags::clean_user(&tags) {
         problems.refuse(&place, tag_fault(error));
     }

@@ -1,15 +1,17 @@
-//! The body of a replay: intents as at the intake, under the name of the replay that brings them.
+//! Parses the body of a replay: intents as at the intake, and the replay's name.
 
 use serde_json::Value;
 
-use super::{FAMILY_UNKNOWN, FamilyLookup, Intent, IntentRequest, REVISION_INVALID, is_field, read_document};
+use super::{
+    FAMILY_UNKNOWN, FamilyLookup, FamilyShape, Intent, IntentRequest, REVISION_INVALID, is_field, read_document,
+};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Pointer, Problem, Problems};
 use crate::mail::proof::identity::{self, Identity};
 
-/// Intents of one request of a replay: an operator drives it, and 4 MiB hold as many usual letters.
+/// Intents in one request of a replay. An operator drives it, and 4 MiB hold this many usual letters.
 pub const REPLAY_INTENTS_MAX: usize = 500;
 
 /// Characters of a replay's name; it stands in logs and in events.
@@ -29,7 +31,7 @@ const FLAG_EXPECTED: Fault = Fault::new(FieldCode::FlagExpected, "Send true or f
 /// What a replay does with facts that are new.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplayMode {
-    /// Owes their mails, as the intake does.
+    /// Records their mails for sending, as the intake does.
     Send,
     /// Records that another system sent them.
     Backfill,
@@ -45,14 +47,14 @@ impl ReplayMode {
     }
 }
 
-/// A fact without what its mail says: all that is kept of a mail that another system sent.
+/// An intent without its content: all that is kept of a mail that another system sent.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Fact {
     /// The family's name.
     pub family: String,
-    /// How the id of its row begins.
+    /// The prefix of its row's id.
     pub prefix: String,
-    /// What makes another intent of the family the same fact.
+    /// The business key or the caller's key.
     pub identity: Identity,
     /// Counted by the producer.
     pub revision: u32,
@@ -60,7 +62,7 @@ pub struct Fact {
     pub to: Address,
 }
 
-/// What a replay brings, by its mode.
+/// The entries of a replay, by its mode.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Replayed {
     /// Mails that are owed.
@@ -74,9 +76,9 @@ pub enum Replayed {
 pub struct ReplayRequest {
     /// The name of the replay: 1 to [`BATCH_CHARS_MAX`] letters, digits, dots, underscores and hyphens.
     pub batch: String,
-    /// Whether it only counts.
+    /// Whether it is a dry run, which only counts.
     pub dry_run: bool,
-    /// What it brings.
+    /// Its entries.
     pub replayed: Replayed,
 }
 
@@ -128,7 +130,7 @@ fn check(
     })
 }
 
-/// A name that may stand in a log, an event and a path as it is.
+/// Checks a replay's name, which must be safe in a log, an event and a path.
 fn batch(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?;
     is_batch(text).then(|| text.to_owned()).ok_or(BATCH_INVALID)
@@ -160,13 +162,13 @@ fn each<'a, T>(
     checked
 }
 
-/// What a mail said that another system sent is not looked at: nothing of it is kept.
+/// Checks an entry of a backfill. Its content is not checked, because it is not stored.
 fn fact(request: &IntentRequest<'_>, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Fact> {
     let fields = Fields::open(request.value, &request.place, is_field, problems)?;
     let family = fields.required("family", problems, |value| {
         families.shape(fields::text(value)?).ok_or(FAMILY_UNKNOWN)
     });
-    let identity = identity::check(&fields, family, problems);
+    let identity = identity::check(&fields, family.map(FamilyShape::key_fields), problems);
     let revision = fields.optional("revision", problems, |value| {
         let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
         number.ok_or(REVISION_INVALID)

@@ -1,10 +1,10 @@
-//! When a mail may go out: what the caller says of it, and what its family adds.
+//! Works out when a mail may go out, from the caller's times and the family's window.
 
 use core::time::Duration;
 
 use serde_json::Value;
 
-use super::{FamilyLookup, FamilyShape};
+use super::families::{FamilyLookup, FamilyShape};
 use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Problems};
@@ -12,7 +12,7 @@ use crate::mail::time::Millis;
 use crate::mail::time::duration::{DurationError, looks_like_duration, parse_duration};
 use crate::mail::time::quiet::is_zone_name;
 
-/// The longest delay of a send, in ms: 366 days. What is further away has a date, and says `notBefore`.
+/// The longest delay of a send, in ms: 366 days. A later send uses `notBefore`.
 pub const DELAY_MS_MAX: u64 = 366 * 86_400_000;
 
 /// Milliseconds of an hour.
@@ -49,12 +49,12 @@ pub struct Window {
     pub closes: Option<Millis>,
 }
 
-/// What an intent says of its time.
+/// An intent's checked times.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Schedule {
-    /// The caller's own window, with its durations counted from the business instant: what the fingerprint is made of.
-    pub(super) said: Window,
-    /// What is left of it within the family's window: what the row stores.
+    /// The caller's own window, with durations resolved against the business instant. The fingerprint covers it.
+    pub(super) requested: Window,
+    /// The caller's window, narrowed to the family's. The row stores it.
     pub(super) window: Window,
     pub(super) delay: Option<Duration>,
     pub(super) time_zone: Option<String>,
@@ -62,8 +62,8 @@ pub(super) struct Schedule {
 
 /// Checks `businessAt`, `notBefore`, `notAfter`, `delay` and `timeZone`.
 ///
-/// A window that has closed is not refused: the repetition of an old request must still find its row, and a new row is
-/// recorded and counted as expired.
+/// A window that has closed is not refused: a repeated old request must still find its row, and a new row is recorded and counted
+/// as expired.
 pub(super) fn check(
     intent: &Fields<'_>,
     family: Option<&FamilyShape>,
@@ -76,10 +76,10 @@ pub(super) fn check(
     } else {
         intent.optional("businessAt", problems, fields::time)
     };
-    // A business instant that was sent and refused is no reason to ask for one.
+    // If `businessAt` was sent but is invalid, it is not reported as missing too.
     let from = business_at.ok_or(intent.has("businessAt"));
     let mut end = |name| intent.optional(name, problems, |value| moment(value, from)).flatten();
-    let said = Window {
+    let requested = Window {
         opens: end("notBefore"),
         closes: end("notAfter"),
     };
@@ -91,24 +91,24 @@ pub(super) fn check(
         (None, _) | (_, None) => Window::default(),
     };
     let is_empty = |opens: Option<Millis>, closes: Option<Millis>| matches!((opens, closes), (Some(opens), Some(closes)) if closes <= opens);
-    if is_empty(said.opens, said.closes) || is_empty(own.opens, said.closes) {
+    if is_empty(requested.opens, requested.closes) || is_empty(own.opens, requested.closes) {
         problems.refuse(&intent.place("notAfter"), WINDOW_EMPTY);
-    } else if is_empty(said.opens, own.closes) {
+    } else if is_empty(requested.opens, own.closes) {
         problems.refuse(&intent.place("notBefore"), WINDOW_EMPTY);
     }
     Schedule {
-        said,
+        requested,
         window: Window {
-            // An end that was not named is no end: `None` is the least, so the later opening is the greater.
-            opens: said.opens.max(own.opens),
-            closes: said.closes.into_iter().chain(own.closes).min(),
+            // `None` sorts first, so `max` picks the later of the openings that are set.
+            opens: requested.opens.max(own.opens),
+            closes: requested.closes.into_iter().chain(own.closes).min(),
         },
         delay: intent.optional("delay", problems, delay),
         time_zone: intent.optional("timeZone", problems, |value| time_zone(value, families)),
     }
 }
 
-/// A time, or how far it is from the business instant. `None` where that instant was refused itself.
+/// Parses a time, or a duration from the business instant. Returns `None` if that instant was invalid.
 fn moment(value: &Value, from: Result<Millis, bool>) -> Result<Option<Millis>, Fault> {
     let text = fields::text(value)?;
     if !looks_like_duration(text) {

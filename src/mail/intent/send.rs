@@ -1,18 +1,17 @@
-//! What belongs to one send and not to its meaning: the caller's name of it, and the one-time codes and links that it
-//! carries.
+//! Checks the parts of an intent that its fingerprint leaves out: the caller's name of the send, and its one-time codes and links.
 
 use std::collections::BTreeMap;
 
-use super::{FamilyLookup, FamilyShape};
+use super::families::{FamilyLookup, FamilyShape};
 use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::letter::SECRET;
 use crate::mail::problem::{Fault, Problems};
 
-/// Bytes of a send's name: it is hashed, and longer ones tell nothing more apart.
+/// Bytes of a send's name. It is hashed, so a longer one would gain nothing.
 pub const SEND_ID_BYTES_MAX: usize = 128;
 
-/// Codes and links of one letter; a mail with more of them is no mail about one thing.
+/// Secrets of one letter. A mail about one subject needs no more.
 pub const SECRETS_MAX: usize = 8;
 
 /// Bytes of a secret's name: it stands in templates.
@@ -44,7 +43,7 @@ const SECRET_IN_DATA: Fault = Fault::new(
     "Rename this member of the data; the template sees the field secret under its name.",
 );
 
-/// The caller's name of this send.
+/// Checks the caller's name of this send.
 pub(super) fn check_id(intent: &Fields<'_>, problems: &mut Problems) -> Option<String> {
     intent.optional("id", problems, |value| {
         let id = fields::text(value)?;
@@ -53,8 +52,8 @@ pub(super) fn check_id(intent: &Fields<'_>, problems: &mut Problems) -> Option<S
     })
 }
 
-/// The codes and links by name; empty where there are none. One that the mail would not say is refused: its recipient
-/// could do nothing with the mail, and nobody would hear of it.
+/// Checks the secrets and returns them by name. A secret that the template never prints is refused, because the recipient would
+/// get a useless mail and nobody would notice.
 pub(super) fn check_secret(
     intent: &Fields<'_>,
     family: Option<&FamilyShape>,
@@ -97,7 +96,7 @@ pub(super) fn check_secret(
     secrets
 }
 
-/// A lower-case letter, then letters and digits: a name that a template can be written with.
+/// Whether a name is a lower-case letter followed by letters and digits, so that a template can use it.
 fn is_camel_case(name: &str) -> bool {
     name.len() <= SECRET_NAME_BYTES_MAX
         && name.starts_with(|first: char| first.is_ascii_lowercase())

@@ -1,4 +1,4 @@
-//! Ready content: a mail whose words the caller wrote itself.
+//! Ready content: a mail that the caller wrote itself, without a template.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ const HEADER_TWICE: Fault = Fault::new(
     "Send each header once; upper and lower case are the same name.",
 );
 
-/// A mail whose words the caller wrote itself. It is sent as it is.
+/// A mail that the caller wrote itself. It is sent as it is.
 #[derive(Clone, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Content {
@@ -35,10 +35,10 @@ pub struct Content {
     /// The sender, where it is not the family's.
     #[serde(default)]
     pub from: Option<Address>,
-    /// Where answers go, where it is not the family's.
+    /// The reply address, where it is not the family's.
     #[serde(default)]
     pub reply_to: Option<Address>,
-    /// Headers beside the ones that the other fields make; no name twice in any case.
+    /// Additional headers. No name occurs twice, whatever its case.
     #[serde(default)]
     pub headers: BTreeMap<String, String>,
 }

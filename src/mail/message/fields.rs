@@ -1,4 +1,4 @@
-//! Walks an object from outside member by member and notes what is wrong with each.
+//! Validates an outside object member by member, and collects the errors.
 
 use serde_json::{Map, Value};
 
@@ -35,7 +35,7 @@ pub(crate) struct Fields<'a> {
 }
 
 impl<'a> Fields<'a> {
-    /// Opens an object; members that are not `known` are noted, each under its own path.
+    /// Opens an object. Each member that is not `known` gets an error under its own path.
     pub(crate) fn open(
         value: &'a Value,
         place: &Pointer,
@@ -52,17 +52,17 @@ impl<'a> Fields<'a> {
         })
     }
 
-    /// Where the member is, or would be.
+    /// The member's path, whether it exists or not.
     pub(crate) fn place(&self, name: &str) -> Pointer {
         self.place.field(name)
     }
 
-    /// The member as it arrived. A null is none: many programs write it for what they leave out.
+    /// Returns the member. Null counts as absent, because many programs write it for an omitted value.
     pub(crate) fn get(&self, name: &str) -> Option<&'a Value> {
         self.members.get(name).filter(|value| !value.is_null())
     }
 
-    /// Whether the member was sent, with whatever value.
+    /// Whether the member is present and not null.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.get(name).is_some()
     }

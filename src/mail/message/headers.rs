@@ -1,4 +1,4 @@
-//! Header fields that a caller may add to ready content, and the ones that are never a caller's.
+//! Checks the headers that a caller may add to ready content, and lists the reserved ones.
 
 use super::address::breaks_a_header;
 use crate::mail::codes::FieldCode;
@@ -28,7 +28,7 @@ const VALUE_CONTROL: Fault = Fault::new(
     "Remove line breaks and control characters.",
 );
 
-/// Headers that say who, to whom, when and how, or that carry proof of it.
+/// Headers that name the sender, recipients, date or format, or that authenticate them.
 const RESERVED: [&str; 25] = [
     "apparently-to",
     "authentication-results",
@@ -57,7 +57,7 @@ const RESERVED: [&str; 25] = [
     "x-original-to",
 ];
 
-/// Whole families of such headers: MIME, resending, ARC, and what the provider, its carrier and we set.
+/// Prefixes of reserved headers: MIME, resending, ARC, and those that the provider, its carrier and Sealpost set.
 const RESERVED_PREFIXES: [&str; 8] = [
     "arc-",
     "content-",
@@ -83,7 +83,7 @@ pub(crate) fn check_name(name: &str) -> Result<(), Fault> {
     Ok(())
 }
 
-/// Checks the value of a header or a subject: one line that says something.
+/// Checks the value of a header or a subject: one line that is not blank.
 pub(crate) fn check_value(value: &str) -> Result<(), Fault> {
     if value.contains(breaks_a_header) {
         return Err(VALUE_CONTROL);

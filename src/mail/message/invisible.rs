@@ -1,11 +1,11 @@
-//! Characters without a glyph: which of them scripts and emoji are spelled with, and which only hide or reorder text.
+//! Invisible characters: tells those that scripts and emoji need from those that only hide or reorder text.
 
 /// Whether a character has no glyph, whatever it is used for.
 pub(crate) const fn is_hidden(character: char) -> bool {
     matches!(character, '\u{200c}' | '\u{200d}') || is_invisible(character)
 }
 
-/// The same without the two joiners, which Persian, Indic scripts and emoji have anywhere in a word.
+/// As [`is_hidden`], but without the two joiners, which Persian, Indic scripts and emoji use anywhere in a word.
 pub(crate) const fn is_invisible(character: char) -> bool {
     matches!(
         character,
@@ -28,12 +28,12 @@ pub(crate) const fn is_invisible(character: char) -> bool {
     )
 }
 
-/// The marks that count as an unseen letter of one direction. Unlike an override, they turn no word around.
+/// Whether a character is a direction mark, which acts as an invisible letter of one direction. Unlike an override, it reverses no word.
 pub(crate) const fn is_direction_mark(character: char) -> bool {
     matches!(character, '\u{200e}' | '\u{200f}' | '\u{61c}')
 }
 
-/// Embeddings, overrides and isolates: each holds until it is closed, so it can reach into the text that follows.
+/// Whether a character is an embedding, override or isolate. Each lasts until it is closed, so it can affect the text that follows.
 pub(crate) const fn is_direction_control(character: char) -> bool {
     matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
@@ -71,7 +71,7 @@ pub(crate) fn has_needless(text: &str) -> bool {
 
 fn is_needed(before: Option<char>, character: char) -> bool {
     match (before, character) {
-        // Thai, Lao, Burmese and Khmer have no spaces between words: their keyboards write this one.
+        // Thai, Lao, Burmese and Khmer have no spaces between words, and their keyboards type a zero-width space.
         (Some('\u{e00}'..='\u{eff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17ff}'), '\u{200b}')
         // The Mongolian vowel separator.
         | (Some('\u{1820}'..='\u{18aa}'), '\u{180e}')
@@ -84,7 +84,7 @@ fn is_needed(before: Option<char>, character: char) -> bool {
 /// Characters of a region's code in its flag, such as `gbsct` for Scotland (Unicode TS 51, annex C).
 const REGION_CHARS_MAX: usize = 7;
 
-/// The flag of a region at the start of the text, and what follows: a black flag, the code as tags, and the closing tag.
+/// Splits a region's flag emoji from the start of the text: a black flag, the code as tag characters, and the closing tag.
 fn region_flag(text: &str) -> Option<(&str, &str)> {
     let tags = text.strip_prefix('\u{1f3f4}')?;
     let closing = tags.trim_start_matches(|tag| matches!(tag, '\u{e0030}'..='\u{e0039}' | '\u{e0061}'..='\u{e007a}'));

@@ -1,4 +1,4 @@
-//! The personal part of an intent, as it is stored.
+//! The letter: the part of an intent that holds personal data, as it is stored.
 
 use core::fmt;
 use std::collections::BTreeMap;
@@ -26,20 +26,19 @@ pub const SECRET: &str = "secret";
 pub struct Letter {
     /// The one recipient.
     pub to: Address,
-    /// Where answers to a template's mail go, where that is not where the sender reads them. Ready content says it itself. No
-    /// part of what the letter means.
+    /// The reply address of a template's mail, where it is not the sender's default. Ready content has its own. It is not part of
+    /// the fingerprint.
     pub reply_to: Option<Address>,
     /// What the mail is made of.
     pub body: Body,
     /// The caller's tags as they were sent; they are fitted to the provider's character set when frozen.
     pub tags: BTreeMap<String, String>,
-    /// The zone whose clock the recipient lives by, as the caller named it. An option of the send: no part of what the
-    /// letter means.
+    /// The recipient's time zone, as the caller named it. It is not part of the fingerprint.
     pub time_zone: Option<String>,
-    /// One-time codes and links, which the template sees as `secret`. No part of what the mail means: a repetition that
-    /// minted others is the same mail.
+    /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a repeated intent
+    /// with fresh secrets is still a duplicate.
     pub secret: BTreeMap<String, String>,
-    /// How many attachments belong to it. They are stored apart; without all of them the mail is not whole.
+    /// How many attachments it has. They are stored apart, and the mail is incomplete unless all of them are there.
     pub attachments: usize,
 }
 
@@ -88,10 +87,10 @@ impl Letter {
         canonical(&Value::Object(members))
     }
 
-    /// Reads what [`Letter::to_json`] wrote: a text that says anything more or less than it would write is unreadable.
+    /// Parses what [`Letter::to_json`] wrote. A text that would not be written back the same is unreadable.
     ///
     /// # Errors
-    /// [`LetterError`]; the caller parks the row as unreadable, it never guesses.
+    /// [`LetterError`]. The caller then parks the row instead of guessing.
     pub fn from_json(text: &str) -> Result<Self, LetterError> {
         let value = json::read(text.as_bytes()).map_err(|_| LetterError::Unreadable)?;
         let version = value.get("v").and_then(Value::as_u64).ok_or(LetterError::Unreadable)?;
@@ -107,13 +106,12 @@ impl Letter {
         }
     }
 
-    /// The letter of a value of this version. Lenient: its caller sees whether anything was left out.
+    /// Converts a value of this version leniently. The caller checks that nothing was dropped.
     fn of(value: Value) -> Option<Self> {
         let Value::Object(mut members) = value else {
             return None;
         };
-        // The data is taken as it is. Read once more by the library's own types, it could come out otherwise: some of
-        // the library's features give meaning to certain names.
+        // The data bypass serde, which could change them: some features of `serde_json` give certain member names a meaning.
         let data = members.remove("data");
         let stored: Stored = serde_json::from_value(Value::Object(members)).ok()?;
         let body = match (data, stored.content) {
@@ -137,7 +135,7 @@ impl Letter {
         (!self.secret.is_empty()).then(|| canonical(&texts_value(&self.secret)))
     }
 
-    /// What the template is filled with: the data, and beside them the secret.
+    /// Returns what the template is filled with: the data and the secrets.
     pub fn template_data(&self, data: &Map<String, Value>) -> Value {
         let mut members = data.clone();
         if !self.secret.is_empty() {
@@ -180,8 +178,7 @@ impl fmt::Debug for Body {
     }
 }
 
-/// Version 1 without its data. A member that it does not have makes the letter unreadable: nothing of a letter is left
-/// out in silence.
+/// A stored letter of version 1, without its data. An unknown member makes the letter unreadable, so that nothing is dropped silently.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Stored {
@@ -298,7 +295,7 @@ mod tests {
         for letter in [
             with_data(json!({})),
             with_data(json!({"n": [1, 0.5, "\u{0}"]})),
-            // A name that the JSON library gives a meaning of its own when some other crate of a build asks for it.
+            // `serde_json` treats this name specially if another crate of the build enables a feature.
             with_data(json!({"n": {"$serde_json::private::RawValue": "[1]"}})),
             // Numbers whose last digit a fast reader gets wrong.
             with_data(json!({"n": [-0.9737921478692171, 0.30000000000000004, -2.764583629991671e-292]})),
@@ -321,7 +318,7 @@ mod tests {
             r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"content":{"subject":"s"}}"#,
             r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"cc":[]}"#,
             r#"{"v":1,"to":{"email":"a@b.example"},"content":{"subject":"s","bcc":"x"}}"#,
-            // A list in place of an object, a name twice, and what would not come back.
+            // A list in place of an object, a repeated name, and texts that would not be written back the same.
             r#"{"v":1,"to":["a@b.example"],"data":{}}"#,
             r#"{"v":1,"to":{"email":"a@b.example"},"content":["s"]}"#,
             r#"{"v":1,"to":{"email":"a@b.example"},"data":{"a":1,"a":2}}"#,

@@ -1,10 +1,10 @@
 //! Tag names and values in the provider's character set, reversibly.
 //!
-//! Resend takes ASCII letters, digits, `_` and `-` in tag names and values. Replacing other characters by `_` would
-//! let two values collide, and a tag is how a receipt finds its row again. So each other byte of the UTF-8 text
-//! becomes `--` and two lower-case hex digits. A hyphen stays as it is unless another hyphen would follow it in the
-//! output; then it is escaped itself. Hence `--` in a cleaned text always opens an escape, ordinary names
-//! (`user-id`, `inv_01h2x`) do not change, and no two texts have the same cleaned form.
+//! Resend takes ASCII letters, digits, `_` and `-` in tag names and values. Replacing other characters by `_` would let two
+//! values collide, and an event finds its mail by a tag. So each other byte of the UTF-8 text becomes `--` and two lower-case hex
+//! digits. A hyphen stays as it is unless another hyphen would follow it in the output; then it is escaped itself. Hence `--` in
+//! a cleaned text always opens an escape, ordinary names (`user-id`, `inv_01h2x`) do not change, and no two texts have the same
+//! cleaned form.
 
 use std::collections::BTreeMap;
 
@@ -51,7 +51,7 @@ pub struct Tag {
 /// The text in the provider's character set; [`restore`] is its inverse.
 ///
 /// # Errors
-/// [`TagError::Empty`] and [`TagError::TooLong`]: at the intake, so that no row ever fails later for its tags.
+/// [`TagError::Empty`] and [`TagError::TooLong`]. The intake checks both, so that no mail fails later for its tags.
 pub fn clean(text: &str) -> Result<String, TagError> {
     if text.is_empty() {
         return Err(TagError::Empty);
@@ -95,7 +95,7 @@ pub fn restore(cleaned: &str) -> Option<String> {
         }
     }
     let text = String::from_utf8(bytes).ok()?;
-    // The same text has other spellings (an escaped letter, upper-case hex); only the one we write counts.
+    // A text has other encodings (an escaped letter, upper-case hex). Only the one that we write is accepted.
     (clean(&text).ok()? == cleaned).then_some(text)
 }
 
@@ -109,7 +109,7 @@ pub fn clean_user(tags: &BTreeMap<String, String>) -> Result<Vec<Tag>, TagError>
     }
     let mut cleaned = Vec::with_capacity(tags.len());
     for (name, value) in tags {
-        // In any case of letters: nobody says whether the provider tells them apart.
+        // The comparison ignores case, because the provider does not document whether it tells cases apart.
         if [ENVIRONMENT_TAG, OUTBOX_ID_TAG]
             .iter()
             .any(|own| own.eq_ignore_ascii_case(name))
@@ -128,7 +128,7 @@ pub fn clean_user(tags: &BTreeMap<String, String>) -> Result<Vec<Tag>, TagError>
 /// All tags of one mail: ours first, then the caller's by name.
 ///
 /// # Errors
-/// Any [`TagError`]; for an environment or an id, that is a configuration nobody should run.
+/// Any [`TagError`]. One for the environment or the id means that the configuration is invalid.
 pub fn assemble(environment: &str, outbox_id: &str, user: &BTreeMap<String, String>) -> Result<Vec<Tag>, TagError> {
     let mut tags = vec![
         Tag {

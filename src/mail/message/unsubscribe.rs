@@ -1,8 +1,8 @@
-//! The link with which a recipient ends one kind of mail: `{outbox id}.{proof}`.
+//! The token of an unsubscribe link: `{outbox id}.{proof}`.
 //!
-//! The proof is made with the secret of the recipient hash, which is never rotated: a mail may be read years after it
-//! was sent, and its link still has to work. There is no end to it either, and nothing personal in it: the row, which
-//! stays when everything else is removed, knows whom and which kind of mail the link is about.
+//! The proof is an HMAC under the secret of the recipient hash, which is never rotated, because the link must still work years
+//! after the mail was sent. The token does not expire and holds no personal data. The outbox row, which is kept when everything
+//! else is removed, has the recipient's hash and the family.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -11,13 +11,13 @@ use hmac::Mac as _;
 use crate::mail::id::is_outbox_id;
 use crate::mail::proof::keys::{Parts, Secret};
 
-/// A label of its own: no other proof under this secret can be a link's.
+/// The label keeps any other HMAC under this secret from passing as a link's.
 const LABEL: &str = "sealpost/unsubscribe/1";
 
-/// Bytes of the proof: 128 bits, which nobody guesses, in 22 characters.
+/// Bytes of the proof: 128 bits, too many to guess, in 22 characters.
 const PROOF_BYTES: usize = 16;
 
-/// The token of one mail's link. Every character of it may stand in a URL as it is.
+/// Returns the token of one mail's link. It is safe in a URL as it is.
 pub fn token(secret: &Secret, outbox_id: &str) -> String {
     let digest = parts(secret, outbox_id).into_mac().finalize().into_bytes();
     let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
@@ -31,7 +31,7 @@ pub fn verify<'a>(secret: &Secret, token: &'a str) -> Option<&'a str> {
         return None;
     }
     let proof = URL_SAFE_NO_PAD.decode(proof).ok()?;
-    // A shorter proof would be compared as far as it goes, and be guessed.
+    // Only the bytes that are given would be compared, so a shorter proof could be guessed.
     if proof.len() != PROOF_BYTES {
         return None;
     }

@@ -1,4 +1,4 @@
-//! One text per JSON value: what is stored and what fingerprints are made of.
+//! Canonical JSON: one text for each value, used for storage and fingerprints.
 
 use std::fmt::Write as _;
 
@@ -7,8 +7,8 @@ use serde_json::{Map, Number, Value};
 /// Writes a value without spaces, members sorted by the bytes of their names, so that the order in which a
 /// caller wrote them has no meaning. Integers and floating-point numbers stay apart: `1` is not `1.0`.
 ///
-/// Fingerprints are made of this text, so it must never change. It calls itself once per level: the depth of
-/// what comes from outside is bounded where it is read.
+/// Fingerprints are made of this text, so it must never change. The function recurses once per level; the parser bounds the depth
+/// of outside data.
 pub fn canonical(value: &Value) -> String {
     let mut text = String::new();
     write_value(&mut text, value);
@@ -40,8 +40,7 @@ fn write_object(text: &mut String, members: &Map<String, Value>) {
     write_members(text, members.iter().collect());
 }
 
-/// Sorted here and not left to the map: a feature of the JSON library, turned on by any other crate of a build,
-/// makes its map keep the order of insertion.
+/// Sorts the members itself, because any crate of a build can enable a feature of `serde_json` that keeps maps in insertion order.
 fn write_members(text: &mut String, mut members: Vec<(&String, &Value)>) {
     members.sort_unstable_by_key(|(name, _)| name.as_bytes());
     text.push('{');

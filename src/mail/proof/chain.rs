@@ -1,9 +1,9 @@
-//! The chain of the operators' log: each line's hash covers the line and the hash before it, so that a line that was
-//! changed or taken out shows in every later one.
+//! The hash chain of the operator log. Each line's hash covers the line and the previous hash, so a changed or removed line shows
+//! in every later one.
 
 use sha2::{Digest, Sha256};
 
-/// What stands before the first line.
+/// The chain's value before the first line.
 pub const BEGINNING: &str = "";
 
 /// A line of the log, as it is hashed.
@@ -26,7 +26,7 @@ pub struct Line {
 
 /// The chain after this line: 64 hexadecimal digits.
 pub fn link(before: &str, line: &Line) -> String {
-    // JSON, because it says where each text ends.
+    // JSON delimits the fields unambiguously.
     let text = serde_json::json!([
         before,
         line.seq,
@@ -64,7 +64,7 @@ mod tests {
             note: None,
         };
         let first = link(BEGINNING, &line);
-        // Whoever verifies an old log computes the same.
+        // The value must never change, or old logs would fail to verify.
         assert_eq!(
             first,
             "773ed284ccad49034a4686a9ee397ad224ddf04c2b448ba77970fbca8f6d0596"

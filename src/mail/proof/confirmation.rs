@@ -1,7 +1,7 @@
-//! Proof that an order was tried before it is given: `{end}.{proof}`, handed out by the dry run of the very same order.
+//! Confirmation tokens, `{expiry}.{proof}`. A dry run returns one, and it lets exactly the same operation run.
 //!
-//! Nothing is stored. The proof is bound to the operator, to the endpoint and to every argument, and it ends soon: what a dry
-//! run counted is an hour later another figure.
+//! Nothing is stored. A token is bound to the operator, the endpoint and every argument. It expires soon, because the figures of
+//! a dry run go stale.
 
 use core::time::Duration;
 
@@ -12,58 +12,58 @@ use hmac::Mac as _;
 use super::keys::{Parts, Secret};
 use crate::mail::time::Millis;
 
-/// A label of its own: no other proof under this secret can be one of these.
+/// The label keeps any other HMAC under this secret from passing as a confirmation.
 const LABEL: &str = "sealpost/confirmation/1";
-/// Bytes of the proof: 128 bits, which nobody guesses.
+/// Bytes of the proof: 128 bits, too many to guess.
 const PROOF_BYTES: usize = 16;
-/// How long a proof is good: as long as somebody needs to read what a dry run said, and to ask a colleague.
+/// How long a token is valid: enough to read the dry run's result and ask a colleague.
 pub const GOOD_FOR: Duration = Duration::from_secs(600);
 
-/// An order: who gives it, at which endpoint, and with which body.
+/// The request that a token confirms.
 #[derive(Clone, Copy, Debug)]
 pub struct ConfirmedRequest<'a> {
     /// What the log calls the operator.
     pub operator: &'a str,
     /// The endpoint's path.
     pub path: &'a str,
-    /// The body, as it is given in earnest.
+    /// The body of the real run.
     pub body: &'a str,
 }
 
-/// The proof for this order, good until `ends`.
-pub fn confirmation(secret: &Secret, order: &ConfirmedRequest<'_>, ends: Millis) -> String {
+/// Returns the token for this request, valid until `ends`.
+pub fn confirmation(secret: &Secret, request: &ConfirmedRequest<'_>, ends: Millis) -> String {
     let ends = ends.get();
-    let digest = parts(secret, order, ends).into_mac().finalize().into_bytes();
+    let digest = parts(secret, request, ends).into_mac().finalize().into_bytes();
     let proof = digest.get(..PROOF_BYTES).unwrap_or_default();
     format!("{ends}.{}", URL_SAFE_NO_PAD.encode(proof))
 }
 
-/// Whether a text from outside is such a proof and still good. It is compared in constant time.
-pub fn is_confirmed(secret: &Secret, order: &ConfirmedRequest<'_>, given: &str, now: Millis) -> bool {
+/// Whether an outside text is an unexpired token for this request. The proof is compared in constant time.
+pub fn is_confirmed(secret: &Secret, request: &ConfirmedRequest<'_>, given: &str, now: Millis) -> bool {
     let read = || {
         let (ends, proof) = given.split_once('.')?;
         let at = ends.parse::<i64>().ok()?;
-        // One proof has one spelling: it is known by it once it has served.
+        // A token must have only one spelling, because a used token is recognised by its text.
         (at.to_string() == ends).then_some((at, URL_SAFE_NO_PAD.decode(proof).ok()?))
     };
     let Some((ends, proof)) = read() else {
         return false;
     };
-    // A shorter proof would be compared as far as it goes, and be guessed.
+    // Only the bytes that are given would be compared, so a shorter proof could be guessed.
     ends > now.get()
         && proof.len() == PROOF_BYTES
-        && parts(secret, order, ends)
+        && parts(secret, request, ends)
             .into_mac()
             .verify_truncated_left(&proof)
             .is_ok()
 }
 
-fn parts(secret: &Secret, order: &ConfirmedRequest<'_>, ends: i64) -> Parts {
+fn parts(secret: &Secret, request: &ConfirmedRequest<'_>, ends: i64) -> Parts {
     let mut parts = Parts::new(secret, LABEL);
-    parts.text(order.operator);
+    parts.text(request.operator);
     parts.text(&ends.to_string());
-    parts.text(order.path);
-    parts.text(order.body);
+    parts.text(request.path);
+    parts.text(request.body);
     parts
 }
 
@@ -72,34 +72,34 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_proof_is_good_for_one_order_of_one_operator_and_for_a_while() {
+    fn a_token_is_valid_for_one_request_of_one_operator_until_it_expires() {
         let secret = Secret::parse("recipient:ZmVkY2JhOTg3NjU0MzIxMA==").unwrap();
-        let order = ConfirmedRequest {
+        let request = ConfirmedRequest {
             operator: "one",
             path: "/v1/pauses/notice/lift",
             body: "{}",
         };
         let now = Millis::new(1_000);
-        let proof = confirmation(&secret, &order, now.plus(GOOD_FOR));
-        let good = |order: &ConfirmedRequest<'_>, given: &str, at| is_confirmed(&secret, order, given, at);
-        assert!(good(&order, &proof, now));
+        let proof = confirmation(&secret, &request, now.plus(GOOD_FOR));
+        let good = |request: &ConfirmedRequest<'_>, given: &str, at| is_confirmed(&secret, request, given, at);
+        assert!(good(&request, &proof, now));
         for other in [
             ConfirmedRequest {
                 operator: "two",
-                ..order
+                ..request
             },
             ConfirmedRequest {
                 path: "/v1/pauses/*/lift",
-                ..order
+                ..request
             },
             ConfirmedRequest {
                 body: r#"{"note":"x"}"#,
-                ..order
+                ..request
             },
         ] {
             assert!(!good(&other, &proof, now), "{other:?}");
         }
-        assert!(!good(&order, &proof, now.plus(GOOD_FOR)));
+        assert!(!good(&request, &proof, now.plus(GOOD_FOR)));
         let (ends, text) = proof.split_once('.').unwrap();
         for wrong in [
             String::new(),
@@ -111,7 +111,7 @@ mod tests {
             format!("{ends}.{}", text.get(..4).unwrap()),
             format!("{proof}{text}"),
         ] {
-            assert!(!good(&order, &wrong, now), "{wrong}");
+            assert!(!good(&request, &wrong, now), "{wrong}");
         }
     }
 }

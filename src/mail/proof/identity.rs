@@ -1,4 +1,4 @@
-//! What makes two intents the same fact: the family's tuple, or a key of the caller's own.
+//! An intent's identity, by which duplicates are found: the family's key fields, or the caller's own key.
 
 use core::fmt;
 
@@ -6,7 +6,6 @@ use icu_normalizer::ComposingNormalizerBorrowed;
 use serde_json::Value;
 
 use crate::mail::codes::FieldCode;
-use crate::mail::intent::FamilyShape;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Problems};
 
@@ -56,8 +55,7 @@ pub enum KeyValue {
 }
 
 impl Identity {
-    /// The same fact as it is usually spelled: without outer spaces, and of the spellings that Unicode has for one text the
-    /// short one. `None` where it is spelled so already.
+    /// Returns the identity with its texts trimmed and in Unicode NFC; `None` if it is in that form already.
     pub(crate) fn respelled(&self) -> Option<Self> {
         let Self::Tuple(fields) = self else {
             return None;
@@ -95,8 +93,8 @@ impl fmt::Debug for KeyValue {
     }
 }
 
-/// Reads `key` or `idempotencyKey`. Without a family (`None`: nobody knows it) a tuple cannot be judged.
-pub(crate) fn check(intent: &Fields<'_>, family: Option<&FamilyShape>, problems: &mut Problems) -> Option<Identity> {
+/// Checks `key` or `idempotencyKey`. `key_fields` is `None` for an unknown family, whose tuple cannot be checked.
+pub(crate) fn check(intent: &Fields<'_>, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
     match (intent.get("key"), intent.has("idempotencyKey")) {
         (Some(_), true) | (None, false) => {
             problems.refuse(&intent.place("key"), ONE_OF_TWO);
@@ -105,27 +103,26 @@ pub(crate) fn check(intent: &Fields<'_>, family: Option<&FamilyShape>, problems:
         (None, true) => intent
             .optional("idempotencyKey", problems, caller_key)
             .map(Identity::Caller),
-        (Some(key), false) => tuple(key, intent, family?, problems).map(Identity::Tuple),
+        (Some(key), false) => tuple(key, intent, key_fields?, problems).map(Identity::Tuple),
     }
 }
 
 fn tuple(
     key: &Value,
     intent: &Fields<'_>,
-    family: &FamilyShape,
+    key_fields: &[String],
     problems: &mut Problems,
 ) -> Option<Vec<(String, KeyValue)>> {
     let place = intent.place("key");
-    if family.key_fields.is_empty() {
+    if key_fields.is_empty() {
         // An empty tuple would make every intent of the family the same fact.
         problems.refuse(&place, NOT_DECLARED);
         return None;
     }
-    let declared = |name: &str| family.key_fields.iter().any(|field| field == name);
+    let declared = |name: &str| key_fields.iter().any(|field| field == name);
     let parts = Fields::open(key, &place, declared, problems)?;
-    // Every field is looked at before the first missing one ends the tuple.
-    let values: Vec<_> = family
-        .key_fields
+    // Every field is checked first, so that all errors are reported.
+    let values: Vec<_> = key_fields
         .iter()
         .map(|field| Some((field.clone(), parts.required(field, problems, key_value)?)))
         .collect();

@@ -1,4 +1,4 @@
-//! Keys, hashes and signatures: what makes two requests one mail, and shows that nothing was changed.
+//! Keys, hashes and signatures: they detect duplicates and tampering.
 
 pub mod canonical;
 pub mod chain;

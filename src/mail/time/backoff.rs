@@ -1,4 +1,4 @@
-//! How long to wait before the next attempt: a pure function of how often it was tried and of a random number.
+//! Computes the wait before the next attempt from the number of tries and a random number.
 
 use core::time::Duration;
 
@@ -18,7 +18,7 @@ pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
     Duration::from_millis(half_ms.saturating_add(random.checked_rem(half_ms.saturating_add(1)).unwrap_or(0)))
 }
 
-/// A wait that the provider named, spread by up to `base` so that all who were told the same do not return at once.
+/// Adds up to `base` of jitter to a wait that the provider named, so that the mails do not all return at once.
 pub fn spread(named: Duration, base: Duration, random: u64) -> Duration {
     let base_ms = u64::try_from(base.as_millis()).unwrap_or(u64::MAX);
     named.saturating_add(Duration::from_millis(

@@ -1,6 +1,6 @@
-//! The Gregorian calendar between a day's number and its date, as RFC 3339 writes it: years 0 to 9999, UTC, no zones.
+//! Converts between day numbers and Gregorian dates, for RFC 3339: years 0 to 9999, in UTC.
 //!
-//! Our own, because these few lines are all that we need of a library of dates; the tests hold them against one.
+//! These few lines are all that we would need of a date library. The tests compare them with one.
 
 use core::fmt;
 
@@ -24,7 +24,7 @@ pub(in crate::mail) struct Moment {
 }
 
 impl Moment {
-    /// The moment of a point in time.
+    /// Splits Unix milliseconds into date and time of day.
     pub(in crate::mail) const fn of(unix_ms: i64) -> Self {
         let (year, month, day) = date(unix_ms.div_euclid(DAY_MS));
         Self {
@@ -35,15 +35,15 @@ impl Moment {
         }
     }
 
-    /// The Unix milliseconds of what `0000-00-00T00:00:00`, with or without a fraction, names; `None` where there is no
-    /// such date or time of day. What is finer than a millisecond is cut off; a leap second is the one
-    /// before it. The caller has looked at the signs between the numbers.
+    /// Parses `0000-00-00T00:00:00`, with or without a fraction, to Unix milliseconds; `None` if no such date or time exists.
+    /// Digits below a millisecond are cut off, and a leap second counts as the second before it. The caller has checked the
+    /// separators.
     pub(in crate::mail) fn unix_ms(text: &str) -> Option<i64> {
         let number = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
         let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
         let (hour, minute, second) = (number(11, 13)?, number(14, 16)?, number(17, 19)?);
         let days = days_since_epoch(year, month, day);
-        // A date that does not exist has the number of another one.
+        // A date that does not exist comes back from its day number as another date.
         if date(days) != (year, month, day) || hour > 23 || minute > 59 || second > 60 {
             return None;
         }
@@ -77,7 +77,7 @@ fn fraction_ms(digits: &str) -> Option<i64> {
     format!("{digits:0<3}").get(..3)?.parse().ok()
 }
 
-/// A date's day, counted from 1970. Years begin in March here, so that a leap day ends one.
+/// Returns a date's day number, counted from 1970. Years begin in March here, so that a leap day is the last of its year.
 const fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 {
         (year, month - 3)

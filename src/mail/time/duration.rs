@@ -1,6 +1,6 @@
-//! ISO 8601 durations of days, hours, minutes and seconds, with a sign: how far a time is from another one.
+//! Parses signed ISO 8601 durations of days, hours, minutes and seconds.
 
-/// The longest duration, in days: ten years. Nothing is owed further from its reason.
+/// The longest duration, in days: ten years. No mail is due further from its business instant.
 pub const DURATION_DAYS_MAX: i64 = 3_660;
 
 /// Milliseconds of a day, which has no leap seconds and no change of the clock here.
@@ -19,7 +19,7 @@ pub enum DurationError {
     TooLong,
 }
 
-/// Whether a text means to be a duration rather than a time.
+/// Whether a text begins like a duration rather than a time.
 pub fn looks_like_duration(text: &str) -> bool {
     text.trim_start_matches(['+', '-']).starts_with(['P', 'p'])
 }

@@ -1,19 +1,19 @@
-//! The pace: of several calls, which goes when.
+//! The pace: schedules provider calls under several rate limits.
 
 use std::collections::{BTreeMap, VecDeque};
 
-/// The buckets that calls take from, each with the time from which on it has room.
+/// Rate-limit buckets, each with the time at which it is free again.
 #[derive(Clone, Debug, Default)]
 pub struct Buckets {
     names: BTreeMap<String, usize>,
     free_at: Vec<i64>,
 }
 
-/// What a call takes from some buckets: for how long each is full afterwards.
+/// The buckets that one call uses, each with the milliseconds for which the call blocks it.
 pub type Takes = Vec<(usize, i64)>;
 
 impl Buckets {
-    /// The bucket of this name. One that is new has room from `free_at` on.
+    /// Returns the index of the bucket of this name. A new one is free from `free_at` on.
     pub fn named(&mut self, name: String, free_at: i64) -> usize {
         let next = self.free_at.len();
         let bucket = *self.names.entry(name).or_insert(next);
@@ -23,12 +23,12 @@ impl Buckets {
         bucket
     }
 
-    /// The moments of these calls, the most urgent of which come first. Each time the one goes next whose buckets have room
-    /// first, so that one that waits for its own bucket keeps no slot from the others.
+    /// Returns the start time of each call; `calls` is sorted by urgency. The call whose buckets are free first goes next, so
+    /// that a call that waits for its own bucket does not delay the others.
     pub fn moments(&self, calls: &[Takes]) -> Vec<i64> {
         let mut free_at = self.free_at.clone();
         let mut moments = vec![0; calls.len()];
-        // Of calls that take the same, the most urgent goes first.
+        // Among calls that use the same buckets, the most urgent goes first.
         let mut alike: BTreeMap<&Takes, VecDeque<usize>> = BTreeMap::new();
         for (call, takes) in calls.iter().enumerate() {
             alike.entry(takes).or_default().push_back(call);

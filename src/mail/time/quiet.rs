@@ -1,17 +1,16 @@
-//! Quiet hours: when nothing is sent, by the clock on the recipient's wall.
+//! Quiet hours: local times of day at which a recipient gets no mail.
 //!
-//! All of it is built on one question, how far a zone's clock is from UTC at an instant; who answers it is the caller's
-//! business. Whether an instant is quiet is said by the local time of day alone. So hours that a clock skips do not
-//! exist, and where quiet ones were to end in them the first instant afterwards is permitted; and hours that a clock
-//! shows twice are quiet both times.
+//! The caller supplies the zone's UTC offset at an instant, and only the local time of day decides whether an instant is quiet.
+//! If quiet hours end in an hour that the clock skips, the first instant after the gap is permitted. An hour that the clock
+//! repeats is quiet both times.
 
 use crate::mail::time::Millis;
 
 /// Bytes of a zone's name: the longest of the IANA database has 32.
 pub const ZONE_BYTES_MAX: usize = 64;
 
-/// The names of three letters that the IANA database has. Some platforms take others of their own, under which two people
-/// may mean two zones: BST is London's summer to the one and Dhaka to the other.
+/// The three-letter names in the IANA database. Some platforms accept others that are ambiguous: BST may mean London's summer
+/// time or Dhaka.
 const OF_THREE_LETTERS: [&str; 13] = [
     "CET", "EET", "EST", "GMT", "HST", "MET", "MST", "PRC", "ROC", "ROK", "UCT", "UTC", "WET",
 ];
@@ -23,8 +22,8 @@ const DAY_MS: i64 = 86_400_000;
 /// Changes of the clock that one search crosses: no zone makes more within a day.
 const CHANGES_MAX: u32 = 4;
 
-/// Whether a text may name a zone: an IANA name, an alias too, and no offset. Whether there is such a zone is the
-/// platform's to say; what some platforms take and the IANA database does not have is refused here.
+/// Whether a text has the form of an IANA zone name or alias, and is no offset. The platform decides whether the zone exists.
+/// Names that only some platforms accept are refused here.
 pub fn is_zone_name(text: &str) -> bool {
     let of_a_name = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'/' | b'_' | b'-' | b'+');
     let is = |name: &&str| text.eq_ignore_ascii_case(name);
@@ -38,9 +37,9 @@ pub fn is_zone_name(text: &str) -> bool {
         && (text.len() != 3 || OF_THREE_LETTERS.iter().any(is))
 }
 
-/// The first instant at `at` or later that is outside the quiet hours. `hours`: minutes since midnight, from (included)
-/// until (excluded), over midnight where `from` is the later one; equal ones are never quiet. `offset`: seconds that the
-/// zone's clock is ahead of UTC; `None`, here too, where there is no such zone.
+/// Returns the first instant from `at` on that is outside the quiet hours. `hours` are minutes since midnight, from (included)
+/// and until (excluded); they run over midnight if `from` is later, and are empty if equal. `offset` returns the zone's UTC
+/// offset in seconds. Both it and this function return `None` for an unknown zone.
 pub fn next_permitted(hours: (u16, u16), at: Millis, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<Millis> {
     let mut at = at.get();
     for _ in 0..CHANGES_MAX {
@@ -55,7 +54,7 @@ pub fn next_permitted(hours: (u16, u16), at: Millis, offset: &dyn Fn(Millis) -> 
     Some(Millis::new(at))
 }
 
-/// How long it is quiet from this local time on (ms) if nobody moves the clock; 0 where it is not.
+/// Returns the milliseconds of quiet left at this local time if the offset does not change; 0 outside the quiet hours.
 fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
     let [from, until] = [from, until].map(|minutes| i64::from(minutes).saturating_mul(MINUTE_MS));
     let length = until.saturating_sub(from).rem_euclid(DAY_MS);
@@ -63,7 +62,7 @@ fn quiet_left((from, until): (u16, u16), local_ms: i64) -> i64 {
     length.saturating_sub(gone).max(0)
 }
 
-/// The first millisecond after `before` at which the clock is no longer so far ahead; at `after` it is not.
+/// Bisects for the first millisecond after `before` at which the offset differs from `ahead`. It must differ at `after`.
 fn first_change(before: i64, after: i64, ahead: i32, offset: &dyn Fn(Millis) -> Option<i32>) -> Option<i64> {
     let (mut before, mut after) = (before, after);
     while after.saturating_sub(before) > 1 {

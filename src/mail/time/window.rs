@@ -1,5 +1,4 @@
-//! The provider window: how long the provider remembers a key, and so how long a mail that may have been accepted may be
-//! repeated.
+//! The provider window: how long the provider remembers an idempotency key, and so how long an ambiguous attempt may be repeated.
 
 use core::time::Duration;
 
@@ -10,7 +9,7 @@ use crate::mail::time::Millis;
 pub struct ProviderWindow {
     /// How long a repeated request under its key is still recognised; zero where there are no keys.
     pub length: Duration,
-    /// What we do not use of it: clocks differ, and a call takes time.
+    /// The end of the window that stays unused, because clocks differ and a call takes time.
     pub margin: Duration,
 }
 
@@ -24,12 +23,12 @@ pub enum Repetition {
 }
 
 impl ProviderWindow {
-    /// The part that is used; zero where the margin eats it up.
+    /// The length without the margin; zero if the margin is longer.
     pub fn usable(self) -> Duration {
         self.length.saturating_sub(self.margin)
     }
 
-    /// Judges a mail whose key the provider may first have seen at `anchor`.
+    /// Returns whether a request may still be repeated whose key the provider may first have seen at `anchor`.
     pub fn judge(self, anchor: Millis, now: Millis) -> Repetition {
         let end = anchor.plus(self.usable());
         if now < end {

@@ -1,6 +1,6 @@
-//! In which order a person reads what an answer says of an entry.
+//! The order in which the command and the dashboard show an entry's members.
 
-/// What tells an entry from the others.
+/// The members that identify an entry come first.
 const NAMES: [&str; 9] = [
     "alarm",
     "day",
@@ -12,17 +12,17 @@ const NAMES: [&str; 9] = [
     "batch",
     "seq",
 ];
-/// Then what happened.
+/// The members that say what happened come next.
 const STORY: [&str; 8] = ["at", "action", "subject", "was", "result", "note", "family", "status"];
-/// What only machines compare comes last.
+/// The hash chain, which only programs compare, comes last.
 const LAST: &str = "chain";
 
-/// Whether a member tells an entry from the others.
+/// Whether a member identifies an entry.
 pub fn names_entry(name: &str) -> bool {
     NAMES.contains(&name)
 }
 
-/// What members are sorted by; others stand between, by their names.
+/// Returns a member's sort key. Unlisted members come before `chain`, sorted by name.
 pub fn place(name: &str) -> (usize, &str) {
     let known = NAMES.iter().chain(&STORY).position(|other| *other == name);
     let others = NAMES.len().saturating_add(STORY.len());

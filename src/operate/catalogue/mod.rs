@@ -1,8 +1,7 @@
 //! What operators can do: each operation once, in `list.rs`.
 //!
-//! The routes of HTTP follow from the list, and so do the verbs of the `sealpost` command, the tools of `/mcp`, the
-//! pages of the dashboard and the description of the API. They all end in the same handlers, so that nothing can be
-//! done by one way which cannot be done by another, and nothing is checked twice.
+//! The HTTP routes, the subcommands of `sealpost`, the tools of `/mcp`, the dashboard's pages and the OpenAPI document all follow
+//! from the list. They share the same handlers, so every interface can do the same, and each check exists once.
 
 mod columns;
 mod list;
@@ -16,10 +15,10 @@ pub use columns::{names_entry, place};
 pub use list::OPERATIONS;
 pub(crate) use list::handle;
 
-/// The argument that every changing operation takes beside its own: do everything but keep it.
+/// An argument of every changing operation: run it and roll it back.
 pub const DRY_RUN: &str = "dryRun";
 
-/// Another one: the order's id, under which it is carried out once, however often it is given.
+/// Another such argument: the operation's id, under which it runs once however often it is sent.
 pub const ORDER_ID: &str = "orderId";
 
 /// One thing that an operator can do.
@@ -37,21 +36,21 @@ pub struct Operation {
     pub path: &'static str,
     /// What it takes.
     pub arguments: &'static [Argument],
-    /// Whether one transaction writes all that it does, so that its order id can keep it from running twice. An
-    /// operation of several is made to be asked for again until it is done.
+    /// Whether it writes in one transaction, so that its id can keep it from running twice. An operation of several transactions
+    /// is safe to repeat until it is done.
     pub is_one_write: bool,
-    /// Whether a producer may ask for it, too; `src/api/operations.rs` says what becomes of that.
+    /// Whether a producer may run it too; see `src/api/operations.rs`.
     pub for_producers: bool,
 }
 
-/// What an operation leaves behind.
+/// What an operation does to the data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Nothing: it shows, and nobody's address is in what it shows.
+    /// It only reads, and shows no address.
     Reads,
-    /// A line in the operator log: it shows what may hold personal data.
+    /// It shows what may hold personal data, and writes a line to the operator log.
     Reveals,
-    /// Something else than before. It has a dry run.
+    /// It changes something, and has a dry run.
     Changes,
 }
 
@@ -60,7 +59,7 @@ pub enum Effect {
 pub enum Method {
     /// Arguments stand in the query.
     Get,
-    /// Arguments stand in a JSON body, where no log of addresses sees them.
+    /// Arguments stand in a JSON body, which request logs do not record.
     Post,
 }
 
@@ -107,11 +106,11 @@ pub enum ArgumentType {
 /// Whether an argument must be there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// The endpoint refuses an order without it.
+    /// The endpoint refuses a request without it.
     Required,
     /// It may be left out.
     Optional,
-    /// Where it is left out, this is meant.
+    /// It may be left out, and has this default.
     Default(&'static str),
 }
 
@@ -128,7 +127,7 @@ pub struct Call {
     pub body: Option<String>,
 }
 
-/// Why no request can be made of some arguments. Everything else is for the endpoint to say.
+/// Why no request can be built from some arguments. The endpoint does all other checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ArgumentError {
     /// The path needs it.
@@ -148,12 +147,12 @@ impl Operation {
         OPERATIONS.iter().find(|operation| operation.name == name)
     }
 
-    /// The operation at a path, and what the path has in the place of its placeholder (nothing where it has none).
+    /// Finds the operation of a method and a path, with the value of its placeholder (empty if it has none).
     pub(crate) fn at<'a>(method: &str, path: &'a str) -> Option<(&'static Self, &'a str)> {
         let matching = OPERATIONS
             .iter()
             .filter_map(|operation| Some((operation.path, value_in(operation.path, path)?)));
-        // Whatever the methods: a fixed segment wins over a placeholder.
+        // A fixed segment wins over a placeholder, whatever the methods are.
         let (found, value) = matching.max_by_key(|(template, _)| template.find('{').unwrap_or(usize::MAX))?;
         let operation = OPERATIONS
             .iter()
@@ -161,7 +160,7 @@ impl Operation {
         Some((operation, value))
     }
 
-    /// The request that does it.
+    /// Builds the request that runs it with these arguments.
     ///
     /// # Errors
     /// [`ArgumentError`].
@@ -264,7 +263,7 @@ impl Argument {
     }
 }
 
-/// What a path has in the place of the template's placeholder, one segment; `None` where the path is another one.
+/// Returns the segment of `path` at the template's placeholder; `None` if the path does not match.
 pub(crate) fn value_in<'a>(template: &str, path: &'a str) -> Option<&'a str> {
     let Some((before, rest)) = template.split_once('{') else {
         return (template == path).then_some("");
@@ -284,7 +283,7 @@ fn plain(value: &Value) -> Option<String> {
     }
 }
 
-/// One segment of a path: what could end it, or lead to another endpoint, is escaped (RFC 3986, section 2.3).
+/// Escapes a path segment, so that it cannot end early or lead to another endpoint (RFC 3986, section 2.3).
 fn segment(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for byte in text.bytes() {

@@ -3,8 +3,8 @@
 
 use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
 
-/// Makes two things of the list: the table that everybody reads, and the call of an operation's handler. Handlers are
-/// generic over the world, so that no table can hold them.
+/// Generates the table of operations and the dispatch to their handlers from one list. Handlers are generic over the world, so
+/// the table cannot hold them.
 macro_rules! operations {
     ($(
         $kind:ident($name:literal, $path:literal, $handler:path, $about:literal, [$($argument:expr),* $(,)?])
@@ -71,7 +71,7 @@ impl Operation {
         }
     }
 
-    /// Its arguments stand in a body, where no log of addresses sees them.
+    /// Its arguments stand in a body, which request logs do not record.
     pub(super) const fn by_post(self) -> Self {
         Self {
             method: Method::Post,
@@ -113,7 +113,7 @@ pub(super) const fn optional(name: &'static str, kind: ArgumentType, about: &'st
     argument(name, kind, Need::Optional, about)
 }
 
-/// One of these words; the first is meant where it is left out.
+/// One of these words; the first is the default.
 pub(super) const fn choice(name: &'static str, words: &'static [&'static str], about: &'static str) -> Argument {
     let need = match words {
         [first, ..] => Need::Default(first),

@@ -86,7 +86,7 @@ fn what_cannot_be_asked_is_refused_before_an_endpoint_sees_it() {
         call("explain", json!({ "id": "a", "x": 1 })),
         Err(ArgumentError::Unknown)
     );
-    // Only what changes something can be tried.
+    // Only an operation that changes something has a dry run.
     assert_eq!(
         call("explain", json!({ "id": "a", "dryRun": true })),
         Err(ArgumentError::Unknown)

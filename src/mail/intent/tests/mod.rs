@@ -1,4 +1,4 @@
-//! Requests as callers send them, mend them and abuse them.
+//! Tests of valid, corrected and hostile requests.
 
 use proptest::prelude::*;
 use serde_json::json;
@@ -43,7 +43,7 @@ fn notice() -> Value {
     })
 }
 
-/// `intent` with members set; a member set to nothing is taken out.
+/// Returns `intent` with these members set; `None` removes a member.
 fn with(mut intent: Value, changes: &[(&str, Option<Value>)]) -> Value {
     let members = intent.as_object_mut().unwrap();
     for (name, value) in changes {
@@ -59,7 +59,7 @@ fn parse(intents: &[Value]) -> Result<Vec<Intent>, Problem> {
     parse_intents(json!({ "intents": intents }).to_string().as_bytes(), &families())
 }
 
-/// The paths below the intent with their codes.
+/// Returns the paths of the intent's errors with their codes.
 fn errors(intent: Value) -> Vec<(String, &'static str)> {
     let problem = parse(&[intent]).unwrap_err();
     assert_eq!((problem.code.status(), problem.code.as_str()), (422, "intents_invalid"));

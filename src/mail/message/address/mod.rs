@@ -1,4 +1,4 @@
-//! One mailbox, normalised once: the same value is validated, stored, hashed, compared and sent.
+//! Mail addresses. Each is normalised once, and the same value is validated, stored, hashed, compared and sent.
 
 use core::fmt;
 
@@ -20,7 +20,7 @@ pub const EMAIL_BYTES_MAX: usize = 254;
 /// Characters of a display name: room for any real one.
 pub const NAME_CHARS_MAX: usize = 256;
 
-/// Bytes of a display name: 160 letters of Thai, and with every quotation mark escaped a header line still fits.
+/// Bytes of a display name. It allows 160 Thai letters, and fits a header line even with every quotation mark escaped.
 pub const NAME_BYTES_MAX: usize = 480;
 
 /// Bytes of an address as text: both parts at their longest, with every character of the name escaped.
@@ -38,28 +38,28 @@ pub struct Address {
 }
 
 impl Address {
-    /// What makes two addresses one recipient: the address in lower case. A tag (`a+b@`) stays part of it.
+    /// The address in lower case, which identifies a recipient. A tag (`a+b@`) stays part of it.
     pub fn hash_input(&self) -> String {
         self.email.to_ascii_lowercase()
     }
 
-    /// Whose mailbox it may be: without its tag and its dots, which anybody can add where the provider looks at neither. Good
-    /// to count by and for nothing else, since elsewhere two people can have it.
+    /// The address without its tag and dots, which some mail hosts ignore, so that anybody can vary them. Use it only for rate
+    /// limits: at other hosts, two people can share it.
     pub fn counted_as(&self) -> String {
         let address = self.hash_input();
         let Some((local, domain)) = address.rsplit_once('@') else {
             return address;
         };
         match local.split('+').next().map(|owner| owner.replace('.', "")) {
-            // Two names of one provider.
+            // Both domains are Gmail.
             Some(owner) if !owner.is_empty() && domain == "googlemail.com" => format!("{owner}@gmail.com"),
             Some(owner) if !owner.is_empty() => format!("{owner}@{domain}"),
             Some(_) | None => address,
         }
     }
 
-    /// The mailbox as a header shows it (RFC 5322, section 3.4). The name is always a quoted string, so that
-    /// whatever stands in it, exactly one mailbox results; letters beyond ASCII stay UTF-8.
+    /// Formats the mailbox for a header (RFC 5322, section 3.4). The name is always quoted, so that exactly one mailbox results
+    /// whatever it holds. Letters beyond ASCII stay UTF-8.
     pub fn mailbox(&self) -> String {
         let Some(name) = &self.name else {
             return self.email.clone();
@@ -106,7 +106,7 @@ pub fn parse(text: &str) -> Result<Address, AddressError> {
     let Some((name, _)) = text.split_once('<') else {
         return from_parts(text, None);
     };
-    // A comma in a name is one of "Lovelace, Ada"; between two addresses it is a list.
+    // A comma may be part of a name, as in "Lovelace, Ada". After an address, it makes a list.
     if name.contains([',', ';']) && name.contains('@') {
         return Err(AddressError::Several);
     }
@@ -116,7 +116,7 @@ pub fn parse(text: &str) -> Result<Address, AddressError> {
     from_parts(bracketed(text.strip_prefix(name).unwrap_or(text))?, Some(name))
 }
 
-/// Makes a mailbox of its two parts; a name of nothing but spaces is no name.
+/// Makes a mailbox of its two parts. A blank name counts as none.
 ///
 /// # Errors
 /// [`AddressError`] names the first thing that is wrong.
@@ -132,7 +132,7 @@ pub fn from_parts(email: &str, name: Option<&str>) -> Result<Address, AddressErr
     })
 }
 
-/// What stands in the angle brackets; both must be there, once.
+/// Returns the text between the angle brackets. Each must occur exactly once.
 fn bracketed(text: &str) -> Result<&str, AddressError> {
     match text.strip_prefix('<').and_then(|rest| rest.strip_suffix('>')) {
         Some(inner) if !inner.contains(['<', '>']) => Ok(inner),
@@ -141,7 +141,7 @@ fn bracketed(text: &str) -> Result<&str, AddressError> {
     }
 }
 
-/// The content of a quoted string whose first quote is gone, and what follows its last one.
+/// Reads a quoted string after its opening quote. Returns its content and the text after the closing quote.
 fn unquote(text: &str) -> Option<(String, &str)> {
     let mut content = String::new();
     let mut characters = text.chars();
@@ -188,7 +188,7 @@ fn check_email(email: &str) -> Result<String, AddressError> {
     Ok(email)
 }
 
-/// The same letters and signs as a keyboard for Latin script writes them, and not for Chinese or Japanese.
+/// Converts the full-width forms of ASCII characters, as Chinese and Japanese keyboards type them, to ASCII.
 fn half_width(text: &str) -> String {
     let narrow = |letter: char| match u32::from(letter) {
         wide @ 0xff01..=0xff5e => char::from_u32(wide - 0xfee0).unwrap_or(letter),

@@ -21,7 +21,7 @@ pub enum AddressError {
     AtMissing,
     /// More than one `@`.
     AtRepeated,
-    /// A local part in quotes: legal, never real, and read in different ways by different mail servers.
+    /// A local part in quotes. It is legal, but unused in practice, and mail servers read it in different ways.
     LocalQuoted,
     /// Nothing before the `@`.
     LocalEmpty,

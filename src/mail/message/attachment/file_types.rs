@@ -1,4 +1,4 @@
-//! Endings of file names that the provider refuses. Refused at the intake, so that a mail is not lost to it later.
+//! File extensions that the provider refuses. The intake refuses them, so that a recorded mail does not fail for one later.
 
 /// In lower case, sorted.
 /// <https://resend.com/docs/knowledge-base/what-attachment-types-are-not-supported>
@@ -12,7 +12,7 @@ const REFUSED: [&str; 89] = [
     "vbe", "vbs", "vps", "vsmacros", "vss", "vst", "vsw", "vxd", "ws", "wsc", "wsf", "wsh", "xnk",
 ];
 
-/// Whether the provider refuses files whose names end in a dot and this, in whatever case.
+/// Whether the provider refuses this extension, in either case.
 pub(super) fn is_refused(ending: &str) -> bool {
     REFUSED.iter().any(|refused| refused.eq_ignore_ascii_case(ending))
 }

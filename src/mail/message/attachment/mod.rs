@@ -1,4 +1,4 @@
-//! Files that go out with a mail: what intake takes, and what is stored of it, apart from the letter.
+//! Checks attachments at the intake, and encodes them for storage apart from the letter.
 
 use core::fmt;
 
@@ -15,14 +15,14 @@ use crate::mail::json;
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::proof::canonical::canonical;
 
-/// Files of one mail; who has more packs them into one.
+/// Files of one mail. A caller with more packs them into an archive.
 pub const ATTACHMENTS_MAX: usize = 5;
 
-/// Bytes of all files of one mail, decoded (2 MiB). In base64 they have to fit into a request of 4 MiB, into a value of
-/// the database of 5 MB within a frozen request, and several times into a Worker of 128 MB.
+/// Bytes of all files of one mail, decoded (2 MiB). In base64 they must fit a request of 4 MiB, a frozen request within the
+/// database's 5 MB for a value, and several times a Worker's 128 MB.
 pub const ATTACHMENT_BYTES_MAX: usize = 2 * 1024 * 1024;
 
-/// Characters of a file's name: file systems end at 255 bytes, and a header is no place for more.
+/// Characters of a file's name. File systems allow 255 bytes, and the name has to fit a header.
 pub const FILE_NAME_CHARS_MAX: usize = 200;
 
 /// Bytes of a content type with its parameters; the longest registered ones have about 80.
@@ -61,11 +61,11 @@ const EMPTY: Fault = Fault::new(FieldCode::AttachmentEmpty, "Send a file with at
 /// One file of a mail. Its `Debug` shows nothing of it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Attachment {
-    /// What the recipient sees; no path.
+    /// The name that the recipient sees, without a path.
     pub file_name: String,
     /// The media type; `None` leaves it to the provider.
     pub content_type: Option<String>,
-    /// The bytes in base64, as they were sent: there is one way to write them.
+    /// The bytes in canonical base64, as they were sent.
     pub content: String,
 }
 
@@ -89,7 +89,7 @@ impl Attachment {
     /// Reads a JSON list of what [`Attachment::to_json`] wrote.
     ///
     /// # Errors
-    /// [`Unreadable`] where anything is missing, or is there that this version does not know.
+    /// [`Unreadable`] where a member is missing or unknown to this version.
     pub fn list_from_json(text: &str) -> Result<Vec<Self>, Unreadable> {
         match json::read(text.as_bytes()) {
             Ok(Value::Array(list)) => list
@@ -124,8 +124,7 @@ impl fmt::Debug for Attachment {
     }
 }
 
-/// Reads the `attachments` of an intent; none where there are none. `allowed`: whether the family has any, where the
-/// family is known.
+/// Checks the `attachments` of an intent. `allowed` says whether its family takes any; `None` for an unknown family.
 pub(crate) fn check(intent: &Fields<'_>, allowed: Option<bool>, problems: &mut Problems) -> Vec<Attachment> {
     if allowed == Some(false) && intent.has("attachments") {
         problems.refuse(&intent.place("attachments"), UNEXPECTED);
@@ -173,7 +172,7 @@ fn file_name(value: &Value) -> Result<String, Fault> {
     let name = fields::text(value)?;
     let is_forbidden = |character: char| breaks_a_header(character) || matches!(character, '/' | '\\');
     let seen = name.replace(is_hidden, "");
-    // What some system would cut off a name is not what makes it another file.
+    // Some systems strip trailing dots and spaces, so the extension is checked without them.
     let bare = seen.trim_end_matches(|character: char| character == '.' || character.is_whitespace());
     let is_too_long = name.chars().count() > FILE_NAME_CHARS_MAX;
     if bare.is_empty() || is_too_long || name.contains(is_forbidden) || has_needless(name) || is_reordered(name) {
@@ -182,7 +181,7 @@ fn file_name(value: &Value) -> Result<String, Fault> {
     match bare.rsplit_once('.') {
         Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
         Some(_) | None if bare.len() < seen.len() => Err(NAME_INVALID),
-        // With a joiner or a mark in it, an extension is not the one that it seems to be.
+        // An invisible joiner or mark could disguise the extension.
         Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
         Some(_) | None => Ok(name.to_owned()),
     }
@@ -192,8 +191,8 @@ fn is_extension(ending: &str) -> bool {
     ending.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
-/// Whether marks alone make the parts of a name change places: with a right-to-left mark before and after `pdf`, `pdf.html`
-/// shows as `html.pdf`.
+/// Whether direction marks alone reorder the parts of a name: with a right-to-left mark before and after `pdf`, `pdf.html` shows
+/// as `html.pdf`.
 fn is_reordered(name: &str) -> bool {
     let mut parts = name.split(['\u{200f}', '\u{61c}']);
     let has_letters = |part: &str| part.contains(char::is_alphabetic);
@@ -222,8 +221,8 @@ fn content_type(value: &Value) -> Result<String, Fault> {
     }
 }
 
-/// How many bytes a text in base64 stands for; `None` where it is not the one way to write them (RFC 4648, section 4):
-/// the standard alphabet, padded, no bit left over.
+/// Returns the decoded length of a base64 text; `None` unless it is canonical (RFC 4648, section 4): the standard alphabet,
+/// padded, with no bits left over.
 fn decoded_bytes(text: &str) -> Option<usize> {
     let bytes = text.as_bytes();
     if bytes.is_empty() {

@@ -148,7 +148,7 @@ fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
     );
 }
 
-/// An override makes `exe` look like `pdf`; what nobody sees, or some systems cut off, makes one name of two.
+/// A direction override makes `exe` look like `pdf`. Invisible or stripped characters make two names look alike.
 #[test]
 fn a_file_name_shows_what_it_is() {
     let hidden = "\u{7}\u{1b}\u{85}\u{ad}\u{34f}\u{180e}\u{200b}\u{2028}\u{2029}\u{202a}\u{202b}\

@@ -1,10 +1,9 @@
-//! The keys of an intent: which fact it is, what it means, and whom it is for, none of which can be read back.
+//! The irreversible keys of an intent: its business key, its fingerprint, and its recipient's hash.
 //!
-//! Each is an HMAC-SHA256 over parts that are written one after the other: a label that names the kind and its
-//! version, then every part with its type and length, so that no two lists of parts have the same bytes.
-//! A text is `t`, its length in bytes as four bytes, its bytes; a whole number is `i` and eight bytes; a count is
-//! `n` and four bytes; what is absent is `-`. Numbers have their highest byte first. The database keeps the
-//! results for years, so the encoding never changes: a new one gets a new label.
+//! Each is an HMAC-SHA256 over a sequence of parts: a label that names the kind and its version, then every part with its type
+//! and length, so that no two sequences have the same bytes. A text is `t`, its length in bytes as four bytes, and its bytes; an
+//! integer is `i` and eight bytes; a count is `n` and four bytes; an absent value is `-`. Numbers are big-endian. The database
+//! keeps the results for years, so the encoding never changes: a new one gets a new label.
 
 use hmac::{Hmac, Mac as _};
 use sha2::Sha256;
@@ -30,10 +29,10 @@ const FINGERPRINT_LABEL: &str = "sealpost/fingerprint/1";
 const RECIPIENT_LABEL: &str = "sealpost/recipient/1";
 const DOMAIN_LABEL: &str = "sealpost/domain/1";
 
-/// What one accepted secret makes of an intent.
+/// An intent's keys under one accepted secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KeysOf {
-    /// Whose keys they are.
+    /// The id of that secret.
     pub secret_id: String,
     /// See [`business_key`].
     pub key: String,
@@ -56,8 +55,8 @@ pub fn keys_for(ring: &KeyRing, intent: &Intent) -> Vec<KeysOf> {
     keys
 }
 
-/// The key of a fact as it is usually spelled, and then, where the caller spells it otherwise, that of its own spelling: one
-/// that was recorded under it goes on being found.
+/// Returns the key of the normalised identity, and then that of the caller's spelling if it differs, so that a row recorded under
+/// that spelling is still found.
 pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
     let respelled = identity.respelled();
     let spellings = respelled.iter().chain([identity]);
@@ -66,9 +65,9 @@ pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revisio
         .collect()
 }
 
-/// Which fact it is: equal for two intents exactly where they are the same mail. 64 hexadecimal digits.
+/// Returns the key that is equal for two intents exactly if they are the same mail, as 64 hexadecimal digits.
 ///
-/// A caller's own key and a family's tuple have labels of their own and never meet.
+/// A caller's own key and a family's tuple have different labels, so they never collide.
 pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> String {
     let label = match identity {
         Identity::Tuple(_) => TUPLE_LABEL,
@@ -81,8 +80,8 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
     parts.finish()
 }
 
-/// What it means: recipient, letter, tags, window and attachments. Two intents with one key and two fingerprints contradict
-/// each other. The recipient counts by what makes it one person ([`Address::hash_input`]). 64 hexadecimal digits.
+/// Hashes an intent's meaning to 64 hexadecimal digits: recipient, letter, tags, window and attachments. Two intents with the
+/// same key and different fingerprints conflict. The address enters as [`Address::hash_input`].
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     let letter = &intent.letter;
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
@@ -101,7 +100,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     }
     parts.time(intent.not_before);
     parts.time(intent.not_after);
-    // Nothing where there are none: what was recorded before there were any keeps its fingerprint.
+    // Without attachments nothing is added, so that older rows keep their fingerprints.
     if !intent.attachments.is_empty() {
         parts.text("attachments");
         parts.count(intent.attachments.len());
@@ -117,15 +116,15 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     parts.finish()
 }
 
-/// Whom it is for, with a secret of its own that never changes: suppressions are found by it. 64 hexadecimal digits.
+/// Hashes a recipient to 64 hexadecimal digits. Suppressions are found by it, so its secret never changes.
 pub fn recipient_hash(secret: &Secret, address: &Address) -> String {
     let mut parts = Parts::new(secret, RECIPIENT_LABEL);
     parts.text(&address.hash_input());
     parts.finish()
 }
 
-/// Which domain it goes to, with the recipients' secret under a label of its own: mails to one domain share a pace.
-/// 64 hexadecimal digits.
+/// Hashes the recipient's domain to 64 hexadecimal digits, with the recipients' secret under another label. Mails to one domain
+/// share a pace.
 pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     let mut parts = Parts::new(secret, DOMAIN_LABEL);
     // The domain of a parsed address is lower-case ASCII already; the last @ is the one before it.
@@ -134,7 +133,7 @@ pub fn domain_hash(secret: &Secret, address: &Address) -> String {
     parts.finish()
 }
 
-/// Writes parts into an HMAC, as the head of this file says.
+/// Writes parts into an HMAC, in the encoding that the head of this file describes.
 pub(in crate::mail) struct Parts(Hmac<Sha256>);
 
 impl Parts {

@@ -1,5 +1,4 @@
-//! Hashes that find rows and are no business keys: the fact without its revision, the caller's name of a send, an
-//! invitation's id.
+//! Hashes that find rows but are no business keys: of a fact without its revision, of a send's name, and an invitation's id.
 
 use super::{KeyRing, Parts, Secret};
 use crate::mail::message::address::Address;
@@ -10,11 +9,11 @@ const FACT_CALLER_LABEL: &str = "sealpost/fact/caller/1";
 const SEND_ID_LABEL: &str = "sealpost/send-id/1";
 const INVITATION_LABEL: &str = "sealpost/invitation/1";
 
-/// Hexadecimal digits of an invitation's id: 128 bits, which nobody guesses, in a link that is not too long.
+/// Hexadecimal digits of an invitation's id: 128 bits, too many to guess and short enough for a link.
 const INVITATION_DIGITS: usize = 32;
 
-/// The fact whatever its revision, under every accepted secret: what finds the one-time secret that an earlier revision
-/// went out with. 64 hexadecimal digits each.
+/// Hashes a fact without its revision, under every accepted secret, to 64 hexadecimal digits each. They find the one-time secrets
+/// of an earlier revision.
 pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<String> {
     let label = match identity {
         Identity::Tuple(_) => FACT_TUPLE_LABEL,
@@ -33,8 +32,8 @@ pub fn facts_for(ring: &KeyRing, family: &str, identity: &Identity) -> Vec<Strin
         .collect()
 }
 
-/// The caller's name of a send, within its family, with the secret of the recipient hash: it has to be found only while
-/// the send waits, so a secret that is not rotated finds it from every version. 64 hexadecimal digits.
+/// Hashes the caller's name of a send within its family, to 64 hexadecimal digits. It is needed only while the mail waits, and
+/// uses the secret of the recipient hash, which is never rotated, so that every version finds it.
 pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
     let mut parts = Parts::new(secret, SEND_ID_LABEL);
     parts.text(family);
@@ -42,8 +41,8 @@ pub fn send_id_hash(secret: &Secret, family: &str, id: &str) -> String {
     parts.finish()
 }
 
-/// The id of one person's invitation to one programme. It stands in the link and opens it, so it needs the secret; the same
-/// invitation has the same id again, whoever repeats it.
+/// Derives the id of one person's invitation to one programme, so that a repeated invitation has the same id. The id in the link
+/// grants access, so it depends on the secret.
 pub fn invitation_id(secret: &Secret, programme_id: &str, address: &Address) -> String {
     let mut parts = Parts::new(secret, INVITATION_LABEL);
     parts.text(programme_id);

@@ -1,4 +1,4 @@
-//! The secrets that keys are made with, and how they change without making a second mail.
+//! The secrets of the business keys, which can be rotated without causing a duplicate mail.
 
 use core::fmt;
 
@@ -10,7 +10,7 @@ use sha2::Sha256;
 /// Secrets that are accepted at the same time: each one costs a row for every intent.
 pub const SECRETS_MAX: usize = 8;
 
-/// Bytes of a secret at least: 128 bits, which nobody guesses.
+/// The shortest secret: 128 bits, too many to guess.
 pub const SECRET_BYTES_MIN: usize = 16;
 
 /// Bytes of a secret at most: longer ones are hashed down and gain nothing.
@@ -24,7 +24,7 @@ pub const SECRET_ID_BYTES_MAX: usize = 32;
 pub struct Secret {
     id: String,
     mac: Hmac<Sha256>,
-    /// Tells two secrets apart while a ring is read.
+    /// The raw bytes, to detect a secret that a ring has twice.
     bytes: Vec<u8>,
 }
 
@@ -98,9 +98,9 @@ impl fmt::Debug for Secret {
     }
 }
 
-/// The secrets of the business keys. The first one mints; all are accepted, which means that every intent is
-/// recorded under each of them. A secret is accepted everywhere before anything mints with it, and is retired
-/// after the longest time in which a fact may be repeated.
+/// The secrets of the business keys. The first one mints an intent's own key, and every intent is recorded under all of them. To
+/// rotate, accept a secret everywhere before minting with it, and retire the old one after the longest time in which an intent
+/// may be repeated.
 #[derive(Clone, Debug)]
 pub struct KeyRing {
     mint: Secret,

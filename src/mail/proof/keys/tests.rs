@@ -1,4 +1,4 @@
-//! The encodings, fixed by values that another program computed, and what must and must not change a key.
+//! Pins the encodings to values that another program computed, and tests what must and must not change a key.
 
 use serde_json::json;
 
@@ -241,7 +241,7 @@ fn the_encoding_of_a_send_id_is_fixed_and_belongs_to_the_family() {
     );
 }
 
-/// Whatever a send carries beside its fact: the key of a replay a year later is the first one's.
+/// Options of the send do not enter the key, so a replay a year later has the same key.
 #[test]
 fn nothing_of_the_attempt_enters_the_key() {
     let ring = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();

@@ -1,46 +1,46 @@
-//! An order that is given until it is known what became of it: under one id, so that it is carried out once.
+//! Sends an operation until its outcome is known. Every try has the same id, so the operation runs once.
 
 use core::time::Duration;
 
 use anyhow::Context as _;
 use serde_json::{Map, Value};
 
-use super::client::{Client, Said};
+use super::client::{Client, Response};
 use super::host::Host;
 use sealpost::operate::catalogue::{ORDER_ID, Operation};
 
-/// How often an order is given that gets no answer.
+/// Tries of an operation that gets no answer.
 const TRIES_MAX: u32 = 3;
-/// Between two of them: a database that was busy, or a Worker that was deployed, is there again.
+/// The wait between tries, enough for a busy database or a deployment to pass.
 const PAUSE: Duration = Duration::from_secs(1);
-/// Bytes of an id: nobody else chooses the same.
+/// Random bytes of an operation's id, enough to rule out collisions.
 const ID_BYTES: usize = 12;
 
-/// What became of an order.
-pub(super) enum Given {
+/// The outcome of an operation.
+pub(super) enum Outcome {
     /// The Worker's answer.
-    Answered(Said),
-    /// It was carried out, and the answer to it was lost.
+    Answered(Response),
+    /// It ran, and its answer was lost.
     Done,
 }
 
-/// Gives an order.
+/// Sends an operation, and repeats it while no answer comes.
 ///
 /// # Errors
-/// Where nobody knows what became of it.
-pub(super) async fn give(
+/// Where its outcome is still unknown after the last try.
+pub(super) async fn send(
     client: &Client<'_, impl Host>,
     operation: &Operation,
     arguments: &Map<String, Value>,
-) -> anyhow::Result<Given> {
+) -> anyhow::Result<Outcome> {
     let mut arguments = arguments.clone();
     arguments.insert(ORDER_ID.to_owned(), id()?.into());
     let call = operation.call(&arguments)?;
     let mut tries = 1;
     loop {
         match client.ask(&call).await {
-            Ok(said) if tries > 1 && said.says("order_known") => return Ok(Given::Done),
-            Ok(said) => return Ok(Given::Answered(said)),
+            Ok(response) if tries > 1 && response.has_code("order_known") => return Ok(Outcome::Done),
+            Ok(response) => return Ok(Outcome::Answered(response)),
             Err(_) if tries < TRIES_MAX => {
                 tries += 1;
                 client.host.sleep(PAUSE).await;

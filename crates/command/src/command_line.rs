@@ -1,4 +1,4 @@
-//! The words of the command line, made from the catalogue: whoever adds an operation there has a verb here.
+//! Builds the command line from the catalogue, so that every operation has a subcommand.
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
@@ -19,12 +19,12 @@ pub(super) const YES: &str = "yes";
 pub(super) const CONFIG: &str = "config";
 pub(super) const ENV: &str = "env";
 const WATCH: &str = "watch";
-/// The operation whose answers can be verified, and the word that asks for it.
+/// The operation whose answers can be verified, and the arguments for that.
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
 
-/// All words of the command. `variable` reads the environment: what stands there is the default of the argument that names it.
+/// Builds the whole command. `variable` reads the environment, whose values are the defaults of the arguments that name them.
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
     let known = |argument: Arg| {
         let named = argument.get_env().and_then(|name| variable(name.to_str()?));
@@ -44,7 +44,7 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
 }
 
 fn verb(operation: &'static Operation) -> Command {
-    let mut command = Command::new(spelled(operation.name))
+    let mut command = Command::new(kebab_case(operation.name))
         .about(operation.about.trim_end_matches('.'))
         .after_help(EXIT_CODES)
         .arg(
@@ -82,7 +82,7 @@ fn verb(operation: &'static Operation) -> Command {
                 .help("Print what the Worker answered, as JSON"),
         );
     for argument in operation.arguments {
-        command = command.arg(word(operation, argument));
+        command = command.arg(arg(operation, argument));
     }
     if operation.name == AUDIT {
         command = command
@@ -101,7 +101,8 @@ fn verb(operation: &'static Operation) -> Command {
     }
     let yes = Arg::new(YES).long(YES).short('y').action(ArgAction::SetTrue);
     match operation.effect {
-        // It asks nothing, but who is used to orders that do need not know that. Each look is a line in the log: no watching.
+        // A reveal does not prompt, but accepts `--yes` out of habit. It has no `--watch`, because each call writes a line to the
+        // operator log.
         Effect::Reveals => command.arg(yes.hide(true)),
         Effect::Changes => command
             .arg(
@@ -124,64 +125,68 @@ fn verb(operation: &'static Operation) -> Command {
     }
 }
 
-/// A name as it is typed: words with hyphens.
-fn spelled(name: &str) -> String {
-    let mut spelled = String::new();
+/// Converts a name to kebab case.
+fn kebab_case(name: &str) -> String {
+    let mut kebab_case = String::new();
     for letter in name.chars() {
         match letter {
-            '_' => spelled.push('-'),
+            '_' => kebab_case.push('-'),
             'A'..='Z' => {
-                spelled.push('-');
-                spelled.push(letter.to_ascii_lowercase());
+                kebab_case.push('-');
+                kebab_case.push(letter.to_ascii_lowercase());
             }
-            _ => spelled.push(letter),
+            _ => kebab_case.push(letter),
         }
     }
-    spelled
+    kebab_case
 }
 
-fn word(operation: &'static Operation, argument: &'static Argument) -> Arg {
-    let word = Arg::new(argument.name)
+fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {
+    let arg = Arg::new(argument.name)
         .help(values::help(argument))
-        .value_name(spelled(argument.name).to_uppercase());
-    let word = match argument.need {
-        Need::Required => word.required(true),
-        Need::Optional => word,
-        Need::Default(text) => word.default_value(text),
+        .value_name(kebab_case(argument.name).to_uppercase());
+    let arg = match argument.need {
+        Need::Required => arg.required(true),
+        Need::Optional => arg,
+        Need::Default(text) => arg.default_value(text),
     };
-    // What names the one thing that is meant stands by itself; everything else says what it is.
-    let word = if argument.is_in(operation.path) && argument.need == Need::Required {
-        word
+    // A required argument of the path is positional; all others are options.
+    let arg = if argument.is_in(operation.path) && argument.need == Need::Required {
+        arg
     } else {
-        word.long(spelled(argument.name))
+        arg.long(kebab_case(argument.name))
     };
     match argument.kind {
-        ArgumentType::Text | ArgumentType::Time => word,
-        ArgumentType::Number(least, most) => word.value_parser(value_parser!(i64).range(least..=most)),
-        ArgumentType::Flag => word.action(ArgAction::SetTrue),
-        ArgumentType::Word(words) => word.value_parser(PossibleValuesParser::new(words)),
-        ArgumentType::Texts(_) => word.num_args(1..).action(ArgAction::Append),
+        ArgumentType::Text | ArgumentType::Time => arg,
+        ArgumentType::Number(least, most) => arg.value_parser(value_parser!(i64).range(least..=most)),
+        ArgumentType::Flag => arg.action(ArgAction::SetTrue),
+        ArgumentType::Word(choices) => arg.value_parser(PossibleValuesParser::new(choices)),
+        ArgumentType::Texts(_) => arg.num_args(1..).action(ArgAction::Append),
     }
 }
 
-/// The words as the operation's arguments.
-pub(super) fn arguments(operation: &Operation, words: &ArgMatches, now: Millis) -> anyhow::Result<Map<String, Value>> {
+/// Converts the parsed command line to the operation's arguments.
+pub(super) fn arguments(
+    operation: &Operation,
+    matches: &ArgMatches,
+    now: Millis,
+) -> anyhow::Result<Map<String, Value>> {
     let now = Timestamp::from_millisecond(now.get())?;
     let mut arguments = Map::new();
     for argument in operation.arguments {
         let value = match argument.kind {
             ArgumentType::Text | ArgumentType::Word(_) => {
-                words.get_one::<String>(argument.name).cloned().map(Value::from)
+                matches.get_one::<String>(argument.name).cloned().map(Value::from)
             }
             ArgumentType::Time => {
-                let typed = words.get_one::<String>(argument.name);
+                let typed = matches.get_one::<String>(argument.name);
                 typed.map(|typed| values::time(argument, typed, now).into())
             }
-            ArgumentType::Number(_, _) => words.get_one::<i64>(argument.name).copied().map(Value::from),
-            ArgumentType::Flag => words.get_flag(argument.name).then_some(Value::Bool(true)),
-            ArgumentType::Texts(most) => match words.get_many::<String>(argument.name).map(values::texts) {
+            ArgumentType::Number(_, _) => matches.get_one::<i64>(argument.name).copied().map(Value::from),
+            ArgumentType::Flag => matches.get_flag(argument.name).then_some(Value::Bool(true)),
+            ArgumentType::Texts(most) => match matches.get_many::<String>(argument.name).map(values::texts) {
                 Some(texts) if texts.len() > most => {
-                    return Err(anyhow::anyhow!("--{} takes at most {most}", spelled(argument.name)));
+                    return Err(anyhow::anyhow!("--{} takes at most {most}", kebab_case(argument.name)));
                 }
                 Some(texts) => Some(texts.into()),
                 None => None,
@@ -195,21 +200,21 @@ pub(super) fn arguments(operation: &Operation, words: &ArgMatches, now: Millis) 
 }
 
 /// Whether the log shall be verified.
-pub(super) fn verifies(operation: &Operation, words: &ArgMatches) -> bool {
-    operation.name == AUDIT && words.get_one::<String>(VERIFY).is_some()
+pub(super) fn verifies(operation: &Operation, matches: &ArgMatches) -> bool {
+    operation.name == AUDIT && matches.get_one::<String>(VERIFY).is_some()
 }
 
 /// The link that the log must still have.
-pub(super) fn noted(words: &ArgMatches) -> Option<&str> {
-    words.get_one::<String>(SINCE).map(String::as_str)
+pub(super) fn noted(matches: &ArgMatches) -> Option<&str> {
+    matches.get_one::<String>(SINCE).map(String::as_str)
 }
 
-/// Seconds between two looks, where it shall look again and again.
-pub(super) fn watch(operation: &Operation, words: &ArgMatches) -> Option<u64> {
+/// Returns the interval of `--watch` in seconds, if it was given.
+pub(super) fn watch(operation: &Operation, matches: &ArgMatches) -> Option<u64> {
     if operation.effect != Effect::Reads {
         return None;
     }
-    words.get_one::<u64>(WATCH).copied()
+    matches.get_one::<u64>(WATCH).copied()
 }
 
 /// The operation that a verb names.
@@ -225,7 +230,7 @@ mod tests {
     fn every_operation_has_a_verb_that_clap_accepts() {
         let command = command(|_| None);
         command.clone().debug_assert();
-        let words = command
+        let matches = command
             .try_get_matches_from([
                 "sealpost",
                 "retry-dead",
@@ -236,8 +241,8 @@ mod tests {
                 "--dry-run",
             ])
             .unwrap();
-        let (verb, words) = words.subcommand().unwrap();
-        let arguments = arguments(operation(verb).unwrap(), words, Millis::new(0)).unwrap();
+        let (verb, matches) = matches.subcommand().unwrap();
+        let arguments = arguments(operation(verb).unwrap(), matches, Millis::new(0)).unwrap();
         assert_eq!(
             Value::Object(arguments),
             serde_json::json!({ "queue": "main", "class": "pipeline", "ids": ["a", "b"] })
@@ -247,12 +252,12 @@ mod tests {
     #[test]
     fn ids_may_be_words_of_their_own() {
         let command = command(|_| None);
-        let words = ["sealpost", "retry-dead", "--ids", "a", "b,c", "--yes"];
-        let words = command.try_get_matches_from(words).unwrap();
-        let (verb, words) = words.subcommand().unwrap();
-        let arguments = arguments(operation(verb).unwrap(), words, Millis::new(0)).unwrap();
+        let typed = ["sealpost", "retry-dead", "--ids", "a", "b,c", "--yes"];
+        let matches = command.try_get_matches_from(typed).unwrap();
+        let (verb, matches) = matches.subcommand().unwrap();
+        let arguments = arguments(operation(verb).unwrap(), matches, Millis::new(0)).unwrap();
         assert_eq!(arguments.get("ids"), Some(&serde_json::json!(["a", "b", "c"])));
-        assert!(words.get_flag(YES));
+        assert!(matches.get_flag(YES));
     }
 
     #[test]
@@ -267,7 +272,7 @@ mod tests {
 
     #[test]
     fn names_are_spelled_with_hyphens() {
-        assert_eq!(spelled("retry_dead"), "retry-dead");
-        assert_eq!(spelled("recordedUntil"), "recorded-until");
+        assert_eq!(kebab_case("retry_dead"), "retry-dead");
+        assert_eq!(kebab_case("recordedUntil"), "recorded-until");
     }
 }

@@ -1,0 +1,61 @@
+//! What the intake needs to know of families, their templates and time zones.
+
+use crate::mail::message::letter::Letter;
+use crate::mail::problem::FieldError;
+
+/// What intake has to know of a family.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FamilyShape {
+    /// The name that intents use.
+    pub name: String,
+    /// The prefix of its intents' ids.
+    pub prefix: String,
+    /// The fields of its business key. Their names and order are part of every key: after a change of either, a repeated intent
+    /// is recorded as a new one.
+    pub key_fields: Vec<String>,
+    /// Whether a template writes the mail from data; otherwise the caller sends ready content.
+    pub has_template: bool,
+    /// Hours from the business instant to the opening and to the closing of the family's window.
+    pub window_hours: Option<(i32, i32)>,
+    /// Whether its mails may carry attachments.
+    pub attachments: bool,
+}
+
+impl FamilyShape {
+    pub(super) fn key_fields(&self) -> &[String] {
+        &self.key_fields
+    }
+}
+
+/// Finds families by name.
+pub trait FamilyLookup {
+    /// The family of this name, if there is one.
+    fn shape(&self, name: &str) -> Option<&FamilyShape>;
+
+    /// Whether a time zone of this well-formed name exists.
+    fn has_zone(&self, name: &str) -> bool;
+
+    /// Whether the family's template prints a secret of this name.
+    fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
+
+    /// Returns the field of this letter that the family's template cannot render. The default has no templates and finds nothing.
+    fn invalid_data(&self, _family: &FamilyShape, _letter: &Letter) -> Option<FieldError> {
+        None
+    }
+}
+
+impl FamilyLookup for Vec<FamilyShape> {
+    fn shape(&self, name: &str) -> Option<&FamilyShape> {
+        self.iter().find(|family| family.name == name)
+    }
+
+    /// Without a platform, only UTC is known.
+    fn has_zone(&self, name: &str) -> bool {
+        name == "UTC"
+    }
+
+    /// Without templates, every secret counts as printed.
+    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
+        true
+    }
+}

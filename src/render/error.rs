@@ -1,0 +1,92 @@
+//! The limits of a rendered letter, and the errors of rendering.
+
+/// Most bytes of one letter (subject, HTML and text together): twice the data that the intake takes. Bodies are held in
+/// memory and in the database, a whole batch of them at once.
+pub const LETTER_BYTES_MAX: usize = 512 * 1000;
+/// Longest subject, in bytes: one header line (RFC 5322, section 2.1.1).
+pub const SUBJECT_BYTES_MAX: usize = 998;
+
+/// Why a letter could not be rendered. The text is a stable code; nothing of the data is ever in it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum RenderError {
+    /// This version of the Worker has no template of that name.
+    #[error("template_missing")]
+    TemplateMissing,
+    /// The template names a value that the data does not have, or has as null.
+    #[error("template_data_incomplete")]
+    DataIncomplete,
+    /// A value cannot stand where the template puts it: a list as text, a link that is not http or https.
+    #[error("template_data_invalid")]
+    DataInvalid,
+    /// The template itself is wrong.
+    #[error("template_failed")]
+    TemplateFailed,
+    /// The subject is empty, too long, or has a line break or another control character.
+    #[error("subject_invalid")]
+    SubjectInvalid,
+    /// Ready content with neither an HTML nor a text part.
+    #[error("letter_empty")]
+    LetterEmpty,
+    /// More than [`LETTER_BYTES_MAX`], or more work than any letter may cost.
+    #[error("letter_too_large")]
+    LetterTooLarge,
+    /// A mailbox or a header has a control character, which could start a header of its own.
+    #[error("header_invalid")]
+    HeaderInvalid,
+    /// A tag that the intake should have refused.
+    #[error("tags_invalid")]
+    TagsInvalid,
+}
+
+impl RenderError {
+    /// The stable code, as it is kept with the row.
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::TemplateMissing => "template_missing",
+            Self::DataIncomplete => "template_data_incomplete",
+            Self::DataInvalid => "template_data_invalid",
+            Self::TemplateFailed => "template_failed",
+            Self::SubjectInvalid => "subject_invalid",
+            Self::LetterEmpty => "letter_empty",
+            Self::LetterTooLarge => "letter_too_large",
+            Self::HeaderInvalid => "header_invalid",
+            Self::TagsInvalid => "tags_invalid",
+        }
+    }
+}
+
+/// Why a template cannot be filled, and with which value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidData {
+    /// What is wrong.
+    pub error: RenderError,
+    /// The value's path in the data, one name for each level. It is empty if no single value is at fault.
+    pub place: Vec<String>,
+}
+
+impl From<RenderError> for InvalidData {
+    fn from(error: RenderError) -> Self {
+        Self {
+            error,
+            place: Vec::new(),
+        }
+    }
+}
+
+/// Checks that a subject is one line and not blank. It runs after rendering, so that no value can add a second line.
+///
+/// # Errors
+/// [`RenderError::SubjectInvalid`].
+pub fn check_subject(subject: &str) -> Result<(), RenderError> {
+    let fits = subject.len() <= SUBJECT_BYTES_MAX && !subject.trim().is_empty();
+    if fits && !subject.contains(breaks_line) {
+        Ok(())
+    } else {
+        Err(RenderError::SubjectInvalid)
+    }
+}
+
+/// Control characters (CR and LF among them) and Unicode's two separators, which some programs turn into line breaks.
+pub(crate) fn breaks_line(character: char) -> bool {
+    character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
+}
