@@ -191,7 +191,7 @@ pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -
 /// The structured log. It holds no personal data.
 pub trait Log {
     /// Writes one log line under a stable code.
-    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
 }
 
 /// The way to the system behind `ALARM_URL`, such as a chat.

@@ -59,7 +59,7 @@ pub(crate) async fn check_sender<W: World>(
             "Let the person pass the check again, then send the form.",
         )),
         None => {
-            world.log().note(Level::Warn, LogCode::VisitorCheckFailed, &[]);
+            world.log().write(Level::Warn, LogCode::VisitorCheckFailed, &[]);
             let refusal = Response::problem(
                 RefusalCode::CheckUnavailable,
                 "Nothing was written. Send the form again.",

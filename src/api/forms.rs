@@ -228,7 +228,7 @@ impl Form {
             ),
             ("duplicate", Field::Number(i64::from(done.duplicate))),
         ];
-        world.log().note(Level::Info, LogCode::FormRecorded, &fields);
+        world.log().write(Level::Info, LogCode::FormRecorded, &fields);
         let answer = match self.reply {
             Reply::Data { whole: true } => Response::json(202, &done),
             // A form user must not learn whether we know an address, or the state of its mail.

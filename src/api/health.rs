@@ -12,10 +12,10 @@ use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::Trouble;
 use crate::mail::time::Millis;
 use crate::operate::pauses::listed;
-use crate::pipeline::receipts::WebhookSecrets;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
-use crate::provider::code::passes;
+use crate::provider::code::ends_by_itself;
+use crate::provider::webhook_secrets::WebhookSecrets;
 
 /// Ticks that may be missed before the relay counts as stopped.
 const TICKS_MISSED_MAX: u32 = 5;
@@ -23,7 +23,7 @@ const TICKS_MISSED_MAX: u32 = 5;
 /// Whether a pause stops all mail, or all mail of a provider, until somebody acts. A pause without strikes was lifted.
 fn stops_sending(pause: &Pause, now: Millis) -> bool {
     let is_wide = pause.scope == "*" || pause.set_by == "system";
-    is_wide && pause.strikes > 0 && pause.until > now.get() && !passes(&pause.reason)
+    is_wide && pause.strikes > 0 && pause.until > now.get() && !ends_by_itself(&pause.reason)
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

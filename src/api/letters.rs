@@ -13,7 +13,7 @@ use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::operate::story::time;
-use crate::pipeline::letterbox::{LETTERS_MAX, Which, adopt_letters};
+use crate::pipeline::letterbox::{LETTERS_MAX, LetterSelection, adopt_letters};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -46,7 +46,7 @@ pub(crate) async fn wake<W: World>(
     let mut to_publish = Vec::new();
     let mut left: Vec<&str> = ids.clone();
     for _ in 0..PARTS_MAX {
-        let adopted = adopt_letters(world, config, Which::Named(&left)).await?;
+        let adopted = adopt_letters(world, config, LetterSelection::Named(&left)).await?;
         to_publish.extend(adopted.to_publish);
         left.retain(|id| !adopted.closed.iter().any(|closed| closed == id));
         if adopted.letters == 0 || left.is_empty() {

@@ -33,7 +33,7 @@ pub(crate) async fn answer<W: World>(
         Ok(event) => event,
         Err(refusal) => {
             let fields = [("error", Field::Code(refusal.code.as_str()))];
-            world.log().note(Level::Warn, LogCode::ReceiptRefused, &fields);
+            world.log().write(Level::Warn, LogCode::ReceiptRefused, &fields);
             return Response::problem(refusal.code, refusal.detail);
         }
     };

@@ -36,7 +36,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     match unsubscribe(world.database(), outbox_id, world.clock().now()).await {
         Ok(Some(done)) => {
             let ended = Field::Number(i64::try_from(done.ended).unwrap_or(i64::MAX));
-            world.log().note(
+            world.log().write(
                 Level::Info,
                 LogCode::RecipientUnsubscribed,
                 &[("outboxId", Field::Id(outbox_id)), ("rows", ended)],
@@ -44,7 +44,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             for id in &done.unknown {
                 world
                     .log()
-                    .note(Level::Alarm, LogCode::OutcomeUnknown, &[("outboxId", Field::Id(id))]);
+                    .write(Level::Alarm, LogCode::OutcomeUnknown, &[("outboxId", Field::Id(id))]);
             }
             Response::page(200, DONE)
         }

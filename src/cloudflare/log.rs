@@ -8,7 +8,7 @@ use crate::ports::{Field, Level, Log, line};
 pub(super) struct EdgeLog;
 
 impl Log for EdgeLog {
-    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let line = line(level, code, fields);
         match level {
             Level::Info => worker::console_log!("{line}"),

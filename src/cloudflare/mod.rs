@@ -45,7 +45,7 @@ async fn scheduled(_event: ScheduledEvent, env: Env, _context: ScheduleContext) 
             relay::tick(&world::EdgeWorld::new(&config, &env), &broker, &config).await;
         }
         Err(error) => {
-            log::EdgeLog.note(
+            log::EdgeLog.write(
                 Level::Alarm,
                 LogCode::ConfigurationInvalid,
                 &[("error", Field::Code(error.code()))],

@@ -41,7 +41,7 @@ async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec
     let config = match Config::read(&settings::of(env)) {
         Ok(config) => config,
         Err(error) => {
-            EdgeLog.note(
+            EdgeLog.write(
                 Level::Alarm,
                 LogCode::ConfigurationInvalid,
                 &[
@@ -64,7 +64,7 @@ async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec
         consume_events(&world, &config, &Cloudflare, received).await
     } else {
         // The Worker consumes a queue that no setting names, so it must not guess what the messages are.
-        EdgeLog.note(Level::Alarm, LogCode::QueueUnknown, &[]);
+        EdgeLog.write(Level::Alarm, LogCode::QueueUnknown, &[]);
         retry_all(received)
     }
 }
@@ -117,9 +117,9 @@ fn ack_or_retry(message: &Message, decision: AckOrRetry) {
         AckOrRetry::Retry { delay_seconds } => message.retry(delayed(delay_seconds)),
     };
     if done.is_err() {
-        EdgeLog.note(Level::Alarm, LogCode::DecisionNotTaken, &[]);
+        EdgeLog.write(Level::Alarm, LogCode::DecisionNotTaken, &[]);
         if message.retry(JsValue::UNDEFINED).is_err() {
-            EdgeLog.note(Level::Alarm, LogCode::MessageWithoutDecision, &[]);
+            EdgeLog.write(Level::Alarm, LogCode::MessageWithoutDecision, &[]);
         }
     }
 }

@@ -18,8 +18,8 @@ use crate::config::policy::Policy;
 use crate::mail::family::Family;
 use crate::mail::next_step::Program;
 use crate::mail::proof::keys::{KeyRing, Secret};
-use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::providers::Providers;
+use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::provider::{self, Access};
 use crate::render::Sender;
 
@@ -163,7 +163,7 @@ impl Config {
             kinds: self.policy.kinds(),
             providers: &self.providers,
             provider_scope: &self.provider_scope,
-            lone_deaths_max: self.timing.lone_deaths_max,
+            isolated_crashes_max: self.timing.isolated_crashes_max,
         }
     }
 
@@ -200,8 +200,8 @@ impl Config {
     }
 
     /// JSON array of the families whose mails go out in batch calls.
-    pub fn list_families(&self) -> String {
-        let goes_in_batch_calls = |family: &&Family| family.batch && self.providers.takes_lists_of(family.name);
+    pub fn batch_families(&self) -> String {
+        let goes_in_batch_calls = |family: &&Family| family.batch && self.providers.takes_batches_of(family.name);
         let names: Vec<&str> = self
             .policy
             .families()

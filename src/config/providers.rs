@@ -49,7 +49,7 @@ pub(super) fn read(
             provider: name,
             is_open: access.is_some(),
             window: timing.window_of(provider.honours_keys_for()),
-            takes_lists: provider.takes_lists(),
+            takes_batches: provider.takes_batches(),
         });
         ways.extend(access.map(|access| (name, access)));
     }

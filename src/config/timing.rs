@@ -52,7 +52,7 @@ pub struct Timing {
     /// `SUBREQUEST_BUDGET`: requests that one invocation may make.
     pub subrequest_budget: u32,
     /// `LONE_DEATHS_MAX`: how often a poison message may crash its worker in isolation.
-    pub lone_deaths_max: u32,
+    pub isolated_crashes_max: u32,
     /// `PENDING_GRACE_MS`: how long the relay leaves a fresh row to the intake's own publication.
     pub pending_grace: Duration,
     /// `ENQUEUED_PATIENCE_MS`: after how long a queue message counts as lost.
@@ -87,7 +87,7 @@ impl Timing {
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", 3_600_000, (0, 86_400_000))?,
             },
             subrequest_budget: count("SUBREQUEST_BUDGET", 50, (u64::from(DATABASE_SUBREQUESTS) + 1, 10_000))?,
-            lone_deaths_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
+            isolated_crashes_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
             pending_grace: ms("PENDING_GRACE_MS", 30_000, (10, 600_000))?,
             enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, 86_400_000))?,
             tick: ms("TICK_MS", 60_000, (10, 3_600_000))?,

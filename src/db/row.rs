@@ -73,14 +73,6 @@ impl Rows {
     }
 }
 
-/// The rows of the statement at `position`, as values of `T`.
-///
-/// # Errors
-/// [`DatabaseError::Shape`] where there is no such statement or a row does not fit.
-pub fn rows_at<T: FromRow>(results: &[Rows], position: usize) -> Result<Vec<T>, DatabaseError> {
-    results.get(position).ok_or(DatabaseError::Shape)?.decode()
-}
-
 /// Says that a row becomes this struct: `row!(Name { member, other })`. Each member is read from the column of its
 /// name; a member that is left out does not compile.
 macro_rules! row {

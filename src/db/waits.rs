@@ -1,16 +1,20 @@
 //! Growing waits for statements. Only the database knows how often a mail was published or a pause renewed, so Rust passes the
 //! wait for every count, and the statement picks one.
 
+use core::time::Duration;
+
 use libsql::Value;
 
 use super::query::json;
+use crate::mail::time::backoff::doubled;
 
 /// No wait is doubled more often than this.
 const DOUBLINGS_MAX: u32 = 20;
 
 /// The argument `:waits`: a JSON array of the waits after 0, 1, 2, ... doublings, in ms. Its last entry holds for all higher counts.
 pub(in crate::db) fn doubling_waits(base_ms: i64, cap_ms: i64) -> Value {
-    let wait = |doublings: u32| base_ms.saturating_mul(1_i64 << doublings).min(cap_ms);
+    let [base, cap] = [base_ms, cap_ms].map(|ms| Duration::from_millis(ms.unsigned_abs()));
+    let wait = |doublings| i64::try_from(doubled(base, doublings, cap).as_millis()).unwrap_or(cap_ms);
     let mut waits: Vec<i64> = (0..=DOUBLINGS_MAX).map(wait).collect();
     waits.dedup();
     json(&waits)

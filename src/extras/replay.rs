@@ -21,7 +21,8 @@ use crate::mail::proof::keys::{business_keys, domain_hash, recipient_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{
-    Accepted, Families, IntakeError, accepted, as_backlog, first_positions, new_intents, refuse_invalid_data, uniques,
+    Accepted, Families, IntakeError, as_bulk, build_answer, distinct_intents, first_positions, new_intents,
+    refuse_invalid_data,
 };
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -161,7 +162,7 @@ pub async fn replay<W: World>(
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);
             refuse_invalid_data(world, intents, &new).await?;
-            (ReplayMode::Send, as_backlog(new, now))
+            (ReplayMode::Send, as_bulk(new, now))
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, new_facts(world, config, facts)),
     };
@@ -199,7 +200,7 @@ async fn record<W: World>(
         ("known", count(Outcome::Known)),
         ("changed", count(Outcome::Changed)),
     ];
-    world.log().note(Level::Info, LogCode::ReplayRecorded, &fields);
+    world.log().write(Level::Info, LogCode::ReplayRecorded, &fields);
     Ok(done)
 }
 
@@ -265,7 +266,7 @@ struct Work {
 impl Work {
     fn of(new: Vec<NewIntent>, now: Millis) -> Self {
         let first_of = first_positions(&new);
-        let unique = uniques(&new, &first_of);
+        let unique = distinct_intents(&new, &first_of);
         Self {
             new,
             first_of,
@@ -283,7 +284,7 @@ impl Work {
     /// `None` where the database did not answer for every intent.
     fn done(&self, config: &Config, recorded: &[RecordedIntent]) -> Option<Done> {
         let Accepted { receipts, to_publish } =
-            accepted(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
+            build_answer(&self.new, &self.unique, &self.first_of, recorded, config, self.now)?;
         let items = receipts.into_iter().enumerate().map(|(position, receipt)| {
             let place = self.place(position);
             let is_changed = recorded.iter().any(|row| row.changed && Some(row.position) == place);

@@ -54,7 +54,7 @@ impl Outcome {
 
     /// Whether a mail may have gone out through this attempt (or, for the last two, through
     /// another request under its key). The triggers on `attempts` keep the same list.
-    pub const fn leaves_doubt(self) -> bool {
+    pub const fn is_ambiguous(self) -> bool {
         match self {
             Self::Ambiguous | Self::InProgress | Self::PayloadConflict => true,
             Self::Accepted | Self::Refused | Self::Throttled | Self::NotSent => false,
@@ -71,7 +71,7 @@ mod tests {
         let schema = include_str!("../../migrations/0002_hearing_back.sql");
         let doubts: Vec<String> = Outcome::ALL
             .iter()
-            .filter(|outcome| outcome.leaves_doubt())
+            .filter(|outcome| outcome.is_ambiguous())
             .map(|outcome| format!("'{}'", outcome.as_str()))
             .collect();
         let clause = format!("a.outcome IS NULL OR a.outcome IN ({})", doubts.join(", "));

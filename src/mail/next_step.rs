@@ -85,6 +85,13 @@ pub struct Suppression {
     pub lifted_at: Option<i64>,
 }
 
+impl Suppression {
+    /// Whether a suppression with these columns applies now. Statements use the fragment `suppression_in_force`.
+    pub fn is_in_force(lifted_at: Option<i64>, until: Option<i64>, now: Millis) -> bool {
+        lifted_at.is_none() && until.is_none_or(|until| until > now.get())
+    }
+}
+
 /// The parts of this version's configuration that decide about mails.
 #[derive(Clone, Copy, Debug)]
 pub struct Program<'a> {
@@ -95,7 +102,7 @@ pub struct Program<'a> {
     /// Its account there.
     pub provider_scope: &'a str,
     /// How many crashes in isolation make a mail a dead letter.
-    pub lone_deaths_max: u32,
+    pub isolated_crashes_max: u32,
 }
 
 /// What decides about a mail beside its own row.
@@ -260,7 +267,7 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
         Some(StopCause::RecipientSuppressed)
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some(StopCause::WindowMissed)
-    } else if mail.lone_deaths >= program.lone_deaths_max {
+    } else if mail.lone_deaths >= program.isolated_crashes_max {
         Some(StopCause::ClaimsExhausted)
     } else if needs_a_request && !program.can_write(mail) {
         Some(StopCause::OutboxIdUnclaimed)
@@ -308,7 +315,7 @@ impl Mail {
     }
 
     /// Whether it is frozen in a batch request, so that it goes out with the other mails or not at all.
-    pub fn is_in_a_list(&self) -> bool {
+    pub fn is_in_a_batch(&self) -> bool {
         self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key)
     }
 
@@ -379,8 +386,7 @@ impl Surroundings<'_> {
         let in_force = self.suppressions.iter().filter(|suppression| {
             suppression.recipient_hash == mail.recipient_hash
                 && (suppression.family == "*" || suppression.family == mail.family)
-                && suppression.lifted_at.is_none()
-                && suppression.until.is_none_or(|until| until > now.get())
+                && Suppression::is_in_force(suppression.lifted_at, suppression.until, now)
         });
         in_force.max_by_key(|suppression| suppression.family == "*")
     }

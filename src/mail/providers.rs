@@ -14,7 +14,7 @@ pub struct Account {
     /// How long it recognises a repeated request.
     pub window: ProviderWindow,
     /// Whether it takes batch requests of up to a hundred mails.
-    pub takes_lists: bool,
+    pub takes_batches: bool,
 }
 
 /// Every provider that the program knows, and which of them sends what.
@@ -59,9 +59,9 @@ impl Providers {
     }
 
     /// Whether the family's provider takes batch requests.
-    pub fn takes_lists_of(&self, family: &str) -> bool {
+    pub fn takes_batches_of(&self, family: &str) -> bool {
         self.account(self.of_family(family))
-            .is_some_and(|account| account.takes_lists)
+            .is_some_and(|account| account.takes_batches)
     }
 
     fn account(&self, provider: &str) -> Option<&Account> {

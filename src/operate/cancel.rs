@@ -53,9 +53,9 @@ pub(crate) async fn cancel<W: World>(
     for row in rows.iter().filter(|row| row.moved) {
         let fields = [("outboxId", Field::Id(&row.id))];
         if row.status == Status::Unknown {
-            world.log().note(Level::Alarm, LogCode::OutcomeUnknown, &fields);
+            world.log().write(Level::Alarm, LogCode::OutcomeUnknown, &fields);
         } else {
-            world.log().note(Level::Info, LogCode::IntentCanceled, &fields);
+            world.log().write(Level::Info, LogCode::IntentCanceled, &fields);
         }
     }
     // A mail with an ambiguous attempt is not repeated after a cancel either. The status says whether it, or the mail that it

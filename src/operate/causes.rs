@@ -7,11 +7,11 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::watch::causes::{Kept, causes};
 use crate::http::message::Response;
-use crate::mail::explain::{May, PRODUCERS};
+use crate::mail::explain::{INVALID_DATA_CAUSES, May};
 use crate::mail::providers::Providers;
 use crate::ports::{Clock as _, World};
 use crate::provider;
-use crate::provider::code::{OF_OUR_ACCOUNT, passes};
+use crate::provider::code::{ACCOUNT_CODES, ends_by_itself};
 
 /// Where a cause lies. The answer is sorted in this order, with the classes that hold back the most mails first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -173,7 +173,7 @@ fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) ->
             "Settle the account's bill at the provider, and then lift the pause.",
         ),
         "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
-        reason if passes(reason) => (
+        reason if ends_by_itself(reason) => (
             "Sending is paused: the provider fails",
             "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
@@ -192,7 +192,7 @@ fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) ->
 
 /// Whether the cause is a provider's refusal of all our requests. A family's current provider would be paused for it instead.
 fn is_refusal(cause: &str) -> bool {
-    cause.ends_with("_quota") || OF_OUR_ACCOUNT.contains(&cause)
+    cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
 }
 
 /// Explains late mails that have met no outage of the provider.
@@ -255,7 +255,7 @@ fn unsendable(cause: &str) -> Meaning {
             "Each ended the worker that ran it, several times. Look for its last lines in the log before you retry it.",
             &[May::RetryDead],
         ),
-        cause if PRODUCERS.contains(&cause) => (
+        cause if INVALID_DATA_CAUSES.contains(&cause) => (
             "Their data do not fit their template, and no try mends that. Let the producer send them again with a higher revision, and cancel these.",
             &[],
         ),

@@ -91,9 +91,9 @@ impl<D: Database> Database for OperationDatabase<'_, D> {
 }
 
 impl<L: Log> Log for OperationLog<'_, L> {
-    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         if !self.dry {
-            self.log.note(level, code, fields);
+            self.log.write(level, code, fields);
         }
     }
 }

@@ -42,7 +42,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
                 "code": attempt.error,
                 "mayHaveGoneOut": attempt
                     .outcome
-                    .is_none_or(|outcome| outcome == Outcome::Accepted || outcome.leaves_doubt()),
+                    .is_none_or(|outcome| outcome == Outcome::Accepted || outcome.is_ambiguous()),
             })
         })
         .collect();

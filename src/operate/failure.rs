@@ -8,7 +8,7 @@ use crate::ports::{Field, Level, Log as _, World};
 
 /// Logs a database failure and returns its answer. For every transient failure, the advice is to repeat the same request.
 pub(crate) fn database_failed<W: World>(world: &W, error: &DatabaseError) -> Response {
-    world.log().note(
+    world.log().write(
         Level::Warn,
         LogCode::DatabaseFailed,
         &[("error", Field::Code(error.code()))],

@@ -11,14 +11,14 @@ use crate::config::Config;
 use crate::config::timing::DATABASE_SUBREQUESTS;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Reservation;
-use crate::db::receipts::unknown::{self, Account, Judged, Resend, UnknownRow};
+use crate::db::receipts::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::{is_message_id, outbox_id};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::pipeline::reconcile::{self, Asked, Conclusion, Report};
+use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -69,7 +69,7 @@ fn item(row: &UnknownRow) -> Value {
         "doubts": row.doubts,
         "firstDoubtAt": row.window_anchor_at.map(time),
         "lookUps": row.look_ups,
-        "lookUpAt": row.look_up_at.filter(|_| row.look_ups < reconcile::LOOK_UPS_MAX).map(time),
+        "lookUpAt": row.look_up_at.filter(|_| row.look_ups < look_up::LOOK_UPS_MAX).map(time),
         "resendOf": row.resend_of,
     })
 }
@@ -145,10 +145,10 @@ async fn resolve<W: World>(
                 provider: config.providers.usual,
                 scope: &config.provider_scope,
             };
-            let judged = unknown::judge_sent(database, id, message_id, &account, &attribution).await?;
+            let judged = unknown::record_sent(database, id, message_id, &account, &attribution).await?;
             (judged, None)
         }
-        VerdictWord::NotSent => (unknown::judge_not_sent(database, id, &attribution).await?, None),
+        VerdictWord::NotSent => (unknown::record_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
             // The resend keeps the prefix of the first row, even if the family's has changed since.
             let Some((prefix, _)) = id.rsplit_once('_') else {
@@ -156,11 +156,11 @@ async fn resolve<W: World>(
             };
             let new_id = outbox_id(prefix, attribution.now, world.random());
             let relay_at = attribution.now.plus(config.timing.pending_grace);
-            unknown::judge_send_again(database, id, &new_id, relay_at, &attribution).await?
+            unknown::record_send_again(database, id, &new_id, relay_at, &attribution).await?
         }
     };
     match judged {
-        Judged::Done => {
+        VerdictResult::Done => {
             let mut answer = done(id, verdict, resend, false);
             if let (true, VerdictWord::SendAgain, Value::Object(members)) =
                 (world.is_dry_run(), verdict.kind(), &mut answer.body)
@@ -170,20 +170,20 @@ async fn resolve<W: World>(
             }
             Ok(answer)
         }
-        Judged::NotUnknown => settled_before(world, id, verdict).await,
-        Judged::MessageIdConflict => Ok(Response::problem(
+        VerdictResult::NotUnknown => settled_before(world, id, verdict).await,
+        VerdictResult::MessageIdConflict => Ok(Response::problem(
             RefusalCode::MessageIdConflict,
             "Another row has this message id. Nothing was written.",
         )),
-        Judged::ProofExists => Ok(Response::problem(
+        VerdictResult::ProofExists => Ok(Response::problem(
             RefusalCode::ProofExists,
             "The provider has taken a mail of this intent. Nothing was written. Look it up, or judge it sent.",
         )),
-        Judged::CalledOff => Ok(Response::problem(
+        VerdictResult::CalledOff => Ok(Response::problem(
             RefusalCode::CalledOff,
             "This mail was called off while it was in doubt. Nothing was written. Where it must go out after all, its producer sends it with a higher revision.",
         )),
-        Judged::LetterGone => Ok(Response::problem(
+        VerdictResult::LetterGone => Ok(Response::problem(
             RefusalCode::LetterGone,
             "The letter was removed after the retention. Nothing was written; its producer has to record it anew.",
         )),
@@ -264,17 +264,17 @@ async fn look_up<W: World>(
     attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let calls = config.timing.subrequest_budget.saturating_sub(DATABASE_SUBREQUESTS);
-    let asked = Asked {
-        order: Some(attribution),
+    let look_up_request = LookUpRequest {
+        attribution: Some(attribution),
         // A dry run makes no calls, because calls and slots of the pace cannot be rolled back.
         calls_max: if world.is_dry_run() {
             0
         } else {
-            reconcile::CALLS_MAX.min(calls)
+            look_up::CALLS_MAX.min(calls)
         },
         ends_at: attribution.now.plus(LOOK_UP_TIME_MAX),
     };
-    let reports = reconcile::look_up(world, config, &[id], &asked).await?;
+    let reports = look_up::look_up(world, config, &[id], &look_up_request).await?;
     if let Some(report) = reports.into_iter().next() {
         if world.is_dry_run() {
             let why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
@@ -290,9 +290,9 @@ async fn look_up<W: World>(
     Ok(match unknown::standing(world.database(), id).await? {
         None => no_such_intent(),
         // The mail was proved sent earlier, in whatever way.
-        Some((row, _)) if row.status == Status::Sent => looked_up(&Report {
+        Some((row, _)) if row.status == Status::Sent => looked_up(&LookUpReport {
             id: id.to_owned(),
-            conclusion: Conclusion::Sent,
+            conclusion: LookUpResult::Sent,
             message_id: row.provider_message_id,
             pages: 0,
             candidates: 0,
@@ -301,7 +301,7 @@ async fn look_up<W: World>(
     })
 }
 
-fn looked_up(report: &Report) -> Response {
+fn looked_up(report: &LookUpReport) -> Response {
     Response::json(
         200,
         json!({

@@ -17,8 +17,8 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::is_outbox_id;
 use crate::mail::time::Millis;
-use crate::pipeline::letterbox::{Which, adopt_letters};
-use crate::pipeline::receipts::{Reception, understand};
+use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
+use crate::pipeline::receipts::{EventOutcome, record_event};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 use crate::provider::author_of;
@@ -201,11 +201,11 @@ async fn replay_event<W: World>(
     let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
     let body = whole.body.as_bytes();
     let provider = author_of(body, &config.sender.environment);
-    let reception = understand(world, config, provider, event_id, body).await?;
+    let reception = record_event(world, config, provider, event_id, body).await?;
     match reception {
-        Reception::Unreadable(_) => return Ok(still_not_understood()),
-        Reception::TooEarly => return Ok(call_runs()),
-        Reception::Heard | Reception::Known | Reception::Waits | Reception::Skipped => {}
+        EventOutcome::Unreadable(_) => return Ok(still_not_understood()),
+        EventOutcome::TooEarly => return Ok(call_runs()),
+        EventOutcome::Recorded | EventOutcome::Known | EventOutcome::Unmatched | EventOutcome::Skipped => {}
     }
     let Some(entry) = unreadable::understood(world.database(), &whole.entry.hash, attribution).await? else {
         return Ok(entry_closed());
@@ -245,7 +245,7 @@ async fn replay_letter<W: World>(
     let id = entry.origin.as_deref().unwrap_or_default();
     // The operator log is written first, so that nothing is recorded without its line.
     unreadable::note_replay(world.database(), &entry.hash, attribution).await?;
-    let adopted = adopt_letters(world, config, Which::Named(&[id])).await?;
+    let adopted = adopt_letters(world, config, LetterSelection::Named(&[id])).await?;
     // A dry run leaves the entry open, so the adoption's result tells whether the letter was valid.
     let understood = adopted.adopted.iter().any(|letter| letter == id);
     let whole = unreadable::whole(world.database(), &entry.hash).await?;

@@ -46,7 +46,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     let calls = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
             && family_of(family).is_some_and(|family| family.batch)
-            && config.providers.takes_lists_of(family);
+            && config.providers.takes_batches_of(family);
         if is_batched { 1 } else { BATCH_MAILS }
     };
     let family_cost = |family: &str| config.policy.interval_ms(family).saturating_mul(BATCH_MAILS);
@@ -154,7 +154,7 @@ pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let has_batches = config
         .policy
         .families()
-        .any(|family| family.bulk && family.batch && config.providers.takes_lists_of(family.name));
+        .any(|family| family.bulk && family.batch && config.providers.takes_batches_of(family.name));
     let mails = calls.map_or(i64::MAX, |calls| {
         calls.saturating_mul(if has_batches { BATCH_MAILS } else { 1 })
     });

@@ -30,7 +30,7 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
         } else {
             Level::Alarm
         };
-        world.log().note(level, LogCode::AlarmRaised, &fields);
+        world.log().write(level, LogCode::AlarmRaised, &fields);
     }
 }
 
@@ -43,11 +43,11 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, alarms: &[Raised]
     let is_taken = world.alarm_sink().post(url, &body.to_string()).await;
     if !is_taken {
         let fields = [("saidAgain", Field::Number(1))];
-        world.log().note(Level::Warn, LogCode::AlarmsNotCarried, &fields);
+        world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
     }
     if let Err(error) = record_post(world.database(), alarms, is_taken, world.clock().now()).await {
         let fields = [("error", Field::Code(error.code()))];
-        world.log().note(Level::Warn, LogCode::DatabaseFailed, &fields);
+        world.log().write(Level::Warn, LogCode::DatabaseFailed, &fields);
     }
 }
 

@@ -47,7 +47,7 @@ pub async fn consume_dead_letters<W: World>(
                 let number = Field::Number(i64::try_from(known.len()).unwrap_or(i64::MAX));
                 world
                     .log()
-                    .note(Level::Warn, LogCode::DeliveriesUsedUp, &[("rows", number)]);
+                    .write(Level::Warn, LogCode::DeliveriesUsedUp, &[("rows", number)]);
                 let (rows, orphans): (Vec<_>, Vec<_>) =
                     by_id.into_iter().partition(|(id, _)| known.iter().any(|row| row == id));
                 for index in rows.into_iter().flat_map(|(_, indexes)| indexes) {
@@ -57,7 +57,7 @@ pub async fn consume_dead_letters<W: World>(
                 decided.extend(park_orphans(world, "dead_letter_queue", messages, &orphans).await);
             }
             Err(error) => {
-                world.log().note(
+                world.log().write(
                     Level::Warn,
                     LogCode::DeadLettersFailed,
                     &[("error", Field::Code(error.code()))],

@@ -15,8 +15,8 @@ mod rows;
 use serde::Serialize;
 
 use duplicates::first_with_same_key;
-pub(crate) use duplicates::{first_positions, says_the_same, uniques};
-pub(crate) use rows::{Families, as_backlog, new_intents};
+pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
+pub(crate) use rows::{Families, as_bulk, new_intents};
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known_positions};
@@ -76,7 +76,7 @@ pub enum IntakeError {
 pub async fn record_intents<W: World>(world: &W, config: &Config, body: &[u8]) -> Result<Accepted, IntakeError> {
     let families = Families::of(config, world.zones());
     let intents = parse_intents(body, &families).map_err(IntakeError::Request)?;
-    record_read(world, config, &intents, &[]).await
+    record_parsed(world, config, &intents, &[]).await
 }
 
 /// Records intents that are already parsed. Among the mails that `revisions` select, the highest revision of each key
@@ -84,7 +84,7 @@ pub async fn record_intents<W: World>(world: &W, config: &Config, body: &[u8]) -
 ///
 /// # Errors
 /// As for [`record_intents`].
-pub(crate) async fn record_read<W: World>(
+pub(crate) async fn record_parsed<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
@@ -95,17 +95,16 @@ pub(crate) async fn record_read<W: World>(
     refuse_invalid_data(world, intents, &new).await?;
     refuse_two_meanings(&new).map_err(IntakeError::Request)?;
     let first_of = first_positions(&new);
-    let unique = uniques(&new, &first_of);
+    let unique = distinct_intents(&new, &first_of);
     let recorded = match record(world.database(), &unique, revisions, now)
         .await
         .map_err(IntakeError::Database)?
     {
         Recorded::Committed(recorded) => recorded,
-        // Only the rows of flows have guards that can refuse, and the plain intake writes none.
-        Recorded::Refused(_) => return Err(IntakeError::Database(DatabaseError::Shape)),
+
         Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
     };
-    let accepted = accepted(&new, &unique, &first_of, &recorded, config, now)
+    let accepted = build_answer(&new, &unique, &first_of, &recorded, config, now)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
     let count = |list: usize| Field::Number(i64::try_from(list).unwrap_or(i64::MAX));
     let duplicates = accepted.receipts.iter().filter(|receipt| receipt.duplicate).count();
@@ -115,7 +114,7 @@ pub(crate) async fn record_read<W: World>(
         ("duplicates", count(duplicates)),
         ("closedBefore", count(expired)),
     ];
-    world.log().note(Level::Info, LogCode::IntentsRecorded, &fields);
+    world.log().write(Level::Info, LogCode::IntentsRecorded, &fields);
     Ok(accepted)
 }
 
@@ -197,7 +196,7 @@ fn other_meaning(position: usize) -> FieldError {
 
 /// Builds the answer for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
 /// [`first_positions`]. `None` if a row is missing.
-pub(crate) fn accepted(
+pub(crate) fn build_answer(
     new: &[NewIntent],
     unique: &[NewIntent],
     first_of: &[usize],

@@ -21,7 +21,7 @@ use crate::mail::codes::FieldCode;
 use crate::mail::codes::LogCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::json;
-use crate::pipeline::intake::{Families, accepted, new_intents, says_the_same};
+use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -30,7 +30,7 @@ pub const LETTERS_MAX: usize = 100;
 
 /// Which letters to adopt.
 #[derive(Clone, Copy, Debug)]
-pub enum Which<'a> {
+pub enum LetterSelection<'a> {
     /// The oldest that wait.
     Waiting,
     /// Those with these ids, even if they were refused before.
@@ -57,10 +57,14 @@ pub struct Adopted {
 ///
 /// # Errors
 /// [`DatabaseError`]; then the letters wait on, or after `Ambiguous` may have been adopted.
-pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_>) -> Result<Adopted, DatabaseError> {
+pub async fn adopt_letters<W: World>(
+    world: &W,
+    config: &Config,
+    which: LetterSelection<'_>,
+) -> Result<Adopted, DatabaseError> {
     let letters = match which {
-        Which::Waiting => waiting(world.database(), i64::try_from(LETTERS_MAX).unwrap_or(i64::MAX)).await?,
-        Which::Named(ids) => named(world.database(), ids).await?,
+        LetterSelection::Waiting => waiting(world.database(), i64::try_from(LETTERS_MAX).unwrap_or(i64::MAX)).await?,
+        LetterSelection::Named(ids) => named(world.database(), ids).await?,
     };
     if letters.is_empty() {
         return Ok(Adopted::default());
@@ -90,7 +94,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
             Some(position) => {
                 // With another fingerprint or secret it waits for the next page, which can compare it with the recorded
                 // mail.
-                let same = unique.get(position).is_some_and(|other| says_the_same(other, &intent));
+                let same = unique.get(position).is_some_and(|other| is_exact_copy(other, &intent));
                 if !same {
                     continue;
                 }
@@ -109,7 +113,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
         return Ok(Adopted::default());
     };
     let first_of: Vec<usize> = (0..unique.len()).collect();
-    let done = accepted(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let done = build_answer(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let count = |list: usize| Field::Number(i64::try_from(list).unwrap_or(i64::MAX));
     let fields = [("letters", count(understood.len())), ("refused", count(refused.len()))];
     let read = understood.iter().map(|letter| letter.letter);
@@ -118,7 +122,7 @@ pub async fn adopt_letters<W: World>(world: &W, config: &Config, which: Which<'_
         .map(str::to_owned)
         .collect();
     let level = if refused.is_empty() { Level::Info } else { Level::Alarm };
-    world.log().note(level, LogCode::LettersAdopted, &fields);
+    world.log().write(level, LogCode::LettersAdopted, &fields);
     Ok(Adopted {
         letters: letters.len(),
         refused: refused.len(),

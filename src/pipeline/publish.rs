@@ -67,7 +67,7 @@ async fn publish<W: World>(
     let mut published = Published::default();
     for chunk in reservations.chunks(BATCH_MAX) {
         if let Err(error) = send(world, broker, chunk, tries).await {
-            world.log().note(
+            world.log().write(
                 Level::Warn,
                 LogCode::PublishRefused,
                 &[("error", Field::Code(error.code()))],
@@ -84,7 +84,7 @@ async fn publish<W: World>(
         && let Err(error) = mark_published(world.database(), taken, now, now.plus(timing.enqueued_patience)).await
     {
         published.unmarked = Some(error.code());
-        world.log().note(
+        world.log().write(
             Level::Warn,
             LogCode::MarkPublishedFailed,
             &[("error", Field::Code(error.code()))],

@@ -13,7 +13,7 @@
 //!    [`crate::pipeline::alarms`]), and new lines of the operator log are *linked* into its hash chain (one
 //!    transaction). The first tick after a day's end *reconciles* that day instead, with one read and one write; if
 //!    that fails, the lines are linked all the same. The next tick makes up for any of these that a crash prevented.
-//! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::reconcile`]). After a
+//! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::look_up`]). After a
 //!    crash the mail is due again ten minutes later.
 //! 6. *Prune* what step 4 left, one transaction after the other. After a crash the next tick goes on.
 //!
@@ -40,7 +40,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::alarms;
-use crate::pipeline::letterbox::{Which, adopt_letters};
+use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::publish::publish_page;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
@@ -200,7 +200,7 @@ async fn publish_pages<W: World>(
 
 /// Adopts the next letters and publishes their mails. Returns whether it is worth trying for more.
 async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
-    match adopt_letters(world, config, Which::Waiting).await {
+    match adopt_letters(world, config, LetterSelection::Waiting).await {
         Ok(adopted) => {
             if !adopted.to_publish.is_empty() {
                 let published = publish_page(world, broker, config, &adopted.to_publish).await;
@@ -211,7 +211,7 @@ async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &C
         }
         Err(error) => {
             let fields = [("error", Field::Code(error.code()))];
-            world.log().note(Level::Warn, LogCode::LettersNotAdopted, &fields);
+            world.log().write(Level::Warn, LogCode::LettersNotAdopted, &fields);
             false
         }
     }
@@ -258,7 +258,7 @@ async fn finish_tick<W: World>(
             alarms::log(world, &seen.alarms);
             for alarm in &seen.over {
                 let fields = [("alarm", Field::Code(alarm.as_str()))];
-                world.log().note(Level::Info, LogCode::AlarmOver, &fields);
+                world.log().write(Level::Info, LogCode::AlarmOver, &fields);
             }
             alarms::post(world, config, &seen.alarms).await;
             let mut is_reconciled = false;
@@ -267,7 +267,7 @@ async fn finish_tick<W: World>(
                     Ok(()) => is_reconciled = true,
                     Err(error) => {
                         let fields = [("error", Field::Code(error.code()))];
-                        world.log().note(Level::Warn, LogCode::DayNotReckoned, &fields);
+                        world.log().write(Level::Warn, LogCode::DayNotReckoned, &fields);
                     }
                 }
             }
@@ -275,7 +275,7 @@ async fn finish_tick<W: World>(
             // linked.
             if !is_reconciled && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
                 let fields = [("error", Field::Code(error.code()))];
-                world.log().note(Level::Warn, LogCode::LogNotLinked, &fields);
+                world.log().write(Level::Warn, LogCode::LogNotLinked, &fields);
             }
         }
         Err(error) => tick.stopped_by = Some(error.code()),
@@ -292,7 +292,7 @@ fn log_tick<W: World>(world: &W, tick: &Tick) {
     } else {
         Level::Info
     };
-    world.log().note(
+    world.log().write(
         level,
         LogCode::RelayTick,
         &[

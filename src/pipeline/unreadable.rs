@@ -152,11 +152,11 @@ pub(crate) async fn park_receipt<W: World>(
 fn log_parked<W: World>(world: &W, reason: &'static str) {
     world
         .log()
-        .note(Level::Alarm, LogCode::InputParked, &[("reason", Field::Code(reason))]);
+        .write(Level::Alarm, LogCode::InputParked, &[("reason", Field::Code(reason))]);
 }
 
 fn log_parking_failed<W: World>(world: &W, error: &DatabaseError) {
-    world.log().note(
+    world.log().write(
         Level::Warn,
         LogCode::ParkingFailed,
         &[("error", Field::Code(error.code()))],

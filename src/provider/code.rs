@@ -95,7 +95,7 @@ codes! {
 }
 
 /// The codes that mean an outage of the provider.
-pub const OUT_OF_ORDER: [&str; 10] = [
+pub const OUTAGE_CODES: [&str; 10] = [
     ProviderCode::AnswerUnreadable.as_str(),
     ProviderCode::StatusUnexpected.as_str(),
     ProviderCode::RequestInterrupted.as_str(),
@@ -109,7 +109,7 @@ pub const OUT_OF_ORDER: [&str; 10] = [
 ];
 
 /// The codes that mean a fault of our account or set-up, which a person must mend.
-pub const OF_OUR_ACCOUNT: [&str; 12] = [
+pub const ACCOUNT_CODES: [&str; 12] = [
     ProviderCode::MissingApiKey.as_str(),
     ProviderCode::InvalidApiKey.as_str(),
     ProviderCode::RestrictedApiKey.as_str(),
@@ -125,9 +125,9 @@ pub const OF_OUR_ACCOUNT: [&str; 12] = [
 ];
 
 /// Whether a pause for this reason ends without a person. If it lasts, the alarm about late mails reports it.
-pub fn passes(reason: &str) -> bool {
+pub fn ends_by_itself(reason: &str) -> bool {
     let left_open = [ProviderCode::AnswerWithoutId, ProviderCode::ConflictUnknown].map(ProviderCode::as_str);
-    Cause::ProviderRateLimited == reason || OUT_OF_ORDER.contains(&reason) || left_open.contains(&reason)
+    Cause::ProviderRateLimited == reason || OUTAGE_CODES.contains(&reason) || left_open.contains(&reason)
 }
 
 #[cfg(test)]

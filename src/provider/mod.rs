@@ -11,6 +11,7 @@ pub mod resend;
 pub mod retry_after;
 pub mod summary;
 pub mod webhook;
+pub mod webhook_secrets;
 
 use core::fmt::Debug;
 use core::time::Duration;
@@ -22,9 +23,9 @@ use self::summary::MailSummary;
 use self::webhook::{Verified, Webhook, WebhookRefusal};
 use crate::mail::delivery::Reading;
 use crate::mail::problem::Fault;
-use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
+use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::message::fits;
 use crate::render::{Draft, Message, RenderError, Sender, compose};
 
@@ -54,7 +55,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// Whether it has batch calls.
-    fn takes_lists(&self) -> bool {
+    fn takes_batches(&self) -> bool {
         self.batching().is_some()
     }
 

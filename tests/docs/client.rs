@@ -4,12 +4,13 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use sealpost::mail::codes::{Codes, FieldCode, RefusalCode};
+use sealpost::mail::codes::{Cause, Codes, FieldCode, RefusalCode};
 use sealpost::mail::delivery::EventKind;
 use sealpost::mail::status::{Standing, Status};
+use sealpost::provider::code::ProviderCode;
 use sealpost::render::template::types;
 
-use crate::text::{is_code, read, renewed, table, ticked};
+use crate::text::renewed;
 
 const SCHEMA: &str = "client/src/schema.ts";
 
@@ -66,16 +67,27 @@ fn schema() -> String {
         "What the provider said of a mail after it took it.",
         delivery,
     );
-    let states = read("docs/states.md");
+    let mut causes = [sorted(Cause::ALL), sorted(ProviderCode::ALL)].concat();
+    causes.sort();
     union(
         &mut text,
         "Cause",
         "Why a mail is in its state: docs/states.md.",
-        codes(&states, "## Causes"),
+        causes,
     );
     let refusals = sorted(RefusalCode::ALL);
-    union(&mut text, "AnswerCode", "Codes of refused requests: docs/errors.md.", refusals);
-    union(&mut text, "FieldCode", "Codes of refused fields: docs/errors.md.", sorted(FieldCode::ALL));
+    union(
+        &mut text,
+        "AnswerCode",
+        "Codes of refused requests: docs/errors.md.",
+        refusals,
+    );
+    union(
+        &mut text,
+        "FieldCode",
+        "Codes of refused fields: docs/errors.md.",
+        sorted(FieldCode::ALL),
+    );
     let failures = RefusalCode::ALL.iter().filter(|code| code.status() >= 500);
     let harmless: Vec<RefusalCode> = failures.copied().filter(|code| !code.may_have_written()).collect();
     let harmless: Vec<String> = sorted(&harmless).iter().map(|code| format!("'{code}'")).collect();
@@ -87,17 +99,6 @@ fn schema() -> String {
     )
     .unwrap();
     text
-}
-
-/// The codes in the first column of the tables below a heading.
-fn codes(document: &str, heading: &str) -> Vec<String> {
-    let rows = table(document, heading);
-    let found: BTreeSet<&str> = rows
-        .iter()
-        .flat_map(|row| ticked(&row[0]))
-        .filter(|word| is_code(word))
-        .collect();
-    found.into_iter().map(str::to_owned).collect()
 }
 
 fn sorted<C: Codes>(codes: &[C]) -> Vec<String> {

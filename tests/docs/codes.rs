@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use sealpost::mail::codes::{Codes, FieldCode, LogCode, RefusalCode, Trouble};
+use sealpost::mail::codes::{Cause, CauseGroup, Codes, FieldCode, LogCode, RefusalCode, Trouble};
+use sealpost::provider::code::ProviderCode;
 use serde_json::json;
 
 use crate::text::{read, renewed};
@@ -11,12 +12,16 @@ const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs";
 
 /// The rows of a table. `middle` gives the cell between the codes and their text, where the table has one.
 fn rows<C: Codes>(middle: impl Fn(C) -> Option<String>) -> String {
+    some_rows(|_| true, middle)
+}
+
+fn some_rows<C: Codes>(belongs: impl Fn(C) -> bool, middle: impl Fn(C) -> Option<String>) -> String {
     let row = |(text, codes): &(&str, &[C])| {
         let names: Vec<String> = codes.iter().map(|code| format!("`{}`", code.code())).collect();
         let cells = [Some(names.join(", ")), middle(codes[0]), Some(text.trim().to_owned())];
         format!("| {} |\n", cells.into_iter().flatten().collect::<Vec<_>>().join(" | "))
     };
-    C::ROWS.iter().map(row).collect()
+    C::ROWS.iter().filter(|(_, codes)| belongs(codes[0])).map(row).collect()
 }
 
 /// Holds a document against these rows, each for the first table below its heading.
@@ -26,7 +31,9 @@ fn assert_tables(name: &str, tables: &[(&str, String)]) {
     for (heading, rows) in tables {
         let section = document.find(&format!("\n{heading}\n")).expect("the heading");
         let first = section + document[section..].find("---|\n").expect("a table") + "---|\n".len();
-        let old = document[first..].split_inclusive('\n').take_while(|line| line.starts_with('|'));
+        let old = document[first..]
+            .split_inclusive('\n')
+            .take_while(|line| line.starts_with('|'));
         let end = first + old.map(str::len).sum::<usize>();
         document.replace_range(first..end, &rows.replace(&format!("]({name}#"), "](#"));
     }
@@ -38,7 +45,10 @@ fn refusals_and_field_errors() {
     assert_tables(
         "errors.md",
         &[
-            ("## Refused requests", rows(|code: RefusalCode| Some(code.status().to_string()))),
+            (
+                "## Refused requests",
+                rows(|code: RefusalCode| Some(code.status().to_string())),
+            ),
             ("## Field errors", rows::<FieldCode>(|_| None)),
         ],
     );
@@ -51,6 +61,22 @@ fn troubles_and_log_lines() {
         &[
             ("## Troubles of /health", rows::<Trouble>(|_| None)),
             ("## Log lines", rows(|code: LogCode| Some(code.levels().to_owned()))),
+        ],
+    );
+}
+
+#[test]
+fn causes() {
+    let of = |group| some_rows(|cause: Cause| cause.group() == group, |_| None);
+    assert_tables(
+        "states.md",
+        &[
+            ("## Causes", of(CauseGroup::General)),
+            ("### Codes of unreadable mails", of(CauseGroup::Unreadable)),
+            (
+                "### Codes of attempts",
+                of(CauseGroup::Attempt) + &rows::<ProviderCode>(|_| None),
+            ),
         ],
     );
 }

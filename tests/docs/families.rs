@@ -14,7 +14,9 @@ fn data_members(family: &str) -> BTreeSet<String> {
     let mut lines = members.lines().take_while(|line| *line != "  };");
     let data = lines.find_map(|line| line.trim().strip_prefix("data: { "));
     let members = data.into_iter().flat_map(|data| data.split("; "));
-    members.map(|member| member.split(':').next().unwrap().to_owned()).collect()
+    members
+        .map(|member| member.split(':').next().unwrap().to_owned())
+        .collect()
 }
 
 #[test]

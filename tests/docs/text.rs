@@ -46,23 +46,12 @@ fn collect(folder: &Path, extension: &str, found: &mut Vec<String>) {
     }
 }
 
-/// Rust source without its unit tests, which say things that the program does not.
-pub(crate) fn source(path: &str) -> String {
-    let text = read(path);
-    text.split("#[cfg(test)]").next().unwrap().to_owned()
-}
-
 /// The words between `before` and the next `after`, wherever that happens.
 pub(crate) fn between<'a>(text: &'a str, before: &str, after: &str) -> BTreeSet<&'a str> {
     text.split(before)
         .skip(1)
         .filter_map(|rest| rest.split_once(after).map(|(word, _)| word))
         .collect()
-}
-
-/// Whether a text is a stable code: lower-case words joined by underscores.
-pub(crate) fn is_code(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_')
 }
 
 /// The rows of the tables below a heading, up to the next heading of the same or a higher level: cells without the

@@ -9,13 +9,13 @@ use proptest::sample::Index;
 use sealpost::mail::delivery::{DeliveryEvent, EventKind, Named, Reading};
 use sealpost::mail::id::{is_message_id, is_outbox_id};
 use sealpost::mail::message::address;
-use sealpost::mail::proof::signature::WebhookSecrets;
 use sealpost::mail::time::Millis;
 use sealpost::provider::Provider as _;
 use sealpost::provider::resend::Resend;
 use sealpost::provider::resend::signature::{
     EVENT_ID_BYTES_MAX, SignatureError, SignatureHeaders, TOLERANCE_S, verify,
 };
+use sealpost::provider::webhook_secrets::WebhookSecrets;
 use sealpost_provider_model::model::{Call, Model, Next, Settings};
 use sealpost_provider_model::webhook::sign;
 use serde_json::{Map, Value, json};

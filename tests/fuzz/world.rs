@@ -106,7 +106,7 @@ impl Notes {
 }
 
 impl Log for Notes {
-    fn note(&self, _: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+    fn write(&self, _: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         self.0.borrow_mut().push_str(&format!("{code} {fields:?}\n"));
     }
 }

@@ -9,7 +9,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use sealpost::config::Config;
 use sealpost::mail::family;
-use sealpost::mail::proof::signature::WebhookSecrets;
+use sealpost::provider::webhook_secrets::WebhookSecrets;
 
 /// Reads the settings of a project with these `families` (JSON, as `compileProject` gives them). `get(name)` gives the text of a
 /// setting, or nothing. Returns JSON: what `sealpost deploy` and `sealpost check` need of them.

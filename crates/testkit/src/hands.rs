@@ -25,7 +25,7 @@ impl TestWorld {
             calls_beside_suspects: ids.len(),
             bytes_max: usize::MAX,
             alone: false,
-            list_families: &self.config.list_families(),
+            list_families: &self.config.batch_families(),
         };
         let claimed = claim(self.database(), &request, self.config.program()).await;
         let mails = claimed.expect("the claim has an answer").mails;

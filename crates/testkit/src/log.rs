@@ -45,7 +45,7 @@ impl Notes {
 }
 
 impl Log for Notes {
-    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let lost = fields.iter().find(|(name, _)| LINE_MEMBERS.contains(name));
         assert_eq!(lost, None, "the line of {code} has a member of this name");
         // What the docs say of this line. They explain the three common fields once for all lines.

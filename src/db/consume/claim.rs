@@ -144,12 +144,12 @@ pub async fn claim<'a>(
     let letters = transaction.fetch(query!(
         "consume/letters",
         token = token,
-        lone_deaths_max = program.lone_deaths_max
+        isolated_crashes_max = program.isolated_crashes_max
     ));
     let requests = transaction.fetch(query!(
         "consume/requests",
         token = token,
-        lone_deaths_max = program.lone_deaths_max
+        isolated_crashes_max = program.isolated_crashes_max
     ));
     let buckets = transaction.fetch::<Bucket>(query!(
         "consume/pace",

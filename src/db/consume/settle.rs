@@ -10,7 +10,7 @@ use crate::db::watch::alarms::{PauseAlarm, Raised};
 use crate::mail::attempt::Outcome;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
-use crate::provider::code::passes;
+use crate::provider::code::ends_by_itself;
 
 /// The wait after a probe that met a transient error, in ms. Each further one in a row adds as much: after a minute of
 /// errors the wait is a quarter of a minute, after an hour two minutes. Each round costs a claim or two for every
@@ -88,12 +88,12 @@ pub async fn settle(
         let begun = transaction.fetch::<bool>(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now));
         (pause.reason, begun)
     });
-    let needs_a_person = pause.as_ref().is_some_and(|(reason, _)| !passes(reason));
+    let needs_a_person = pause.as_ref().is_some_and(|(reason, _)| !ends_by_itself(reason));
     let alarm = needs_a_person.then(|| PauseAlarm::raise(&mut transaction, now));
     let undecided: Vec<&Change> = changes
         .iter()
         .filter(|change| matches!(change.outcome, Some(Outcome::Ambiguous | Outcome::Throttled)))
-        .filter(|change| !change.went_elsewhere && change.error.is_some_and(passes))
+        .filter(|change| !change.went_elsewhere && change.error.is_some_and(ends_by_itself))
         .collect();
     if !undecided.is_empty() {
         transaction.add(query!(

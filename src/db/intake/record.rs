@@ -127,8 +127,6 @@ pub enum Recorded {
     Committed(Vec<RecordedIntent>),
     /// A known key came with another meaning; nothing was written.
     MeaningConflict,
-    /// Never returned. Callers with guards of their own use [`DatabaseError::refused_by`].
-    Refused(usize),
 }
 
 /// Refuses a request in which a known key comes with another meaning.

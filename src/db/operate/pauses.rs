@@ -16,7 +16,7 @@ use crate::db::row::row;
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
-use crate::provider::code::{ProviderCode, passes};
+use crate::provider::code::{ProviderCode, ends_by_itself};
 
 /// The most mails that one transaction wakes; each costs an update and an event. The next tick wakes the next ones, and
 /// no pace that we know sends as many in a minute.
@@ -67,7 +67,7 @@ pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError>
 pub(in crate::db) fn passing() -> Value {
     let codes = ProviderCode::ALL.iter().map(|code| code.as_str());
     let reasons = codes.chain(["provider_rate_limited"]);
-    json(&reasons.filter(|reason| passes(reason)).collect::<Vec<_>>())
+    json(&reasons.filter(|reason| ends_by_itself(reason)).collect::<Vec<_>>())
 }
 
 /// The statement of [`list`].

@@ -4,6 +4,7 @@ use super::mails::Latest;
 use super::operator_log::Attribution;
 use crate::db::row::row;
 use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::next_step::Suppression;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
@@ -39,9 +40,9 @@ row!(Entry {
 });
 
 impl Entry {
-    /// Whether it is in force now. Statements use the fragment `suppression_in_force`.
+    /// Whether it is in force now.
     pub fn in_force(&self, now: Millis) -> bool {
-        self.lifted_at.is_none() && self.until.is_none_or(|until| until > now.get())
+        Suppression::is_in_force(self.lifted_at, self.until, now)
     }
 }
 

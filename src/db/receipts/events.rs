@@ -14,7 +14,7 @@ use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{BounceKind, EventKind};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
+use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// How far back the relay looks for receipts that may have found their row meanwhile, in ms.
 const WAITED_MS_MAX: i64 = 86_400_000;
@@ -56,54 +56,9 @@ pub enum About<'a> {
     Unclear,
 }
 
-/// The most mails of one recipient that are compared with an event. More ambiguous mails than that need an operator.
-const CANDIDATES_MAX: i64 = 20;
-
-/// A mail that an event may be about, and whose message id we never learned.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Candidate {
-    /// The mail.
-    pub id: String,
-    /// Its state.
-    pub status: Status,
-    /// When the provider may first have seen it (Unix ms).
-    pub first_call_at: Option<i64>,
-    /// The subject in its frozen request.
-    pub subject: Option<String>,
-}
-
-row!(Candidate {
-    id,
-    status,
-    first_call_at,
-    subject
-});
-
-/// Finds the mails that an event may be about, if it has only a message id and that id is not known here.
-///
-/// # Errors
-/// [`DatabaseError`].
-pub async fn candidates(
-    database: &impl Database,
-    provider: &str,
-    recipient_hash: &str,
-    message_id: &str,
-) -> Result<Vec<Candidate>, DatabaseError> {
-    let statement = query!(
-        "receipts/whose",
-        provider = provider,
-        recipient_hash = recipient_hash,
-        message_id = message_id,
-        rows_max = CANDIDATES_MAX
-    );
-    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
-    let candidates = transaction.fetch(statement);
-    transaction.run(database).await?.all(&candidates)
-}
-
 /// The result of recording an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Heard {
+pub struct StoredEvent {
     /// The row, where there is one.
     pub outbox_id: Option<String>,
     /// The row's state now.
@@ -118,7 +73,7 @@ pub struct Heard {
     pub known: bool,
 }
 
-row!(Heard {
+row!(StoredEvent {
     outbox_id,
     status,
     proved,
@@ -134,7 +89,11 @@ row!(Heard {
 ///
 /// # Errors
 /// [`DatabaseError`]; then nothing of the event was written, unless it is `Ambiguous`.
-pub async fn hear(database: &impl Database, receipt: &NewReceipt<'_>, now: Millis) -> Result<Heard, DatabaseError> {
+pub async fn store_event(
+    database: &impl Database,
+    receipt: &NewReceipt<'_>,
+    now: Millis,
+) -> Result<StoredEvent, DatabaseError> {
     let (recipient, of_the_row) = match receipt.about {
         About::Recipient(hash) => (Some(hash), false),
         About::TheRow => (None, true),

@@ -1,17 +1,16 @@
 //! Finds out what became of ambiguous mails: the transactions before and after a look-up, and the mails that an event
 //! may match.
 
-use libsql::Value;
 use serde::Serialize;
 
 use super::events::joined_by;
-use crate::db::guard::{guarded, schema_guard};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
-use crate::db::row::{row, rows_at};
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError, Transaction};
+use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::provider::Provider;
 use crate::provider::summary::SUMMARY_CHARS_MAX;
 
@@ -54,18 +53,18 @@ pub async fn ambiguous_mails(
         body_start
     });
     let statement = query!(
-        "receipts/whose",
+        "receipts/ambiguous_mails",
         provider = provider.name(),
         recipient_hash = recipient_hash,
         message_id = message_id,
         body_chars_max = SUMMARY_CHARS_MAX,
         rows_max = AMBIGUOUS_MAILS_MAX
     );
-    let results = database
-        .run(Transaction::read(vec![schema_guard(), statement]))
-        .await
-        .map_err(guarded)?;
-    let mails = rows_at::<Stored>(&results, 1)?.into_iter().map(|mail| AmbiguousMail {
+    let mut transaction = TransactionBuilder::with_schema_guard(Mode::Read, Repeat::Safe);
+    let stored = transaction.fetch::<Stored>(statement);
+    let results = transaction.run(database).await?;
+
+    let mails = results.all(&stored)?.into_iter().map(|mail| AmbiguousMail {
         id: mail.id,
         status: mail.status,
         first_call_at: mail.first_call_at,
@@ -88,21 +87,14 @@ pub async fn due(
     look_ups_max: u32,
     providers: &[&str],
 ) -> Result<Vec<String>, DatabaseError> {
-    struct Due {
-        id: String,
-    }
-    row!(Due { id });
-    let results = database
-        .run(Transaction::read(vec![query!(
-            "receipts/look_up_due",
-            now = now,
-            rows_max = limit,
-            look_ups_max = look_ups_max,
-            providers = json(&providers)
-        )]))
-        .await
-        .map_err(guarded)?;
-    Ok(rows_at::<Due>(&results, 0)?.into_iter().map(|due| due.id).collect())
+    let statement = query!(
+        "receipts/look_up_due",
+        now = now,
+        rows_max = limit,
+        look_ups_max = look_ups_max,
+        providers = json(&providers)
+    );
+    read_all(database, statement).await
 }
 
 /// The settled mails that are searched for a cursor. On an account whose list is long, at least one of a hundred was
@@ -186,48 +178,40 @@ pub struct LookUpPlan {
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
 pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
-    struct Slot {
-        first_slot_at: i64,
-    }
-    row!(Slot { first_slot_at });
-    let ids = Value::Text(serde_json::json!(request.ids).to_string());
-    let due_only = Value::Integer(i64::from(request.due_only));
-    let now = Value::Integer(request.now.get());
-    let statements = vec![
-        schema_guard(),
-        query!(
-            "receipts/look_up_cases",
-            ids = &ids,
-            due_only = &due_only,
-            now = &now,
-            lease_ms = request.lease_ms,
-            call_ms = request.call_ms,
-            cursor_rows_max = CURSOR_ROWS_MAX
-        ),
-        query!("receipts/first_slot", ids = &ids, now = &now),
-        query!(
-            "receipts/take_look_up_slots",
-            ids = &ids,
-            due_only = &due_only,
-            now = &now,
-            interval_ms = request.pace_interval_ms,
-            calls_max = request.calls_max,
-            latest_ms = request.pace_wait_ms_max
-        ),
-        query!(
-            "receipts/put_off_look_up",
-            ids = ids,
-            due_only = due_only,
-            now = now,
-            look_up_at = request.look_up_at
-        ),
-    ];
-    let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;
-    let slot: Slot = rows_at(&results, 2)?.into_iter().next().ok_or(DatabaseError::Shape)?;
-    let wait = slot.first_slot_at.saturating_sub(request.now.get());
+    let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
+    let mut transaction = TransactionBuilder::write();
+    let mails = transaction.fetch(query!(
+        "receipts/look_up_cases",
+        ids = &ids,
+        due_only = due_only,
+        now = now,
+        lease_ms = request.lease_ms,
+        call_ms = request.call_ms,
+        cursor_rows_max = CURSOR_ROWS_MAX
+    ));
+    let first_slot = transaction.fetch::<i64>(query!("receipts/first_slot", ids = &ids, now = now));
+    transaction.add(query!(
+        "receipts/take_look_up_slots",
+        ids = &ids,
+        due_only = due_only,
+        now = now,
+        interval_ms = request.pace_interval_ms,
+        calls_max = request.calls_max,
+        latest_ms = request.pace_wait_ms_max
+    ));
+    transaction.add(query!(
+        "receipts/put_off_look_up",
+        ids = ids,
+        due_only = due_only,
+        now = now,
+        look_up_at = request.look_up_at
+    ));
+    let results = transaction.run(database).await?;
+    let first_slot_at = results.one(&first_slot)?;
+    let wait = first_slot_at.saturating_sub(request.now.get());
     Ok(LookUpPlan {
-        mails: rows_at(&results, 1)?,
-        first_slot_at: slot.first_slot_at,
+        mails: results.all(&mails)?,
+        first_slot_at,
         has_slots: wait <= request.pace_wait_ms_max,
     })
 }
@@ -274,7 +258,7 @@ row!(LookedUp {
 });
 
 /// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
-/// `order` is the operator who asked and the result, for the operator log.
+/// `by` is the operator who asked and the result, for the operator log.
 ///
 /// Not repeated after a lost answer: the look-up itself is repeated, by whoever asked for it.
 ///
@@ -285,27 +269,24 @@ pub async fn finish(
     now: Millis,
     findings: &[Finding],
     unused: &UnusedSlots<'_>,
-    order: Option<(&Attribution<'_>, &'static str)>,
+    by: Option<(&Attribution<'_>, &'static str)>,
 ) -> Result<Vec<LookedUp>, DatabaseError> {
-    let list = Value::Text(serde_json::json!(findings).to_string());
-    let mut statements = vec![
-        schema_guard(),
-        query!("receipts/found", findings = &list, now = now),
-        query!("receipts/look_again", findings = &list),
-        query!(
-            "receipts/give_slots_back",
-            provider = unused.provider,
-            taken_until = unused.taken_until,
-            used_until = unused.used_until
-        ),
-        query!("receipts/looked_up", findings = &list),
-    ];
-    statements.extend(joined_by(&list, now));
-    if let (Some((order, result)), Some(finding)) = (order, findings.first()) {
+    let list = json(&findings);
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!("receipts/found", findings = &list, now = now));
+    transaction.add(query!("receipts/look_again", findings = &list));
+    transaction.add(query!(
+        "receipts/give_slots_back",
+        provider = unused.provider,
+        taken_until = unused.taken_until,
+        used_until = unused.used_until
+    ));
+    let looked_up = transaction.fetch(query!("receipts/looked_up", findings = &list));
+    transaction.add_all(joined_by(&list, now));
+    if let (Some((by, result)), Some(finding)) = (by, findings.first()) {
         // The line has the time of the change, by which it finds the mail's previous state.
-        let order = Attribution { now, ..*order };
-        statements.push(line(&order, "unknown_look_up", &finding.id, result));
+        let by = Attribution { now, ..*by };
+        transaction.add(line(&by, "unknown_look_up", &finding.id, result));
     }
-    let results = database.run(Transaction::write(statements)).await.map_err(guarded)?;
-    rows_at(&results, 4)
+    transaction.run(database).await?.all(&looked_up)
 }

@@ -57,7 +57,7 @@ pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Res
 
 /// What became of a verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Judged {
+pub enum VerdictResult {
     /// It was carried out now.
     Done,
     /// The mail needs no verdict; [`standing`] reads its state. Nothing was written.
@@ -97,13 +97,13 @@ pub struct Account<'a> {
 ///
 /// # Errors
 /// [`DatabaseError`]. After `Ambiguous`, repeating the operation shows whether it was carried out.
-pub async fn judge_sent(
+pub async fn record_sent(
     database: &impl Database,
     id: &str,
     message_id: &str,
     account: &Account<'_>,
     by: &Attribution<'_>,
-) -> Result<Judged, DatabaseError> {
+) -> Result<VerdictResult, DatabaseError> {
     let mut transaction = while_unknown(id);
     transaction.guard(
         MESSAGE_ID_FREE,
@@ -123,15 +123,19 @@ pub async fn judge_sent(
     transaction
         .run(database)
         .await
-        .map_or_else(refusal, |_| Ok(Judged::Done))
+        .map_or_else(refusal, |_| Ok(VerdictResult::Done))
 }
 
 /// The verdict that nothing went out: unknown -> failed. The ambiguous attempts are ruled out. Later proof still
 /// changes the mail to `sent`.
 ///
 /// # Errors
-/// As for [`judge_sent`].
-pub async fn judge_not_sent(database: &impl Database, id: &str, by: &Attribution<'_>) -> Result<Judged, DatabaseError> {
+/// As for [`record_sent`].
+pub async fn record_not_sent(
+    database: &impl Database,
+    id: &str,
+    by: &Attribution<'_>,
+) -> Result<VerdictResult, DatabaseError> {
     let mut transaction = while_unknown(id);
     transaction.guard(NO_PROOF, query!("receipts/no_proof", id = id));
     transaction.add(query!("receipts/rule_out", id = id, now = by.now));
@@ -140,7 +144,7 @@ pub async fn judge_not_sent(database: &impl Database, id: &str, by: &Attribution
     transaction
         .run(database)
         .await
-        .map_or_else(refusal, |_| Ok(Judged::Done))
+        .map_or_else(refusal, |_| Ok(VerdictResult::Done))
 }
 
 /// The row that was made to be sent again.
@@ -168,14 +172,14 @@ row!(Resend {
 /// publish the new mail. A bulk mail is left to the relay, which admits it at the pace.
 ///
 /// # Errors
-/// As for [`judge_sent`].
-pub async fn judge_send_again(
+/// As for [`record_sent`].
+pub async fn record_send_again(
     database: &impl Database,
     id: &str,
     new_id: &str,
     relay_at: Millis,
     by: &Attribution<'_>,
-) -> Result<(Judged, Option<Resend>), DatabaseError> {
+) -> Result<(VerdictResult, Option<Resend>), DatabaseError> {
     let mut transaction = while_unknown(id);
     transaction.guard(LETTER_THERE, query!("receipts/letter_there", id = id));
     transaction.guard(NOT_CALLED_OFF, query!("receipts/not_called_off", id = id));
@@ -193,7 +197,7 @@ pub async fn judge_send_again(
     transaction.add(line(by, "unknown_resolve", id, "send_again"));
     let resend = transaction.fetch(resend_of(id));
     match transaction.run(database).await {
-        Ok(results) => Ok((Judged::Done, Some(results.one(&resend)?))),
+        Ok(results) => Ok((VerdictResult::Done, Some(results.one(&resend)?))),
         Err(error) => Ok((refusal(error)?, None)),
     }
 }
@@ -206,13 +210,13 @@ fn while_unknown(id: &str) -> TransactionBuilder {
 }
 
 /// Says why a guard refused the verdict, and passes any other error on.
-fn refusal(error: DatabaseError) -> Result<Judged, DatabaseError> {
+fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
     match error.refused_by() {
-        Some(STILL_UNKNOWN) => Ok(Judged::NotUnknown),
-        Some(MESSAGE_ID_FREE) => Ok(Judged::MessageIdConflict),
-        Some(NO_PROOF) => Ok(Judged::ProofExists),
-        Some(LETTER_THERE) => Ok(Judged::LetterGone),
-        Some(NOT_CALLED_OFF) => Ok(Judged::CalledOff),
+        Some(STILL_UNKNOWN) => Ok(VerdictResult::NotUnknown),
+        Some(MESSAGE_ID_FREE) => Ok(VerdictResult::MessageIdConflict),
+        Some(NO_PROOF) => Ok(VerdictResult::ProofExists),
+        Some(LETTER_THERE) => Ok(VerdictResult::LetterGone),
+        Some(NOT_CALLED_OFF) => Ok(VerdictResult::CalledOff),
         Some(_) | None => Err(error),
     }
 }

@@ -8,7 +8,7 @@ use crate::mail::alarm::{Alarm, LATE_MAX};
 use crate::mail::time::Millis;
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
-use crate::provider::code::OUT_OF_ORDER;
+use crate::provider::code::OUTAGE_CODES;
 
 words!(Alarm);
 
@@ -116,7 +116,7 @@ impl AlarmCheck {
             passing = passing(),
             several_providers = watch.several_providers,
             told_since = now.get().saturating_sub(AGAIN_MS),
-            provider_errors = json(&OUT_OF_ORDER)
+            provider_errors = json(&OUTAGE_CODES)
         ));
         Self {
             over: transaction.fetch(query!("watch/end_alarms", now = now)),

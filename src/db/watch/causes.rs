@@ -7,7 +7,7 @@ use crate::db::row::row;
 use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
-use crate::provider::code::OUT_OF_ORDER;
+use crate::provider::code::OUTAGE_CODES;
 
 /// The most mails that each part counts. An open dashboard asks every few seconds.
 pub const CAUSE_ROWS_MAX: i64 = 1_000;
@@ -61,7 +61,7 @@ pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<Kept>, 
         "watch/causes",
         now = now,
         late_since = now.minus(LATE),
-        provider_errors = json(&OUT_OF_ORDER),
+        provider_errors = json(&OUTAGE_CODES),
         rows_max = CAUSE_ROWS_MAX
     );
     read_all(database, statement).await

@@ -31,7 +31,7 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::problem::{Problem, Problems};
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{AcceptedIntent, Families, IntakeError, accepted, new_intents};
+use crate::pipeline::intake::{AcceptedIntent, Families, IntakeError, build_answer, new_intents};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -88,7 +88,7 @@ fn mails_of(
 ) -> Result<(Vec<OwedMail>, Vec<Reservation>), IntakeError> {
     let first_of: Vec<usize> = (0..new.len()).collect();
     let accepted =
-        accepted(new, new, &first_of, recorded, config, now).ok_or(IntakeError::Database(DatabaseError::Shape))?;
+        build_answer(new, new, &first_of, recorded, config, now).ok_or(IntakeError::Database(DatabaseError::Shape))?;
     let families = new.iter().map(|intent| intent.family.clone());
     let mails = families
         .zip(accepted.receipts)

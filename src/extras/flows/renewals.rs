@@ -12,8 +12,8 @@ use crate::mail::message::letter::Body;
 use crate::mail::problem::{Fault, Pointer, Problems};
 use crate::mail::proof::keys::{business_keys, facts_for, keys_for};
 use crate::mail::time::{Millis, written_offset_ms};
-use crate::pipeline::hours::is_zone;
-use crate::pipeline::intake::{Accepted, IntakeError, record_read};
+use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
+use crate::pipeline::quiet_hours::is_zone;
 use crate::ports::{World, Zones};
 
 /// Notices in one request: as many as an intake records.
@@ -58,7 +58,7 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) 
         let read = read.map_err(|error| named(error, Some(index)))?;
         intents.extend(read.into_iter().map(|intent| on_day(intent, day)));
     }
-    record_read(world, config, &intents, &revision_keys(config, &intents))
+    record_parsed(world, config, &intents, &revision_keys(config, &intents))
         .await
         .map_err(|error| named(error, None))
 }

@@ -26,7 +26,7 @@ codes! {
         /// The runtime refused an acknowledgement; the relay goes on.
         "alarm" => DecisionNotTaken = "decision_not_taken", MessageWithoutDecision = "message_without_decision";
         /// See [alarms](operating.md#alarms): `alarm`, `figure`.
-        "alarm, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
+        "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
         /// Database or queue failed: `error`. It is repeated by itself.
         "warn" =>
             DatabaseFailed = "database_failed",

@@ -51,7 +51,7 @@ pub struct Explanation<'a> {
 pub const KEPT_BACK: [&str; 5] = ["paused", "held", "outside_hours", "provider_scope_changed", "paced"];
 
 /// Causes of a dead letter whose producer sent invalid data. A retry cannot help.
-pub const PRODUCERS: [&str; 7] = [
+pub const INVALID_DATA_CAUSES: [&str; 7] = [
     "template_data_incomplete",
     "template_data_invalid",
     "subject_invalid",
@@ -91,7 +91,9 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
         Status::Canceled if mail.cause == "first_was_sent" => ended(Why::FirstWasSent, &[]),
         Status::Canceled => ended(Why::Canceled, &[]),
         Status::External | Status::Shadowed => ended(Why::NotOurs, &[]),
-        Status::DeadLetter if PRODUCERS.contains(&mail.cause.as_str()) => ended(Why::Incomplete, &[May::Cancel]),
+        Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => {
+            ended(Why::Incomplete, &[May::Cancel])
+        }
         Status::DeadLetter => ended(Why::Dead, &[May::RetryDead, May::Cancel]),
         Status::Unknown if mail.resolved_at.is_some() => ended(Why::SentAgain, &[]),
         Status::Unknown => ended(Why::Unknown, &[May::LookUp, May::Resolve]),
@@ -135,7 +137,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     if why == Why::Stopped && around.suppression_of(mail, now).is_some() {
         may.push(May::LiftSuppression);
     }
-    if why != Why::BeingSent && !mail.is_in_a_list() {
+    if why != Why::BeingSent && !mail.is_in_a_batch() {
         may.push(May::Cancel);
     }
     // The wait may last beyond the end of the mail's window.

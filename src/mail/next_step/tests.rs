@@ -40,7 +40,7 @@ static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
             length,
             margin: Duration::ZERO,
         },
-        takes_lists: false,
+        takes_batches: false,
     };
     Providers {
         accounts: vec![account("resend", WINDOW), account("keyless", Duration::ZERO)],
@@ -58,7 +58,7 @@ pub(crate) fn around() -> Surroundings<'static> {
             kinds: &*KINDS,
             providers: &PROVIDERS,
             provider_scope: "main",
-            lone_deaths_max: 3,
+            isolated_crashes_max: 3,
         },
         is_dequeued: false,
     }

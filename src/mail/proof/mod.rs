@@ -6,4 +6,3 @@ pub mod confirmation;
 pub mod frozen;
 pub mod identity;
 pub mod keys;
-pub mod signature;

@@ -7,13 +7,18 @@ pub const BACKOFF_CAP: Duration = Duration::from_secs(3_600);
 /// Doublings after which the cap has long been reached; keeps the shift in range.
 const DOUBLINGS_MAX: u32 = 16;
 
+/// `base` doubled so many times, and at most `cap`. Retries, republications and pauses all grow by this rule.
+pub fn doubled(base: Duration, doublings: u32, cap: Duration) -> Duration {
+    base.saturating_mul(2_u32.saturating_pow(doublings)).min(cap)
+}
+
 /// The wait after the `tries`-th failure (1 = the first): `base` doubled each time, at most [`BACKOFF_CAP`], and of
 /// that a random part between one half and all of it, so that rows that failed together do not return together.
 ///
 /// `random` is any number; only its distribution matters.
 pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
     let doublings = tries.saturating_sub(1).min(DOUBLINGS_MAX);
-    let full = base.saturating_mul(1 << doublings).min(BACKOFF_CAP);
+    let full = doubled(base, doublings, BACKOFF_CAP);
     let half_ms = u64::try_from(full.as_millis() / 2).unwrap_or(u64::MAX);
     Duration::from_millis(half_ms.saturating_add(random.checked_rem(half_ms.saturating_add(1)).unwrap_or(0)))
 }

@@ -29,7 +29,7 @@ impl ProviderWindow {
     }
 
     /// Returns whether a request may still be repeated whose key the provider may first have seen at `anchor`.
-    pub fn judge(self, anchor: Millis, now: Millis) -> Repetition {
+    pub fn repetition(self, anchor: Millis, now: Millis) -> Repetition {
         let end = anchor.plus(self.usable());
         if now < end {
             Repetition::OpenUntil(end)
@@ -53,10 +53,10 @@ mod tests {
         let anchor = Millis::new(1_000);
         let end = anchor.plus(Duration::from_secs(23 * 3_600));
         assert_eq!(
-            WINDOW.judge(anchor, end.minus(Duration::from_millis(1))),
+            WINDOW.repetition(anchor, end.minus(Duration::from_millis(1))),
             Repetition::OpenUntil(end)
         );
-        assert_eq!(WINDOW.judge(anchor, end), Repetition::Closed);
+        assert_eq!(WINDOW.repetition(anchor, end), Repetition::Closed);
     }
 
     #[test]
@@ -65,6 +65,6 @@ mod tests {
             length: Duration::ZERO,
             margin: Duration::from_secs(3_600),
         };
-        assert_eq!(none.judge(Millis::new(5), Millis::new(5)), Repetition::Closed);
+        assert_eq!(none.repetition(Millis::new(5), Millis::new(5)), Repetition::Closed);
     }
 }

@@ -24,7 +24,7 @@ pub(super) fn merge_into_batches(
         Some(claimed.hours.as_ref()?.utc_offsets(world.zones(), between))
     };
     let may_be_batched =
-        |claimed: &ClaimedMail| claimed.may_be_batched() && config.providers.takes_lists_of(&claimed.mail.family);
+        |claimed: &ClaimedMail| claimed.may_be_batched() && config.providers.takes_batches_of(&claimed.mail.family);
     let (batchable, mut requests): (Vec<ProviderRequest>, Vec<ProviderRequest>) = requests
         .into_iter()
         .partition(|request| matches!(request.body, RequestBody::New(_)) && request.mails.iter().all(may_be_batched));

@@ -20,7 +20,7 @@ use crate::mail::codes::{Cause, LogCode};
 use crate::mail::status::Status;
 use crate::mail::time::window::Repetition;
 use crate::mail::time::{Millis, whole_ms};
-use crate::pipeline::hours::QuietHours;
+use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{Clock as _, Field, Level, Log as _, MailAnswer, MailRequest, Mailer as _, World, random_number};
 use crate::provider::answer::{Answer, ThrottleKind};
 use crate::provider::code::ProviderCode;
@@ -236,7 +236,7 @@ impl<W: World> CallRound<'_, W> {
         }
         if request.ambiguous_attempts() > 0
             && let Some(key_first_seen_at) = request.key_first_seen_at()
-            && timing.window.judge(key_first_seen_at, now) == Repetition::Closed
+            && timing.window.repetition(key_first_seen_at, now) == Repetition::Closed
         {
             return Some(NotCalled::Ends(Status::Unknown, Cause::ProviderWindowClosed));
         }
@@ -270,14 +270,14 @@ impl<W: World> CallRound<'_, W> {
                 is_paused: false,
             };
             self.extend_cooldown(provider, cooldown);
-            log.note(
+            log.write(
                 Level::Info,
                 LogCode::ProviderRateLimited,
                 &[("waitMs", Field::Number(whole_ms(*wait)))],
             );
         }
         if let Answer::PayloadConflict = answer {
-            log.note(Level::Alarm, LogCode::PayloadConflict, &[("outboxId", Field::Id(id))]);
+            log.write(Level::Alarm, LogCode::PayloadConflict, &[("outboxId", Field::Id(id))]);
         }
         if let Some(pause) = pause_of(answer, &self.config.timing_of(provider)) {
             // A provider that no family uses any more has no scope to pause.

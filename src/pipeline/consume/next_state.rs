@@ -247,7 +247,7 @@ fn retry_declined(base: Change, context: &MailContext<'_>, timing: &Timing) -> C
 /// Repeats a mail that may have been accepted for as long as the provider knows its key, whatever its retry limit.
 /// After that it is `unknown`.
 fn repeat_ambiguous(base: Change, context: &MailContext<'_>, requested: Option<Duration>, timing: &Timing) -> Change {
-    match timing.window.judge(context.key_first_seen_at, context.now) {
+    match timing.window.repetition(context.key_first_seen_at, context.now) {
         Repetition::Closed => base,
         Repetition::OpenUntil(end) => {
             let own = backoff(

@@ -12,7 +12,7 @@ use crate::mail::id::{Random, attempt_id};
 use crate::mail::next_step::Mail;
 use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
-use crate::pipeline::hours::QuietHours;
+use crate::pipeline::quiet_hours::QuietHours;
 
 /// The retry limit of a mail whose family this version does not know: that of the first version's families.
 const RETRY_LIMIT_DEFAULT: u32 = 12;

@@ -22,7 +22,10 @@ pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, c
         ready.into_iter().partition(|request| {
             let key_first_seen_at = request.key_first_seen_at().unwrap_or(now);
             let window = config.providers.window(request.provider);
-            matches!(window.judge(key_first_seen_at, lease_end), Repetition::OpenUntil(_))
+            matches!(
+                window.repetition(key_first_seen_at, lease_end),
+                Repetition::OpenUntil(_)
+            )
         });
     // The claim could only estimate the number of batch calls: letters may render longer, and quiet hours may split a
     // batch.

@@ -115,7 +115,7 @@ impl<W: World> Run<'_, W> {
                 .clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone,
-            list_families: &self.config.list_families(),
+            list_families: &self.config.batch_families(),
         };
         match claim(self.world.database(), &request, self.config.program()).await {
             Ok(claimed) => {
@@ -167,14 +167,14 @@ impl<W: World> Run<'_, W> {
             outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
             self.world
                 .log()
-                .note(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&mail.id))]);
+                .write(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&mail.id))]);
         }
     }
 
     pub(super) fn log_database_error(&self, code: LogCode, error: &DatabaseError) {
         self.world
             .log()
-            .note(Level::Warn, code, &[("error", Field::Code(error.code()))]);
+            .write(Level::Warn, code, &[("error", Field::Code(error.code()))]);
     }
 }
 

@@ -102,7 +102,7 @@ fn why_not_called(
             .program
             .providers
             .window(request.provider)
-            .judge(key_first_seen_at, now)
+            .repetition(key_first_seen_at, now)
             == Repetition::Closed
     };
     let is_key_expired = request.ambiguous_attempts() > 0 && request.key_first_seen_at().is_some_and(is_closed);

@@ -15,7 +15,7 @@ use crate::mail::time::Millis;
 use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
-use crate::provider::code::passes;
+use crate::provider::code::ends_by_itself;
 
 /// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
 const HALVINGS_MAX: u32 = 7;
@@ -92,7 +92,7 @@ impl<W: World> Run<'_, W> {
         for change in changes {
             let id = [("outboxId", Field::Id(&change.id))];
             let Some(mail) = states.iter().find(|mail| mail.id == change.id) else {
-                log.note(Level::Warn, LogCode::ClaimLost, &id);
+                log.write(Level::Warn, LogCode::ClaimLost, &id);
                 continue;
             };
             outcomes.insert(
@@ -104,21 +104,21 @@ impl<W: World> Run<'_, W> {
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
             let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
             if is_accepted && mail.provider_message_id != change.message_id {
-                log.note(Level::Alarm, LogCode::MessageIdConflict, &id);
+                log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
             } else if !is_accepted && !is_changed {
-                log.note(Level::Warn, LogCode::ClaimLost, &id);
+                log.write(Level::Warn, LogCode::ClaimLost, &id);
             } else if is_unreadable && !READABLE_DEAD_LETTER_CAUSES.contains(&change.cause) {
                 let [id] = id;
-                log.note(
+                log.write(
                     Level::Alarm,
                     LogCode::RowUnreadable,
                     &[id, ("reason", Field::Code(change.cause))],
                 );
             } else if mail.status == Status::DeadLetter {
-                log.note(Level::Alarm, LogCode::DeadLettered, &id);
+                log.write(Level::Alarm, LogCode::DeadLettered, &id);
             }
             if mail.status == Status::Unknown && !is_unreadable {
-                log.note(Level::Alarm, LogCode::OutcomeUnknown, &id);
+                log.write(Level::Alarm, LogCode::OutcomeUnknown, &id);
             }
             sent += i64::from(mail.status == Status::Sent);
         }
@@ -128,11 +128,11 @@ impl<W: World> Run<'_, W> {
         };
         let paced = count(&|change| Cause::Paced == change.cause);
         if paced > 0 {
-            log.note(Level::Info, LogCode::RowsWithoutSlot, &[("rows", Field::Number(paced))]);
+            log.write(Level::Info, LogCode::RowsWithoutSlot, &[("rows", Field::Number(paced))]);
         }
         let in_quiet_hours = count(&|change| Cause::OutsideHours == change.cause);
         if in_quiet_hours > 0 {
-            log.note(
+            log.write(
                 Level::Info,
                 LogCode::RowsOutsideHours,
                 &[("rows", Field::Number(in_quiet_hours))],
@@ -141,7 +141,7 @@ impl<W: World> Run<'_, W> {
         let called = count(&|change| change.outcome != Some(Outcome::NotSent));
         if called > 0 {
             let fields = [("rows", Field::Number(called)), ("sent", Field::Number(sent))];
-            log.note(Level::Info, LogCode::BatchSettled, &fields);
+            log.write(Level::Info, LogCode::BatchSettled, &fields);
         }
     }
 
@@ -149,11 +149,15 @@ impl<W: World> Run<'_, W> {
         let log = self.world.log();
         match pause {
             Some(PauseNow::New { reason }) => {
-                let level = if passes(reason) { Level::Warn } else { Level::Alarm };
-                log.note(level, LogCode::SendingPaused, &[("reason", Field::Code(reason))]);
+                let level = if ends_by_itself(reason) {
+                    Level::Warn
+                } else {
+                    Level::Alarm
+                };
+                log.write(level, LogCode::SendingPaused, &[("reason", Field::Code(reason))]);
             }
             Some(PauseNow::Known { reason }) => {
-                log.note(
+                log.write(
                     Level::Warn,
                     LogCode::SendingStillPaused,
                     &[("reason", Field::Code(reason))],

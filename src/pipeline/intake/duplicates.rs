@@ -8,14 +8,14 @@ pub(crate) fn first_positions(new: &[NewIntent]) -> Vec<usize> {
     new.iter()
         .map(|intent| {
             new.iter()
-                .position(|other| says_the_same(other, intent))
+                .position(|other| is_exact_copy(other, intent))
                 .unwrap_or_default()
         })
         .collect()
 }
 
 /// Whether both have the same key, fingerprint and secret.
-pub(crate) fn says_the_same(one: &NewIntent, other: &NewIntent) -> bool {
+pub(crate) fn is_exact_copy(one: &NewIntent, other: &NewIntent) -> bool {
     one.idempotency_key == other.idempotency_key && one.fingerprint == other.fingerprint && one.secret == other.secret
 }
 
@@ -28,7 +28,7 @@ pub(crate) fn first_with_same_key<'a>(new: &'a [NewIntent], intent: &'a NewInten
 
 /// The request's distinct intents, each with the number of its exact copies. Of several that share a key, the first is
 /// recorded, and the others are answered with its result.
-pub(crate) fn uniques(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
+pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<NewIntent> {
     let stated = |position: usize| first_of.iter().filter(|first| **first == position).count();
     new.iter()
         .enumerate()

@@ -12,7 +12,7 @@ use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, facts_for, keys_for, recipient_hash, send_id_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::pipeline::hours::{QuietHours, is_zone};
+use crate::pipeline::quiet_hours::{QuietHours, is_zone};
 use crate::ports::{World, Zones};
 use crate::provider;
 use crate::render::template::prints_secret;
@@ -37,7 +37,7 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
 
 /// Marks the rows as bulk mails, whatever their family. The relay then admits them as the pace allows, so that current
 /// mails do not wait behind a backlog.
-pub(crate) fn as_backlog(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
+pub(crate) fn as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
     for row in new.iter_mut().filter(|row| row.status == Status::Pending) {
         row.bulk = true;
         row.publish_count = 0;

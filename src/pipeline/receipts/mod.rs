@@ -20,11 +20,9 @@ use core::time::Duration;
 
 pub use queue::consume_events;
 
-pub use crate::mail::proof::signature::WebhookSecrets;
-
 use self::match_mail::{MailMatch, match_mail};
 use crate::config::Config;
-use crate::db::receipts::events::{About, Heard, NewReceipt, hear};
+use crate::db::receipts::events::{About, NewReceipt, StoredEvent, store_event};
 use crate::db::receipts::look_up::ambiguous_mails;
 use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
@@ -40,13 +38,13 @@ const AHEAD_MAX: Duration = Duration::from_secs(24 * 3_600);
 
 /// What became of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reception {
+pub enum EventOutcome {
     /// It was recorded and applied to its mail.
-    Heard,
+    Recorded,
     /// It was known already.
     Known,
     /// It was recorded, and no mail has its message id yet.
-    Waits,
+    Unmatched,
     /// It belongs to another environment, or is not about a mail.
     Skipped,
     /// It may be about a mail whose call is still running, so it should be sent again later.
@@ -55,13 +53,13 @@ pub enum Reception {
     Unreadable(&'static str),
 }
 
-impl Reception {
+impl EventOutcome {
     /// The stable code, for answers.
     pub const fn code(self) -> &'static str {
         match self {
-            Self::Heard => "heard",
+            Self::Recorded => "heard",
             Self::Known => "known",
-            Self::Waits => "waits",
+            Self::Unmatched => "waits",
             Self::Skipped => "skipped",
             Self::TooEarly => "too_early",
             Self::Unreadable(_) => "parked",
@@ -79,35 +77,35 @@ pub async fn receive<W: World>(
     provider: &dyn Provider,
     event: &Verified<'_>,
     body: &[u8],
-) -> Result<Reception, DatabaseError> {
-    let reception = understand(world, config, provider, event.event_id(), body).await?;
-    if let Reception::Unreadable(reason) = reception {
+) -> Result<EventOutcome, DatabaseError> {
+    let reception = record_event(world, config, provider, event.event_id(), body).await?;
+    if let EventOutcome::Unreadable(reason) = reception {
         park_receipt(world, reason, event.event_id(), body).await?;
     }
     Ok(reception)
 }
 
-/// Parses and records an event. It does not park: [`Reception::Unreadable`] tells the caller to.
+/// Parses and records an event. It does not park: [`EventOutcome::Unreadable`] tells the caller to.
 ///
 /// # Errors
 /// [`DatabaseError`]; nothing was written, unless it is `Ambiguous`.
-pub async fn understand<W: World>(
+pub async fn record_event<W: World>(
     world: &W,
     config: &Config,
     provider: &dyn Provider,
     event_id: &str,
     body: &[u8],
-) -> Result<Reception, DatabaseError> {
+) -> Result<EventOutcome, DatabaseError> {
     let mut receipt = match provider.event(body, &config.sender.environment) {
         Reading::About(receipt) => receipt,
         Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
         Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
-        Reading::NotUnderstood(reason) => return Ok(Reception::Unreadable(reason)),
+        Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
     let now = world.clock().now();
     if receipt.at > now.plus(AHEAD_MAX) {
         // An event from the future would outrank every later one.
-        return Ok(Reception::Unreadable("receipt_time_invalid"));
+        return Ok(EventOutcome::Unreadable("receipt_time_invalid"));
     }
     let hash = match &receipt.named {
         Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
@@ -117,7 +115,7 @@ pub async fn understand<W: World>(
         let candidates = ambiguous_mails(world.database(), provider, hash, &receipt.message_id).await?;
         match match_mail(candidates, subject, receipt.at, config.timing.skew) {
             MailMatch::Found(id) => receipt.tagged_id = Some(id),
-            MailMatch::CallRunning => return Ok(Reception::TooEarly),
+            MailMatch::CallRunning => return Ok(EventOutcome::TooEarly),
             MailMatch::Undecidable => {}
         }
     }
@@ -136,18 +134,18 @@ pub async fn understand<W: World>(
             (Named::Several, _) | (Named::One(_), None) => About::Unclear,
         },
     };
-    match hear(world.database(), &new, now).await {
+    match store_event(world.database(), &new, now).await {
         Ok(recorded) => {
             log_event(world, &receipt, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {
-                (true, _) => Reception::Known,
-                (_, Some(_)) => Reception::Heard,
-                (_, None) => Reception::Waits,
+                (true, _) => EventOutcome::Known,
+                (_, Some(_)) => EventOutcome::Recorded,
+                (_, None) => EventOutcome::Unmatched,
             })
         }
         // The database refuses this very event, and would refuse it again.
         Err(DatabaseError::Constraint { .. } | DatabaseError::Failed { .. } | DatabaseError::Shape) => {
-            Ok(Reception::Unreadable("receipt_refused"))
+            Ok(EventOutcome::Unreadable("receipt_refused"))
         }
         Err(
             error @ (DatabaseError::Busy
@@ -158,43 +156,43 @@ pub async fn understand<W: World>(
     }
 }
 
-fn skipped<W: World>(world: &W, reason: &'static str) -> Reception {
+fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
     world
         .log()
-        .note(Level::Info, LogCode::ReceiptSkipped, &[("reason", Field::Code(reason))]);
-    Reception::Skipped
+        .write(Level::Info, LogCode::ReceiptSkipped, &[("reason", Field::Code(reason))]);
+    EventOutcome::Skipped
 }
 
-fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &Heard) {
+fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &StoredEvent) {
     let log = world.log();
     let event_type = ("news", Field::Code(receipt.news.as_str()));
     if recorded.known {
-        log.note(Level::Info, LogCode::ReceiptKnown, &[event_type]);
+        log.write(Level::Info, LogCode::ReceiptKnown, &[event_type]);
         return;
     }
     let Some(id) = recorded.outbox_id.as_deref() else {
         // It may be about another program's mail on the same account. A bounce or a complaint is logged as a warning,
         // so that it is not overlooked.
         let level = if suppresses(receipt) { Level::Warn } else { Level::Info };
-        log.note(level, LogCode::ReceiptWaits, &[event_type]);
+        log.write(level, LogCode::ReceiptWaits, &[event_type]);
         return;
     };
     let id = ("outboxId", Field::Id(id));
-    log.note(Level::Info, LogCode::ReceiptHeard, &[event_type, id]);
+    log.write(Level::Info, LogCode::ReceiptHeard, &[event_type, id]);
     if recorded.proved {
-        log.note(Level::Warn, LogCode::SentByReceipt, &[id]);
+        log.write(Level::Warn, LogCode::SentByReceipt, &[id]);
     }
     if recorded.second_mail {
-        log.note(Level::Alarm, LogCode::DuplicateSeen, &[id]);
+        log.write(Level::Alarm, LogCode::DuplicateSeen, &[id]);
     }
     if recorded.conflict {
-        log.note(Level::Alarm, LogCode::MessageIdConflict, &[id]);
+        log.write(Level::Alarm, LogCode::MessageIdConflict, &[id]);
     }
     if suppresses(receipt) && receipt.named == Named::Several {
-        log.note(Level::Alarm, LogCode::ReceiptRecipientUnclear, &[id]);
+        log.write(Level::Alarm, LogCode::ReceiptRecipientUnclear, &[id]);
     }
     if receipt.bounce == Some(BounceKind::Undetermined) {
-        log.note(Level::Warn, LogCode::BounceUndetermined, &[id]);
+        log.write(Level::Warn, LogCode::BounceUndetermined, &[id]);
     }
 }
 

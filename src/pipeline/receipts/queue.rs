@@ -3,7 +3,7 @@
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Reception, understand};
+use super::{EventOutcome, record_event};
 use crate::config::Config;
 use crate::mail::envelope::NOT_TEXT_MARK;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
@@ -50,14 +50,14 @@ async fn record_message<W: World>(
     // Events are objects, which the platform hands over as such.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
     let id: String = Sha256::digest(body).iter().map(|byte| format!("{byte:02x}")).collect();
-    let recorded = match understand(world, config, provider, &id, body).await {
-        Ok(Reception::Unreadable(reason)) => park_receipt(world, reason, &id, body)
+    let recorded = match record_event(world, config, provider, &id, body).await {
+        Ok(EventOutcome::Unreadable(reason)) => park_receipt(world, reason, &id, body)
             .await
-            .map(|()| Reception::Skipped),
+            .map(|()| EventOutcome::Skipped),
         recorded => recorded,
     };
     match recorded {
-        Ok(Reception::TooEarly) => AckOrRetry::Retry {
+        Ok(EventOutcome::TooEarly) => AckOrRetry::Retry {
             delay_seconds: CALL_RUNNING_DELAY_S,
         },
         Ok(_) => AckOrRetry::Acknowledge,

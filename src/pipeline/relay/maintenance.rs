@@ -6,7 +6,7 @@ use crate::db::receipts::look_up::due;
 use crate::db::relay::prune::prune;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
-use crate::pipeline::reconcile::{self, Asked};
+use crate::pipeline::look_up::{self, LookUpRequest};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most unknown mails that one tick looks up: they wait for days anyway, and sending needs the pace.
@@ -28,8 +28,8 @@ pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, 
     if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
         return;
     }
-    let asked = Asked {
-        order: None,
+    let look_up_request = LookUpRequest {
+        attribution: None,
         calls_max,
         ends_at,
     };
@@ -37,7 +37,7 @@ pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, 
         world.database(),
         now,
         LOOK_UP_ROWS_MAX,
-        reconcile::LOOK_UPS_MAX,
+        look_up::LOOK_UPS_MAX,
         &readable,
     )
     .await
@@ -45,12 +45,14 @@ pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, 
         Ok(rows) if rows.is_empty() => return,
         Ok(rows) => {
             let ids: Vec<&str> = rows.iter().map(String::as_str).collect();
-            reconcile::look_up(world, config, &ids, &asked).await.map(|_| ())
+            look_up::look_up(world, config, &ids, &look_up_request)
+                .await
+                .map(|_| ())
         }
         Err(error) => Err(error),
     };
     if let Err(error) = looked_up {
-        world.log().note(
+        world.log().write(
             Level::Warn,
             LogCode::LookUpFailed,
             &[("error", Field::Code(error.code()))],
@@ -70,7 +72,7 @@ pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, ends_at: Mi
             Ok(false) => return,
             Err(error) => {
                 let fields = [("error", Field::Code(error.code()))];
-                return world.log().note(Level::Warn, LogCode::PruneFailed, &fields);
+                return world.log().write(Level::Warn, LogCode::PruneFailed, &fields);
             }
         }
     }

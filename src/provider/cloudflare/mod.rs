@@ -22,9 +22,9 @@ use crate::mail::delivery::Reading;
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
 use crate::mail::problem::Fault;
-use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
+use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::Message;
 
 /// The binding that sends.

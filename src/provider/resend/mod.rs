@@ -22,9 +22,9 @@ use super::summary::{MailSummary, leading_members};
 use super::webhook::{Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider, Settings};
 use crate::mail::delivery::Reading;
-use crate::mail::proof::signature::WebhookSecrets;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
+use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::Message;
 
 /// The provider.

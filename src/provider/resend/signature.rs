@@ -11,9 +11,9 @@ use hmac::Mac as _;
 use subtle::{Choice, ConstantTimeEq as _};
 
 use crate::mail::codes::RefusalCode;
-use crate::mail::proof::signature::{SigningKeys, WebhookSecrets};
 use crate::mail::time::Millis;
 use crate::provider::webhook::{Verified, Webhook, WebhookRefusal};
+use crate::provider::webhook_secrets::{SigningKeys, WebhookSecrets};
 
 /// How far an event's timestamp may lie from now, either way, in seconds (the tolerance of Svix's own libraries).
 pub const TOLERANCE_S: u64 = 300;

@@ -4,7 +4,7 @@ use hmac::{Hmac, KeyInit as _};
 use sha2::Sha256;
 
 use super::*;
-use crate::mail::proof::signature::{WEBHOOK_SECRET_BYTES_MAX, WEBHOOK_SECRET_BYTES_MIN, WEBHOOK_SECRETS_MAX};
+use crate::provider::webhook_secrets::{WEBHOOK_SECRET_BYTES_MAX, WEBHOOK_SECRET_BYTES_MIN, WEBHOOK_SECRETS_MAX};
 
 /// A vector of Svix's own tests: its secret, its headers, its body.
 struct Vector {

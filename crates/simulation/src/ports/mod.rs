@@ -187,7 +187,7 @@ impl Random for SimRandom {
 pub struct SimLog(Rc<Sim>, Who);
 
 impl Log for SimLog {
-    fn note(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) {
         let code = code.as_str();
         let text = format!("{fields:?}");
         self.0.oracle.public_text("a note", &text);

@@ -39,9 +39,9 @@ const NEVER_MS: i64 = 253_402_300_799_999;
 
 /// Who asks for a look-up, and its limits.
 #[derive(Clone, Copy, Debug)]
-pub struct Asked<'a> {
+pub struct LookUpRequest<'a> {
     /// The operator who asks; `None` for the relay.
-    pub order: Option<&'a Attribution<'a>>,
+    pub attribution: Option<&'a Attribution<'a>>,
     /// Calls for one row at most; [`CALLS_MAX`] is always enough.
     pub calls_max: u32,
     /// No call begins that could not be over by then.
@@ -50,7 +50,7 @@ pub struct Asked<'a> {
 
 /// The result of a look-up for one mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Conclusion {
+pub enum LookUpResult {
     /// The provider has the mail: the row is `sent`.
     Sent,
     /// It is not among the mails of the time in question. That proves nothing.
@@ -67,7 +67,7 @@ pub enum Conclusion {
     NotNow,
 }
 
-impl Conclusion {
+impl LookUpResult {
     /// The stable code.
     pub const fn code(self) -> &'static str {
         match self {
@@ -103,11 +103,11 @@ impl Conclusion {
 
 /// The result for one mail, and how much was read for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Report {
+pub struct LookUpReport {
     /// The row.
     pub id: String,
     /// What it came to.
-    pub conclusion: Conclusion,
+    pub conclusion: LookUpResult,
     /// The provider's id of the mail, where it is known now.
     pub message_id: Option<String>,
     /// Pages that were read.
@@ -124,19 +124,19 @@ pub async fn look_up<W: World>(
     world: &W,
     config: &Config,
     ids: &[&str],
-    asked: &Asked<'_>,
-) -> Result<Vec<Report>, DatabaseError> {
+    look_up_request: &LookUpRequest<'_>,
+) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.clock().now();
     let timing = &config.timing;
     let interval = timing.pace_interval_ms();
     let request = BeginRequest {
         ids,
-        due_only: asked.order.is_none(),
+        due_only: look_up_request.attribution.is_none(),
         now,
         look_up_at: now.plus(RETRY_WAIT_BASE),
         lease_ms: whole_ms(timing.lease),
         call_ms: whole_ms(timing.provider_timeout.saturating_add(timing.skew)),
-        calls_max: asked.calls_max,
+        calls_max: look_up_request.calls_max,
         pace_interval_ms: interval,
         pace_wait_ms_max: whole_ms(timing.pace_wait),
     };
@@ -144,10 +144,10 @@ pub async fn look_up<W: World>(
     if plan.mails.is_empty() {
         return Ok(Vec::new());
     }
-    let mut search = Search::new(world, config, &plan, asked.ends_at);
+    let mut search = Search::new(world, config, &plan, look_up_request.ends_at);
     let mut searched = Vec::with_capacity(plan.mails.len());
     for unknown in &plan.mails {
-        searched.push(search.search_for(unknown, asked.calls_max).await);
+        searched.push(search.search_for(unknown, look_up_request.calls_max).await);
     }
     let now = world.clock().now();
     let slots = |calls: u32| {
@@ -169,12 +169,12 @@ pub async fn look_up<W: World>(
         .mails
         .iter()
         .zip(&searched)
-        .map(|(unknown, searched)| searched.finding(unknown, asked.order.is_none(), now))
+        .map(|(unknown, searched)| searched.finding(unknown, look_up_request.attribution.is_none(), now))
         .collect();
     let result = searched.first().map_or("not_now", SearchResult::code);
-    let order = asked.order.map(|order| (order, result));
-    let rows = finish(world.database(), now, &findings, &unused, order).await?;
-    let reports: Vec<Report> = plan
+    let attribution = look_up_request.attribution.map(|attribution| (attribution, result));
+    let rows = finish(world.database(), now, &findings, &unused, attribution).await?;
+    let reports: Vec<LookUpReport> = plan
         .mails
         .iter()
         .zip(searched)
@@ -186,7 +186,7 @@ pub async fn look_up<W: World>(
     Ok(reports)
 }
 
-fn log_report<W: World>(world: &W, report: &Report) {
+fn log_report<W: World>(world: &W, report: &LookUpReport) {
     let id = ("outboxId", Field::Id(&report.id));
     let number = |count: usize| Field::Number(i64::try_from(count).unwrap_or(i64::MAX));
     let fields = [
@@ -195,15 +195,15 @@ fn log_report<W: World>(world: &W, report: &Report) {
         ("pages", number(report.pages)),
         ("candidates", number(report.candidates)),
     ];
-    world.log().note(Level::Info, LogCode::LookedUp, &fields);
+    world.log().write(Level::Info, LogCode::LookedUp, &fields);
     match report.conclusion {
-        Conclusion::RestrictedKey => world.log().note(Level::Warn, LogCode::LookUpRefused, &[id]),
-        Conclusion::MessageIdConflict => world.log().note(Level::Alarm, LogCode::MessageIdConflict, &[id]),
-        Conclusion::Sent
-        | Conclusion::NotFound
-        | Conclusion::NotConclusive
-        | Conclusion::NotOffered
-        | Conclusion::NotNow => {}
+        LookUpResult::RestrictedKey => world.log().write(Level::Warn, LogCode::LookUpRefused, &[id]),
+        LookUpResult::MessageIdConflict => world.log().write(Level::Alarm, LogCode::MessageIdConflict, &[id]),
+        LookUpResult::Sent
+        | LookUpResult::NotFound
+        | LookUpResult::NotConclusive
+        | LookUpResult::NotOffered
+        | LookUpResult::NotNow => {}
     }
 }
 
@@ -216,16 +216,16 @@ impl SearchResult {
         }
     }
 
-    const fn conclusion(&self) -> Conclusion {
+    const fn conclusion(&self) -> LookUpResult {
         match &self.end {
             // This is only used if the mail did not become `sent`, which means that another mail has the id.
-            SearchEnd::Found(_) => Conclusion::MessageIdConflict,
-            SearchEnd::NotFound => Conclusion::NotFound,
-            SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => Conclusion::NotConclusive,
-            SearchEnd::Stopped(SearchStop::Restricted) => Conclusion::RestrictedKey,
-            SearchEnd::Stopped(SearchStop::NotOffered) => Conclusion::NotOffered,
+            SearchEnd::Found(_) => LookUpResult::MessageIdConflict,
+            SearchEnd::NotFound => LookUpResult::NotFound,
+            SearchEnd::Incomplete | SearchEnd::Stopped(SearchStop::UsedUp) => LookUpResult::NotConclusive,
+            SearchEnd::Stopped(SearchStop::Restricted) => LookUpResult::RestrictedKey,
+            SearchEnd::Stopped(SearchStop::NotOffered) => LookUpResult::NotOffered,
             SearchEnd::Stopped(SearchStop::Throttled(_) | SearchStop::NoAnswer | SearchStop::NoSlot) => {
-                Conclusion::NotNow
+                LookUpResult::NotNow
             }
         }
     }
@@ -267,7 +267,7 @@ impl SearchResult {
     }
 
     /// The mail's row overrides the search, since somebody else may have proved it `sent` meanwhile.
-    fn report(self, unknown: &UnknownMail, rows: &[LookedUp]) -> Report {
+    fn report(self, unknown: &UnknownMail, rows: &[LookedUp]) -> LookUpReport {
         let conclusion = self.conclusion();
         let sent = rows
             .iter()
@@ -276,9 +276,9 @@ impl SearchResult {
             SearchEnd::Found(id) => Some(id),
             SearchEnd::NotFound | SearchEnd::Incomplete | SearchEnd::Stopped(_) => None,
         };
-        Report {
+        LookUpReport {
             id: unknown.id.clone(),
-            conclusion: if sent.is_some() { Conclusion::Sent } else { conclusion },
+            conclusion: if sent.is_some() { LookUpResult::Sent } else { conclusion },
             message_id: sent.map_or(found, |row| row.provider_message_id.clone()),
             pages: self.pages,
             candidates: self.candidates,
