@@ -59,9 +59,12 @@ pub(super) async fn run(host: &impl Host, words: &ArgMatches) -> anyhow::Result<
         let had = had.map_err(|error| explained(error.into(), "the database could not be asked"))?;
         return Ok(status(host, &had));
     }
-    let migrated = migrate(&database, MIGRATIONS, host.now())
-        .await
-        .map_err(|error| explained(error, "the database is not up to date; running the command again is safe"))?;
+    let migrated = migrate(&database, MIGRATIONS, host.now()).await.map_err(|error| {
+        explained(
+            error,
+            "the database is not up to date; running the command again is safe",
+        )
+    })?;
     host.write(Stream::Output, &format!("{migrated}\n"));
     Ok(DONE)
 }
@@ -71,16 +74,21 @@ fn explained(error: MigrateError, usual: &'static str) -> anyhow::Error {
     let cause = match &error {
         MigrateError::Database(cause) | MigrateError::Failed { error: cause, .. } => cause,
         MigrateError::OtherEngine => return error.into(),
-        MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => return anyhow::Error::from(error).context(usual),
+        MigrateError::Newer { .. } | MigrateError::OtherHistory { .. } => {
+            return anyhow::Error::from(error).context(usual);
+        }
     };
     let DatabaseError::Refused { status } = cause else {
         let is_silent = *cause == DatabaseError::Ambiguous;
-        let silent = "the database does not answer: check DATABASE_URL and the network; running the command again is safe";
+        let silent =
+            "the database does not answer: check DATABASE_URL and the network; running the command again is safe";
         return anyhow::anyhow!("{}: {error}", if is_silent { silent } else { usual });
     };
     let advice = match status {
         // A token that is no JWT is a bad request to Turso.
-        400 | 401 => "the database refuses the token: DATABASE_TOKEN is wrong, has expired, or belongs to another database",
+        400 | 401 => {
+            "the database refuses the token: DATABASE_TOKEN is wrong, has expired, or belongs to another database"
+        }
         403 => "the database refuses the token: DATABASE_TOKEN may only read, or belongs to another database",
         200 => "the database takes no writes: look at the usage of your Turso plan",
         _ => "there is no database at this address: check DATABASE_URL",

@@ -89,6 +89,7 @@ export type Delivery =
 /** Why a mail is in its state: docs/states.md. */
 export type Cause =
   | 'accepted'
+  | 'account_suspended'
   | 'answer_unreadable'
   | 'answer_without_id'
   | 'application_error'
@@ -164,6 +165,7 @@ export type Cause =
   | 'seal_missing'
   | 'security_error'
   | 'sender_changed'
+  | 'sending_not_ready'
   | 'sent_again'
   | 'server_error'
   | 'service_unavailable'
@@ -297,6 +299,7 @@ export type FieldCode =
   | 'attachments_expected'
   | 'attachments_too_large'
   | 'attachments_unexpected'
+  | 'base64_invalid'
   | 'business_at_required'
   | 'colleagues_expected'
   | 'content_empty'

@@ -79,7 +79,11 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
         // "143000 to 840000; from 1300 with …": the first two hold while no other setting is changed.
         let mut named = bounds.split([' ', ';']).filter_map(|word| word.parse::<u64>().ok());
         let (least_alone, most_alone) = (named.next().unwrap(), named.next().unwrap());
-        assert_eq!((named.next().unwrap_or(least_alone), most_alone), (least, most), "{name}");
+        assert_eq!(
+            (named.next().unwrap_or(least_alone), most_alone),
+            (least, most),
+            "{name}"
+        );
         for value in [least_alone, most_alone] {
             assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
         }
@@ -114,7 +118,9 @@ fn a_lease_that_is_not_set_grows_with_what_a_batch_needs() {
     assert_eq!(lease(&[]), Duration::from_secs(300));
     assert_eq!(lease(&[("CALLS_AT_ONCE", "1")]), Duration::from_secs(473));
     // The platform would end the consumer before such a batch is done.
-    assert!(refused(&[("CALLS_AT_ONCE", "1"), ("PROVIDER_TIMEOUT_MS", "60000")]).starts_with("LEASE_MS must be at least"));
+    assert!(
+        refused(&[("CALLS_AT_ONCE", "1"), ("PROVIDER_TIMEOUT_MS", "60000")]).starts_with("LEASE_MS must be at least")
+    );
 }
 
 #[test]

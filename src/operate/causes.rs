@@ -175,7 +175,7 @@ fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) ->
         "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
         reason if passes(reason) => (
             "Sending is paused: the provider fails",
-            "An answer was lost, and this provider takes no repetition. One mail at a time tries whether it works again, and the others wait.",
+            "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
         _ => {
             if !is_of_everything {

@@ -141,7 +141,7 @@ test("attachments arrive as the client sends them, and the inbox names them", as
     { filename: "b.csv", contentType: null, bytes: 3, sha256 },
   ]);
   const page = await (await fetch(`${baseUrl}/inbox/${data.id}`)).text();
-  assert.match(page, /a\.pdf \(3 bytes\), b\.csv \(3 bytes\)/);
+  assert.match(page, /<bdi>a\.pdf<\/bdi> \(3 bytes\), <bdi>b\.csv<\/bdi> \(3 bytes\)/);
   for (const wrong of [{ filename: "a.exe", content: "QUJD" }, { filename: "a.pdf", content: "no base64" }, { filename: "a.pdf" }]) {
     assert.deepEqual(await errorOf({ attachments: [wrong] }), [422, "invalid_attachment"], JSON.stringify(wrong));
   }

@@ -192,33 +192,33 @@ async fn faults(program: &Program, record: &Json) -> Vec<String> {
 #[tokio::test]
 async fn everything_that_was_stored_is_answered_as_before() {
     for record in records() {
-    assert_eq!(faults(&open_whole(&record).await, &record).await, Vec::<String>::new());
+        assert_eq!(faults(&open_whole(&record).await, &record).await, Vec::<String>::new());
     }
 }
 
 #[tokio::test]
 async fn a_migration_that_loses_a_column_is_told_by_name() {
     for record in records() {
-    let changes: Vec<&str> = LOSSES.iter().map(|(change, _)| *change).collect();
-    let program = open(&record, &changes.join(";\n"), &record["settings"]["KEY_SECRETS"]).await;
-    let told = faults(&program, &record).await;
-    for (change, fault) in LOSSES {
-        assert!(told.iter().any(|told| told.starts_with(fault)), "{change}: {told:#?}");
-    }
+        let changes: Vec<&str> = LOSSES.iter().map(|(change, _)| *change).collect();
+        let program = open(&record, &changes.join(";\n"), &record["settings"]["KEY_SECRETS"]).await;
+        let told = faults(&program, &record).await;
+        for (change, fault) in LOSSES {
+            assert!(told.iter().any(|told| told.starts_with(fault)), "{change}: {told:#?}");
+        }
     }
 }
 
 #[tokio::test]
 async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() {
     for record in records() {
-    let (later, _) = text(&record["settings"]["KEY_SECRETS"])
-        .split_once(',')
-        .expect("two secrets");
-    let faults = repeat_all(&open(&record, "", &json!(later)).await, &record).await;
-    assert!(
-        faults.len() == 1 && faults[0].starts_with("past_retention:"),
-        "{faults:#?}"
-    );
+        let (later, _) = text(&record["settings"]["KEY_SECRETS"])
+            .split_once(',')
+            .expect("two secrets");
+        let faults = repeat_all(&open(&record, "", &json!(later)).await, &record).await;
+        assert!(
+            faults.len() == 1 && faults[0].starts_with("past_retention:"),
+            "{faults:#?}"
+        );
     }
 }
 
@@ -259,141 +259,141 @@ async fn end_of(program: &Program, at_provider: &[Mail], stage: &str, end: &str,
 #[tokio::test]
 async fn every_mail_comes_to_its_end() {
     for record in records() {
-    let mails = members(&record["mails"]);
-    let program = open_whole(&record).await;
-    for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
-        list(&mail["accepted"])
-            .iter()
-            .for_each(|taken| program.provider_took(&mail["frozen"], taken));
-    }
-    // The name of a send that waits: another fact under the same name records nothing.
-    let mut named = mails["waiting_for_later"]["request"]["body"].clone();
-    named["intents"][0]["idempotencyKey"] = "another fact".into();
-    let (_, answer) = program.request("/v1/intents", &named).await;
-    assert_eq!(answer["intents"][0]["duplicateOf"], "id", "{answer}");
+        let mails = members(&record["mails"]);
+        let program = open_whole(&record).await;
+        for mail in mails.values().filter(|mail| !mail["frozen"].is_null()) {
+            list(&mail["accepted"])
+                .iter()
+                .for_each(|taken| program.provider_took(&mail["frozen"], taken));
+        }
+        // The name of a send that waits: another fact under the same name records nothing.
+        let mut named = mails["waiting_for_later"]["request"]["body"].clone();
+        named["intents"][0]["idempotencyKey"] = "another fact".into();
+        let (_, answer) = program.request("/v1/intents", &named).await;
+        assert_eq!(answer["intents"][0]["duplicateOf"], "id", "{answer}");
 
-    program.run_for(8 * HOUR, HOUR / 2).await;
-    program.run_for(40 * HOUR, 4 * HOUR).await;
-    let at_provider = program.mails();
-    let (mut faults, mut ended) = (Vec::new(), 0);
-    for (end, stages) in ENDS {
-        for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
-            faults.extend(end_of(&program, &at_provider, stage, end, &mails[stage]).await);
-            ended += 1;
+        program.run_for(8 * HOUR, HOUR / 2).await;
+        program.run_for(40 * HOUR, 4 * HOUR).await;
+        let at_provider = program.mails();
+        let (mut faults, mut ended) = (Vec::new(), 0);
+        for (end, stages) in ENDS {
+            for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
+                faults.extend(end_of(&program, &at_provider, stage, end, &mails[stage]).await);
+                ended += 1;
+            }
         }
-    }
-    assert_eq!(ended, mails.len(), "each stage has its end in the table");
-    let recorded_at = unix_ms(&record["recordedAt"]);
-    for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
-        let time = recorded_at..unix_ms(&pause["until"]);
-        let prefix = match text(&pause["scope"]) {
-            "*" => "",
-            "invitation" => "<inv_",
-            "report" => "rpt_",
-            other => panic!("a pause of {other}"),
+        assert_eq!(ended, mails.len(), "each stage has its end in the table");
+        let recorded_at = unix_ms(&record["recordedAt"]);
+        for pause in list(&record["lists"]["/v1/pauses"]["items"]) {
+            let time = recorded_at..unix_ms(&pause["until"]);
+            let prefix = match text(&pause["scope"]) {
+                "*" => "",
+                "invitation" => "<inv_",
+                "report" => "rpt_",
+                other => panic!("a pause of {other}"),
+            };
+            let is_paused = |sent: &&Mail| sent.message_id.starts_with(prefix);
+            let early = at_provider
+                .iter()
+                .filter(is_paused)
+                .filter(|sent| time.contains(&sent.at));
+            faults.extend(early.map(|sent| format!("{}: it went out during the pause of {}", sent.to, pause["scope"])));
+        }
+        let mail_to = |name: &str| {
+            at_provider
+                .iter()
+                .rfind(|sent| sent.to == format!("{name}@example.com"))
         };
-        let is_paused = |sent: &&Mail| sent.message_id.starts_with(prefix);
-        let early = at_provider
-            .iter()
-            .filter(is_paused)
-            .filter(|sent| time.contains(&sent.at));
-        faults.extend(early.map(|sent| format!("{}: it went out during the pause of {}", sent.to, pause["scope"])));
-    }
-    let mail_to = |name: &str| {
-        at_provider
-            .iter()
-            .rfind(|sent| sent.to == format!("{name}@example.com"))
-    };
-    for stage in ["waiting_with_attachment", "bound_frozen"] {
-        let mail = mail_to(&stage.replace('_', "-"));
-        if mails.contains_key(stage) && mail.is_none_or(|sent| sent.files != ["report.csv"]) {
-            faults.push(format!("{stage}: its attachment is not in the mail"));
+        for stage in ["waiting_with_attachment", "bound_frozen"] {
+            let mail = mail_to(&stage.replace('_', "-"));
+            if mails.contains_key(stage) && mail.is_none_or(|sent| sent.files != ["report.csv"]) {
+                faults.push(format!("{stage}: its attachment is not in the mail"));
+            }
         }
-    }
-    if mail_to("one-time-code")
-        .is_none_or(|sent| !sent.text.contains("/cancel/first") || sent.text.contains("/cancel/second"))
-    {
-        faults.push("waiting_with_code: the link of the first mail is not in it".to_owned());
-    }
-    // The event that nobody could tell whose it was, and the letter that nobody had read.
-    let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
-    let answers = program.get(&path).await;
-    let expected =
-        json!([{ "asked": "letter-waiting", "status": "sent" }, { "status": "sent", "delivery": "delivered" }]);
-    compare(
-        "letter_waiting and answer_lost",
-        &expected,
-        &answers["intents"],
-        &mut faults,
-    );
-    assert_eq!(faults, Vec::<String>::new());
+        if mail_to("one-time-code")
+            .is_none_or(|sent| !sent.text.contains("/cancel/first") || sent.text.contains("/cancel/second"))
+        {
+            faults.push("waiting_with_code: the link of the first mail is not in it".to_owned());
+        }
+        // The event that nobody could tell whose it was, and the letter that nobody had read.
+        let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
+        let answers = program.get(&path).await;
+        let expected =
+            json!([{ "asked": "letter-waiting", "status": "sent" }, { "status": "sent", "delivery": "delivered" }]);
+        compare(
+            "letter_waiting and answer_lost",
+            &expected,
+            &answers["intents"],
+            &mut faults,
+        );
+        assert_eq!(faults, Vec::<String>::new());
     }
 }
 
 #[tokio::test]
 async fn what_waits_for_a_person_can_still_be_decided() {
     for record in records() {
-    let program = open_whole(&record).await;
-    program.run_for(12 * HOUR, 4 * HOUR).await;
-    let mend = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
-    program.app(mend.to_owned()).await;
-    // The letter was mended, and the event's time has come; the other input is as strange as it was.
-    let mut replayed = Vec::new();
-    for entry in list(&record["lists"]["/v1/parking"]["items"])
-        .iter()
-        .filter(|entry| entry["source"] != "outbox")
-    {
-        let path = format!("/v1/parking/{}/replay", text(&entry["hash"]));
-        if program.order(&path, &json!({})).await.0 == 200 {
-            replayed.push(text(&entry["reason"]));
-        }
-    }
-    assert_eq!(replayed, ["address_at_missing", "receipt_time_invalid"]);
-    let dead = json!({ "ids": [record["mails"]["dead_recipient"]["id"]] });
-    let (_, retried) = program.order("/v1/queues/main/retry-dead", &dead).await;
-    assert_eq!(retried["items"][0]["result"], "retried", "{retried}");
-    program.run_for(2 * HOUR, HOUR).await;
-    let at_provider = program.mails();
-    let files_to = |address: &str| {
-        at_provider
+        let program = open_whole(&record).await;
+        program.run_for(12 * HOUR, 4 * HOUR).await;
+        let mend = "UPDATE letterbox SET intent = json_set(intent, '$.to', 'mended@example.com') WHERE id = 'letter-refused' RETURNING '0'";
+        program.app(mend.to_owned()).await;
+        // The letter was mended, and the event's time has come; the other input is as strange as it was.
+        let mut replayed = Vec::new();
+        for entry in list(&record["lists"]["/v1/parking"]["items"])
             .iter()
-            .find(|sent| sent.to == address)
-            .map(|sent| sent.files.len())
-    };
-    assert_eq!(
-        (files_to("dead-recipient@example.com"), files_to("mended@example.com")),
-        (Some(1), Some(0))
-    );
-    let lines = list(&record["lists"]["/v1/audit?first=oldest&limit=100"]["items"]).len();
-    assert!(
-        program.verify_log().await.is_ok_and(|found| found > lines),
-        "the log of orders goes on"
-    );
+            .filter(|entry| entry["source"] != "outbox")
+        {
+            let path = format!("/v1/parking/{}/replay", text(&entry["hash"]));
+            if program.order(&path, &json!({})).await.0 == 200 {
+                replayed.push(text(&entry["reason"]));
+            }
+        }
+        assert_eq!(replayed, ["address_at_missing", "receipt_time_invalid"]);
+        let dead = json!({ "ids": [record["mails"]["dead_recipient"]["id"]] });
+        let (_, retried) = program.order("/v1/queues/main/retry-dead", &dead).await;
+        assert_eq!(retried["items"][0]["result"], "retried", "{retried}");
+        program.run_for(2 * HOUR, HOUR).await;
+        let at_provider = program.mails();
+        let files_to = |address: &str| {
+            at_provider
+                .iter()
+                .find(|sent| sent.to == address)
+                .map(|sent| sent.files.len())
+        };
+        assert_eq!(
+            (files_to("dead-recipient@example.com"), files_to("mended@example.com")),
+            (Some(1), Some(0))
+        );
+        let lines = list(&record["lists"]["/v1/audit?first=oldest&limit=100"]["items"]).len();
+        assert!(
+            program.verify_log().await.is_ok_and(|found| found > lines),
+            "the log of orders goes on"
+        );
     }
 }
 
 #[tokio::test]
 async fn what_is_only_counted_or_remembered_stays() {
     for record in records() {
-    let program = open_whole(&record).await;
-    let mut pauses = list(&record["lists"]["/v1/pauses"]["items"]).iter();
-    let until = &pauses.find(|pause| pause["scope"] == "invitation").expect("its pause")["until"];
-    let order = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
-    let (_, answer) = program.order("/v1/pauses", &order).await;
-    assert_eq!(answer["code"], "order_known", "{answer}");
-    let whom = json!({ "address": "lifted@example.com" });
-    let (_, answer) = program.order("/v1/suppressions/look-up", &whom).await;
-    let history: Vec<&str> = list(&answer["history"])
-        .iter()
-        .map(|change| text(&change["change"]))
-        .collect();
-    assert_eq!(history, ["suppressed", "lifted"]);
-    for figure in [
-        r#"sealpost_expired_total{family="notice"}"#,
-        r#"sealpost_suppressed_total{family="announcement"}"#,
-        r#"sealpost_duplicates_suppressed_total{family="notice",by="key"}"#,
-    ] {
-        assert_eq!(program.figure(figure).await, Some(1.0), "{figure}");
-    }
+        let program = open_whole(&record).await;
+        let mut pauses = list(&record["lists"]["/v1/pauses"]["items"]).iter();
+        let until = &pauses.find(|pause| pause["scope"] == "invitation").expect("its pause")["until"];
+        let order = json!({ "scope": "invitation", "until": until, "reason": "wrong_content", "note": "a wrong link", "orderId": "pause-invitations" });
+        let (_, answer) = program.order("/v1/pauses", &order).await;
+        assert_eq!(answer["code"], "order_known", "{answer}");
+        let whom = json!({ "address": "lifted@example.com" });
+        let (_, answer) = program.order("/v1/suppressions/look-up", &whom).await;
+        let history: Vec<&str> = list(&answer["history"])
+            .iter()
+            .map(|change| text(&change["change"]))
+            .collect();
+        assert_eq!(history, ["suppressed", "lifted"]);
+        for figure in [
+            r#"sealpost_expired_total{family="notice"}"#,
+            r#"sealpost_suppressed_total{family="announcement"}"#,
+            r#"sealpost_duplicates_suppressed_total{family="notice",by="key"}"#,
+        ] {
+            assert_eq!(program.figure(figure).await, Some(1.0), "{figure}");
+        }
     }
 }
