@@ -36,8 +36,8 @@ static GIVEN_UP_IN_DOUBT: Planted = Planted {
     breaks: Invariant::I5,
     sql: &[
         (
-            "  o.doubts, o.window_anchor_at",
-            "  iif(o.request_id <> o.idempotency_key, 0, o.doubts) AS doubts, o.window_anchor_at",
+            " o.doubts, o.window_anchor_at",
+            " iif(o.request_id <> o.idempotency_key, 0, o.doubts) AS doubts, o.window_anchor_at",
         ),
         (
             "max(m.status IN ('sent', 'unknown')) AS may_be_accepted",
