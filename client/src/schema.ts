@@ -299,7 +299,6 @@ export type FieldCode =
   | 'attachments_expected'
   | 'attachments_too_large'
   | 'attachments_unexpected'
-  | 'base64_invalid'
   | 'business_at_required'
   | 'colleagues_expected'
   | 'content_empty'
