@@ -15,8 +15,8 @@ pub use tokens::TokenList;
 use std::collections::BTreeMap;
 
 use crate::config::policy::Policy;
+use crate::mail::facts::Program;
 use crate::mail::family::Family;
-use crate::mail::next_step::Program;
 use crate::mail::proof::keys::{KeyRing, Secret};
 use crate::mail::providers::Providers;
 use crate::provider::webhook_secrets::WebhookSecrets;

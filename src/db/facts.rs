@@ -3,7 +3,7 @@
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
-use crate::mail::next_step::{Mail, Pause, Program, Suppression, Surroundings};
+use crate::mail::facts::{Mail, Pause, Program, Suppression, Surroundings};
 use crate::ports::database::{Database, DatabaseError};
 
 row!(Mail {
@@ -25,11 +25,11 @@ row!(Mail {
     resolved_at,
     bulk,
     goes_alone,
-    lone_deaths,
+    isolated_crashes = "lone_deaths",
     attempt_count,
     idle_claims,
     claim_count,
-    doubts,
+    ambiguous_attempts = "doubts",
     window_anchor_at,
     request_id,
     request_position,

@@ -6,7 +6,7 @@ use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
-use crate::mail::next_step::Pause;
+use crate::mail::facts::Pause;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 

@@ -73,14 +73,14 @@ impl Rows {
     }
 }
 
-/// Says that a row becomes this struct: `row!(Name { member, other })`. Each member is read from the column of its
-/// name; a member that is left out does not compile.
+/// Says that a row becomes this struct: `row!(Name { member, other = "column" })`. A member is read from the column of
+/// its name, or from the one that is given. A member that is left out does not compile.
 macro_rules! row {
-    ($name:ident { $($member:ident),* $(,)? }) => {
+    ($name:ident { $($member:ident $(= $column:literal)?),* $(,)? }) => {
         impl $crate::db::row::FromRow for $name {
             fn from_row(row: $crate::db::row::Row<'_>) -> Result<Self, $crate::ports::database::DatabaseError> {
                 let _ = row;
-                Ok(Self { $($member: row.get(stringify!($member))?),* })
+                Ok(Self { $($member: row.get([$($column,)? stringify!($member)][0])?),* })
             }
         }
     };

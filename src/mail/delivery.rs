@@ -48,7 +48,7 @@ impl EventKind {
 
     /// The event type with this name.
     pub fn of(text: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|news| news.as_str() == text)
+        Self::ALL.into_iter().find(|event_type| event_type.as_str() == text)
     }
 
     /// The word of `receipts.news`.
@@ -142,7 +142,7 @@ pub enum Named {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryEvent {
     /// The event type, which the column `receipts.news` stores.
-    pub news: EventKind,
+    pub event_type: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
     /// When it happened, by the provider's clock.

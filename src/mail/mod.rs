@@ -7,6 +7,7 @@ pub(crate) mod constants;
 pub mod delivery;
 pub mod envelope;
 pub mod explain;
+pub mod facts;
 pub mod family;
 pub mod id;
 pub mod intent;

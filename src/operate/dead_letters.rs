@@ -4,7 +4,8 @@ use crate::config::Config;
 use crate::db::facts;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{Retried, retry_dead};
-use crate::mail::next_step::{Mail, NextStep, Surroundings, next_step};
+use crate::mail::facts::{Mail, Surroundings};
+use crate::mail::next_step::{NextStep, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
@@ -58,7 +59,7 @@ fn decide(mail: &Mail, mut around: Surroundings<'_>, now: Millis) -> Retried {
         // Its count of crashes in isolation is reset, as its tries are.
         let anew = Mail {
             status: Status::Retry,
-            lone_deaths: 0,
+            isolated_crashes: 0,
             ..mail.clone()
         };
         match next_step(&anew, &around, now) {

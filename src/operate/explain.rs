@@ -60,7 +60,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             "stop": explanation.stop.map(StopCause::as_str),
             "pausedFor": explanation.pause.map(|pause| &pause.scope),
             "pauseReason": explanation.pause.map(|pause| &pause.reason),
-            "doubts": mail.doubts,
+            "doubts": mail.ambiguous_attempts,
             "repeatedUntil": around.program.repeated_until(&mail).map(|at: Millis| at.to_string()),
             "recipientHash": mail.recipient_hash,
             "suppressedFor": around.suppression_of(&mail, now).map(|suppression| &suppression.family),

@@ -244,7 +244,7 @@ async fn replay_letter<W: World>(
 ) -> Result<Response, DatabaseError> {
     let id = entry.origin.as_deref().unwrap_or_default();
     // The operator log is written first, so that nothing is recorded without its line.
-    unreadable::note_replay(world.database(), &entry.hash, attribution).await?;
+    unreadable::log_replay(world.database(), &entry.hash, attribution).await?;
     let adopted = adopt_letters(world, config, LetterSelection::Named(&[id])).await?;
     // A dry run leaves the entry open, so the adoption's result tells whether the letter was valid.
     let understood = adopted.adopted.iter().any(|letter| letter == id);

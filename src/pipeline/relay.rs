@@ -31,7 +31,7 @@ use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::publish::{PageRequest, reserve_page};
-use crate::db::receipts::reconciliations::reckon;
+use crate::db::receipts::reconciliations::reconcile;
 use crate::db::relay::kept_back::Sender;
 use crate::db::relay::tick::{TickRecord, TickSeen, record_tick};
 use crate::db::watch::alarms::Watch;
@@ -263,11 +263,11 @@ async fn finish_tick<W: World>(
             alarms::post(world, config, &seen.alarms).await;
             let mut is_reconciled = false;
             if seen.day_is_over {
-                match reckon(world.database(), now).await {
+                match reconcile(world.database(), now).await {
                     Ok(()) => is_reconciled = true,
                     Err(error) => {
                         let fields = [("error", Field::Code(error.code()))];
-                        world.log().write(Level::Warn, LogCode::DayNotReckoned, &fields);
+                        world.log().write(Level::Warn, LogCode::DayNotReconciled, &fields);
                     }
                 }
             }

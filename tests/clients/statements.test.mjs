@@ -3,12 +3,18 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root } from '../../scripts/lib/paths.mjs';
-import { migrate } from '../../scripts/lib/stack.mjs';
+import { root } from '../../npm/lib/paths.mjs';
+import { migrate } from '../../npm/lib/stack.mjs';
 import { request } from '../e2e/control.mjs';
 import { startSqld, Unavailable } from './sqld-server.mjs';
 
 const QUERIES = join(root, 'src', 'db', 'queries');
+
+/** A statement as the Worker sends it: with its fragments. */
+function statementText(path) {
+  const text = readFileSync(path, 'utf8').replace(/^(--.*\n)+/, '');
+  return text.replace(/\{(\w+)\}/g, (_, name) => statementText(join(QUERIES, '..', 'fragments', `${name}.sql`)));
+}
 
 test('a real sqld takes every statement', async (context) => {
   const server = await startSqld().catch((error) => (error instanceof Unavailable ? context.skip(error.message) : Promise.reject(error)));
@@ -17,7 +23,7 @@ test('a real sqld takes every statement', async (context) => {
   await migrate(server.url);
   const refused = [];
   for (const file of readdirSync(QUERIES, { recursive: true }).filter((name) => name.endsWith('.sql'))) {
-    const sql = readFileSync(join(QUERIES, file), 'utf8');
+    const sql = statementText(join(QUERIES, file));
     const names = new Set(sql.replace(/--.*|'[^']*'/g, '').match(/:[a-z_]\w*/g));
     const stmt = { sql, named_args: [...names].map((name) => ({ name, value: { type: 'null' } })) };
     const requests = [{ type: 'execute', stmt: { sql: 'BEGIN' } }, { type: 'execute', stmt }, { type: 'close' }];

@@ -260,7 +260,7 @@ proptest! {
     fn an_event_of_the_provider_is_about_its_mail((kind, news) in kind(), several in any::<bool>()) {
         let to: &[&str] = if several { &["A@acme.test", "b@acme.test"] } else { &["A@acme.test"] };
         let receipt = receipt(&event(kind, to, Map::new()));
-        prop_assert_eq!(receipt.news, news);
+        prop_assert_eq!(receipt.event_type, news);
         prop_assert_eq!(receipt.bounce.is_some(), news == EventKind::Bounced);
         prop_assert_eq!(receipt.at, Millis::new(1_000));
         prop_assert_eq!(receipt.message_id.as_str(), MAIL);
@@ -309,7 +309,7 @@ proptest! {
                                 prop_assert!(is_message_id(&receipt.message_id));
                 prop_assert!(receipt.tagged_id.as_deref().is_none_or(is_outbox_id));
                 prop_assert!(receipt.at.get() >= 0);
-                prop_assert_eq!(receipt.bounce.is_some(), receipt.news == EventKind::Bounced);
+                prop_assert_eq!(receipt.bounce.is_some(), receipt.event_type == EventKind::Bounced);
                 if let Named::One(one) = receipt.named {
                     let event: Value = serde_json::from_slice(&body).unwrap();
                     let data = &event["data"];

@@ -22,10 +22,10 @@ impl TestWorld {
             expires_at: now.plus(self.config.timing.lease),
             relay_at: now.plus(self.config.timing.lease),
             calls_max: ids.len(),
-            calls_beside_suspects: ids.len(),
+            calls_beside_poison: ids.len(),
             bytes_max: usize::MAX,
             alone: false,
-            list_families: &self.config.batch_families(),
+            batch_families: &self.config.batch_families(),
         };
         let claimed = claim(self.database(), &request, self.config.program()).await;
         let mails = claimed.expect("the claim has an answer").mails;

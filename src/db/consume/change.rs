@@ -44,7 +44,7 @@ pub struct Change {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub relay_at: Option<i64>,
     /// True if this counts as a try against the family's limit.
-    pub burns: bool,
+    pub counts_as_try: bool,
     /// The version of the template that could not be rendered; a later one is tried again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub template_version: Option<&'static str>,

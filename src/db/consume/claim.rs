@@ -8,7 +8,7 @@ use crate::db::facts::Facts;
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::next_step::{Mail, Program, Surroundings};
+use crate::mail::facts::{Mail, Program, Surroundings};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -34,13 +34,13 @@ pub struct ClaimRequest<'a> {
     pub calls_max: usize,
     /// The same limit if a possible poison message is among the ids. That mail runs in isolation and must fit into the
     /// invocation too, or a steady stream of other mails would keep it waiting for ever.
-    pub calls_beside_suspects: usize,
+    pub calls_beside_poison: usize,
     /// At most this many bytes of letters with their attachments and of requests; the first one may be larger.
     pub bytes_max: usize,
     /// Claims mails whose last claim ended without a settle, and only those.
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
-    pub list_families: &'a str,
+    pub batch_families: &'a str,
 }
 
 /// The stored letter of a claimed mail.
@@ -135,9 +135,9 @@ pub async fn claim<'a>(
         expires_at = request.expires_at,
         relay_at = request.relay_at,
         alone = request.alone,
-        list_families = request.list_families,
+        batch_families = request.batch_families,
         calls_max = request.calls_max,
-        calls_beside_suspects = request.calls_beside_suspects,
+        calls_beside_poison = request.calls_beside_poison,
         bytes_max = request.bytes_max,
         mails_max = MAILS_MAX
     ));

@@ -72,7 +72,7 @@ pub struct OpenRequest<'a> {
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
     /// The scopes of expired pauses that the first mail probes.
-    pub tries_pauses: &'a [String],
+    pub probed_pauses: &'a [String],
     /// No call is planned later than this.
     pub latest: Millis,
 }
@@ -198,8 +198,8 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             now = now
         ));
     }
-    if !request.tries_pauses.is_empty() {
-        let scopes = json(&request.tries_pauses);
+    if !request.probed_pauses.is_empty() {
+        let scopes = json(&request.probed_pauses);
         transaction.add(query!(
             "consume/start_probe",
             scopes = scopes,

@@ -28,7 +28,7 @@ pub struct MailState {
     /// When it may be tried again (Unix ms), the later of back-off and window.
     pub due_at: i64,
     /// True if it may be a poison message: a Worker died while holding it, so it must run in isolation.
-    pub is_suspect: bool,
+    pub is_poison: bool,
 }
 
 row!(MailState {
@@ -41,7 +41,7 @@ row!(MailState {
     is_ours,
     claim_expires_at,
     due_at,
-    is_suspect,
+    is_poison,
 });
 
 /// The statement that reads the states of these mails.

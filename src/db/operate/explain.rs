@@ -3,7 +3,7 @@
 use super::inspect::{AttemptRow, attempts_of};
 use crate::db::facts::Facts;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::next_step::{Mail, Program, Surroundings};
+use crate::mail::facts::{Mail, Program, Surroundings};
 use crate::ports::database::{Database, DatabaseError};
 
 /// What is known of one mail.

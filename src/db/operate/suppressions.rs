@@ -4,7 +4,7 @@ use super::mails::Latest;
 use super::operator_log::Attribution;
 use crate::db::row::row;
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::next_step::Suppression;
+use crate::mail::facts::Suppression;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 

@@ -191,7 +191,7 @@ pub(in crate::db) fn whole_of(hash: &str) -> Statement {
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
-pub async fn note_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
+pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/parking_line",
         hash = hash,

@@ -28,7 +28,7 @@ pub struct NewReceipt<'a> {
     /// The event's id: the same for every repetition of it.
     pub event_id: &'a str,
     /// The event type.
-    pub news: EventKind,
+    pub event_type: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
     /// When it happened, by the provider's clock.
@@ -103,7 +103,7 @@ pub async fn store_event(
     transaction.add(query!(
         "receipts/record_event",
         event_id = receipt.event_id,
-        news = receipt.news.as_str(),
+        news = receipt.event_type.as_str(),
         detail = receipt.bounce.map(BounceKind::as_str),
         at = receipt.at,
         now = now,

@@ -60,7 +60,7 @@ pub(in crate::db) fn due(now: Millis) -> Statement {
 ///
 /// # Errors
 /// [`DatabaseError`]; the next tick asks again.
-pub async fn reckon(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
+pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
     let counted = query!("receipts/count_day", day = day, end = end, now = now);
     let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;

@@ -38,7 +38,7 @@ codes! {
             DeadLettersFailed = "dead_letters_failed",
             ParkingFailed = "parking_failed",
             LettersNotAdopted = "letters_not_adopted",
-            DayNotReckoned = "day_not_reckoned",
+            DayNotReconciled = "day_not_reckoned",
             LogNotLinked = "log_not_linked",
             LookUpFailed = "look_up_failed",
             PruneFailed = "prune_failed";

@@ -7,7 +7,8 @@ use core::time::Duration;
 use serde::Serialize;
 
 use super::delivery::EventKind;
-use super::next_step::{Mail, NextStep, Pause, Reason, StopCause, Surroundings, kept_back, later, next_step};
+use super::facts::{Mail, Pause, Surroundings};
+use super::next_step::{NextStep, Reason, StopCause, kept_back, later, next_step};
 use super::status::Status;
 use super::time::Millis;
 pub use why::Why;

@@ -10,7 +10,10 @@ use proptest::prelude::*;
 use super::super::family::Family;
 use super::super::family::families;
 use super::*;
+use crate::mail::facts::Suppression;
+use crate::mail::family::FamilyVersion;
 use crate::mail::providers::Account;
+use crate::mail::providers::Providers;
 use crate::mail::time::window::ProviderWindow;
 
 pub(crate) const NOW: i64 = 1_000_000;
@@ -103,11 +106,11 @@ pub(crate) fn mail() -> Mail {
         resolved_at: None,
         bulk: false,
         goes_alone: false,
-        lone_deaths: 0,
+        isolated_crashes: 0,
         attempt_count: 0,
         idle_claims: 0,
         claim_count: 0,
-        doubts: 0,
+        ambiguous_attempts: 0,
         window_anchor_at: None,
         request_id: None,
         request_position: None,
@@ -133,7 +136,7 @@ pub(crate) fn frozen(mail: Mail) -> Mail {
 /// One that the provider may have accepted a moment ago.
 pub(crate) fn maybe_accepted(mail: Mail) -> Mail {
     Mail {
-        doubts: 1,
+        ambiguous_attempts: 1,
         window_anchor_at: PAST,
         ..frozen(mail)
     }
@@ -269,7 +272,7 @@ fn what_must_not_be_sent_any_more_is_stopped() {
         ..waits("timed_out", SOON)
     };
     let deadly = Mail {
-        lone_deaths: 3,
+        isolated_crashes: 3,
         ..claimed(PAST)
     };
     let forgotten = Mail {
@@ -307,16 +310,16 @@ prop_compose! {
         [claim_expires_at, next_attempt_at, not_before, not_after] in [time(), time(), time(), time()],
         [called_off_at, window_anchor_at] in [time(), time()],
         [bulk, earlier_was_sent] in any::<[bool; 2]>(),
-        [lone_deaths, doubts] in [0u32..4, 0u32..2],
+        [isolated_crashes, ambiguous_attempts] in [0u32..4, 0u32..2],
         is_frozen in any::<bool>(),
         scope in prop::sample::select(vec!["main", "other"]),
     ) -> Mail {
         let mail = of_family(family, mail());
         Mail {
             status, claim_expires_at, next_attempt_at, not_before, not_after, called_off_at, window_anchor_at, bulk,
-            earlier_was_sent, lone_deaths, doubts,
+            earlier_was_sent, isolated_crashes, ambiguous_attempts,
             provider_scope: Some(scope.to_owned()),
-            ..if is_frozen || doubts > 0 { frozen(mail) } else { mail }
+            ..if is_frozen || ambiguous_attempts > 0 { frozen(mail) } else { mail }
         }
     }
 }

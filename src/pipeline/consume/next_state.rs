@@ -152,7 +152,10 @@ pub(super) fn after_answer(
         http_status,
         ..with_error(blank_change(context, code))
     };
-    let counted = |change| Change { burns: true, ..change };
+    let counted = |change| Change {
+        counts_as_try: true,
+        ..change
+    };
     // If the answer starts a pause, this mail gets the cause `paused` too, so that the pause's end wakes it.
     let pauses = pause_of(answer, timing).is_some();
     match answer {
@@ -338,7 +341,7 @@ fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
         dead_class: None,
         next_attempt_at: None,
         relay_at: None,
-        burns: false,
+        counts_as_try: false,
         template_version: None,
         gives_up: None,
         went_elsewhere: false,

@@ -7,9 +7,9 @@ use crate::config::Config;
 use crate::db::consume::claim::{FrozenRequest, StoredLetter};
 use crate::db::consume::open::{Opening, OpeningMail, Take};
 use crate::mail::codes::Cause;
+use crate::mail::facts::Mail;
 use crate::mail::family::Family;
 use crate::mail::id::{Random, attempt_id};
-use crate::mail::next_step::Mail;
 use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
 use crate::pipeline::quiet_hours::QuietHours;
@@ -196,7 +196,12 @@ impl ProviderRequest {
     /// The number of earlier attempts that the provider may have accepted. What holds for one mail of a request holds
     /// for all.
     pub(super) fn ambiguous_attempts(&self) -> u32 {
-        let most = self.mails.iter().map(|claimed| claimed.mail.doubts).max().unwrap_or(0);
+        let most = self
+            .mails
+            .iter()
+            .map(|claimed| claimed.mail.ambiguous_attempts)
+            .max()
+            .unwrap_or(0);
         most.max(u32::from(self.may_be_accepted))
     }
 

@@ -109,13 +109,13 @@ impl<W: World> Run<'_, W> {
             expires_at: lease.ends,
             relay_at: lease.ends.plus(timing.skew),
             calls_max,
-            calls_beside_suspects: timing
+            calls_beside_poison: timing
                 .calls_per_invocation()
                 .saturating_sub(POISON_MESSAGE_SUBREQUESTS)
                 .clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone,
-            list_families: &self.config.batch_families(),
+            batch_families: &self.config.batch_families(),
         };
         match claim(self.world.database(), &request, self.config.program()).await {
             Ok(claimed) => {
@@ -182,7 +182,7 @@ impl<W: World> Run<'_, W> {
 fn must_run_isolated(mail: &MailState, now: Millis) -> bool {
     let is_over = |at: i64| at <= now.get();
     mail.status.standing() == status::Standing::Open
-        && mail.is_suspect
+        && mail.is_poison
         && is_over(mail.due_at)
         && mail.claim_expires_at.is_none_or(is_over)
 }

@@ -167,7 +167,7 @@ impl<W: World> Dispatch<'_, W> {
             provider_scope: &config.provider_scope,
             changes: &self.unwritten.changes,
             openings: &openings,
-            tries_pauses: self.probed_pauses,
+            probed_pauses: self.probed_pauses,
             latest: now.plus(config.timing.pace_wait),
         };
         open(self.run.world.database(), &request).await

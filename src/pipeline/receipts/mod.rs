@@ -121,7 +121,7 @@ pub async fn record_event<W: World>(
     }
     let new = NewReceipt {
         event_id: receipt.event_id.as_deref().unwrap_or(event_id),
-        news: receipt.news,
+        event_type: receipt.event_type,
         bounce: receipt.bounce,
         at: receipt.at,
         provider: provider.name(),
@@ -165,7 +165,7 @@ fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
 
 fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &StoredEvent) {
     let log = world.log();
-    let event_type = ("news", Field::Code(receipt.news.as_str()));
+    let event_type = ("news", Field::Code(receipt.event_type.as_str()));
     if recorded.known {
         log.write(Level::Info, LogCode::ReceiptKnown, &[event_type]);
         return;
@@ -198,6 +198,6 @@ fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &StoredEven
 
 /// Whether the event suppresses its recipient.
 fn suppresses(receipt: &DeliveryEvent) -> bool {
-    receipt.news == EventKind::Complained
-        || (receipt.news == EventKind::Bounced && receipt.bounce == Some(BounceKind::Permanent))
+    receipt.event_type == EventKind::Complained
+        || (receipt.event_type == EventKind::Bounced && receipt.bounce == Some(BounceKind::Permanent))
 }

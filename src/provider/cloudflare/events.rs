@@ -27,7 +27,7 @@ pub(super) fn read(body: &[u8]) -> Reading {
     let Some(kind) = kind.strip_prefix(PREFIX) else {
         return Reading::NotAboutAMail;
     };
-    let news = match kind {
+    let event_type = match kind {
         "delivered" => EventKind::Delivered,
         "deferred" => EventKind::Delayed,
         "bounced" => EventKind::Bounced,
@@ -44,8 +44,8 @@ pub(super) fn read(body: &[u8]) -> Reading {
         return Reading::NotUnderstood("receipt_without_mail");
     };
     Reading::About(DeliveryEvent {
-        news,
-        bounce: (news == EventKind::Bounced).then(|| match text("/payload/bounce/type") {
+        event_type,
+        bounce: (event_type == EventKind::Bounced).then(|| match text("/payload/bounce/type") {
             Some("hard") => BounceKind::Permanent,
             Some("soft") => BounceKind::Transient,
             Some(_) | None => BounceKind::Undetermined,

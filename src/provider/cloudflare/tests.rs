@@ -210,7 +210,7 @@ fn events_are_read() {
         }
     };
     let plain = json!({});
-    for (kind, more, news, bounce) in [
+    for (kind, more, event_type, bounce) in [
         ("delivered", &plain, EventKind::Delivered, None),
         ("deferred", &plain, EventKind::Delayed, None),
         ("complained", &plain, EventKind::Complained, None),
@@ -236,7 +236,7 @@ fn events_are_read() {
         ),
     ] {
         let read = event(kind, more);
-        assert_eq!((read.news, read.bounce), (news, bounce), "{kind}");
+        assert_eq!((read.event_type, read.bounce), (event_type, bounce), "{kind}");
         assert_eq!(
             (read.message_id.as_str(), read.event_id.as_deref()),
             ("m-1", Some("0190"))

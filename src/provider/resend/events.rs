@@ -70,7 +70,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         .filter(|id| is_outbox_id(id))
         .or_else(|| header.map(|(id, _)| id.to_owned()));
     let is_ours = tagged_id.is_some() || tag(data, ENVIRONMENT_TAG).is_some();
-    let Some(news) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
+    let Some(event_type) = kind.strip_prefix(MAIL_PREFIX).and_then(event_type_of) else {
         // A new event type about other programs' mails on the account must not fill the list of unreadable input.
         return if is_ours { TYPE_UNKNOWN } else { Reading::NotAboutAMail };
     };
@@ -87,8 +87,8 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         return WITHOUT_MAIL;
     };
     Reading::About(DeliveryEvent {
-        news,
-        bounce: match news {
+        event_type,
+        bounce: match event_type {
             EventKind::Bounced => Some(bounce_kind(data)),
             EventKind::Scheduled
             | EventKind::Sent
@@ -103,7 +103,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
         at,
         message_id,
         tagged_id,
-        named: named(data, news),
+        named: named(data, event_type),
         subject: None,
         event_id: None,
     })

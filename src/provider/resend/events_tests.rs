@@ -53,7 +53,7 @@ fn not_understood(code: &'static str) -> Reading {
 
 #[test]
 fn every_type_about_a_mail_is_read() {
-    for (kind, news) in [
+    for (kind, event_type) in [
         ("email.scheduled", EventKind::Scheduled),
         ("email.sent", EventKind::Sent),
         ("email.delivery_delayed", EventKind::Delayed),
@@ -68,8 +68,8 @@ fn every_type_about_a_mail_is_read() {
         let expected = DeliveryEvent {
             subject: None,
             event_id: None,
-            news,
-            bounce: (news == EventKind::Bounced).then_some(BounceKind::Undetermined),
+            event_type,
+            bounce: (event_type == EventKind::Bounced).then_some(BounceKind::Undetermined),
             at: AT,
             message_id: MAIL.to_owned(),
             tagged_id: Some(OURS.to_owned()),
@@ -83,7 +83,14 @@ fn every_type_about_a_mail_is_read() {
 fn words_and_ranks_agree_with_the_schema() {
     let words: Vec<_> = EventKind::ALL
         .iter()
-        .map(|news| (news.as_str(), news.delivery(), news.rank(), news.is_worse()))
+        .map(|event_type| {
+            (
+                event_type.as_str(),
+                event_type.delivery(),
+                event_type.rank(),
+                event_type.is_worse(),
+            )
+        })
         .collect();
     let expected = [
         ("scheduled", "scheduled", 0, false),
@@ -104,7 +111,7 @@ fn words_and_ranks_agree_with_the_schema() {
         quoted.join(", ")
     };
     let flat: String = schema.split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut deliveries: Vec<&str> = EventKind::ALL.iter().map(|news| news.delivery()).collect();
+    let mut deliveries: Vec<&str> = EventKind::ALL.iter().map(|event_type| event_type.delivery()).collect();
     deliveries.dedup();
     assert!(flat.contains(&format!("news IN ({})", list(&EventKind::ALL.map(EventKind::as_str)))));
     assert!(flat.contains(&format!("delivery IN ( {})", list(&deliveries))));
@@ -274,7 +281,7 @@ fn the_mail_of_another_environment_is_left_to_it() {
         json!([{ "name": "sealpost_env", "value": "staging" }]),
     ] {
         assert_eq!(read("email.sent", tags.clone()), Reading::OtherEnvironment, "{tags}");
-        // Nor is it for us to wonder at its news.
+        // Its event type is not checked either.
         assert_eq!(read("email.new_kind", tags), Reading::OtherEnvironment);
     }
     for tags in [

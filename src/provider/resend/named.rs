@@ -9,7 +9,7 @@ use crate::mail::message::address::{self, Address};
 pub(super) const RECIPIENTS_MAX: usize = 50;
 
 /// The recipients that `to` lists, or the one of several that the event's own detail mentions.
-pub(super) fn named(data: &Map<String, Json>, news: EventKind) -> Named {
+pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
     let mut list = Recipients::default();
     match data.get("to") {
         Some(Json::Array(entries)) => {
@@ -28,7 +28,7 @@ pub(super) fn named(data: &Map<String, Json>, news: EventKind) -> Named {
     if readable.is_empty() {
         return Named::Nobody;
     }
-    let Some(detail) = detail_of(news).and_then(|name| data.get(name)) else {
+    let Some(detail) = detail_of(event_type).and_then(|name| data.get(name)) else {
         return Named::Several;
     };
     let texts = texts(detail);
@@ -71,8 +71,8 @@ impl Recipients {
 }
 
 /// The member with the details, for the event types that concern one of several recipients.
-const fn detail_of(news: EventKind) -> Option<&'static str> {
-    match news {
+const fn detail_of(event_type: EventKind) -> Option<&'static str> {
+    match event_type {
         EventKind::Bounced => Some("bounce"),
         EventKind::Complained => Some("complaint"),
         EventKind::Suppressed => Some("suppressed"),

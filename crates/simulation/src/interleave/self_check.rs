@@ -22,8 +22,8 @@ static CLAIMS_WHAT_IS_CLAIMED: Planted = Planted {
             "max(0, coalesce(o.next_attempt_at",
         ),
         (
-            "o.suspect = 1 OR o.status = 'processing' AS is_suspect",
-            "o.suspect = 1 AS is_suspect",
+            "o.suspect = 1 OR o.status = 'processing' AS is_poison",
+            "o.suspect = 1 AS is_poison",
         ),
     ],
     ..NOTHING

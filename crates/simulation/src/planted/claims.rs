@@ -29,8 +29,8 @@ pub const ALL: [&Planted; 14] = [
 
 /// Removes a second guard: mails whose claim has expired run in isolation.
 const CLAIMED_LIKE_OTHERS: (&str, &str) = (
-    "o.suspect = 1 OR o.status = 'processing' AS is_suspect",
-    "o.suspect = 1 AS is_suspect",
+    "o.suspect = 1 OR o.status = 'processing' AS is_poison",
+    "o.suspect = 1 AS is_poison",
 );
 
 /// A row that is being worked on is claimed like any other.
@@ -88,7 +88,7 @@ static DEATHS_UNCOUNTED: Planted = Planted {
 static SUSPECTS_AMONG_OTHERS: Planted = Planted {
     name: "a row that kills its worker does not run alone",
     breaks: Invariant::I1,
-    sql: &[("max(is_suspect) = :alone", ":alone = :alone")],
+    sql: &[("max(is_poison) = :alone", ":alone = :alone")],
     ..BASE
 };
 

@@ -1,12 +1,12 @@
 -- Claims the dequeued mails that are due and unclaimed, the most urgent first. The mails of one frozen request are
 -- claimed together or not at all. A repetition finds what the first run claimed, and claims no more. A possible poison
--- message (`is_suspect`) is claimed only with :alone; `lone_deaths` counts its crashes in isolation.
+-- message (`is_poison`) is claimed only with :alone; `lone_deaths` counts its crashes in isolation.
 WITH mails AS MATERIALIZED (
   SELECT o.id, o.priority, o.seq, coalesce(o.request_id, o.id) AS unit,
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,
     -- A hundred mails that go out together are one call.
-    iif(o.goes_alone = 0 AND o.family IN (SELECT value FROM json_each(:list_families)), 1, 100) AS hundredths,
-    o.suspect = 1 OR o.status = 'processing' AS is_suspect,
+    iif(o.goes_alone = 0 AND o.family IN (SELECT value FROM json_each(:batch_families)), 1, 100) AS hundredths,
+    o.suspect = 1 OR o.status = 'processing' AS is_poison,
     max(coalesce(o.claim_expires_at, 0), coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) <= :now AS is_due
   FROM (SELECT value AS id FROM json_each(:ids)
       UNION SELECT id FROM outbox WHERE request_id IN (
@@ -17,7 +17,7 @@ WITH mails AS MATERIALIZED (
 units AS (
   SELECT unit, min(priority) AS priority, min(seq) AS seq, sum(bytes) AS bytes, sum(hundredths) AS hundredths,
     count(*) AS mails
-  FROM mails GROUP BY unit HAVING min(is_due) AND max(is_suspect) = :alone),
+  FROM mails GROUP BY unit HAVING min(is_due) AND max(is_poison) = :alone),
 in_turn AS (
   SELECT unit, row_number() OVER turn AS place, sum(bytes) OVER turn AS bytes,
     sum(hundredths) OVER turn AS hundredths, sum(mails) OVER turn AS mails
@@ -31,5 +31,5 @@ UPDATE outbox SET
   kept_until = iif(bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry'), :now, kept_until)
 WHERE id IN (SELECT mails.id FROM in_turn JOIN mails ON mails.unit = in_turn.unit
     WHERE place = 1 OR (in_turn.bytes <= :bytes_max AND in_turn.mails <= :mails_max AND in_turn.hundredths <= 100 *
-      iif((SELECT max(is_suspect AND is_due) FROM mails), :calls_beside_suspects, :calls_max)))
+      iif((SELECT max(is_poison AND is_due) FROM mails), :calls_beside_poison, :calls_max)))
   AND NOT EXISTS (SELECT 1 FROM outbox WHERE claim_token = :token)

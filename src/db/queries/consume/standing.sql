@@ -1,6 +1,6 @@
 -- The states of these mails. A mail in a batch request is due when all open mails of the request are, and runs in
 -- isolation if one of them has to.
-WITH requests (id, claim_expires_at, due_at, is_suspect) AS MATERIALIZED (
+WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
   SELECT m.request_id, max(m.claim_expires_at), max(max(coalesce(m.next_attempt_at, 0), coalesce(m.not_before, 0))),
     max(m.suspect = 1 OR coalesce(m.claim_expires_at <= :now, 0))
   FROM outbox m
@@ -10,7 +10,7 @@ WITH requests (id, claim_expires_at, due_at, is_suspect) AS MATERIALIZED (
 SELECT o.id, o.status, o.cause, o.updated_at, o.provider_message_id, o.request_id, o.claim_token IS :token AS is_ours,
   coalesce(max(o.claim_expires_at, r.claim_expires_at), o.claim_expires_at, r.claim_expires_at) AS claim_expires_at,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0), coalesce(r.due_at, 0)) AS due_at,
-  o.suspect = 1 OR coalesce(o.claim_expires_at <= :now, 0) OR coalesce(r.is_suspect, 0) AS is_suspect
+  o.suspect = 1 OR coalesce(o.claim_expires_at <= :now, 0) OR coalesce(r.is_poison, 0) AS is_poison
 FROM outbox o LEFT JOIN requests r ON r.id = o.request_id
 WHERE o.id IN (SELECT value FROM json_each(:ids))
 ORDER BY o.id
