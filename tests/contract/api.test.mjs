@@ -33,7 +33,7 @@ function routeOf(request) {
 }
 
 /** The codes of refused requests with their statuses. */
-const documented = new Map(Object.entries(JSON.parse(readFileSync(join(root, 'tests', 'vectors', 'codes.json'), 'utf8')).refusals));
+const documented = new Map(Object.entries(JSON.parse(readFileSync(join(root, 'tests', 'docs', 'codes.json'), 'utf8')).refusals));
 
 /** Codes that are not brought about here, by where they are, or why no request can bring them about. */
 const ELSEWHERE = {

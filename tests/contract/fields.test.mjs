@@ -183,7 +183,7 @@ describe('the codes of fields', () => {
   }
 
   test('every code of the documentation is tried here', () => {
-    const documented = JSON.parse(readFileSync(join(root, 'tests', 'vectors', 'codes.json'), 'utf8')).fields;
+    const documented = JSON.parse(readFileSync(join(root, 'tests', 'docs', 'codes.json'), 'utf8')).fields;
     // The only one that comes with status 409: tests/contract/problems.test.mjs.
     const tried = new Set(['key_known_with_other_meaning', ...Object.keys(OUT_OF_REACH)]);
     for (const [, code] of INTENTS) tried.add(code);

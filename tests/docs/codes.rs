@@ -85,5 +85,5 @@ fn causes() {
 fn the_contract_tests_know_every_code() {
     let statuses = RefusalCode::ALL.iter().map(|code| (code.as_str(), code.status()));
     let codes = json!({ "refusals": statuses.collect::<BTreeMap<_, _>>(), "fields": FieldCode::ALL });
-    renewed("tests/vectors/codes.json", &format!("{codes:#}\n"), RENEW);
+    renewed("tests/docs/codes.json", &format!("{codes:#}\n"), RENEW);
 }

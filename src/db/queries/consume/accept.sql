@@ -4,6 +4,7 @@ UPDATE OR IGNORE outbox SET
   status = 'sent', cause = 'accepted', provider_message_id = c.value ->> 'message_id',
   settled_at = coalesce(settled_at, :now), dead_class = NULL, last_error = NULL,
   claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, lone_deaths = 0,
-  next_attempt_at = NULL, relay_at = NULL, attempt_count = attempt_count + (c.value ->> 'counts_as_try'), updated_at = :now
+  next_attempt_at = NULL, relay_at = NULL, attempt_count = attempt_count + (c.value ->> 'counts_as_try'),
+  updated_at = :now
 FROM json_each(:changes) c
 WHERE outbox.id = c.value ->> 'id' AND outbox.provider_message_id IS NULL

@@ -7,4 +7,4 @@ SELECT o.id, iif(o.request_sha256 IS NULL, l.body, NULL) AS letter,
   iif(o.request_sha256 IS NULL, (SELECT '[' || group_concat(a.body, ',') || ']'
     FROM (SELECT body FROM attachments WHERE outbox_id = o.id ORDER BY position) a), NULL) AS attachments
 FROM outbox o LEFT JOIN letters l ON l.outbox_id = o.id
-WHERE o.claim_token = :token AND o.lone_deaths < :lone_deaths_max
+WHERE o.claim_token = :token AND o.lone_deaths < :isolated_crashes_max

@@ -2,7 +2,7 @@
 SELECT r.id, r.mails, r.body, min(m.window_anchor_at) AS first_call_at,
   max(m.status IN ('sent', 'unknown')) AS may_be_accepted,
   max(m.relay_at IS NULL AND m.status <> 'sent') AS has_ended_mails
-FROM (SELECT DISTINCT request_id FROM outbox WHERE claim_token = :token AND lone_deaths < :lone_deaths_max) held
+FROM (SELECT DISTINCT request_id FROM outbox WHERE claim_token = :token AND lone_deaths < :isolated_crashes_max) held
   JOIN provider_requests r ON r.id = held.request_id
   JOIN outbox m ON m.request_id = r.id
 GROUP BY r.id
