@@ -21,7 +21,7 @@ use crate::mail::proof::keys::{business_keys, domain_hash, recipient_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{
-    Accepted, Families, IntakeError, as_bulk, build_answer, distinct_intents, first_positions, new_intents,
+    Accepted, Families, IntakeError, build_answer, distinct_intents, first_positions, mark_as_bulk, new_intents,
     refuse_invalid_data,
 };
 use crate::ports::database::DatabaseError;
@@ -162,7 +162,7 @@ pub async fn replay<W: World>(
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);
             refuse_invalid_data(world, intents, &new).await?;
-            (ReplayMode::Send, as_bulk(new, now))
+            (ReplayMode::Send, mark_as_bulk(new, now))
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, new_facts(world, config, facts)),
     };

@@ -16,7 +16,7 @@ use serde::Serialize;
 
 use duplicates::first_with_same_key;
 pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
-pub(crate) use rows::{Families, as_bulk, new_intents};
+pub(crate) use rows::{Families, mark_as_bulk, new_intents};
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known_positions};

@@ -136,7 +136,7 @@ pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>
     read_all(database, query!("extras/replay_totals", batch = batch)).await
 }
 
-/// The totals of the replays in the last [`REQUESTS_MAX`] requests, the newest first, with an entry for each mode.
+/// The totals of the replays in the last `REQUESTS_MAX` requests, the newest first, with an entry for each mode.
 ///
 /// # Errors
 /// [`DatabaseError`].

@@ -37,7 +37,7 @@ pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Inten
 
 /// Marks the rows as bulk mails, whatever their family. The relay then admits them as the pace allows, so that current
 /// mails do not wait behind a backlog.
-pub(crate) fn as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
+pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
     for row in new.iter_mut().filter(|row| row.status == Status::Pending) {
         row.bulk = true;
         row.publish_count = 0;
