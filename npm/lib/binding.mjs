@@ -31,7 +31,7 @@ function binding(providerUrl) {
 /** A file for the model, in base64. As in Miniflare's binding, a text is the file's own bytes. */
 async function inBase64(file) {
   const bytes = new Uint8Array(await new Response(file.content).arrayBuffer());
-  return { ...file, content: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+  return { ...file, content: bytes.toBase64() };
 }
 
 async function send(providerUrl, message) {

@@ -4,6 +4,7 @@
 // With RESEND_BASE_URL it uses a model that runs already, and resets it; without, it starts its own.
 
 import assert from "node:assert/strict";
+import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
@@ -141,10 +142,29 @@ test("attachments arrive as the client sends them, and the inbox names them", as
     { filename: "b.csv", contentType: null, bytes: 3, sha256 },
   ]);
   const page = await (await fetch(`${baseUrl}/inbox/${data.id}`)).text();
-  assert.match(page, /<bdi>a\.pdf<\/bdi> \(3 bytes\), <bdi>b\.csv<\/bdi> \(3 bytes\)/);
+  assert.match(page, />a\.pdf<\/a>\s*<span class="soft">3 bytes.*>b\.csv<\/a>\s*<span class="soft">3 bytes/s);
   for (const wrong of [{ filename: "a.exe", content: "QUJD" }, { filename: "a.pdf", content: "no base64" }, { filename: "a.pdf" }]) {
     assert.deepEqual(await errorOf({ attachments: [wrong] }), [422, "invalid_attachment"], JSON.stringify(wrong));
   }
+});
+
+test("a whole message with a file of 20 MiB arrives, and the inbox gives the file back", async () => {
+  const pdf = randomBytes(20 * 1024 * 1024);
+  const people = { cc: "bob@example.com", bcc: [], replyTo: ["help@acme.test", "sales@acme.test"] };
+  const attachments = [
+    { filename: "invoice.pdf", content: pdf },
+    { filename: "logo.png", path: "https://files.example/logo.png", contentId: "logo" },
+  ];
+  const { data, error } = await client().emails.send(mail({ ...people, attachments }));
+  assert.equal(error, null);
+  const [sent] = await control("GET", "/_/accepted");
+  assert.deepEqual([sent.cc, sent.bcc, sent.replyTo], [[people.cc], [], people.replyTo]);
+  assert.deepEqual(sent.attachments, [
+    { filename: "invoice.pdf", contentType: null, bytes: pdf.length, sha256: createHash("sha256").update(pdf).digest("hex") },
+    { ...attachments[1], contentType: null, bytes: null, sha256: null },
+  ]);
+  const saved = await fetch(`${baseUrl}/inbox/${data.id}/files/0`);
+  assert.ok(pdf.equals(await saved.bytes()), "the download has other bytes");
 });
 
 test("the client maps the model's errors", async () => {

@@ -6,6 +6,7 @@
 use serde_json::{Map, Value, json};
 
 use super::answer::Reply;
+use super::mail::RECIPIENTS_MAX;
 
 /// Headers that it takes beside those that begin with `X-`.
 const HEADERS_ALLOWED: &str = "archived-at auto-submitted comments content-language expires importance in-reply-to keywords \
@@ -17,6 +18,8 @@ const HEADER_VALUE_BYTES_MAX: usize = 2_048;
 const HEADERS_BYTES_MAX: usize = 16_384;
 /// Headers that do not begin with `X-`.
 const HEADERS_ALLOWED_MAX: usize = 20;
+/// Bytes of a message: its subject, its bodies, and its files in base64, as they travel.
+const MESSAGE_BYTES_MAX: usize = 5 * 1024 * 1024;
 
 /// The body of `POST /emails` for what the binding is given, with its files in base64.
 ///
@@ -29,20 +32,58 @@ pub fn request_of(message: &[u8]) -> Result<Vec<u8>, &'static str> {
     if let Some(Value::Object(headers)) = message.get("headers") {
         check_headers(headers)?;
     }
+    check_limits(&message)?;
     let mut request = Map::new();
-    for (name, resends) in [("from", "from"), ("replyTo", "reply_to"), ("to", "to")] {
-        if let Some(value) = message.remove(name) {
-            request.insert(resends.to_owned(), mailbox(value));
-        }
+    for (name, resends) in [
+        ("from", "from"),
+        ("replyTo", "reply_to"),
+        ("to", "to"),
+        ("cc", "cc"),
+        ("bcc", "bcc"),
+    ] {
+        let value = match message.remove(name) {
+            Some(Value::Array(_)) if name == "replyTo" => return Err("E_VALIDATION_ERROR"),
+            Some(Value::Array(list)) => list.into_iter().map(mailbox).collect(),
+            Some(one) => mailbox(one),
+            None => continue,
+        };
+        request.insert(resends.to_owned(), value);
     }
     for name in ["subject", "html", "text", "headers"] {
         request.extend(message.remove(name).map(|value| (name.to_owned(), value)));
     }
     if let Some(Value::Array(attachments)) = message.remove("attachments") {
-        let resends = |one: Value| json!({ "filename": at(&one, "/filename"), "content": at(&one, "/content"), "content_type": at(&one, "/type") });
-        request.insert("attachments".to_owned(), attachments.into_iter().map(resends).collect());
+        let files: Result<Value, _> = attachments.iter().map(file).collect();
+        request.insert("attachments".to_owned(), files?);
     }
     Ok(Value::Object(request).to_string().into_bytes())
+}
+
+fn check_limits(message: &Map<String, Value>) -> Result<(), &'static str> {
+    let fields = |names: [&'static str; 3]| names.into_iter().filter_map(|name| message.get(name));
+    let count = |field: &Value| field.as_array().map_or(usize::from(!field.is_null()), Vec::len);
+    if fields(["to", "cc", "bcc"]).map(count).sum::<usize>() > RECIPIENTS_MAX {
+        return Err("E_TOO_MANY_RECIPIENTS");
+    }
+    let files = message.get("attachments").and_then(Value::as_array);
+    let contents = files.into_iter().flatten().map(|file| at(file, "/content"));
+    let parts = fields(["subject", "html", "text"]).chain(contents);
+    if parts.filter_map(Value::as_str).map(str::len).sum::<usize>() > MESSAGE_BYTES_MAX {
+        return Err("E_CONTENT_TOO_LARGE");
+    }
+    Ok(())
+}
+
+/// A file as Resend takes it. As the binding's types say, an inline one has a `contentId` and no other has.
+fn file(one: &Value) -> Result<Value, &'static str> {
+    let id = at(one, "/contentId");
+    match (at(one, "/disposition").as_str(), id) {
+        (Some("inline"), Value::String(_)) | (Some("attachment"), Value::Null) => Ok(json!({
+            "filename": at(one, "/filename"), "content": at(one, "/content"), "content_type": at(one, "/type"),
+            "content_id": id,
+        })),
+        _ => Err("E_VALIDATION_ERROR"),
+    }
 }
 
 fn check_headers(headers: &Map<String, Value>) -> Result<(), &'static str> {
@@ -106,7 +147,8 @@ pub fn result_of(reply: &Reply) -> Reply {
     Reply::json(status, json!({ "code": code }).to_string())
 }
 
-/// One of Resend's events about such a mail, as Cloudflare puts it into a queue; `None` for what it does not tell.
+/// One of Resend's events about such a mail, as Cloudflare puts it into a queue; `None` for what it does not tell. It names
+/// the first recipient, or the one that [`super::model::Model::event_about`] was given.
 pub fn event_of(event: &str, id: &str) -> Option<String> {
     let event: Value = serde_json::from_str(event).ok()?;
     let data = at(&event, "/data");

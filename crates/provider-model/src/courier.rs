@@ -26,6 +26,14 @@ pub const RETRY_WAITS_MS: [i64; 5] = [1_000, 2_000, 4_000, 8_000, 16_000];
 pub const WAITING_MAX: usize = 20_000;
 /// The domain of the addresses that ask for an event; every other address is delivered to.
 const TEST_DOMAIN: &str = "resend.dev";
+/// The order of the events of a mail whose recipients have different fates.
+const KINDS: [&str; 5] = [
+    "email.sent",
+    "email.delivered",
+    "email.bounced",
+    "email.complained",
+    "email.suppressed",
+];
 
 /// Which events follow a mail to this recipient, in their order: what Resend's own test addresses ask for, with or
 /// without a label (`bounced+anything@resend.dev`).
@@ -64,6 +72,7 @@ pub struct NewsCounts {
 struct Event {
     mail: String,
     kind: &'static str,
+    recipient: String,
     svix_id: String,
     /// Made at the first try, and the same at every later one.
     body: Option<String>,
@@ -137,20 +146,32 @@ impl Courier {
     }
 }
 
-/// The recipient that a mail's events are about: the first.
-fn recipient(sent: &Sent) -> &str {
-    sent.mail.to.first().map_or("", String::as_str)
+/// The events of a mail, each with whom it is about. Cloudflare has one for each recipient; Resend has one of a kind,
+/// however many it is about.
+fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
+    let of_kind = |kind: &'static str| {
+        // That a mail was sent is about no one recipient.
+        let is_for_each = sent.is_binding && kind != "email.sent";
+        let meant = sent
+            .mail
+            .recipients()
+            .filter(move |one| events_for(one).contains(&kind));
+        meant
+            .take(if is_for_each { usize::MAX } else { 1 })
+            .map(move |one| (kind, one.to_owned()))
+    };
+    KINDS.into_iter().flat_map(of_kind).collect()
 }
 
 impl Model {
     /// Lets the news of an accepted mail follow it; `fresh_id` gives the id of each event, or nothing where there is no
     /// randomness. A mail that nobody knows has no news.
     pub fn follow(&mut self, now: Millis, mail: &str, mut fresh_id: impl FnMut() -> Option<String>) {
-        let Some(kinds) = self.ledger.find(mail).map(|sent| events_for(recipient(sent))) else {
+        let Some(events) = self.ledger.find(mail).map(events_of) else {
             return;
         };
         let due = Millis::new(now.get().saturating_add(FIRST_WAIT_MS));
-        for &kind in kinds {
+        for (kind, recipient) in events {
             self.courier.numbers = self.courier.numbers.saturating_add(1);
             let number = self.courier.numbers;
             match fresh_id().filter(|_| self.courier.waiting.len() < WAITING_MAX) {
@@ -158,6 +179,7 @@ impl Model {
                     let event = Event {
                         mail: mail.to_owned(),
                         kind,
+                        recipient,
                         svix_id,
                         body: None,
                         refusals: 0,
@@ -180,7 +202,8 @@ impl Model {
                 Some(body) => Some(body),
                 None => {
                     let (mail, kind, id) = (event.mail.clone(), event.kind, event.svix_id.clone());
-                    let body = self.event(now, &mail, kind, Map::new()).ok();
+                    let recipient = event.recipient.clone();
+                    let body = self.event_about(now, &mail, kind, &recipient, Map::new()).ok();
                     body.and_then(|body| if is_binding { event_of(&body, &id) } else { Some(body) })
                 }
             };

@@ -18,9 +18,16 @@ fn model(recipients: &[&str]) -> Model {
 }
 
 fn accept(model: &mut Model, to: &str, id: &str) {
-    let body = json!({ "from": "a@acme.test", "to": to, "subject": "s", "text": "t" }).to_string();
+    accept_as(model, json!({ "to": to }), id, false);
+}
+
+fn accept_as(model: &mut Model, mut mail: Value, id: &str, is_binding: bool) {
+    for (name, value) in [("from", "a@acme.test"), ("subject", "s"), ("text", "t")] {
+        mail[name] = json!(value);
+    }
+    let body = mail.to_string();
     let call = Call {
-        is_binding: false,
+        is_binding,
         authorization: Some("Bearer re_a"),
         user_agent: Some("t/1"),
         idempotency_key: None,
@@ -180,4 +187,37 @@ fn what_waits_is_limited_and_the_rest_is_counted() {
     }
     let counts = model.news_counts();
     assert_eq!((counts.waiting, counts.given_up), (20_000, 2));
+}
+
+/// A model with one mail, `id`, to four recipients of whom one bounces.
+fn with_several(is_binding: bool) -> Model {
+    let mut model = model(&[]);
+    let mail = json!({ "to": ["a@acme.test", "b@acme.test"], "cc": "bounced@resend.dev", "bcc": ["c@acme.test"] });
+    accept_as(&mut model, mail, "id", is_binding);
+    model
+}
+
+/// The type of each event that follows by itself, and what it has at this JSON pointer.
+fn told(mut model: Model, pointer: &str) -> Value {
+    let mut told = Vec::new();
+    while let Some(errand) = model.next_news(Millis::new(0)) {
+        let event: Value = serde_json::from_str(&errand.body).unwrap();
+        told.push(json!([event["type"], event.pointer(pointer)]));
+        model.news_answered(Millis::new(0), errand.number, Some(200));
+    }
+    told.into()
+}
+
+#[test]
+fn of_several_recipients_cloudflare_names_each_and_resend_none() {
+    let each = json!([
+        ["cf.email.sending.message.delivered", "a@acme.test"],
+        ["cf.email.sending.message.delivered", "b@acme.test"],
+        ["cf.email.sending.message.delivered", "c@acme.test"],
+        ["cf.email.sending.message.bounced", "bounced@resend.dev"],
+    ]);
+    assert_eq!(told(with_several(true), "/payload/recipient"), each);
+    let to = ["a@acme.test", "b@acme.test"];
+    let whole = json!([["email.sent", to], ["email.delivered", to], ["email.bounced", to]]);
+    assert_eq!(told(with_several(false), "/data/to"), whole);
 }

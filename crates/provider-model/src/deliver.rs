@@ -47,6 +47,8 @@ struct DeliverOrder {
     /// `email.delivered` and the like.
     #[serde(rename = "type")]
     kind: String,
+    /// Whom of the mail's recipients it is about; the first otherwise.
+    recipient: Option<String>,
     /// Laid over the event's data; a null takes a field out.
     #[serde(default)]
     data: Map<String, Value>,
@@ -82,13 +84,15 @@ async fn deliver(State(shared): State<Arc<Shared>>, body: Bytes) -> Response {
         .ledger()
         .find(&wanted.id)
         .is_some_and(|sent| sent.is_binding);
-    let event = shared
-        .model()
-        .event(shared.now(), &wanted.id, &wanted.kind, wanted.data)
-        .and_then(|event| match is_binding {
-            true => event_of(&event, &svix_id).ok_or(WebhookError::UnknownType),
-            false => Ok(event),
-        });
+    let (now, id, kind) = (shared.now(), &wanted.id, &wanted.kind);
+    let event = match &wanted.recipient {
+        Some(recipient) => shared.model().event_about(now, id, kind, recipient, wanted.data),
+        None => shared.model().event(now, id, kind, wanted.data),
+    };
+    let event = event.and_then(|event| match is_binding {
+        true => event_of(&event, &svix_id).ok_or(WebhookError::UnknownType),
+        false => Ok(event),
+    });
     let signed = event.and_then(|body| Ok((sign(&secret, &svix_id, timestamp_s, &body)?, body)));
     let (signature, body) = match signed {
         Ok(signed) => signed,

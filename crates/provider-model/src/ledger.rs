@@ -6,12 +6,12 @@ use serde::{Serialize, Serializer};
 
 use super::fault::FaultKind;
 use super::keys::BodyHash;
-use super::mail::{Attached, Mail};
+use super::mail::{Attached, Mail, Tag};
 use sealpost::mail::time::Millis;
 
 /// Entries kept of each list; older ones are dropped and counted, never in silence.
 pub const ENTRIES_MAX: usize = 200_000;
-/// Text kept of accepted mails together, in bytes; older ones are dropped and counted.
+/// Text and files kept of accepted mails together, in bytes; older ones are dropped and counted.
 pub const MAIL_BYTES_MAX: usize = 512 * 1024 * 1024;
 
 /// What became of a request.
@@ -89,9 +89,15 @@ struct SentLine<'a> {
     id: &'a str,
     idempotency_key: Option<&'a str>,
     body_sha256: &'a str,
+    from: &'a str,
     to: &'a [String],
+    cc: &'a [String],
+    bcc: &'a [String],
+    reply_to: &'a [String],
     subject: &'a str,
     headers: &'a BTreeMap<String, String>,
+    tags: &'a [Tag],
+    scheduled_at: Option<&'a str>,
     #[serde(skip_serializing_if = "<[Attached]>::is_empty")]
     attachments: &'a [Attached],
     #[serde(serialize_with = "rfc3339")]
@@ -229,20 +235,29 @@ impl<'a> SentLine<'a> {
             id: &sent.id,
             idempotency_key: sent.idempotency_key.as_deref(),
             body_sha256: &sent.body_sha256,
+            from: &sent.mail.from,
             to: &sent.mail.to,
+            cc: &sent.mail.cc,
+            bcc: &sent.mail.bcc,
+            reply_to: &sent.mail.reply_to,
             subject: &sent.mail.subject,
             headers: &sent.mail.headers,
+            tags: &sent.mail.tags,
+            scheduled_at: sent.mail.scheduled_at.as_deref(),
             attachments: &sent.mail.attachments,
             accepted_at: sent.accepted_at,
         }
     }
 }
 
-/// The text that a kept mail holds, in bytes.
+/// The text and the files that a kept mail holds, in bytes.
 fn weight(sent: &Sent) -> usize {
     let html = sent.mail.html.as_ref().map_or(0, String::len);
     let text = sent.mail.text.as_ref().map_or(0, String::len);
-    html.saturating_add(text).saturating_add(sent.mail.subject.len())
+    let files = sent.mail.attachments.iter().filter_map(|file| file.bytes);
+    files
+        .chain([html, text, sent.mail.subject.len()])
+        .fold(0, usize::saturating_add)
 }
 
 fn rfc3339<S: Serializer>(at: &Millis, out: S) -> Result<S::Ok, S::Error> {

@@ -102,3 +102,14 @@ fn the_list_of_accepted_mails_has_the_agreed_shape() {
         }])
     );
 }
+
+#[test]
+fn files_count_towards_the_memory() {
+    let mut ledger = Ledger::with_limits(10, 5);
+    for id in ["a", "b"] {
+        let mut sent = sent(id, 0);
+        sent.mail.attachments = crate::attachment::check(&serde_json::json!([{ "content": "QUJD" }])).unwrap();
+        ledger.accept(sent);
+    }
+    assert!(ledger.find("a").is_none() && ledger.find("b").is_some());
+}

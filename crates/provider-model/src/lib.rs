@@ -15,6 +15,7 @@
 
 pub mod access;
 pub mod answer;
+mod attachment;
 pub mod binding;
 pub mod call;
 mod control;

@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use email_address::{EmailAddress, Options};
 use serde::Serialize;
 use serde_json::{Map, Value};
-use sha2::{Digest as _, Sha256};
 
 use super::answer::{ErrorName, Refusal};
+use super::attachment;
+pub use super::attachment::Attached;
 
-/// Resend's limit on each of `to`, `cc` and `bcc`.
+/// The limit on `to`, `cc` and `bcc` together, and on `reply_to`.
 pub const RECIPIENTS_MAX: usize = 50;
 /// Resend's limit on the tags of one mail.
 pub const TAGS_MAX: usize = 75;
@@ -22,9 +21,6 @@ const ADDRESS_BYTES_MAX: usize = 254;
 /// Recipient domains that Resend refuses, so that nobody's tests reach them.
 const EXAMPLE_DOMAINS: [&str; 2] = ["example.com", "test.com"];
 
-/// Some endings of file names of the many that Resend refuses.
-const FILE_TYPES_REFUSED: [&str; 8] = ["bat", "cmd", "com", "exe", "js", "msi", "scr", "vbs"];
-
 /// One tag of a mail.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Tag {
@@ -34,20 +30,6 @@ pub struct Tag {
     pub value: String,
 }
 
-/// What is kept of an attachment.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Attached {
-    /// The file's name.
-    pub filename: String,
-    /// As the request has it.
-    pub content_type: Option<String>,
-    /// How many bytes it has; unknown where the request only says where it is.
-    pub bytes: Option<usize>,
-    /// SHA-256 of these bytes in hexadecimal digits.
-    pub sha256: Option<String>,
-}
-
 /// A mail as the provider took it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mail {
@@ -55,9 +37,9 @@ pub struct Mail {
     pub from: String,
     /// 1 to 50 recipients.
     pub to: Vec<String>,
-    /// Up to 50.
+    /// Recipients of a copy.
     pub cc: Vec<String>,
-    /// Up to 50.
+    /// Recipients whom the others do not see.
     pub bcc: Vec<String>,
     /// Where answers go.
     pub reply_to: Vec<String>,
@@ -73,8 +55,15 @@ pub struct Mail {
     pub tags: Vec<Tag>,
     /// When the mail is to go out, as the request wrote it; the model does not wait for it.
     pub scheduled_at: Option<String>,
-    /// What is kept of the attachments: their content is checked and forgotten.
+    /// Its files, in the order of the request.
     pub attachments: Vec<Attached>,
+}
+
+impl Mail {
+    /// Everybody who gets it: `to`, then `cc`, then `bcc`.
+    pub fn recipients(&self) -> impl Iterator<Item = &str> {
+        self.to.iter().chain(&self.cc).chain(&self.bcc).map(String::as_str)
+    }
 }
 
 /// The recipients of a body nobody has checked yet, for the request log and for fault rules.
@@ -132,11 +121,15 @@ pub fn check(body: Option<&Value>, example_domains_allowed: bool) -> Result<Mail
         text,
         headers: headers(fields)?,
         tags: tags(fields)?,
-        scheduled_at: optional_text(fields, "scheduled_at")?,
-        attachments: attachments(fields)?,
+        scheduled_at: optional_text(fields, "scheduled_at")?.filter(|time| !time.is_empty()),
+        attachments: present(fields, "attachments").map_or(Ok(Vec::new()), attachment::check)?,
     };
-    let mut recipients = mail.to.iter().chain(&mail.cc).chain(&mail.bcc);
-    if !example_domains_allowed && recipients.any(|recipient| has_example_domain(recipient)) {
+    if mail.recipients().count() > RECIPIENTS_MAX {
+        return Err(Refusal::field(format!(
+            "The `to`, `cc` and `bcc` fields must have at most {RECIPIENTS_MAX} items together."
+        )));
+    }
+    if !example_domains_allowed && mail.recipients().any(has_example_domain) {
         return Err(Refusal::field(
             "Invalid `to` field. Please use our testing email address instead of domains like `example.com`.",
         ));
@@ -175,9 +168,9 @@ fn required_text(fields: &Map<String, Value>, name: &str) -> Result<String, Refu
         .ok_or_else(|| missing(name))
 }
 
-/// A string or an array of strings, each an address; absent is an empty list.
+/// A string or an array of strings, each an address; absent or `""` is an empty list.
 fn mailboxes(fields: &Map<String, Value>, name: &str) -> Result<Vec<String>, Refusal> {
-    let Some(value) = present(fields, name) else {
+    let Some(value) = present(fields, name).filter(|value| *value != "") else {
         return Ok(Vec::new());
     };
     let found: Vec<&str> = match (value.as_str(), value.as_array()) {
@@ -285,51 +278,6 @@ fn is_tag_text(text: &str) -> bool {
         && text
             .bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'-')
-}
-
-fn attachments(fields: &Map<String, Value>) -> Result<Vec<Attached>, Refusal> {
-    let Some(value) = present(fields, "attachments") else {
-        return Ok(Vec::new());
-    };
-    let wrong = || {
-        Refusal::new(
-            422,
-            ErrorName::InvalidAttachment,
-            "Attachment must have either a `content` or `path`.",
-        )
-    };
-    let mut found = Vec::new();
-    for item in value.as_array().ok_or_else(wrong)? {
-        let text = |name: &str| {
-            let text = item.get(name).and_then(Value::as_str);
-            text.filter(|text| !text.is_empty())
-        };
-        let bytes = match (text("content"), text("path")) {
-            (Some(content), None) => Some(STANDARD.decode(content).map_err(|_| wrong())?),
-            (None, Some(_)) => None,
-            (Some(_), Some(_)) | (None, None) => return Err(wrong()),
-        };
-        let filename = text("filename").unwrap_or("attachment").to_owned();
-        let ending = filename.rsplit_once('.').map(|(_, ending)| ending.to_ascii_lowercase());
-        if ending.is_some_and(|ending| FILE_TYPES_REFUSED.contains(&ending.as_str())) {
-            return Err(Refusal::new(
-                422,
-                ErrorName::InvalidAttachment,
-                "This file type is not supported as an attachment.",
-            ));
-        }
-        found.push(Attached {
-            filename,
-            content_type: text("content_type").map(str::to_owned),
-            bytes: bytes.as_ref().map(Vec::len),
-            sha256: bytes.map(|bytes| hex(&Sha256::digest(bytes))),
-        });
-    }
-    Ok(found)
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 #[cfg(test)]

@@ -72,6 +72,10 @@ fn every_field_is_judged_as_the_provider_does() {
         ("to", many(RECIPIENTS_MAX), FINE),
         ("to", many(RECIPIENTS_MAX + 1), WRONG),
         ("cc", json!("nobody"), WRONG),
+        ("cc", json!([]), FINE),
+        ("cc", json!(""), FINE),
+        ("bcc", many(RECIPIENTS_MAX - 1), FINE),
+        ("bcc", many(RECIPIENTS_MAX), WRONG),
         ("reply_to", json!("help@acme.test"), FINE),
         ("subject", Value::Null, MISSING),
         ("subject", json!(""), MISSING),
@@ -120,6 +124,30 @@ fn every_field_is_judged_as_the_provider_does() {
     ];
     for (field, value, expected) in cases {
         assert_eq!(answer_to(field, value.clone()), expected, "{field}: {value}");
+    }
+}
+
+#[test]
+fn a_file_is_the_same_in_every_form_that_an_sdk_sends() {
+    let kept = |content: Value| attachment::check(&json!([{ "content": content }]));
+    let file = kept(json!("aP8=")).unwrap();
+    assert_eq!(file[0].content, Some(vec![104, 255]));
+    assert_eq!(kept(json!([104, 255])).unwrap(), file);
+    assert_eq!(kept(json!({ "type": "Buffer", "data": [104, 255] })).unwrap(), file);
+    for wrong in [
+        json!([256]),
+        json!([-1]),
+        json!(["a"]),
+        json!([]),
+        json!({}),
+        json!({ "0": 104 }),
+        json!(7),
+    ] {
+        assert_eq!(
+            kept(wrong.clone()).unwrap_err().name,
+            ErrorName::InvalidAttachment,
+            "{wrong}"
+        );
     }
 }
 

@@ -363,7 +363,7 @@ fn status_seen(reply: &Reply, wire: Wire) -> Option<u16> {
 }
 
 /// SHA-256 in lower-case hexadecimal.
-fn hash(bytes: &[u8]) -> BodyHash {
+pub(super) fn hash(bytes: &[u8]) -> BodyHash {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 

@@ -1,5 +1,7 @@
 //! The inbox page: what the provider accepted, for a person to look at.
 
+mod files;
+
 use std::sync::Arc;
 
 use axum::Router;
@@ -31,6 +33,7 @@ pub(super) fn routes() -> Router<Arc<Shared>> {
         .route("/", get(inbox))
         .route("/inbox.js", get(script))
         .route("/inbox/{id}", get(mail))
+        .route("/inbox/{id}/files/{place}", get(files::download))
 }
 
 /// One line of the list.
@@ -117,16 +120,24 @@ async fn mail(State(shared): State<Arc<Shared>>, Path(id): Path<String>) -> Resp
     let view = shared.model().ledger().find(&id).map(mail_view);
     match view {
         Some(view) => render("mail.html", include_str!("page/mail.html"), view),
-        None => {
-            let mut response = render("gone.html", include_str!("page/gone.html"), context! {});
-            *response.status_mut() = StatusCode::NOT_FOUND;
-            response
-        }
+        None => gone(),
     }
+}
+
+fn gone() -> Response {
+    (
+        StatusCode::NOT_FOUND,
+        render("gone.html", include_str!("page/gone.html"), context! {}),
+    )
+        .into_response()
 }
 
 fn mail_view(sent: &Sent) -> Value {
     let mail = &sent.mail;
+    let shown = mail
+        .html
+        .as_ref()
+        .map(|html| files::with_images(html, &mail.attachments));
     context! {
         line => Serde(Line::of(sent)),
         cc => mailboxes(&mail.cc),
@@ -136,10 +147,10 @@ fn mail_view(sent: &Sent) -> Value {
         sha256 => sent.body_sha256.clone(),
         scheduled_at => mail.scheduled_at.clone(),
         headers => Serde(&mail.headers),
-        attachments => Serde(&mail.attachments),
+        files => mail.attachments.iter().map(files::view).collect::<Value>(),
         html => mail.html.clone(),
         // The frame may open windows and nothing else, so links must ask for one.
-        frame => mail.html.as_ref().map(|html| format!("<!doctype html><base target=\"_blank\">{html}")),
+        frame => shown.map(|html| format!("<!doctype html><base target=\"_blank\">{html}")),
         text => mail.text.clone(),
     }
 }

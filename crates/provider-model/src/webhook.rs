@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 use sha2::Sha256;
 
 use super::ledger::Sent;
+use super::mail::bare_address;
 use super::model::Model;
 use sealpost::mail::time::Millis;
 
@@ -40,6 +41,9 @@ pub enum WebhookError {
     /// No accepted mail has this id.
     #[error("webhook_mail_unknown")]
     UnknownMail,
+    /// The mail did not go to this address.
+    #[error("webhook_recipient_unknown")]
+    UnknownRecipient,
     /// Not one of Resend's types for a mail that was sent.
     #[error("webhook_type_unknown")]
     UnknownType,
@@ -95,6 +99,33 @@ impl Model {
             }
         }
         Ok(json!({ "type": kind, "created_at": now.to_string(), "data": data }).to_string())
+    }
+
+    /// [`Model::event`] for what happened to one recipient in `to`, `cc` or `bcc`. Of a mail that came through
+    /// [`super::binding`] it names that one alone. Resend's has the whole `to` whoever is meant: its sources disagree,
+    /// and this reading tells the receiver least.
+    ///
+    /// # Errors
+    /// [`WebhookError`] for a mail, a recipient or a type that nobody knows.
+    pub fn event_about(
+        &mut self,
+        now: Millis,
+        id: &str,
+        kind: &str,
+        recipient: &str,
+        mut extra: Map<String, Value>,
+    ) -> Result<String, WebhookError> {
+        let sent = self.ledger.find(id).ok_or(WebhookError::UnknownMail)?;
+        let is_meant = |one: &&str| bare_address(one).eq_ignore_ascii_case(bare_address(recipient));
+        let meant = sent
+            .mail
+            .recipients()
+            .find(is_meant)
+            .ok_or(WebhookError::UnknownRecipient)?;
+        if sent.is_binding {
+            extra.insert("to".to_owned(), json!([meant]));
+        }
+        self.event(now, id, kind, extra)
     }
 }
 

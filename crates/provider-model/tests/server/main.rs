@@ -13,4 +13,5 @@
 mod client;
 mod endpoints;
 mod faults;
+mod message;
 mod news;

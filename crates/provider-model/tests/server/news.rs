@@ -207,3 +207,23 @@ fn news_may_be_there_before_the_answer() {
     provider.control("POST", "/_/release", &Value::Null);
     assert_eq!(answer(stream).unwrap().status, 200);
 }
+
+#[test]
+fn one_recipient_of_several_bounces_on_order() {
+    let (provider, hook) = (Provider::start(), Hook::open());
+    provider.control("POST", "/_/webhook", &json!({ "url": hook.url, "secret": SECRET }));
+    let mail = json!({ "from": "a@acme.test", "to": "b@acme.test", "bcc": "c@acme.test", "subject": "s", "text": "t" });
+    let sent = provider.ask("POST", "/binding", "", &mail.to_string()).unwrap().json();
+    let order = |recipient: &str| {
+        let order = json!({ "id": sent["messageId"], "type": "email.bounced", "recipient": recipient });
+        provider.open("POST", "/_/deliver", "", &order.to_string())
+    };
+    assert_eq!(
+        answer(order("d@acme.test")).unwrap().json()["error"],
+        "webhook_recipient_unknown"
+    );
+    let ordered = order("C@acme.test");
+    let event: Value = serde_json::from_str(&hook.next(200).body).unwrap();
+    assert_eq!(event["payload"]["recipient"], "c@acme.test");
+    assert_eq!(answer(ordered).unwrap().json()["status"], 200);
+}

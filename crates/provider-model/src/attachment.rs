@@ -1,0 +1,86 @@
+//! The files of a mail: the forms in which Resend's SDKs send them, and what is kept.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::answer::{ErrorName, Refusal};
+use super::model::hash;
+
+/// Some endings of file names of the many that Resend refuses.
+const FILE_TYPES_REFUSED: [&str; 8] = ["bat", "cmd", "com", "exe", "js", "msi", "scr", "vbs"];
+
+/// What is kept of an attachment: the same in whichever form its bytes came.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Attached {
+    /// The file's name.
+    pub filename: String,
+    /// As the request has it.
+    pub content_type: Option<String>,
+    /// Of an inline file: what follows `cid:` in the HTML.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub content_id: Option<String>,
+    /// Where the real provider would fetch it. The model never does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
+    /// How many bytes it has; unknown where the request only says where it is.
+    pub bytes: Option<usize>,
+    /// SHA-256 of these bytes in hexadecimal digits.
+    pub sha256: Option<String>,
+    /// These bytes.
+    #[serde(skip)]
+    pub content: Option<Vec<u8>>,
+}
+
+/// Checks the `attachments` of a send.
+pub(super) fn check(list: &Value) -> Result<Vec<Attached>, Refusal> {
+    list.as_array().ok_or_else(no_content)?.iter().map(one).collect()
+}
+
+fn no_content() -> Refusal {
+    let text = "Attachment must have either a `content` or `path`.";
+    Refusal::new(422, ErrorName::InvalidAttachment, text)
+}
+
+fn one(item: &Value) -> Result<Attached, Refusal> {
+    let text = |name: &str| {
+        let text = item.get(name).and_then(Value::as_str);
+        text.filter(|text| !text.is_empty()).map(str::to_owned)
+    };
+    let content = match item.get("content").filter(|content| !content.is_null()) {
+        Some(content) => Some(bytes_of(content).ok_or_else(no_content)?).filter(|bytes| !bytes.is_empty()),
+        None => None,
+    };
+    let path = text("path");
+    if content.is_some() == path.is_some() {
+        return Err(no_content());
+    }
+    let filename = text("filename").unwrap_or_else(|| "attachment".to_owned());
+    let ending = filename.rsplit_once('.').map(|(_, ending)| ending.to_ascii_lowercase());
+    if ending.is_some_and(|ending| FILE_TYPES_REFUSED.contains(&ending.as_str())) {
+        let text = "This file type is not supported as an attachment.";
+        return Err(Refusal::new(422, ErrorName::InvalidAttachment, text));
+    }
+    Ok(Attached {
+        filename,
+        content_type: text("content_type"),
+        content_id: text("content_id"),
+        path,
+        bytes: content.as_ref().map(Vec::len),
+        sha256: content.as_deref().map(hash),
+        content,
+    })
+}
+
+/// Base64, a list of bytes (Python's SDK), or Node's `Buffer` as JSON (older versions of Node's SDK).
+fn bytes_of(content: &Value) -> Option<Vec<u8>> {
+    if let Some(text) = content.as_str() {
+        return STANDARD.decode(text).ok();
+    }
+    let is_buffer = content.get("type").is_some_and(|kind| kind == "Buffer");
+    let list = if is_buffer { content.get("data")? } else { content };
+    let byte = |number: &Value| u8::try_from(number.as_u64()?).ok();
+    list.as_array()?.iter().map(byte).collect()
+}
