@@ -99,6 +99,9 @@ CREATE TABLE outbox (
   called_off_at INTEGER,
   claims_before INTEGER NOT NULL DEFAULT 0,
   kept_until INTEGER NOT NULL DEFAULT 0,
+  app TEXT,
+  via_emails INTEGER NOT NULL DEFAULT 0,
+  batch_of TEXT, left_out TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -121,6 +124,8 @@ CREATE TABLE outbox (
 CREATE INDEX outbox_admitted ON outbox (family, domain_hash, goes_alone)
   WHERE bulk = 1 AND status IN ('enqueued', 'processing');
 
+CREATE INDEX outbox_batch_of ON outbox (batch_of) WHERE batch_of IS NOT NULL AND relay_at IS NOT NULL;
+
 CREATE INDEX outbox_claimed ON outbox (claim_token) WHERE claim_token IS NOT NULL;
 
 CREATE INDEX outbox_closing ON outbox (not_after)
@@ -138,6 +143,8 @@ CREATE INDEX outbox_due_domain ON outbox (family, domain_hash, relay_at, seq)
 
 CREATE INDEX outbox_due_single ON outbox (relay_at, seq)
   WHERE relay_at IS NOT NULL AND (bulk = 0 OR doubts > 0 OR status IN ('enqueued', 'processing'));
+
+CREATE INDEX outbox_emails ON outbox (app, seq) WHERE via_emails = 1 AND pruned_at IS NULL;
 
 CREATE INDEX outbox_failing ON outbox (last_error)
   WHERE relay_at IS NOT NULL AND attempt_count >= 3 AND last_error IS NOT NULL;
@@ -352,7 +359,9 @@ CREATE TABLE suppressions (
   lifted_at INTEGER,
   created_at INTEGER NOT NULL,
   fact_at INTEGER,
-  news_at INTEGER, outbox_id TEXT,
+  news_at INTEGER,
+  outbox_id TEXT,
+  spares_from INTEGER, complained_about TEXT,
   PRIMARY KEY (recipient_hash, family)
 ) STRICT, WITHOUT ROWID;
 
@@ -451,6 +460,7 @@ CREATE TABLE receipts (
   outbox_id TEXT REFERENCES outbox (id),
   -- When its effects were written: in the same transaction as this.
   processed_at INTEGER,
+  is_exact INTEGER NOT NULL DEFAULT 0,
   CONSTRAINT receipts_name_a_mail CHECK (message_id IS NOT NULL OR tagged_id IS NOT NULL),
   CONSTRAINT only_matched_receipts_are_processed CHECK (processed_at IS NULL OR outbox_id IS NOT NULL)
 ) STRICT, WITHOUT ROWID;
@@ -541,9 +551,11 @@ CREATE TABLE attachments (
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
   position INTEGER NOT NULL,
   -- JSON: file name, content type, content in base64.
-  body TEXT NOT NULL,
+  body TEXT NOT NULL, object TEXT,
   PRIMARY KEY (outbox_id, position)
 ) STRICT, WITHOUT ROWID;
+
+CREATE INDEX attachments_by_object ON attachments (object) WHERE object IS NOT NULL;
 
 CREATE TABLE leads (
   -- In lower case.
@@ -751,3 +763,22 @@ CREATE VIEW possible_attempts AS SELECT * FROM attempts
 
 CREATE VIEW unreached_mails AS SELECT * FROM outbox
   WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced'));
+
+CREATE TABLE recipients (
+  -- Only a mail with several recipients has rows here: one for each, the first included.
+  outbox_id TEXT NOT NULL REFERENCES outbox (id),
+  -- From 0, through to, cc and bcc.
+  position INTEGER NOT NULL,
+  is_to INTEGER NOT NULL CHECK (is_to IN (0, 1)),
+  recipient_hash TEXT NOT NULL,
+  domain_hash TEXT NOT NULL,
+  PRIMARY KEY (outbox_id, position)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX recipients_by_hash ON recipients (recipient_hash);
+
+CREATE TABLE file_sweep (
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  -- The key in R2 after which the next tick looks for objects that no row names.
+  after_key TEXT NOT NULL
+) STRICT;

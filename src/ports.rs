@@ -8,13 +8,17 @@
 )]
 
 pub mod database;
+pub mod file_store;
+
 use core::time::Duration;
 
 use serde_json::{Map, Value};
 
 use crate::mail::codes::LogCode;
 pub use crate::mail::id::Random;
+use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::Millis;
+use file_store::{FileStore, NoStore};
 
 /// The wall clock and the only way to wait.
 pub trait Clock {
@@ -37,7 +41,7 @@ pub struct MailRequest<'a> {
     /// The provider that it was frozen for.
     pub provider: &'static str,
     /// The request body, byte for byte as it was frozen.
-    pub body: &'a str,
+    pub body: Assembled<'a>,
     /// The key of the request, where the provider has keys.
     pub idempotency_key: &'a str,
     /// Whether the body is a batch request.
@@ -272,6 +276,11 @@ pub trait World {
     /// Where alarms are posted.
     fn alarm_sink(&self) -> &impl AlarmSink {
         &NoAlarmSink
+    }
+
+    /// The store for large files, if there is one.
+    fn file_store(&self) -> Option<&impl FileStore> {
+        None::<&NoStore>
     }
 
     /// Whether this is a dry run, whose writes are rolled back. No outside service is called in one.

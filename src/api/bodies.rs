@@ -1,26 +1,112 @@
-//! Limits the size of a request's body by endpoint and caller, before the body is read. An upload without a token then cannot
+//! Reads a request's body within a limit that depends on endpoint and caller. An upload without a token then cannot
 //! take memory from other requests in the same instance.
 
+use super::emails::{self, Emails};
 use super::endpoints::{Endpoint, endpoint};
 use crate::config::Config;
 use crate::http::auth;
 use crate::http::message::Request;
 use crate::mail::intent::BODY_BYTES_MAX;
+use crate::mail::message::attachment::{Extractor, Upload};
 
 /// The limit for a form, an operation or a provider's event (256 KiB), far more than any of them needs.
 const SMALL_BYTES_MAX: usize = 256 * 1024;
 
-/// Returns how many bytes of this request's body may be read; 0 where no handler would use the body. `request` has no body yet.
-pub fn body_bytes_max(config: &Config, request: &Request<'_>) -> usize {
-    let Some((endpoint, _)) = endpoint(request.method, request.path).filter(|_| request.method == "POST") else {
-        return 0;
-    };
+/// Bytes of a body that are read at most, kept or not (16 MiB). What is too long is read on and dropped, because a client that is
+/// still sending sees the answer only after that.
+const SEEN_BYTES_MAX: usize = 16 * 1024 * 1024;
+
+/// The same where the body may have files (128 MiB): 20 MiB as a list of numbers have 100 MB.
+const SEEN_WITH_FILES_BYTES_MAX: usize = 128 * 1024 * 1024;
+
+/// A body that was read.
+#[derive(Debug, Default)]
+pub struct Body {
+    /// All but its files; `None` where that is too long, or broke off.
+    pub text: Option<Vec<u8>>,
+    /// Its files.
+    pub uploads: Vec<Upload>,
+}
+
+/// Takes a body in the parts in which it arrives.
+#[derive(Debug)]
+pub struct BodyReader {
+    text: Option<Vec<u8>>,
+    text_bytes_max: usize,
+    seen_bytes_left: usize,
+    extractor: Option<Extractor>,
+}
+
+impl BodyReader {
+    /// A reader for the body of this request, which has none yet.
+    pub fn new(config: &Config, request: &Request<'_>) -> Self {
+        let found = endpoint(request.method, request.path).filter(|_| matches!(request.method, "POST" | "PATCH"));
+        let endpoint = found.map(|(endpoint, _)| endpoint);
+        let text_bytes_max = endpoint
+            .as_ref()
+            .map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
+        let extractor = match endpoint.filter(|_| text_bytes_max > 0) {
+            Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, true)),
+            Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, true)),
+            Some(Endpoint::RecordIntents | Endpoint::RecordReplay) => Some(Extractor::new(3, false)),
+            Some(_) | None => None,
+        };
+        Self {
+            text: Some(Vec::new()),
+            text_bytes_max,
+            seen_bytes_left: if extractor.is_some() {
+                SEEN_WITH_FILES_BYTES_MAX
+            } else {
+                SEEN_BYTES_MAX
+            },
+            extractor,
+        }
+    }
+
+    /// How many bytes it keeps at most, beside files.
+    pub const fn text_bytes_max(&self) -> usize {
+        self.text_bytes_max
+    }
+
+    /// Whether it may come to hold megabytes.
+    pub const fn may_grow_large(&self) -> bool {
+        self.text.is_some() && self.text_bytes_max > SMALL_BYTES_MAX
+    }
+
+    /// Takes the next part. Returns whether it is worth reading on.
+    pub fn push(&mut self, part: &[u8]) -> bool {
+        match (&mut self.text, &mut self.extractor) {
+            (Some(text), Some(extractor)) => extractor.push(part, text),
+            (Some(text), None) if self.text_bytes_max > 0 => text.extend_from_slice(part),
+            // Where no handler would look at the body, it counts as empty.
+            (Some(_) | None, _) => {}
+        }
+        let goes_on = part.len() <= self.seen_bytes_left;
+        self.seen_bytes_left = self.seen_bytes_left.saturating_sub(part.len());
+        if !goes_on || self.text.as_ref().is_some_and(|text| text.len() > self.text_bytes_max) {
+            (self.text, self.extractor) = (None, None);
+        }
+        goes_on
+    }
+
+    /// The body, once all of it has arrived.
+    pub fn finish(self) -> Body {
+        Body {
+            text: self.text,
+            uploads: self.extractor.map(Extractor::finish).unwrap_or_default(),
+        }
+    }
+}
+
+/// How many bytes of the body are kept, beside its files; 0 where no handler would use it.
+fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_>) -> usize {
     let is_producer = auth::require(&config.producers, request).is_ok();
     let is_operator = auth::require(&config.operators, request).is_ok();
     match endpoint {
         Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_producer => {
             BODY_BYTES_MAX
         }
+        Endpoint::Emails(_) if is_producer => emails::BODY_BYTES_MAX,
         // These callers have no token: forms are checked by origin, events by signature, and the dashboard by its cookie.
         Endpoint::Flow(_) | Endpoint::Receipts(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
             SMALL_BYTES_MAX
@@ -28,7 +114,8 @@ pub fn body_bytes_max(config: &Config, request: &Request<'_>) -> usize {
         Endpoint::Operation(operation, _) if is_operator || (is_producer && operation.for_producers) => SMALL_BYTES_MAX,
         Endpoint::Resubscribe if is_producer => SMALL_BYTES_MAX,
         Endpoint::Mcp if is_operator => SMALL_BYTES_MAX,
-        Endpoint::Health
+        Endpoint::Emails(_)
+        | Endpoint::Health
         | Endpoint::Mcp
         | Endpoint::Metrics
         | Endpoint::Operation(..)

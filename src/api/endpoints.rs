@@ -1,7 +1,8 @@
 //! The routes that are no operations. The router and `docs/openapi.json` follow from [`ROUTES`], as they follow from the catalogue
 //! for operations.
 
-use crate::operate::catalogue::Method::{self, Get, Post};
+use super::emails::Emails;
+use crate::operate::catalogue::Method::{self, Get, Patch, Post};
 use crate::operate::catalogue::{Operation, value_in};
 use crate::provider::{self, Provider};
 use Access::{ByHandler, Form, Operator, Producer};
@@ -9,13 +10,14 @@ use Access::{ByHandler, Form, Operator, Producer};
 /// The method of a browser's CORS preflight, which every public form takes.
 const OPTIONS: &str = "OPTIONS";
 /// The methods that an endpoint may take, in the order in which an `Allow` header names them. HEAD is taken wherever GET is.
-const METHODS: [&str; 3] = ["GET", "POST", OPTIONS];
+const METHODS: [&str; 4] = ["GET", "POST", "PATCH", OPTIONS];
 
 /// The handler that a request goes to, with the value of the path's placeholder.
 pub(super) enum Endpoint<'a> {
     Operation(&'static Operation, &'a str),
     /// With the segments of the path after `/dashboard`.
     Dashboard(Vec<&'a str>),
+    Emails(Emails<'a>),
     Flow(Flow<'a>),
     Health,
     Mcp,
@@ -89,6 +91,19 @@ pub const ROUTES: &[Route] = &[
     route(Get, "/v1/intents", Producer, 200, |_| Some(Endpoint::Statuses),
         "Tells where up to 100 intents or letters stand.")
         .with_query(&[("ids", true)]),
+    route(Post, "/emails", Producer, 200, |_| Some(Endpoint::Emails(Emails::Send)),
+        "Resend's API: records one mail."),
+    route(Post, "/emails/batch", Producer, 200, |_| Some(Endpoint::Emails(Emails::SendBatch)),
+        "Resend's API: records 1 to 100 mails."),
+    route(Get, "/emails", Producer, 200, |_| Some(Endpoint::Emails(Emails::List)),
+        "Resend's API: lists the app's mails.")
+        .with_query(&[("limit", false), ("after", false), ("before", false)]),
+    route(Get, "/emails/{id}", Producer, 200, |id| Some(Endpoint::Emails(Emails::Get(id))),
+        "Resend's API: shows one of the app's mails."),
+    route(Patch, "/emails/{id}", Producer, 200, |id| Some(Endpoint::Emails(Emails::Update(id))),
+        "Resend's API: gives a scheduled mail another time."),
+    route(Post, "/emails/{id}/cancel", Producer, 200, |id| Some(Endpoint::Emails(Emails::Cancel(id))),
+        "Resend's API: cancels a mail."),
     route(Post, "/v1/replays", Producer, 202, |_| Some(Endpoint::RecordReplay),
         "Brings a backlog once more, or counts first what is new."),
     route(Post, "/v1/wake", Producer, 200, |_| Some(Endpoint::Wake),
@@ -185,6 +200,11 @@ impl Route {
 
 /// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
 pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>, Access)> {
+    // Resend's SDKs append their path to a base URL that may end in a slash.
+    let path = path
+        .strip_prefix('/')
+        .filter(|rest| rest.starts_with("/emails"))
+        .unwrap_or(path);
     if let Some((operation, value)) = Operation::at(method, path) {
         return Some((Endpoint::Operation(operation, value), ByHandler));
     }
@@ -228,6 +248,8 @@ mod tests {
             ("/dashboard/mail/ntc_1", "GET POST"),
             ("/dashboards", ""),
             ("/health/", ""),
+            ("//emails", "GET POST"),
+            ("/emails/em_1", "GET PATCH"),
         ] {
             assert_eq!(methods(path).join(" "), wanted, "{path}");
         }

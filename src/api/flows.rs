@@ -24,14 +24,22 @@ use crate::ports::database::DatabaseError;
 
 /// Answers a page, or the app behind it. The router has checked the producer token of every flow that is no public form.
 pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, flow: Flow<'_>) -> Response {
+    let may_use = |family| config.caller.as_ref().is_none_or(|app| app.may_use(family));
     let done = match flow {
+        // Applications come from public forms, and belong to no app.
+        Flow::ListApplications | Flow::ShowApplication(_) | Flow::Decide(_)
+            if config.owner().is_some() || !may_use("application_decision") =>
+        {
+            return Response::not_allowed();
+        }
+        Flow::ListInvitations | Flow::ShowInvitation(_) if !may_use("invitation") => return Response::not_allowed(),
         Flow::RequestDemo => return public_form(world, config, request, request_demo).await,
         Flow::Pledge => return public_form(world, config, request, pledge).await,
         Flow::Apply => return public_form(world, config, request, apply).await,
         Flow::ListApplications => list_applications(world, request).await,
         Flow::ShowApplication(id) => show_application(world, id).await,
-        Flow::ListInvitations => list_invitations(world, request).await,
-        Flow::ShowInvitation(id) => show_invitation(world, id).await,
+        Flow::ListInvitations => list_invitations(world, config, request).await,
+        Flow::ShowInvitation(id) => show_invitation(world, config, id).await,
         Flow::Decide(id) => with_json(request, async |body| decide(world, config, id, body).await).await,
         Flow::Invite => with_json(request, async |body| invite(world, config, body).await).await,
         Flow::RenewalNotices => with_json(request, async |body| renewal_notices(world, config, body).await).await,
@@ -178,7 +186,11 @@ fn application(row: &Application) -> Value {
     })
 }
 
-async fn list_invitations<W: World>(world: &W, request: &Request<'_>) -> Result<Response, IntakeError> {
+async fn list_invitations<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+) -> Result<Response, IntakeError> {
     let page = match Page::of(request) {
         Ok(page) => page,
         Err(refusal) => return Ok(refusal),
@@ -186,7 +198,7 @@ async fn list_invitations<W: World>(world: &W, request: &Request<'_>) -> Result<
     let (Some(before), Some(programme)) = (before(&page), request.parameter("programmeId")) else {
         return Ok(query_invalid());
     };
-    let rows = invitations::list(world.database(), &programme, before, page.rows_max())
+    let rows = invitations::list(world.database(), &config.key_space(&programme), before, page.rows_max())
         .await
         .map_err(IntakeError::Database)?;
     Ok(page.answer(&rows, |row| row.seq.to_string(), invitation))
@@ -204,8 +216,8 @@ fn invitation(row: &Invitation) -> Value {
     })
 }
 
-async fn show_invitation<W: World>(world: &W, id: &str) -> Result<Response, IntakeError> {
-    let found: Result<_, DatabaseError> = invitations::invitation(world.database(), id).await;
+async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Result<Response, IntakeError> {
+    let found: Result<_, DatabaseError> = invitations::invitation(world.database(), id, config.owner()).await;
     Ok(match found.map_err(IntakeError::Database)? {
         Some(row) => Response::json(200, invitation(&row)),
         None => Response::problem(RefusalCode::NoSuchInvitation, "There is no invitation with this id."),

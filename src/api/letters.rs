@@ -53,7 +53,7 @@ pub(crate) async fn wake<W: World>(
             break;
         }
     }
-    let rows = standings(world.database(), &ids).await?;
+    let rows = standings(world.database(), &ids, None).await?;
     Ok(Response {
         to_publish,
         ..shown(&rows)
@@ -64,13 +64,17 @@ pub(crate) async fn wake<W: World>(
 ///
 /// # Errors
 /// [`DatabaseError`].
-pub(crate) async fn list<W: World>(world: &W, request: &Request<'_>) -> Result<Response, DatabaseError> {
+pub(crate) async fn list<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+) -> Result<Response, DatabaseError> {
     let text = request.parameter("ids").unwrap_or_default();
     let ids: Vec<&str> = text.split(',').map(str::trim).filter(|id| !id.is_empty()).collect();
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
-    Ok(shown(&standings(world.database(), &ids).await?))
+    Ok(shown(&standings(world.database(), &ids, config.owner()).await?))
 }
 
 fn are_ids(ids: &[&str]) -> bool {

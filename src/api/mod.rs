@@ -3,6 +3,7 @@
 pub(crate) mod bodies;
 pub(crate) mod confirm;
 pub(crate) mod dashboard;
+mod emails;
 mod endpoints;
 pub(crate) mod flows;
 pub(crate) mod form_pages;
@@ -19,7 +20,7 @@ pub(crate) mod resubscribe;
 pub(crate) mod routes;
 pub(crate) mod unsubscribe;
 
-pub use bodies::body_bytes_max;
+pub use bodies::{Body, BodyReader};
 pub use confirm::confirmed_part;
 pub use endpoints::{Access, ROUTES, Route};
-pub use routes::{BODY_BYTES_MAX, answer, not_configured};
+pub use routes::{BODY_BYTES_MAX, answer, busy, not_configured};

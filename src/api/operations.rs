@@ -4,6 +4,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::config::Config;
+use crate::db::intake::origin::origin;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
@@ -13,16 +14,22 @@ use crate::operate::catalogue::{Call, Effect, Method, Operation, handle};
 use crate::operate::dry_run::{OperationWorld, dry_run_answer, options};
 use crate::operate::failure::{database_failed, operation_failed};
 use crate::operate::handler::{Context, Failure};
-use crate::operate::story::story;
+use crate::operate::story::{no_such_intent, story};
 use crate::ports::World;
 
 /// Runs an operation for a producer, who may read a mail's history and cancel a mail.
 pub(super) async fn for_producer<W: World>(
     world: &W,
+    config: &Config,
     request: &Request<'_>,
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
+    if let Some(app) = config.owner()
+        && origin(world.database(), id, app).await?.is_none()
+    {
+        return Ok(no_such_intent());
+    }
     match operation.name {
         "intent" => Ok(story(world, id).await?),
         "cancel" => cancel_for_producer(world, request, id).await,

@@ -19,10 +19,10 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     let Some(body) = request.body else {
         return Response::problem(
             RefusalCode::BodyTooLarge,
-            "Send fewer or smaller intents: a request holds 4 MiB.",
+            "Send fewer or smaller intents: a request holds 4 MiB, and 20 MiB of files beside that.",
         );
     };
-    let (batch, mode, answered) = match replay(world, config, body).await {
+    let (batch, mode, answered) = match replay(world, config, body, request.uploads).await {
         Ok(answer) => answer,
         Err(IntakeError::Request(problem)) => return Response::refused(&problem),
         Err(IntakeError::Database(error)) => return database_failed(world, &error),

@@ -45,6 +45,9 @@ pub(crate) async fn answer<W: World>(
             "Send a family of this version.",
         ));
     }
+    if config.caller.as_ref().is_some_and(|app| !app.may_use(&body.family)) {
+        return Ok(Response::not_allowed());
+    }
     let hash = recipient_hash(&config.recipient_secret, &address);
     let subscriber = Subscriber::Of(Subject {
         recipient_hash: &hash,

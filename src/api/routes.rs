@@ -3,7 +3,7 @@
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::health::health;
 use super::operations::{for_producer, operate};
-use super::{dashboard, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
+use super::{dashboard, emails, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, SettingError};
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
@@ -16,7 +16,7 @@ use crate::operate::story::no_such_intent;
 use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
 
-/// The longest body that is read at any endpoint.
+/// The longest body of intents, without its files.
 pub use crate::mail::intent::BODY_BYTES_MAX;
 
 /// Every endpoint that takes GET also takes HEAD.
@@ -31,9 +31,22 @@ pub async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>)
     };
     let answer = dispatch(world, config, &asked).await;
     let answer = answer.unwrap_or_else(|failure| failure.answer(world));
+    forms::for_page(&config.forms.origins, request, for_caller(request, answer))
+}
+
+/// The answer in the form that the caller expects.
+fn for_caller(request: &Request<'_>, answer: Response) -> Response {
+    let answer = if emails::is_resends(request) {
+        emails::in_resends_shape(request, answer)
+    } else {
+        answer
+    };
     // RFC 9110, section 9.3.2: HEAD as GET, without the body.
-    let answer = if is_head { answer.without_body() } else { answer };
-    forms::for_page(&config.forms.origins, request, answer)
+    if request.method == HEAD {
+        answer.without_body()
+    } else {
+        answer
+    }
 }
 
 async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
@@ -55,26 +68,33 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Access::Operator => drop(operator()?),
         Access::Form | Access::ByHandler => {}
     }
+    // What an app asks for is done under its name and its rules.
+    let app = auth::bearer(request).and_then(|token| config.producers.name_of(token));
+    let of_app = app.map(|name| config.for_app(name));
+    let of_app = of_app.as_ref().unwrap_or(config);
     Ok(match endpoint {
         Endpoint::Operation(operation, id) if operation.for_producers => match (producer(), operator()) {
             (Err(refusal), Err(_)) => refusal,
             _ if !is_outbox_id(id) => no_such_intent(),
-            (Ok(()), _) => for_producer(world, request, operation, id).await?,
+            (Ok(()), _) => for_producer(world, of_app, request, operation, id).await?,
             (Err(_), Ok(operator)) => operate(world, config, request, &operator, operation, id).await,
         },
         Endpoint::Operation(operation, value) => operate(world, config, request, &operator()?, operation, value).await,
         Endpoint::Dashboard(rest) => dashboard::answer(world, config, request, &rest).await,
-        Endpoint::Flow(flow) => flows::answer(world, config, request, flow).await,
+        Endpoint::Emails(endpoint) => emails::answer(world, of_app, request, endpoint).await?,
+        Endpoint::Flow(flow) => flows::answer(world, of_app, request, flow).await,
         Endpoint::Health => health(world, config, request).await,
         Endpoint::Mcp => mcp::answer(world, config, request, &operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
         Endpoint::Preflight => forms::preflight(config, request),
         Endpoint::Receipts(provider) => receipts::answer(world, config, provider, request).await,
-        Endpoint::RecordIntents => intents(world, config, request).await,
-        Endpoint::RecordReplay => replays::answer(world, config, request).await,
-        Endpoint::Resubscribe => resubscribe::answer(world, config, request).await?,
-        Endpoint::Statuses => letters::list(world, request).await?,
+        Endpoint::RecordIntents => intents(world, of_app, request).await,
+        Endpoint::RecordReplay => replays::answer(world, of_app, request).await,
+        Endpoint::Resubscribe => resubscribe::answer(world, of_app, request).await?,
+        Endpoint::Statuses => letters::list(world, of_app, request).await?,
         Endpoint::Unsubscribe(token) => unsubscribe::answer(world, config, request, token).await,
+        // The letterbox is shared, and its mails name no app.
+        Endpoint::Wake if of_app.owner().is_some() => Response::not_allowed(),
         Endpoint::Wake => letters::wake(world, config, request).await?,
     })
 }
@@ -86,16 +106,26 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
         "The configuration is incomplete. See /health for the setting.",
     )
     .with_header("retry-after", "60");
-    if request.method == HEAD {
-        return answer.without_body();
-    }
     if request.path == "/health"
         && let serde_json::Value::Object(members) = &mut answer.body
     {
         // The error names a setting and its rule, never a value.
         members.insert("detail".to_owned(), error.to_string().into());
     }
-    forms::for_page(&Forms::origins(settings).unwrap_or_default(), request, answer)
+    forms::for_page(
+        &Forms::origins(settings).unwrap_or_default(),
+        request,
+        for_caller(request, answer),
+    )
+}
+
+/// The answer to a large request that has waited too long for others to free the memory.
+pub fn busy(request: &Request<'_>) -> Response {
+    let answer = Response::problem(
+        RefusalCode::WorkerBusy,
+        "Other large requests hold the Worker's memory, and nothing was recorded. Repeat the request.",
+    );
+    for_caller(request, answer.with_header("retry-after", "5"))
 }
 
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
@@ -105,10 +135,10 @@ async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) ->
     let Some(body) = request.body else {
         return Response::problem(
             RefusalCode::BodyTooLarge,
-            "Send fewer or smaller intents: a request holds 4 MiB.",
+            "Send fewer or smaller intents: a request holds 4 MiB, and 20 MiB of files beside that.",
         );
     };
-    match record_intents(world, config, body).await {
+    match record_intents(world, config, body, request.uploads).await {
         Ok(accepted) => Response {
             to_publish: accepted.to_publish,
             ..Response::json(202, serde_json::json!({ "intents": accepted.receipts }))

@@ -8,7 +8,10 @@ declare const __worker_init_state: { criticalError: boolean };
 
 export default class extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {
-    return (await this.#shim()).fetch(request);
+    const answer = (await this.#shim()).fetch(request);
+    // Without this, a caller that hangs up would end the work at any point, and the Wasm memory of its upload would never be freed.
+    if (request.body) this.ctx.waitUntil(answer.catch(() => {}));
+    return answer;
   }
 
   async queue(batch: unknown): Promise<void> {

@@ -1,20 +1,27 @@
 //! The fetch handler: the Worker's request as plain values, and the answer back.
 
+use core::time::Duration;
+
 use futures_util::StreamExt as _;
 use worker::{Context, Env, Headers, Response as HttpResponse};
 
 use super::broker::QueueBroker;
 use super::charset::in_utf8;
+use super::memory::{self, Share};
 use super::settings;
 use super::world::EdgeWorld;
-use crate::api::{answer, body_bytes_max, not_configured};
+use crate::api::{Body, BodyReader, answer, busy, not_configured};
 use crate::config::Config;
 use crate::http::{Request, Response};
 use crate::pipeline::publish::publish_after_intake;
 use crate::pipeline::relay::sweep;
 
-/// Bytes of a body that are read at most, kept or not (16 MiB): four times what any endpoint takes.
-const DROPPED_BYTES_MAX: usize = 16 * 1024 * 1024;
+/// Bytes of a body that are read before it needs a share of the memory (256 KiB).
+const UNSHARED_BYTES_MAX: usize = 256 * 1024;
+/// The share of a body for each of its bytes: text is copied several times on its way into the database.
+const SHARE_FACTOR: usize = 5;
+/// How long a large body waits for its share.
+const SHARE_PATIENCE: Duration = Duration::from_secs(60);
 
 /// Answers, and publishes after the answer.
 pub(super) async fn handle(mut request: worker::Request, env: Env, context: Context) -> worker::Result<HttpResponse> {
@@ -50,10 +57,15 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
         Ok(config) => config,
         Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
     };
-    let body = read(&mut request, body_bytes_max(&config, &plain)).await;
-    let body = body.map(|body| in_utf8(plain.content_type, body));
+    let length = plain.header("content-length").and_then(|length| length.parse().ok());
+    let Some((Body { text, uploads }, _share)) = read(&mut request, BodyReader::new(&config, &plain), length).await
+    else {
+        return respond(&busy(&plain));
+    };
+    let body = text.map(|body| in_utf8(plain.content_type, body));
     let plain = Request {
         body: body.as_deref(),
+        uploads: &uploads,
         ..plain
     };
     let world = EdgeWorld::with_form_users(&config, &env);
@@ -72,27 +84,31 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
     respond(&answer)
 }
 
-/// The body, or `None` where it is too long or breaks off. What is too long is read on and dropped: a client that is still
-/// sending only sees the answer after that.
-async fn read(request: &mut worker::Request, bytes_max: usize) -> Option<Vec<u8>> {
+/// Reads the body. A large one waits for its share of the memory, which the caller keeps until it has answered; `None` if it gets
+/// none in time.
+async fn read(
+    request: &mut worker::Request,
+    mut reader: BodyReader,
+    length: Option<usize>,
+) -> Option<(Body, Option<Share>)> {
     let Ok(mut stream) = request.stream() else {
-        return Some(Vec::new());
+        return Some((reader.finish(), None));
     };
-    let (mut body, mut seen) = (Vec::new(), 0usize);
-    while let Some(chunk) = stream.next().await {
-        let chunk = chunk.ok()?;
-        seen = seen.saturating_add(chunk.len());
-        if seen > DROPPED_BYTES_MAX {
-            return None;
+    let (mut seen, mut share) = (0usize, None);
+    while let Some(part) = stream.next().await {
+        let Ok(part) = part else {
+            return Some((Body::default(), None));
+        };
+        seen = seen.saturating_add(part.len());
+        if seen > UNSHARED_BYTES_MAX && share.is_none() && reader.may_grow_large() {
+            let bytes = length.map_or(usize::MAX, |length| length.saturating_mul(SHARE_FACTOR));
+            share = Some(memory::share(bytes, SHARE_PATIENCE).await?);
         }
-        if seen <= bytes_max {
-            body.extend_from_slice(&chunk);
-        } else {
-            body = Vec::new();
+        if !reader.push(&part) {
+            break;
         }
     }
-    // Where nobody would look at it, there is none.
-    (seen <= bytes_max || bytes_max == 0).then_some(body)
+    Some((reader.finish(), share))
 }
 
 fn respond(answer: &Response) -> worker::Result<HttpResponse> {

@@ -5,13 +5,16 @@ mod binding;
 mod broker;
 mod charset;
 mod clock;
+mod files;
 mod gate;
 mod http;
 mod log;
+mod memory;
 mod net;
 mod project;
 mod queue;
 mod settings;
+mod stream;
 mod world;
 mod zones;
 

@@ -1,7 +1,7 @@
 declare module 'cloudflare:workers' {
   export class WorkerEntrypoint {
     constructor(ctx: unknown, env: unknown);
-    protected ctx: unknown;
+    protected ctx: { waitUntil(work: Promise<unknown>): void };
     protected env: unknown;
   }
 }

@@ -9,14 +9,16 @@ use web_sys::{RequestInit, RequestRedirect};
 use worker::{AbortSignal, Env, Fetch, Headers, Response};
 
 use super::binding;
+use super::stream::with_stream;
 use crate::db::hrana::{Reply, Transport, TransportError};
+use crate::mail::proof::frozen::Assembled;
 use crate::ports::{LookUp, MailAnswer, MailRequest, Mailer};
 use crate::provider::{self, Access, Call};
 
 /// Bytes of a provider answer that are read; a real one has a few hundred.
 const PROVIDER_ANSWER_BYTES_MAX: usize = 64 * 1024;
 /// Bytes of an answer to a look-up that are read: a page of a hundred mails, or one mail with all its text.
-const LOOK_UP_ANSWER_BYTES_MAX: usize = 1024 * 1024;
+const LOOK_UP_ANSWER_BYTES_MAX: usize = 6 * 1024 * 1024;
 /// Bytes of a database answer that are read; a claim brings 4 MiB of letters, escaped at worst twice that and more.
 const DATABASE_ANSWER_BYTES_MAX: usize = 16 * 1024 * 1024;
 /// Named in every request; the provider refuses requests without one.
@@ -75,11 +77,12 @@ impl Mailer for ProviderMailer {
 
 impl ProviderMailer {
     /// Makes a call, exactly once. One that cannot be made has no answer.
-    async fn make(&self, call: Option<Call>, body: Option<&str>, bytes_max: usize) -> MailAnswer {
+    async fn make(&self, call: Option<Call>, body: Option<Assembled<'_>>, bytes_max: usize) -> MailAnswer {
         let (method, url, further) = match call {
             Some(Call::Http { method, url, headers }) => (method, url, headers),
             Some(Call::Binding(name)) => {
-                return binding::send(&self.bindings, name, body.unwrap_or_default(), self.timeout).await;
+                let body = body.map(|body| body.whole()).unwrap_or_default();
+                return binding::send(&self.bindings, name, &body, self.timeout).await;
             }
             None => return MailAnswer::Disconnected,
         };
@@ -92,8 +95,16 @@ impl ProviderMailer {
             return MailAnswer::Disconnected;
         }
         let signal = time_limit(self.timeout);
-        let response = fetch(&url, method, headers, body.map(JsValue::from), &signal).await;
-        mail_answer(response, &signal, bytes_max).await
+        let call =
+            async |body| mail_answer(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
+        match body {
+            Some(body) if body.has_files() => {
+                let pieces = body.pieces().map(|piece| piece.into_owned());
+                let answer = with_stream(body.size(), pieces, async |stream| call(Some(stream.into())).await);
+                answer.await.unwrap_or(MailAnswer::Disconnected)
+            }
+            Some(_) | None => call(body.map(|body| JsValue::from(&*body.whole()))).await,
+        }
     }
 }
 

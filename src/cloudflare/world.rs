@@ -4,12 +4,14 @@ use worker::Env;
 
 use super::alarms::EdgeAlarmSink;
 use super::clock::{EdgeClock, EdgeRandom};
+use super::files::EdgeFileStore;
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
 use super::net::{DatabaseTransport, ProviderMailer};
 use super::zones::EdgeZones;
 use crate::config::Config;
 use crate::db::hrana::Hrana;
+use crate::ports::file_store::FileStore;
 use crate::ports::{AlarmSink, World};
 
 /// Everything that a path asks of the Worker.
@@ -18,6 +20,7 @@ pub(super) struct EdgeWorld {
     mailer: ProviderMailer,
     zones: EdgeZones,
     gate: EdgeGate,
+    file_store: Option<EdgeFileStore>,
 }
 
 impl EdgeWorld {
@@ -45,6 +48,7 @@ impl EdgeWorld {
             },
             zones: EdgeZones::default(),
             gate: EdgeGate::default(),
+            file_store: EdgeFileStore::of(env),
         }
     }
 }
@@ -84,6 +88,10 @@ impl World for EdgeWorld {
 
     fn gate(&self) -> &Self::Gate {
         &self.gate
+    }
+
+    fn file_store(&self) -> Option<&impl FileStore> {
+        self.file_store.as_ref()
     }
 
     fn alarm_sink(&self) -> &impl AlarmSink {

@@ -1,5 +1,7 @@
 //! Configuration: read from the environment's variables and secrets, and checked as a whole before any work is done.
 
+mod allowed;
+mod apps;
 mod forms;
 pub mod policy;
 mod providers;
@@ -7,6 +9,7 @@ mod read;
 pub mod timing;
 mod tokens;
 
+pub use apps::App;
 pub use forms::Forms;
 pub use read::{Lookup, SettingError, TimingError};
 pub use timing::Timing;
@@ -17,6 +20,7 @@ use std::collections::BTreeMap;
 use crate::config::policy::Policy;
 use crate::mail::facts::Program;
 use crate::mail::family::Family;
+use crate::mail::message::recipients::AllowList;
 use crate::mail::proof::keys::{KeyRing, Secret};
 use crate::mail::providers::Providers;
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -48,6 +52,12 @@ pub struct Config {
     pub recipient_secret: Secret,
     /// Who may record intents.
     pub producers: TokenList,
+    /// The apps that have rules.
+    pub apps: Vec<App>,
+    /// The app for which this request is answered; see [`Config::for_app`].
+    pub caller: Option<App>,
+    /// The only people who may be mailed; `None` for everybody.
+    pub allowed: Option<AllowList>,
     /// Who may run operations and see the details of `/health`.
     pub operators: TokenList,
     /// The secrets that sign the provider's events. An invalid setting closes only that endpoint, and mail still goes out.
@@ -128,6 +138,7 @@ impl Config {
         };
         let timing = Timing::read(lookup)?;
         let (providers, access) = providers::read(lookup, policy, &timing)?;
+        let producers = TokenList::parse("PRODUCER_TOKENS", read::list(lookup, "PRODUCER_TOKENS"))?;
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
             sender,
@@ -142,7 +153,10 @@ impl Config {
                 .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))?,
             recipient_secret: Secret::parse(&format!("recipient:{}", read::required(lookup, "RECIPIENT_SECRET")?))
                 .map_err(|_| SettingError::invalid("RECIPIENT_SECRET", "must be base64 of at least 16 bytes"))?,
-            producers: TokenList::parse("PRODUCER_TOKENS", read::list(lookup, "PRODUCER_TOKENS"))?,
+            apps: apps::read(lookup, &producers, policy)?,
+            caller: None,
+            allowed: allowed::read(lookup)?,
+            producers,
             operators: TokenList::parse("OPERATOR_TOKENS", read::list(lookup, "OPERATOR_TOKENS"))?,
             webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
             parked_alarm_at: u32::try_from(read::number(lookup, "PARKED_ALARM_AT", 1, (0, PARKED_ALARM_AT_MAX))?)
@@ -155,6 +169,29 @@ impl Config {
                 providers: access,
             },
         })
+    }
+
+    /// The configuration as it holds for the app with this name: its rules apply, and its mails are recorded under its name.
+    pub fn for_app(&self, name: &str) -> Self {
+        let ruled = self.apps.iter().find(|app| app.name == name).cloned();
+        let mut app = ruled.unwrap_or_default();
+        name.clone_into(&mut app.name);
+        Self {
+            caller: Some(app),
+            ..self.clone()
+        }
+    }
+
+    /// The caller's name, if it reaches only its own mails.
+    pub fn owner(&self) -> Option<&str> {
+        self.caller.as_ref()?.owner()
+    }
+
+    /// The name under which the caller's keys of a family, or its programmes, are unique. Apps share them unless they are kept
+    /// apart. No app's name has a slash.
+    pub fn key_space(&self, name: &str) -> String {
+        self.owner()
+            .map_or_else(|| name.to_owned(), |app| format!("{app}/{name}"))
     }
 
     /// The part of the configuration that `next_step` needs.

@@ -178,6 +178,12 @@ pub(super) fn mailbox(lookup: &dyn Lookup, name: &'static str) -> Result<Option<
         .map_err(|_| SettingError::invalid(name, "must be one mailbox, such as Name <mail@example.com>"))
 }
 
+/// A domain in the form that parsed addresses have; `None` if the text is none.
+pub(super) fn domain(text: &str) -> Option<String> {
+    let parsed = address::from_parts(&format!("a@{text}"), None).ok()?;
+    parsed.email.strip_prefix("a@").map(str::to_owned)
+}
+
 /// `on` or `off`.
 pub(super) fn switch(lookup: &dyn Lookup, name: &'static str, default: bool) -> Result<bool, SettingError> {
     match optional(lookup, name).as_deref() {

@@ -1,10 +1,12 @@
 //! Reads the facts that [`next_step`](crate::mail::next_step::next_step) needs about some mails. It applies no rules.
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{json_lists, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
-use crate::mail::facts::{Mail, Pause, Program, Suppression, Surroundings};
+use crate::mail::facts::{Mail, Pause, Program, Recipient, Suppression, Surroundings};
 use crate::ports::database::{Database, DatabaseError};
+
+json_lists!(Recipient, usize);
 
 row!(Mail {
     id,
@@ -13,6 +15,9 @@ row!(Mail {
     template,
     recipient_hash,
     domain_hash,
+    recipients,
+    left_out,
+    batch_of,
     idempotency_key,
     status,
     cause,
@@ -50,7 +55,9 @@ row!(Suppression {
     recipient_hash,
     family,
     until,
-    lifted_at
+    lifted_at,
+    spares_from,
+    complained_about
 });
 
 /// The handles of the statements that read the facts.

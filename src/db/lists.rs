@@ -3,71 +3,95 @@
 use libsql::Value;
 use serde::Serialize;
 
-/// Bytes of one list at most, unless a single item is longer. The server refuses values over 5 MB, and a text within
-/// JSON is longer there than by itself: a quotation mark in a letter takes four bytes.
+/// Bytes of one list at most, unless a single item is longer. The server refuses values over 5 MB.
 const LIST_BYTES_MAX: usize = 2 * 1024 * 1024;
 
-/// The items as JSON arrays of bounded length, in order; none where there are no items. Each becomes the argument of
-/// one statement, so that a long text travels once and in no other statement's list.
-pub(super) fn lists<T: Serialize>(items: impl IntoIterator<Item = T>) -> Vec<Value> {
+/// The longest text that travels inside a list, in bytes. There it is escaped once more, and may become twice as long.
+const LISTED_TEXT_BYTES_MAX: usize = 512 * 1024;
+
+/// The arguments of one statement, which reads an item's text as `coalesce(value ->> 'text', :long_text)`.
+pub(super) struct List {
+    /// A JSON array of objects.
+    pub(super) items: Value,
+    /// The text of the last item, if it is too long for the array.
+    pub(super) long_text: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Item<'a, T> {
+    #[serde(flatten)]
+    members: T,
+    text: Option<&'a str>,
+}
+
+/// The items with their texts as lists of bounded length, in order; none where there are no items. Each list goes to one
+/// statement, so that a long text travels once and in no other statement's list.
+pub(super) fn lists<'a, T: Serialize>(items: impl IntoIterator<Item = (T, &'a str)>) -> Vec<List> {
     let mut lists = Vec::new();
     let mut list = String::new();
-    for item in items {
-        // The item is serialized directly, without a `Value` in between, because it may have megabytes. Structs of
-        // strings and numbers always serialize.
-        let text = serde_json::to_string(&item).unwrap_or_default();
-        if !list.is_empty() && list.len().saturating_add(text.len()) > LIST_BYTES_MAX {
-            lists.push(closed(core::mem::take(&mut list)));
+    for (members, text) in items {
+        let listed = (text.len() <= LISTED_TEXT_BYTES_MAX).then_some(text);
+        // Structs of strings and numbers always serialize.
+        let item = serde_json::to_string(&Item { members, text: listed }).unwrap_or_default();
+        if !list.is_empty() && list.len().saturating_add(item.len()) > LIST_BYTES_MAX {
+            lists.push(closed(&mut list, None));
         }
         list.push(if list.is_empty() { '[' } else { ',' });
-        list.push_str(&text);
+        list.push_str(&item);
+        if listed.is_none() {
+            lists.push(closed(&mut list, Some(text)));
+        }
     }
     if !list.is_empty() {
-        lists.push(closed(list));
+        lists.push(closed(&mut list, None));
     }
     lists
 }
 
-fn closed(mut list: String) -> Value {
+fn closed(list: &mut String, long_text: Option<&str>) -> List {
     list.push(']');
-    Value::Text(list)
+    List {
+        items: Value::Text(core::mem::take(list)),
+        long_text: long_text.map(str::to_owned),
+    }
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
-    fn texts(values: &[Value]) -> Vec<Vec<String>> {
-        values
-            .iter()
-            .map(|value| {
-                let Value::Text(text) = value else {
-                    panic!("no text: {value:?}")
-                };
-                serde_json::from_str(text).unwrap()
-            })
+    /// The texts of each list, as its statement reads them.
+    fn read(texts: &[&str]) -> Vec<Vec<String>> {
+        let of_list = |list: List| {
+            let Value::Text(items) = list.items else {
+                panic!("no text")
+            };
+            assert!(items.len() <= LIST_BYTES_MAX + 2);
+            let items: Vec<serde_json::Value> = serde_json::from_str(&items).unwrap();
+            let text =
+                |item: &serde_json::Value| item["text"].as_str().or(list.long_text.as_deref()).unwrap().to_owned();
+            items.iter().map(text).collect()
+        };
+        lists(texts.iter().map(|text| (json!({ "id": 1 }), *text)))
+            .into_iter()
+            .map(of_list)
             .collect()
     }
 
     #[test]
-    fn nothing_is_lost_and_no_list_is_too_long() {
-        assert!(lists(Vec::<String>::new()).is_empty());
-        assert_eq!(texts(&lists(["a", "\""])), [["a", "\""]]);
-        let long = vec!["\"".repeat(LIST_BYTES_MAX / 5); 7];
-        let cut = lists(&long);
-        assert!(cut.len() > 1);
-        for list in &cut {
-            assert!(matches!(list, Value::Text(text) if text.len() <= LIST_BYTES_MAX + 2));
-        }
-        assert_eq!(texts(&cut).concat(), long);
+    fn nothing_needs_no_statement_and_short_texts_need_one() {
+        assert!(read(&[]).is_empty());
+        assert_eq!(read(&["a", "b\""]), [["a", "b\""]]);
     }
 
     #[test]
-    fn an_item_that_is_too_long_comes_alone() {
-        let long = "x".repeat(LIST_BYTES_MAX + 1);
-        assert_eq!(
-            texts(&lists(["a", &long, "b"])),
-            [vec!["a"], vec![long.as_str()], vec!["b"]]
-        );
+    fn no_list_is_too_long_and_no_text_is_lost() {
+        let (listed, long) = ("\"".repeat(LISTED_TEXT_BYTES_MAX), "\"".repeat(4_500_000));
+        let texts = ["a", &listed, &listed, &long, &long, "b"];
+        let lists = read(&texts);
+        assert_eq!(lists.iter().map(Vec::len).collect::<Vec<_>>(), [2, 2, 1, 1]);
+        assert!(lists.concat() == texts);
     }
 }

@@ -74,6 +74,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0007_requests.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 8,
+        name: "0008_whole_messages",
+        script: include_str!("../../migrations/0008_whole_messages.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

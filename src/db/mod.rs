@@ -9,6 +9,7 @@ mod query;
 pub use query::statement_text;
 
 pub mod consume;
+pub mod emails;
 pub mod extras;
 pub mod facts;
 pub mod guard;

@@ -28,12 +28,18 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "accounts",
     "call_off",
     "cancel",
+    "email",
+    "event_is_about_one",
     "mail_and_resends",
     "mail_of_event",
+    "mails_to_forget",
+    "mails_to_recipient",
     "other_fingerprint",
     "other_meaning",
     "replaced_mails",
     "suppression_in_force",
+    "suppression_stops_intent",
+    "was_recorded_by_app",
 ];
 
 /// The text that is sent for a file under `queries/`. For tests that look at every statement.

@@ -99,6 +99,18 @@ macro_rules! words {
 }
 pub(crate) use words;
 
+/// Lets a column with a JSON list be read as a `Vec` of these types. NULL is an empty list.
+macro_rules! json_lists {
+    ($($item:ty),*) => {
+        $(impl $crate::db::row::Column for Vec<$item> {
+            fn read(value: &libsql::Value) -> Option<Self> {
+                serde_json::from_str($crate::db::row::text_of(value).unwrap_or("[]")).ok()
+            }
+        })*
+    };
+}
+pub(crate) use json_lists;
+
 words!(Status);
 words!(Outcome);
 words!(EventKind);

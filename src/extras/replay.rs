@@ -17,12 +17,14 @@ use crate::db::publish::Reservation;
 use crate::mail::codes::LogCode;
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{Fact, ReplayMode, ReplayRequest, Replayed, parse_replay};
-use crate::mail::proof::keys::{business_keys, domain_hash, recipient_hash};
+use crate::mail::message::attachment::Upload;
+use crate::mail::proof::keys::business_keys;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::pipeline::files;
 use crate::pipeline::intake::{
-    Accepted, Families, IntakeError, build_answer, distinct_intents, first_positions, mark_as_bulk, new_intents,
-    refuse_invalid_data,
+    Accepted, Families, IntakeError, build_answer, distinct_intents, first_positions, hashed, mark_as_bulk,
+    new_intents, refuse_invalid_data, shared_keys,
 };
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -151,12 +153,13 @@ pub async fn replay<W: World>(
     world: &W,
     config: &Config,
     body: &[u8],
+    uploads: &[Upload],
 ) -> Result<(String, ReplayMode, Answered), IntakeError> {
     let ReplayRequest {
         batch,
         dry_run,
         replayed,
-    } = parse_replay(body, &Families::of(config, world.zones())).map_err(IntakeError::Request)?;
+    } = parse_replay(body, uploads, &Families::of(world, config)).map_err(IntakeError::Request)?;
     let now = world.clock().now();
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
@@ -186,9 +189,11 @@ async fn record<W: World>(
     mode: ReplayMode,
 ) -> Result<Done, IntakeError> {
     let replay = Replay { batch, mode };
+    files::write(world, &work.unique).await.map_err(IntakeError::Request)?;
     let recorded = record_replay(world.database(), &work.unique, work.now, &replay)
         .await
         .map_err(IntakeError::Database)?;
+    files::delete_duplicates(world, &work.unique, &recorded).await;
     let done = work
         .done(config, &recorded)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
@@ -209,7 +214,8 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
     facts
         .iter()
         .map(|fact| {
-            let keys_of = |secret| business_keys(secret, &fact.family, &fact.identity, fact.revision);
+            let space = config.key_space(&fact.family);
+            let keys_of = |secret| business_keys(secret, &space, &fact.identity, fact.revision);
             let keys = config.keys.accepted().flat_map(|secret| {
                 keys_of(secret).into_iter().map(|key| NewKey {
                     key,
@@ -219,6 +225,11 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
             });
             let keys: Vec<NewKey> = keys.collect();
             let key = keys.first().map_or("", |first| first.key.as_str());
+            let recipients = hashed(config, &fact.recipients);
+            let first = recipients
+                .first()
+                .map(|first| (first.hash.clone(), first.domain_hash.clone()));
+            let (recipient_hash, domain_hash) = first.unwrap_or_default();
             NewIntent {
                 id: outbox_id(&fact.prefix, world.clock().now(), world.random()),
                 family: fact.family.clone(),
@@ -227,8 +238,19 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 fingerprint: String::new(),
                 fingerprint_version: NO_FINGERPRINT_VERSION,
                 fingerprint_secret_id: config.keys.mint().id().to_owned(),
-                recipient_hash: recipient_hash(&config.recipient_secret, &fact.to),
-                domain_hash: domain_hash(&config.recipient_secret, &fact.to),
+                to_hashes: vec![recipient_hash.clone()],
+                recipient_hash,
+                domain_hash,
+                recipients: if fact.recipients.are_several() {
+                    recipients
+                } else {
+                    Vec::new()
+                },
+                requested: false,
+                app: config.caller.as_ref().map(|app| app.name.clone()),
+                via_emails: false,
+                batch_of: None,
+                shared_keys: shared_keys(config, &fact.family, &fact.identity, fact.revision),
                 priority: PRIORITY_LAST,
                 bulk: false,
                 idempotency_key: format!("sealpost-{key}-0"),

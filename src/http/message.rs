@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
+use crate::mail::message::attachment::Upload;
 use crate::mail::problem::Problem;
 
 /// The longest body of an operation.
@@ -43,8 +44,10 @@ pub struct Request<'a> {
     pub cookie: Option<&'a str>,
     /// Every header, by its name in lower case, for those that only one endpoint reads.
     pub headers: &'a [(&'a str, &'a str)],
-    /// The body; `None` where it is longer than [`crate::api::BODY_BYTES_MAX`].
+    /// The body without its files; `None` where it is longer than its endpoint takes.
     pub body: Option<&'a [u8]>,
+    /// The files that were taken out of the body while it arrived.
+    pub uploads: &'a [Upload],
 }
 
 impl<'a> Request<'a> {
@@ -177,11 +180,20 @@ impl Response {
         Self::problem(RefusalCode::NoSuchDoor, "See docs/api.md for the endpoints there are.")
     }
 
+    /// The answer where the rules of the caller's token forbid an endpoint.
+    pub(crate) fn not_allowed() -> Self {
+        Self::problem(
+            RefusalCode::NotAllowed,
+            "PRODUCER_RULES does not allow this token to do that.",
+        )
+    }
+
     /// A refused request, with the fields that are wrong.
     pub(crate) fn refused(problem: &Problem) -> Self {
         let detail = match problem.code.status() {
             409 => "Nothing was written. The list names the intents whose key is known with another meaning.",
             413 => "Send a smaller body.",
+            503 => "The files could not be written to R2, and nothing was recorded. Repeat the request.",
             _ => "Nothing was written. The list names every field that has to change.",
         };
         let mut answer = Self::problem(problem.code, detail);

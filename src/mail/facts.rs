@@ -1,5 +1,9 @@
 //! The facts from which [`next_step`](super::next_step::next_step) decides: a mail's row, and what surrounds it.
 
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
 use super::delivery::EventKind;
 use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
@@ -19,6 +23,12 @@ pub struct Mail {
     pub template: Option<String>,
     pub recipient_hash: String,
     pub domain_hash: Option<String>,
+    /// All its recipients, by position, if it has several; otherwise none.
+    pub recipients: Vec<Recipient>,
+    /// The positions of the recipients that its frozen request leaves out.
+    pub left_out: Vec<usize>,
+    /// The first mail of the batch that it came in.
+    pub batch_of: Option<String>,
     /// The key of a request that carries this mail alone.
     pub idempotency_key: String,
     pub status: Status,
@@ -55,6 +65,17 @@ pub struct Mail {
     pub earlier_was_sent: bool,
 }
 
+/// One recipient of a mail that has several, by hashes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recipient {
+    /// The hash of the address.
+    pub hash: String,
+    /// The hash of its domain.
+    pub domain_hash: String,
+    /// Whether it is named in `to`.
+    pub is_to: bool,
+}
+
 /// A circuit breaker: no mail in its scope is sent until it ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
@@ -79,12 +100,26 @@ pub struct Suppression {
     pub until: Option<i64>,
     /// When a person lifted it (Unix ms).
     pub lifted_at: Option<i64>,
+    /// From when on only complaints are behind it, so that it spares requested families (Unix ms); `None` for never.
+    pub spares_from: Option<i64>,
+    /// The families of those complaints, separated by commas. It does not spare these.
+    pub complained_about: Option<String>,
 }
 
 impl Suppression {
     /// Whether a suppression with these columns applies now. Statements use the fragment `suppression_in_force`.
     pub fn is_in_force(lifted_at: Option<i64>, until: Option<i64>, now: Millis) -> bool {
         lifted_at.is_none() && until.is_none_or(|until| until > now.get())
+    }
+
+    /// Whether it keeps mails of this family back now. Statements use the fragment `suppression_stops_intent`.
+    fn stops(&self, family: &str, is_requested: bool, now: Millis) -> bool {
+        let was_complained_about = self
+            .complained_about
+            .iter()
+            .any(|list| list.split(',').any(|name| name == family));
+        let spares = is_requested && !was_complained_about && self.spares_from.is_some_and(|from| from <= now.get());
+        (self.family == "*" || self.family == family) && Self::is_in_force(self.lifted_at, self.until, now) && !spares
     }
 }
 
@@ -123,6 +158,12 @@ impl Mail {
     /// Whether it is frozen in a batch request, so that it goes out with the other mails or not at all.
     pub fn is_in_a_batch(&self) -> bool {
         self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key)
+    }
+
+    /// The hashes of its recipients' domains, each once.
+    pub fn domain_hashes(&self) -> BTreeSet<&str> {
+        let others = self.recipients.iter().map(|recipient| recipient.domain_hash.as_str());
+        others.chain(self.domain_hash.as_deref()).collect()
     }
 
     /// Not to be sent before (Unix ms).
@@ -187,13 +228,50 @@ impl Surroundings<'_> {
         in_force.max_by_key(|pause| (pause.until, pause.scope == "*"))
     }
 
-    /// The suppression that keeps this mail from its recipient, the widest first.
+    /// The suppression that stops this mail. One with several recipients is stopped if nobody in `to` is left, or if a request that
+    /// cannot be changed any more names somebody who is suppressed.
     pub fn suppression_of(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
-        let in_force = self.suppressions.iter().filter(|suppression| {
-            suppression.recipient_hash == mail.recipient_hash
-                && (suppression.family == "*" || suppression.family == mail.family)
-                && Suppression::is_in_force(suppression.lifted_at, suppression.until, now)
+        let of = |recipient: &Recipient| self.suppression_of_one(&recipient.hash, mail, now);
+        if mail
+            .recipients
+            .iter()
+            .filter(|recipient| recipient.is_to)
+            .all(|recipient| of(recipient).is_some())
+        {
+            return self.suppression_of_one(&mail.recipient_hash, mail, now);
+        }
+        self.suppression_in_request(mail, now)
+            .filter(|_| mail.may_have_been_accepted())
+    }
+
+    /// The positions of the suppressed ones among a mail's several recipients.
+    pub fn suppressed_positions(&self, mail: &Mail, now: Millis) -> Vec<usize> {
+        let all = mail.recipients.iter().enumerate();
+        let suppressed = all.filter(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now).is_some());
+        suppressed.map(|(position, _)| position).collect()
+    }
+
+    /// The suppression of one of several recipients whom the mail's frozen request does not leave out.
+    pub(super) fn suppression_in_request(&self, mail: &Mail, now: Millis) -> Option<&Suppression> {
+        let mut named = mail
+            .recipients
+            .iter()
+            .enumerate()
+            .filter(|(position, _)| !mail.left_out.contains(position));
+        named.find_map(|(_, recipient)| self.suppression_of_one(&recipient.hash, mail, now))
+    }
+
+    /// The widest suppression that keeps this mail from this recipient.
+    fn suppression_of_one(&self, hash: &str, mail: &Mail, now: Millis) -> Option<&Suppression> {
+        let is_requested = || {
+            self.program
+                .kinds
+                .iter()
+                .any(|kind| kind.family.requested && kind.family.name == mail.family)
+        };
+        let stopping = self.suppressions.iter().filter(|suppression| {
+            suppression.recipient_hash == hash && suppression.stops(&mail.family, is_requested(), now)
         });
-        in_force.max_by_key(|suppression| suppression.family == "*")
+        stopping.max_by_key(|suppression| suppression.family == "*")
     }
 }

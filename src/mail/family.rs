@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 use serde::Deserialize;
 
 use crate::mail::constants;
+use crate::mail::message::address;
 
 /// What a family does with a mail that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -69,7 +70,39 @@ pub struct Family {
     pub batch: bool,
     /// Whether mails may carry attachments.
     pub attachments: bool,
+    /// The sender of mails that name none, in place of `MAIL_FROM`.
+    #[serde(default, deserialize_with = "constants::maybe_text")]
+    pub from: Option<&'static str>,
+    /// The reply addresses of mails that name none, in place of `MAIL_REPLY_TO`.
+    #[serde(default, deserialize_with = "constants::texts")]
+    pub reply_to: &'static [&'static str],
+    /// Whether people ask for its mails, as for a password reset. A complaint about another family does not stop them.
+    #[serde(default)]
+    pub requested: bool,
 }
+
+/// The family of mails that come through Resend's API and name none. A project may declare its own of this name.
+pub const EMAILS: Family = Family {
+    name: "emails",
+    // A project's own prefixes have at least three letters.
+    prefix: "em",
+    template: None,
+    key_fields: &[],
+    retry_limit: 12,
+    priority: 5,
+    bulk: false,
+    mode: Mode::Live,
+    unsubscribe: false,
+    quiet_hours: None,
+    time_zone: "UTC",
+    window_hours: None,
+    pace_per_minute: 0,
+    batch: false,
+    attachments: true,
+    from: None,
+    reply_to: &[],
+    requested: false,
+};
 
 /// One kind of mail with the version of the template that a program has for it.
 #[derive(Clone, Copy, Debug)]
@@ -100,15 +133,34 @@ static FAMILIES: OnceLock<Vec<Family>> = OnceLock::new();
 /// # Errors
 /// What is wrong with the text, or that families are installed already.
 pub fn install(text: &str) -> Result<(), String> {
-    let families = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
     FAMILIES
-        .set(families)
+        .set(parse(text)?)
         .map_err(|_| "the families were read before".to_owned())
 }
 
-/// Every family, ordered by name; at most 64.
+/// Reads a project's compiled families, and adds [`EMAILS`].
+///
+/// # Errors
+/// What is wrong with the text, or with an address in it.
+pub fn parse(text: &str) -> Result<Vec<Family>, String> {
+    let mut families: Vec<Family> = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
+    for family in &families {
+        let reply_to = family.reply_to.iter().map(|text| ("reply_to", *text));
+        for (field, text) in family.from.map(|text| ("from", text)).into_iter().chain(reply_to) {
+            let rule = |error: address::AddressError| error.fault().detail;
+            address::parse(text)
+                .map_err(|error| format!("families.toml: family {:?}: {field}: {}", family.name, rule(error)))?;
+        }
+    }
+    if families.iter().all(|family| family.name != EMAILS.name) {
+        families.insert(families.partition_point(|family| family.name < EMAILS.name), EMAILS);
+    }
+    Ok(families)
+}
+
+/// Every family, ordered by name.
 pub fn families() -> &'static [Family] {
-    FAMILIES.get_or_init(|| serde_json::from_str(BUILT_IN).unwrap_or_default())
+    FAMILIES.get_or_init(|| parse(BUILT_IN).unwrap_or_default())
 }
 
 /// The family of this name.

@@ -134,7 +134,8 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
     if mail.needs_admission() && !around.is_dequeued {
         return NextStep::Wait(Reason::Admission, None);
     }
-    NextStep::Send(if keeps_its_request(mail, &around.program) {
+    let names_nobody_suppressed = around.suppression_in_request(mail, now).is_none();
+    NextStep::Send(if keeps_its_request(mail, &around.program) && names_nobody_suppressed {
         Payload::Frozen
     } else {
         Payload::New

@@ -144,8 +144,14 @@ impl Problems {
         if self.found == 0 {
             return Ok(());
         }
+        let is_forbidden =
+            |error: &FieldError| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed);
         Err(Problem {
-            code,
+            code: if self.errors.iter().any(is_forbidden) {
+                RefusalCode::NotAllowed
+            } else {
+                code
+            },
             errors: self.errors,
         })
     }

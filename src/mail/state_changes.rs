@@ -51,6 +51,7 @@ const STOPPED: &[Cause] = &[
     Cause::FirstWasSent,
     Cause::CanceledByProducer,
     Cause::RecipientSuppressed,
+    Cause::RecipientNotAllowed,
     Cause::WindowMissed,
     Cause::ClaimsExhausted,
     Cause::OutboxIdUnclaimed,
@@ -142,7 +143,7 @@ pub const ALL: &[StateChange] = &[
         "Its recipient must not be written to",
         &[Processing, DeadLetter],
         Suppressed,
-        Causes::Of(&[Cause::RecipientSuppressed]),
+        Causes::Of(&[Cause::RecipientSuppressed, Cause::RecipientNotAllowed]),
     ),
     change(
         "It is too late for it",

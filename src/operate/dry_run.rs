@@ -15,6 +15,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::json;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Rows, Transaction};
+use crate::ports::file_store::FileStore;
 use crate::ports::{Clock as _, Field, Level, Log, World};
 
 /// The allowed length of an operation's id.
@@ -127,6 +128,9 @@ impl<'a, W: World> World for OperationWorld<'a, W> {
     }
     fn gate(&self) -> &Self::Gate {
         self.world.gate()
+    }
+    fn file_store(&self) -> Option<&impl FileStore> {
+        self.world.file_store()
     }
     fn is_dry_run(&self) -> bool {
         self.database.dry

@@ -27,9 +27,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let (mail, around) = (known.mail, known.surroundings);
     // The data are checked against this version's template. The version that gave up may have had another.
     let invalid_data = known.letter.and_then(|text| {
-        let families = Families::of(config, world.zones());
+        let families = Families::of(world, config);
         let letter = Letter::from_json(&text).ok()?;
-        families.invalid_data(families.shape(&mail.family)?, &letter)
+        families.invalid_data(families.shape(&mail.family)?, &letter, &[])
     });
     let explanation = explain(&mail, &around, now);
     let attempts: Vec<Value> = known

@@ -10,11 +10,16 @@ use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
+use crate::pipeline::files::delete_unnamed;
 use crate::ports::{Clock as _, World};
 
 /// The warning where some data had to stay.
 const STILL_THERE: &str =
     "Mails to this person are still owed, or nobody has decided about them. Run this again when they are over.";
+
+/// The warning where R2 failed.
+const FILES_STAY: &str =
+    "Some files could not be deleted in R2. The relay deletes them once it can, after an hour at the earliest.";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -48,13 +53,14 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let done = forget(world.database(), person, &attribution).await?;
+    let are_files_gone = world.is_dry_run() || delete_unnamed(world, &done.objects).await;
     Ok(Response::json(
         200,
         json!({
             "recipientHash": hash,
             "removed": done.removed,
             "open": done.open,
-            "warning": (done.open > 0).then_some(STILL_THERE),
+            "warning": (done.open > 0).then_some(STILL_THERE).or((!are_files_gone).then_some(FILES_STAY)),
         }),
     ))
 }

@@ -2,14 +2,16 @@
 //! operator log records it first.
 
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::Value;
 
 use super::handler::{Context, Failure};
 use crate::db::operate::reveal::reveal;
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
+use crate::mail::message::address::Address;
 use crate::mail::message::letter::Letter;
+use crate::mail::message::recipients::Role;
 use crate::ports::{Clock as _, World};
 
 #[derive(Deserialize)]
@@ -26,7 +28,22 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let letter = reveal(world.database(), id, &attribution).await?;
     Ok(match letter.as_deref().map(Letter::from_json) {
-        Some(Ok(letter)) => Response::json(200, json!({ "id": id, "to": letter.to.mailbox() })),
+        Some(Ok(letter)) => {
+            // As in a header, several mailboxes are separated by commas.
+            let fields = [("to", Role::To), ("cc", Role::Cc), ("bcc", Role::Bcc)].map(|(name, role)| {
+                (
+                    name,
+                    letter
+                        .recipients
+                        .of(role)
+                        .map(Address::mailbox)
+                        .collect::<Vec<_>>()
+                        .join(", "),
+                )
+            });
+            let members = core::iter::once(("id", id.to_owned())).chain(fields);
+            Response::json(200, members.filter(|(_, text)| !text.is_empty()).collect::<Value>())
+        }
         Some(Err(_)) => Response::problem(
             RefusalCode::LetterUnreadable,
             "The stored letter is not what it should be.",

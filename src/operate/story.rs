@@ -76,6 +76,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Response, Dat
                 "detail": receipt.detail,
                 "at": time(receipt.at),
                 "receivedAt": time(receipt.received_at),
+                "recipientUnclear": receipt.recipient_unclear,
             })
         })
         .collect();
@@ -87,6 +88,9 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Response, Dat
             "seq": row.seq,
             "family": row.family,
             "revision": row.revision,
+            "app": row.app,
+            "recipients": row.recipients,
+            "recipientsLeftOut": row.recipients_left_out,
             "status": row.status,
             "cause": row.cause,
             "deadLetterClass": row.dead_class,

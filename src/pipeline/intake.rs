@@ -3,6 +3,7 @@
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
 //! 0. *Ask* which intents are recorded already (one read), only if some have invalid template data. It leaves nothing.
+//!    Then *write* large files to the file store, if there are any. After a crash the relay sweeps them.
 //! 1. *Record* (one transaction): mails, keys, letters, attachments, first events, and the reservation for publishing.
 //!    After a crash the producer repeats the request and gets the same ids, and the relay publishes when the
 //!    reservation runs out.
@@ -10,13 +11,15 @@
 //! 3. *Publish*, after the answer (see [`crate::pipeline::publish`]).
 
 mod duplicates;
+mod families;
 mod rows;
 
 use serde::Serialize;
 
 use duplicates::first_with_same_key;
 pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
-pub(crate) use rows::{Families, mark_as_bulk, new_intents};
+pub(crate) use families::Families;
+pub(crate) use rows::{hashed, mark_as_bulk, new_intents, new_intents_without_store, shared_keys};
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known_positions};
@@ -25,9 +28,11 @@ use crate::db::intake::revisions::RevisionKey;
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{Intent, invalid, parse_intents};
+use crate::mail::message::attachment::Upload;
 use crate::mail::problem::{FIELD_ERRORS_MAX, FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::pipeline::files;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -63,19 +68,24 @@ pub struct Accepted {
 /// Why an intake failed.
 #[derive(Clone, Debug)]
 pub enum IntakeError {
-    /// The producer must change the request.
+    /// The request is refused, and nothing was recorded.
     Request(Problem),
     /// The database failed. After `Ambiguous` the mails may be recorded, and repeating the request finds out.
     Database(DatabaseError),
 }
 
-/// Records the intents in `body`.
+/// Records the intents in `body`. `uploads` are the files that were taken out of it.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
-pub async fn record_intents<W: World>(world: &W, config: &Config, body: &[u8]) -> Result<Accepted, IntakeError> {
-    let families = Families::of(config, world.zones());
-    let intents = parse_intents(body, &families).map_err(IntakeError::Request)?;
+pub async fn record_intents<W: World>(
+    world: &W,
+    config: &Config,
+    body: &[u8],
+    uploads: &[Upload],
+) -> Result<Accepted, IntakeError> {
+    let families = Families::of(world, config);
+    let intents = parse_intents(body, uploads, &families).map_err(IntakeError::Request)?;
     record_parsed(world, config, &intents, &[]).await
 }
 
@@ -96,6 +106,7 @@ pub(crate) async fn record_parsed<W: World>(
     refuse_two_meanings(&new).map_err(IntakeError::Request)?;
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
+    files::write(world, &unique).await.map_err(IntakeError::Request)?;
     let recorded = match record(world.database(), &unique, revisions, now)
         .await
         .map_err(IntakeError::Database)?
@@ -104,6 +115,7 @@ pub(crate) async fn record_parsed<W: World>(
 
         Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
     };
+    files::delete_duplicates(world, &unique, &recorded).await;
     let accepted = build_answer(&new, &unique, &first_of, &recorded, config, now)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
     let count = |list: usize| Field::Number(i64::try_from(list).unwrap_or(i64::MAX));

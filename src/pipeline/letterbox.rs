@@ -21,7 +21,7 @@ use crate::mail::codes::FieldCode;
 use crate::mail::codes::LogCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::json;
-use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents};
+use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents_without_store};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -70,7 +70,8 @@ pub async fn adopt_letters<W: World>(
         return Ok(Adopted::default());
     }
     let now = world.clock().now();
-    let families = Families::of(config, world.zones());
+    // A row of the letterbox has at most 4 MB, and an outage of the store must not hold up the letters behind it.
+    let families = Families::of(world, config).without_file_store();
     let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
     for letter in &letters {
         match parse_letter(letter, &families) {
@@ -86,7 +87,10 @@ pub async fn adopt_letters<W: World>(
     }
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
     let mut understood = Vec::with_capacity(intents.len());
-    for (intent, letter) in new_intents(world, config, &intents, now).into_iter().zip(readable) {
+    for (intent, letter) in new_intents_without_store(world, config, &intents, now)
+        .into_iter()
+        .zip(readable)
+    {
         let known = unique
             .iter()
             .position(|other| other.idempotency_key == intent.idempotency_key);

@@ -6,21 +6,24 @@
 //!
 //! # The way of a mail's fields
 //!
-//! A new field of a mail, such as a header or a further recipient, has to pass these places:
+//! A new field of a mail has to pass these places:
 //!
 //! 1. `mail::intent` parses it into the `Letter` (`mail::message::letter`), which is stored as JSON. `mail::proof::keys`
-//!    computes the fingerprint that tells a duplicate from a conflict.
+//!    computes the fingerprint that tells a duplicate from a conflict. `api::emails` translates Resend's name for it, and
+//!    `client/src/intent.ts` has its type.
 //! 2. `consume/render.rs` copies it from the letter into a `Draft`, and `render::compose` into a `Message`.
-//! 3. Each provider's `encode` writes it into the body. Nothing outside `provider` reads that body.
+//! 3. Each provider's `encode` writes it into the body, or its `cannot_carry` refuses it. Nothing outside `provider` reads
+//!    that body.
 //!
-//! A mail has one recipient, whom its row knows only by `recipient_hash` and `domain_hash` (`intake/rows.rs`). These
-//! hashes decide about suppressions (`mail::next_step`), the pace of domains (`consume/slots.rs`, `admission.rs`), the
-//! recipient of an event (`receipts`), and what `forget` erases.
+//! Outside the letter, recipients are known only by hashes (`intake/rows.rs`): the first in the mail's row, and all of them
+//! in the table `recipients` if there are several. These hashes decide about suppressions (`mail::facts`), the pace of
+//! domains (`consume/slots.rs`), the recipient of an event (`receipts`), and what `forget` erases.
 
 pub(crate) mod admission;
 pub mod alarms;
 pub mod consume;
 pub mod dead_letter;
+pub(crate) mod files;
 pub mod intake;
 pub mod letterbox;
 pub mod look_up;

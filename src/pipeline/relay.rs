@@ -17,6 +17,8 @@
 //!    crash the mail is due again ten minutes later.
 //! 6. *Prune* what step 4 left, one transaction after the other. After a crash the next tick goes on.
 //!
+//! Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
+//!
 //! Two ticks may overlap, since a reserved mail is in no other page.
 
 mod maintenance;
@@ -39,9 +41,9 @@ use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::admission::{admit, bulk_page_size};
-use crate::pipeline::alarms;
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::publish::publish_page;
+use crate::pipeline::{alarms, files};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
@@ -99,7 +101,10 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
         publish_pages(world, broker, config, TICK_TIME_MAX, ROOM_TIME_MAX).await;
     let refused = broker_error.map(|error| error.code());
     let (unused, more_to_prune) = finish_tick(world, broker, config, &mut tick, refused).await;
-    let requests_left = requests_left.saturating_add(unused);
+    let mut requests_left = requests_left.saturating_add(unused);
+    if requests_left >= files::SWEEP_SUBREQUESTS {
+        requests_left = requests_left.saturating_sub(files::sweep(world, config).await);
+    }
     let ends_at = began.plus(TICK_TIME_MAX);
     maintenance::look_up_unknown_mails(world, config, ends_at, requests_left).await;
     if more_to_prune {

@@ -7,6 +7,7 @@ pub mod answer;
 pub mod cloudflare;
 pub mod code;
 pub mod look_up;
+pub mod outline;
 pub mod resend;
 pub mod retry_after;
 pub mod summary;
@@ -15,18 +16,18 @@ pub mod webhook_secrets;
 
 use core::fmt::Debug;
 use core::time::Duration;
-use std::collections::BTreeMap;
 
 use self::answer::Answer;
 use self::look_up::{LookUpAnswer, Page, ProviderRecord};
+use self::outline::Outline;
 use self::summary::MailSummary;
 use self::webhook::{Verified, Webhook, WebhookRefusal};
 use crate::mail::delivery::Reading;
-use crate::mail::problem::Fault;
+use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::provider::webhook_secrets::WebhookSecrets;
-use crate::render::message::fits;
+use crate::render::message::REQUEST_BYTES_MAX;
 use crate::render::{Draft, Message, RenderError, Sender, compose};
 
 /// Every provider.
@@ -34,8 +35,8 @@ pub static ALL: [&dyn Provider; 2] = [&resend::Resend, &cloudflare::Cloudflare];
 
 /// Mails that one request carries at most, where a provider takes several.
 pub const MAILS_MAX: usize = 100;
-/// The longest body of a batch request, in bytes: it has to fit into one value of the database several times over.
-pub const BATCH_BYTES_MAX: usize = 1_000_000;
+/// The longest body of a batch request, in bytes: a hundred mails of 40 kB. It has to fit into one value of the database.
+pub const BATCH_BYTES_MAX: usize = 4_000_000;
 
 /// A mail provider.
 pub trait Provider: Debug + Sync {
@@ -59,13 +60,14 @@ pub trait Provider: Debug + Sync {
         self.batching().is_some()
     }
 
-    /// The first of a caller's headers that it would refuse, and why. Each has passed the rules that hold for all providers.
-    fn refused_header<'a>(
-        &self,
-        _headers: &'a BTreeMap<String, String>,
-        _has_unsubscribe_link: bool,
-    ) -> Option<(&'a str, Fault)> {
+    /// The first field of a mail that it cannot carry, with its path from the intent on.
+    fn cannot_carry(&self, _mail: &Outline<'_>) -> Option<FieldError> {
         None
+    }
+
+    /// Whether its events say which of several recipients they are about.
+    fn events_name_their_recipient(&self) -> bool {
+        false
     }
 
     /// What a person does about a mistake in the set-up, by the code under which it is recorded.
@@ -194,8 +196,19 @@ pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
 pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>) -> Result<String, RenderError> {
     let message = compose(sender, draft)?;
+    // The family may have got another provider since the intake. Headers are left to it: it says which one it refuses.
+    let outline = Outline {
+        headers: &Default::default(),
+        has_unsubscribe_link: draft.unsubscribe.is_some(),
+        reply_addresses: message.reply_to.len(),
+        parts: Some([&message.html, &message.text].map(|part| part.as_deref().unwrap_or_default())),
+        attachments: message.attachments,
+    };
+    if provider.cannot_carry(&outline).is_some() {
+        return Err(RenderError::NotCarried);
+    }
     let body = provider.encode(&message).map_err(|_| RenderError::TemplateFailed)?;
-    if fits(&body, draft.attachments) {
+    if body.len() <= REQUEST_BYTES_MAX {
         Ok(body)
     } else {
         Err(RenderError::LetterTooLarge)

@@ -2,24 +2,39 @@
 
 use core::fmt;
 
-use serde::Deserializer as _;
 use serde::de::{MapAccess, Visitor};
+use serde::{Deserializer as _, Serializer};
 use serde_json::{Map, Value as Json};
 
 /// The summary of a single mail can be read from this many characters at the start of its body. A body may have megabytes, so a
 /// statement that finds many bodies fetches only this much of each.
 pub const SUMMARY_CHARS_MAX: usize = 16 * 1024;
 
-/// Sender, recipient and subject of one mail in a frozen body; `None` where one cannot be read. They are personal data: compare
+/// Sender, recipients and subject of one mail in a frozen body; `None` where one cannot be read. They are personal data: compare
 /// them, and neither store nor log them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MailSummary {
     /// The sender's address, with or without a name.
     pub from: Option<String>,
-    /// The recipient's address, with or without a name.
-    pub to: Option<String>,
+    /// The addresses in `to`, `cc` and `bcc`, in that order, with or without names.
+    pub recipients: Vec<String>,
     /// The subject.
     pub subject: Option<String>,
+}
+
+/// The texts in `to`, `cc` and `bcc` of a mail, each of which is one text or a list.
+pub(super) fn recipients(mail: &Map<String, Json>) -> Vec<String> {
+    let fields = ["to", "cc", "bcc"].into_iter().filter_map(|name| mail.get(name));
+    let entries = fields.flat_map(|field| field.as_array().map_or(core::slice::from_ref(field), Vec::as_slice));
+    entries.filter_map(Json::as_str).map(str::to_owned).collect()
+}
+
+/// Writes a list of one as that one, and any other as a list.
+pub(super) fn one_or_list<S: Serializer>(list: &[String], out: S) -> Result<S::Ok, S::Error> {
+    match list {
+        [one] => out.serialize_str(one),
+        several => out.collect_seq(several),
+    }
 }
 
 /// The members of a JSON object that are complete in `text`, which may be cut off anywhere.
@@ -60,7 +75,7 @@ mod tests {
         let head = r#"{"from":"a@example.com","to":"b@example.com","subject":"\"Hi\"","html":"<p>Hel"#;
         let summary = MailSummary {
             from: Some("a@example.com".to_owned()),
-            to: Some("b@example.com".to_owned()),
+            recipients: vec!["b@example.com".to_owned()],
             subject: Some("\"Hi\"".to_owned()),
         };
         for provider in ALL {

@@ -36,6 +36,9 @@ pub enum RenderError {
     /// A tag that the intake should have refused.
     #[error("tags_invalid")]
     TagsInvalid,
+    /// The provider cannot carry the message.
+    #[error("not_carried")]
+    NotCarried,
 }
 
 impl RenderError {
@@ -51,6 +54,7 @@ impl RenderError {
             Self::LetterTooLarge => "letter_too_large",
             Self::HeaderInvalid => "header_invalid",
             Self::TagsInvalid => "tags_invalid",
+            Self::NotCarried => "not_carried",
         }
     }
 }

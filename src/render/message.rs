@@ -5,17 +5,19 @@ use std::collections::BTreeMap;
 
 use serde_json::Value as Json;
 
+use crate::mail::family::Family;
+use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
+use crate::mail::message::content::PART_BYTES_MAX;
+use crate::mail::message::head::Head;
+use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
+use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
-use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, breaks_line};
+use crate::render::error::{InvalidData, RenderError, breaks_line};
 use crate::render::template;
 
-/// Longest request body, in bytes: JSON may spell one byte of a letter with two, and headers and tags come on top.
-pub const REQUEST_BYTES_MAX: usize = 1_200_000;
-
-/// The limit for a request with attachments, not counting their content. A frozen request travels as a JSON string, where each
-/// quotation mark and backslash takes two bytes: twice this and 2 MiB in base64 stay below the database's 5 MB.
-pub const REQUEST_BYTES_BESIDE_ATTACHMENTS_MAX: usize = 1_000_000;
+/// Longest frozen request, in bytes: the database takes 5 MB for a value. Files in the store do not count.
+pub const REQUEST_BYTES_MAX: usize = 4_800_000;
 
 /// What this deployment adds to every mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,16 +38,18 @@ pub struct Sender {
 /// One letter with all that its request needs. Every mailbox is already rendered, quoted and checked.
 #[derive(Clone, Copy, Debug)]
 pub struct Draft<'a> {
-    /// Exactly one mailbox.
-    pub to: &'a str,
+    /// Those who get it.
+    pub recipients: &'a Recipients,
     /// Takes the place of [`Sender::from`].
     pub from: Option<&'a str>,
-    /// Takes the place of [`Sender::reply_to`].
-    pub reply_to: Option<&'a str>,
+    /// Unless they are none, they take the place of [`Sender::reply_to`].
+    pub reply_to: &'a [String],
     /// Extra headers; reserved names were refused at the intake.
     pub headers: &'a BTreeMap<String, String>,
     /// The caller's tags, not yet cleaned.
     pub tags: &'a BTreeMap<String, String>,
+    /// As [`tags::clean_user`] takes it.
+    pub has_plain_tags: bool,
     /// Becomes the tag `sealpost_id`, and the `Message-ID`.
     pub outbox_id: &'a str,
     /// The unsubscribe link, if the family has one.
@@ -65,6 +69,8 @@ pub enum DraftBody<'a> {
         name: &'a str,
         /// A JSON object.
         data: &'a Json,
+        /// Takes the place of the template's subject.
+        subject: Option<&'a str>,
     },
     /// Ready content.
     Content {
@@ -82,10 +88,10 @@ pub enum DraftBody<'a> {
 pub struct Message<'a> {
     /// One mailbox.
     pub from: &'a str,
-    /// One mailbox.
-    pub to: &'a str,
-    /// One mailbox.
-    pub reply_to: Option<&'a str>,
+    /// Those who get it.
+    pub recipients: &'a Recipients,
+    /// Mailboxes.
+    pub reply_to: &'a [String],
     /// One line.
     pub subject: Cow<'a, str>,
     /// A whole HTML document. At least one of `html` and `text` is set.
@@ -112,10 +118,14 @@ pub struct Message<'a> {
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
 pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>, RenderError> {
     let (subject, html, text) = match draft.body {
-        DraftBody::Template { name, data } => {
-            let rendered = template::render(name, &with_company(data, &sender.company))?;
+        DraftBody::Template { name, data, subject } => {
+            let rendered = render_with_company(name, data, &sender.company)?;
+            // In a frozen request, a text that begins with NUL refers to a stored file.
+            if rendered.html.starts_with('\0') || rendered.text.starts_with('\0') {
+                return Err(RenderError::DataInvalid);
+            }
             (
-                Cow::Owned(rendered.subject),
+                subject.map_or(Cow::Owned(rendered.subject), Cow::Borrowed),
                 Some(Cow::Owned(rendered.html)),
                 Some(Cow::Owned(rendered.text)),
             )
@@ -126,18 +136,22 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         }
     };
     let from = draft.from.unwrap_or(&sender.from);
+    let has_own_id = draft.headers.keys().any(|name| name.eq_ignore_ascii_case(MESSAGE_ID));
     let message = Message {
         from,
-        to: draft.to,
-        reply_to: draft.reply_to.or(sender.reply_to.as_deref()),
+        recipients: draft.recipients,
+        reply_to: if draft.reply_to.is_empty() {
+            sender.reply_to.as_slice()
+        } else {
+            draft.reply_to
+        },
         subject,
         html,
         text,
         headers: headers(draft.headers, draft.unsubscribe),
-        message_id: sender
-            .message_id
-            .then(|| message_id(draft.outbox_id, &sender.environment, from)),
-        tags: tags::assemble(&sender.environment, draft.outbox_id, draft.tags).map_err(|_| RenderError::TagsInvalid)?,
+        message_id: (sender.message_id && !has_own_id).then(|| message_id(draft.outbox_id, &sender.environment, from)),
+        tags: tags::assemble(&sender.environment, draft.outbox_id, draft.tags, draft.has_plain_tags)
+            .map_err(|_| RenderError::TagsInvalid)?,
         outbox_id: draft.outbox_id,
         environment: &sender.environment,
         attachments: draft.attachments,
@@ -147,15 +161,28 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
     Ok(message)
 }
 
-/// Whether a frozen request of this size can be stored and sent. The limit is lower with attachments.
-pub fn fits(body: &str, attachments: &[Attachment]) -> bool {
-    let content: usize = attachments.iter().map(|one| one.content.len()).sum();
-    let rest_max = if content == 0 {
-        REQUEST_BYTES_MAX
-    } else {
-        REQUEST_BYTES_BESIDE_ATTACHMENTS_MAX
+/// The mailboxes of a mail's sender and reply addresses: its own, or else its family's. Where neither has any, those of
+/// [`Sender`] apply.
+pub fn senders(family: Option<&Family>, head: &Head) -> (Option<String>, Vec<String>) {
+    let mailbox = |text: &str| address::parse(text).ok().map(|address| address.mailbox());
+    let from = head
+        .from
+        .as_ref()
+        .map(Address::mailbox)
+        .or_else(|| mailbox(family?.from?));
+    let reply_to = match family {
+        Some(family) if head.reply_to.is_empty() => family.reply_to.iter().copied().filter_map(mailbox).collect(),
+        Some(_) | None => head.reply_to.iter().map(Address::mailbox).collect(),
     };
-    body.len().saturating_sub(content) <= rest_max
+    (from, reply_to)
+}
+
+/// Renders a template with these data and this default for `company`.
+///
+/// # Errors
+/// [`RenderError`].
+pub fn render_with_company(template: &str, data: &Json, company: &str) -> Result<template::Rendered, RenderError> {
+    template::render(template, &with_company(data, company))
 }
 
 /// Checks that a template renders with these data and this default for `company`.
@@ -176,25 +203,26 @@ fn with_company<'a>(data: &'a Json, company: &str) -> Cow<'a, Json> {
     Cow::Owned(Json::Object(members))
 }
 
-/// Checks ready content by the same rules as a rendered letter.
+/// Checks ready content a last time.
 fn check_content(subject: &str, html: Option<&str>, text: Option<&str>) -> Result<(), RenderError> {
     template::check_subject(subject)?;
     let (html, text) = (html.unwrap_or_default(), text.unwrap_or_default());
     if html.is_empty() && text.is_empty() {
         return Err(RenderError::LetterEmpty);
     }
-    let bytes = subject.len().saturating_add(html.len()).saturating_add(text.len());
-    if bytes > LETTER_BYTES_MAX {
+    if html.len().max(text.len()) > PART_BYTES_MAX {
         return Err(RenderError::LetterTooLarge);
     }
     Ok(())
 }
 
-/// Merges the caller's headers with those of the unsubscribe link. Ours have reserved names, so they cannot collide.
+/// Merges the caller's headers with those of the unsubscribe link. If the family has got its link since the intake, ours
+/// replace the caller's.
 fn headers<'a>(own: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMap<&'a str, Cow<'a, str>> {
     let mut all = BTreeMap::new();
     all.extend(own.iter().map(|(name, value)| (name.as_str(), Cow::from(value))));
     if let Some(link) = link {
+        all.retain(|name: &&str, _| !UNSUBSCRIBE_HEADERS.iter().any(|ours| ours.eq_ignore_ascii_case(name)));
         // RFC 8058, section 3.1: mail programs show a button where both are there, and post this very text to the link.
         all.insert("List-Unsubscribe", format!("<{link}>").into());
         all.insert("List-Unsubscribe-Post", "List-Unsubscribe=One-Click".into());
@@ -213,15 +241,22 @@ fn message_id(outbox_id: &str, environment: &str, from: &str) -> String {
 /// Checks the headers a last time before the request is frozen. The intake has refused the same errors with the field's path.
 fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
     let named = message.headers.iter().flat_map(|(name, value)| [*name, value.as_ref()]);
-    let broken = [message.from, message.to]
-        .into_iter()
-        .chain(message.reply_to)
+    let recipients = message
+        .recipients
+        .iter()
+        .flat_map(|(_, address)| [Some(&address.email), address.name.as_ref()]);
+    let broken = core::iter::once(message.from)
+        .chain(recipients.flatten().chain(message.reply_to).map(String::as_str))
         .chain(message.message_id.as_deref())
         .chain(named)
         .any(|line| line.contains(breaks_line));
     // A header's name ends at its colon: one inside would make the rest of the name its value.
     let is_name = |name: &&str| !name.is_empty() && !name.contains(':');
-    if broken || message.from.is_empty() || message.to.is_empty() || !message.headers.keys().all(is_name) {
+    if broken
+        || message.from.is_empty()
+        || message.recipients.first().email.is_empty()
+        || !message.headers.keys().all(is_name)
+    {
         return Err(RenderError::HeaderInvalid);
     }
     Ok(())
@@ -231,7 +266,14 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
 fn check_attachments(attachments: &[Attachment]) -> Result<(), RenderError> {
     let mut lines = attachments
         .iter()
-        .flat_map(|one| [Some(one.file_name.as_str()), one.content_type.as_deref()])
+        .flat_map(|one| {
+            [
+                Some(one.file_name.as_str()),
+                one.content_type.as_deref(),
+                one.content_id.as_deref(),
+                one.content.url(),
+            ]
+        })
         .flatten();
     if lines.any(|line| line.is_empty() || line.contains(breaks_line)) {
         return Err(RenderError::HeaderInvalid);

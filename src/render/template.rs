@@ -85,7 +85,10 @@ pub fn types_of(families: &str, templates: &str) -> Result<String, String> {
 
 /// The members of the TypeScript interface `Families`, as `client/src/schema.ts` has it.
 pub fn types() -> String {
-    super::types::members(crate::mail::family::families(), templates())
+    let declared = crate::mail::family::families()
+        .iter()
+        .filter(|family| **family != crate::mail::family::EMAILS);
+    super::types::members(&declared.copied().collect::<Vec<_>>(), templates())
 }
 
 /// One part of a template by its file's name.

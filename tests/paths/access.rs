@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use sha2::{Digest as _, Sha256};
 
-use sealpost_testkit::inside::{ConfirmedRequest, body_bytes_max, confirmation};
+use sealpost_testkit::inside::{BodyReader, ConfirmedRequest, confirmation};
 use sealpost_testkit::{OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
 
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -72,7 +72,7 @@ async fn a_large_body_is_read_only_of_a_sender_who_may_send_it() {
             content_type: Some("application/json"),
             ..Request::default()
         };
-        body_bytes_max(&world.config, &request)
+        BodyReader::new(&world.config, &request).text_bytes_max()
     };
     let mails = most("/v1/intents", Some(PRODUCER));
     assert!(mails > 4_000_000, "{mails}");

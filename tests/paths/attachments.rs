@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
-use sealpost_testkit::inside::{ATTACHMENT_BYTES_MAX, INTAKE_BYTES_MAX};
+use sealpost_testkit::inside::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
 use sealpost_testkit::{TestQueue, TestWorld, file, notice_with_key, report};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
@@ -45,7 +45,7 @@ async fn they_arrive_as_they_were_given_in_as_many_round_trips_as_any_mail() {
 async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_bytes() {
     let world = TestWorld::new().await;
     for run in ["w1", "w2", "w3"] {
-        let largest = report(run, json!([file("a.pdf", ATTACHMENT_BYTES_MAX)]));
+        let largest = report(run, json!([file("a.pdf", DATABASE_BYTES_MAX)]));
         assert!(largest.to_string().len() < INTAKE_BYTES_MAX);
         world.record(&[largest]).await;
     }
@@ -65,7 +65,7 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
     assert!(
         arrived(&world)
             .iter()
-            .all(|files| files[0]["bytes"] == ATTACHMENT_BYTES_MAX)
+            .all(|files| files[0]["bytes"] == DATABASE_BYTES_MAX)
     );
     assert!(
         world

@@ -44,7 +44,7 @@ impl<H: Host> Client<'_, H> {
         let mark = if call.query.is_empty() { "" } else { "?" };
         let (method, body) = match call.method {
             Method::Get => ("GET", None),
-            Method::Post => ("POST", Some(call.body.clone().unwrap_or_else(|| "{}".to_owned()))),
+            Method::Post | Method::Patch => ("POST", Some(call.body.clone().unwrap_or_else(|| "{}".to_owned()))),
         };
         let request = Request {
             method,

@@ -28,6 +28,7 @@ pub fn compile_project(read: &Function) -> Result<String, JsValue> {
         bytes.ok_or_else(|| answer.as_string().unwrap_or_default())
     };
     let compiled = compile(&bytes)?;
+    sealpost::mail::family::parse(&compiled.families)?;
     let types = types_of(&compiled.families, &compiled.templates)?;
     let part = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap_or_default();
     Ok(json!({

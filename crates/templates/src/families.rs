@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use sha2::{Digest, Sha256};
 
 /// How the file is called in messages.
 pub const FILE: &str = "families.toml";
@@ -18,6 +19,8 @@ const PREFIX_CHARS_MAX: usize = 8;
 const KEY_FIELDS_MAX: usize = 8;
 /// Longest name of a key field, in characters.
 const KEY_FIELD_CHARS_MAX: usize = 40;
+/// Most reply addresses, as for one mail.
+const REPLY_TO_MAX: usize = 10;
 /// Most tries of one mail: the queue itself gives up at a hundred.
 const RETRY_LIMIT_MAX: u32 = 100;
 /// The last priority; one digit is enough to order families.
@@ -44,15 +47,18 @@ pub enum FileMode {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FileFamily {
-    /// First part of the ids of this family's mails.
+    /// First part of the ids of this family's mails. Left out, it is made from the name.
+    #[serde(default)]
     pub prefix: String,
     /// Folder under `templates/`; absent where callers bring ready content.
     pub template: Option<String>,
     /// Names of the business key's fields, in order.
     pub key: Vec<String>,
     /// Tries before a mail becomes a dead letter.
+    #[serde(default = "default_retry_limit")]
     pub retry_limit: u32,
     /// 0 is first.
+    #[serde(default = "default_priority")]
     pub priority: u8,
     /// Its mails enter the queue only as fast as the pace lets them out.
     #[serde(default)]
@@ -77,6 +83,51 @@ pub struct FileFamily {
     /// Mails may carry attachments.
     #[serde(default)]
     pub attachments: bool,
+    /// The sender of mails that name none.
+    pub from: Option<String>,
+    /// The reply addresses of mails that name none.
+    #[serde(default)]
+    pub reply_to: Addresses,
+    /// People ask for its mails, so a complaint about another family does not stop them.
+    #[serde(default)]
+    pub requested: bool,
+}
+
+const fn default_retry_limit() -> u32 {
+    12
+}
+
+const fn default_priority() -> u8 {
+    5
+}
+
+/// One address or a list of them.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(
+    untagged,
+    expecting = "reply_to must be an address in quotation marks, or a list of them"
+)]
+pub enum Addresses {
+    /// A text.
+    One(String),
+    /// A list of texts.
+    Several(Vec<String>),
+}
+
+impl Default for Addresses {
+    fn default() -> Self {
+        Self::Several(Vec::new())
+    }
+}
+
+impl Addresses {
+    /// The addresses as a list.
+    pub fn as_slice(&self) -> &[String] {
+        match self {
+            Self::One(one) => core::slice::from_ref(one),
+            Self::Several(list) => list,
+        }
+    }
 }
 
 /// Quiet hours as minutes since midnight: from (included) until (excluded).
@@ -131,9 +182,13 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
     }
     let mut families: Vec<(String, FileFamily)> = Vec::with_capacity(file.family.len());
     for (name, table) in file.family {
-        let family: FileFamily = table
+        let has_prefix = table.get("prefix").is_some();
+        let mut family: FileFamily = table
             .try_into()
             .map_err(|error| format!("{FILE}: family {name:?}: {error}"))?;
+        if !has_prefix {
+            family.prefix = prefix_of(&name);
+        }
         check(&name, &family).map_err(|rule| format!("{FILE}: family {name:?}: {rule}"))?;
         if let Some((other, _)) = families.iter().find(|(_, known)| known.prefix == family.prefix) {
             let prefix = &family.prefix;
@@ -144,6 +199,19 @@ pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
         families.push((name, family));
     }
     Ok(families)
+}
+
+/// The prefix of a family that gives none: its name if that is one short word, or else its first letters and four from its hash. It
+/// depends on nothing but the name, so it never changes.
+fn prefix_of(name: &str) -> String {
+    let letters: String = name.chars().filter(char::is_ascii_lowercase).collect();
+    if letters == name && (PREFIX_CHARS_MIN..=PREFIX_CHARS_MAX).contains(&name.len()) {
+        return letters;
+    }
+    let hashed = Sha256::digest(name)
+        .into_iter()
+        .map(|byte| char::from(b'a' + byte % 26));
+    letters.chars().take(4).chain(hashed.take(4)).collect()
 }
 
 /// The rules for one family; the error is the rule.
@@ -199,6 +267,12 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
             "pace_per_minute must be 1 to {PACE_PER_MINUTE_MAX}; left out, the provider's pace counts alone"
         ));
     }
+    if family.reply_to.as_slice().len() > REPLY_TO_MAX {
+        return Err(format!("reply_to may have up to {REPLY_TO_MAX} addresses"));
+    }
+    if family.requested && family.unsubscribe {
+        return Err("requested and unsubscribe exclude each other: people ask for each of these mails".to_owned());
+    }
     if family.batch && !family.bulk {
         return Err("batch needs bulk: what is admitted as the pace drains is what can be collected".to_owned());
     }
@@ -229,163 +303,4 @@ fn is_camel_case(field: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    const GOOD: &str = "prefix = 'inv'\nkey = ['invitationId']\nretry_limit = 5\npriority = 1\n";
-
-    fn one(name: &str, body: &str) -> Result<Vec<(String, FileFamily)>, String> {
-        read(&format!("[family.{name}]\n{body}"))
-    }
-
-    #[test]
-    fn fills_in_the_defaults() {
-        let families = one("invitation", GOOD).unwrap();
-        let (name, family) = families.first().unwrap();
-        assert_eq!(name, "invitation");
-        assert_eq!(family.template, None);
-        assert_eq!(family.mode, FileMode::Live);
-        assert!(!family.bulk && !family.unsubscribe && !family.batch && !family.attachments);
-        assert_eq!(
-            (family.quiet_hours, family.window_hours, family.pace_per_minute),
-            (None, None, None)
-        );
-    }
-
-    #[test]
-    fn each_broken_rule_is_named_with_file_and_family() {
-        // (line of the good family, what stands there instead, what the message must say)
-        let cases = [
-            ("prefix = 'inv'", "prefix = 'in'", "3 to 8 lower-case letters"),
-            ("prefix = 'inv'", "prefix = 'invitation'", "3 to 8 lower-case letters"),
-            ("prefix = 'inv'", "prefix = 'in1'", "3 to 8 lower-case letters"),
-            ("prefix = 'inv'", "prefix = 'Inv'", "3 to 8 lower-case letters"),
-            ("prefix = 'inv'", "prefix = 'ïnv'", "3 to 8 lower-case letters"),
-            ("key = ['invitationId']", "key = []", "1 to 8 fields"),
-            (
-                "key = ['invitationId']",
-                "key = ['a','b','c','d','e','f','g','h','i']",
-                "1 to 8 fields",
-            ),
-            ("key = ['invitationId']", "key = ['invitation_id']", "camelCase"),
-            ("key = ['invitationId']", "key = ['Invitation']", "camelCase"),
-            ("key = ['invitationId']", "key = ['']", "camelCase"),
-            ("key = ['invitationId']", "key = ['größe']", "camelCase"),
-            ("key = ['invitationId']", "key = ['a', 'b', 'a']", "\"a\" twice"),
-            ("key = ['invitationId']", "", "missing field `key`"),
-            ("retry_limit = 5", "retry_limit = 0", "retry_limit must be 1 to 100"),
-            ("retry_limit = 5", "retry_limit = 101", "retry_limit must be 1 to 100"),
-            ("retry_limit = 5", "retry_limit = -1", "invalid value"),
-            ("priority = 1", "priority = 10", "priority must be 0 to 9"),
-            ("priority = 1", "priority = 1\nmode = 'off'", "unknown variant `off`"),
-            (
-                "priority = 1",
-                "priority = 1\ntemplate = '../secret'",
-                "snake_case folder",
-            ),
-            ("priority = 1", "priority = 1\nretries = 3", "unknown field `retries`"),
-            ("priority = 1", "priority = 1\nquiet_hours = '21-7'", "HH:MM-HH:MM"),
-            (
-                "priority = 1",
-                "priority = 1\nquiet_hours = '21:00-24:00'",
-                "HH:MM-HH:MM",
-            ),
-            (
-                "priority = 1",
-                "priority = 1\nquiet_hours = '+1:00-02:00'",
-                "HH:MM-HH:MM",
-            ),
-            (
-                "priority = 1",
-                "priority = 1\nquiet_hours = '00:00-00:00'",
-                "at the same time",
-            ),
-            (
-                "priority = 1",
-                "priority = 1\nwindow_hours = [-24, -72]",
-                "the first before the second",
-            ),
-            (
-                "priority = 1",
-                "priority = 1\nwindow_hours = [-9000, 0]",
-                "within 8784 hours",
-            ),
-            ("priority = 1", "priority = 1\npace_per_minute = 0", "1 to 60000"),
-            ("priority = 1", "priority = 1\nbatch = true", "batch needs bulk"),
-            (
-                "priority = 1",
-                "priority = 1\nbulk = true\nbatch = true\nattachments = true",
-                "exclude each other",
-            ),
-        ];
-        for (line, instead, rule) in cases {
-            let message = one("invitation", &GOOD.replace(line, instead)).unwrap_err();
-            assert!(
-                message.starts_with("families.toml: family \"invitation\": "),
-                "{instead}: {message}"
-            );
-            assert!(message.contains(rule), "{instead}: {message}");
-        }
-    }
-
-    #[test]
-    fn family_names_are_snake_case() {
-        for name in ["Invitation", "in-vite", "1st", "a__b", "a_", "_a", "\"a.b\""] {
-            let message = one(name, GOOD).unwrap_err();
-            assert!(message.contains("must be snake_case"), "{name}: {message}");
-        }
-        assert!(one(&"a".repeat(NAME_CHARS_MAX + 1), GOOD).is_err());
-        assert!(one("q3_report", GOOD).is_ok());
-    }
-
-    #[test]
-    fn two_families_may_not_share_a_prefix() {
-        let message = read(&format!("[family.a]\n{GOOD}[family.b]\n{GOOD}")).unwrap_err();
-        assert_eq!(
-            message,
-            "families.toml: family \"b\": prefix \"inv\" is already taken by family \"a\""
-        );
-    }
-
-    #[test]
-    fn an_empty_or_crowded_file_is_refused() {
-        assert!(read("[family]\n").unwrap_err().contains("1 to 64 families"));
-        assert!(read("").unwrap_err().contains("families.toml"));
-        assert!(read("[families.a]\n").unwrap_err().contains("unknown field `families`"));
-        let letters = |n: usize| char::from(b'a' + u8::try_from(n % 26).unwrap());
-        let many: String = (0..=FAMILIES_MAX)
-            .map(|n| {
-                format!(
-                    "[family.f{n}]\n{}",
-                    GOOD.replace("'inv'", &format!("'p{}{}'", letters(n / 26), letters(n)))
-                )
-            })
-            .collect();
-        assert!(read(&many).unwrap_err().contains("1 to 64 families"));
-    }
-
-    #[test]
-    fn the_shipped_file_is_good() {
-        let names: Vec<String> = read(include_str!("../../../families.toml"))
-            .unwrap()
-            .into_iter()
-            .map(|(name, _)| name)
-            .collect();
-        assert_eq!(
-            names,
-            [
-                "announcement",
-                "application_decision",
-                "campaign",
-                "demo_request_team",
-                "demo_request_visitor",
-                "invitation",
-                "notice",
-                "pledge_receipt",
-                "renewal_notice",
-                "report",
-                "report_test"
-            ]
-        );
-    }
-}
+mod tests;

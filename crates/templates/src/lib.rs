@@ -89,6 +89,9 @@ fn family((name, family): &(String, FileFamily)) -> Json {
         "pace_per_minute": family.pace_per_minute.unwrap_or(0),
         "batch": family.batch,
         "attachments": family.attachments,
+        "from": family.from,
+        "reply_to": family.reply_to.as_slice(),
+        "requested": family.requested,
     })
 }
 

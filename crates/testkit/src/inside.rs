@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-pub use sealpost::api::body_bytes_max;
+pub use sealpost::api::BodyReader;
 pub use sealpost::db::guard::SCHEMA_VERSION;
 pub use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 pub use sealpost::db::migrations::migrate;
@@ -12,7 +12,7 @@ pub use sealpost::db::migrations::{MIGRATIONS, MigrateError, Migration};
 pub use sealpost::db::operate::once;
 pub use sealpost::db::watch::samples;
 pub use sealpost::mail::intent::BODY_BYTES_MAX as INTAKE_BYTES_MAX;
-pub use sealpost::mail::message::attachment::ATTACHMENT_BYTES_MAX;
+pub use sealpost::mail::message::attachment::DATABASE_BYTES_MAX;
 pub use sealpost::mail::proof::confirmation::ConfirmedRequest;
 pub use sealpost::mail::proof::confirmation::confirmation;
 pub use sealpost::ports::database::{Database, DatabaseError, Guard, Rows, Statement, Transaction};

@@ -169,12 +169,13 @@ impl ModelMailer {
 
     async fn call(&self, request: MailRequest<'_>) -> MailAnswer {
         let is_binding = request.provider == "cloudflare";
-        let bound = is_binding.then(|| request_of(request.body.as_bytes()).expect("the binding takes it"));
+        let body = request.body.whole();
+        let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
         let call = Call {
             authorization: Some("Bearer re_test"),
             user_agent: Some("sealpost-tests"),
             idempotency_key: (!is_binding).then_some(request.idempotency_key),
-            body: bound.as_deref().unwrap_or(request.body.as_bytes()),
+            body: bound.as_deref().unwrap_or(body.as_bytes()),
             list: request.batch.then_some(Validation::Strict),
             is_binding,
         };

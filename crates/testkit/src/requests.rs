@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use sealpost::api::answer;
+use sealpost::api::{BodyReader, answer};
 use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::pipeline::publish::publish_after_intake;
@@ -19,7 +19,19 @@ pub const OPERATOR: &str = "Bearer operator";
 impl TestWorld {
     /// Answers a request, and does what follows.
     pub async fn ask(&self, request: &Request<'_>) -> Response {
-        let answer = answer(self, &self.config, request).await;
+        // As in the Worker, the files are taken out of the body first.
+        let mut reader = BodyReader::new(&self.config, request);
+        let body = request.body.map(|body| {
+            reader.push(body);
+            reader.finish()
+        });
+        let body = body.unwrap_or_default();
+        let request = Request {
+            body: body.text.as_deref(),
+            uploads: &body.uploads,
+            ..request.clone()
+        };
+        let answer = answer(self, &self.config, &request).await;
         self.finish(&answer).await;
         answer
     }

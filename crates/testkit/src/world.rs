@@ -19,6 +19,7 @@ use serde_json::json;
 
 use super::broker::TestBroker;
 use super::clock::HandClock;
+use super::file_store::TestFileStore;
 use super::gate::TestGate;
 use super::log::Notes;
 use super::mailer::ModelMailer;
@@ -37,6 +38,8 @@ pub struct TestWorld {
     pub broker: TestBroker,
     pub config: Config,
     pub gate: TestGate,
+    /// None, unless [`TestWorld::with_file_store`] gave it one.
+    pub files: Option<TestFileStore>,
 }
 
 impl World for TestWorld {
@@ -69,6 +72,9 @@ impl World for TestWorld {
     fn gate(&self) -> &Self::Gate {
         &self.gate
     }
+    fn file_store(&self) -> Option<&impl sealpost::ports::file_store::FileStore> {
+        self.files.as_ref()
+    }
     fn alarm_sink(&self) -> &impl sealpost::ports::AlarmSink {
         &self.notes
     }
@@ -92,14 +98,23 @@ impl TestWorld {
             notes: Notes::default(),
             broker: TestBroker::default(),
             gate: TestGate,
+            files: None,
             config,
+        }
+    }
+
+    /// The same world with an empty file store.
+    pub fn with_file_store(self) -> Self {
+        Self {
+            files: Some(TestFileStore::new(self.clock.clone())),
+            ..self
         }
     }
 
     /// Records and publishes, as a request does. Returns what the producer was told.
     pub async fn intake(&self, intents: &[serde_json::Value]) -> Result<Accepted, IntakeError> {
         let body = json!({ "intents": intents }).to_string();
-        let accepted = record_intents(self, &self.config, body.as_bytes()).await?;
+        let accepted = record_intents(self, &self.config, body.as_bytes(), &[]).await?;
         publish_after_intake(self, &self.broker, &self.config, &accepted.to_publish).await;
         Ok(accepted)
     }

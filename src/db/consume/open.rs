@@ -43,6 +43,9 @@ pub struct OpeningMail<'a> {
     pub bytes: usize,
     /// The template's version; `None` for ready content.
     pub template_version: Option<&'a str>,
+    /// The positions of the recipients that a new request leaves out.
+    #[serde(skip_serializing_if = "<[usize]>::is_empty")]
+    pub left_out: &'a [usize],
 }
 
 /// What a call takes from one bucket of the pace.
@@ -167,15 +170,14 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     struct Body<'a> {
         id: &'a str,
         mails: usize,
-        body: &'a str,
     }
     let (token, now) = (request.token, request.now);
     let bodies = lists(request.openings.iter().filter_map(|opening| {
-        opening.body.map(|body| Body {
+        let members = Body {
             id: opening.id,
             mails: opening.mails.len(),
-            body,
-        })
+        };
+        Some((members, opening.body?))
     }));
     let opened: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
     let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
@@ -193,7 +195,8 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     for bodies in bodies {
         transaction.add(query!(
             "consume/freeze_bodies",
-            bodies = bodies,
+            bodies = bodies.items,
+            long_text = bodies.long_text,
             token = token,
             now = now
         ));

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
 use crate::db::row::row;
-use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::db::transaction::{read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -49,8 +49,8 @@ pub async fn invite(
     now: Millis,
 ) -> Result<Vec<RecordedIntent>, DatabaseError> {
     // An invitation needs no guard: it is one person and one programme, so nothing can contradict it.
-    let mut transaction = TransactionBuilder::repeatable_write();
     let recording = Recording::new(intents, now, Options::default());
+    let mut transaction = recording.begin();
     recording.insert(&mut transaction);
     transaction.add(query!(
         "extras/invite",
@@ -116,11 +116,15 @@ pub async fn list(
     read_all(database, statement).await
 }
 
-/// Reads one invitation, for the page behind its link.
+/// Reads one invitation, for the page behind its link. With an `owner`, only one that this app made.
 ///
 /// # Errors
 /// [`DatabaseError`].
-pub async fn invitation(database: &impl Database, id: &str) -> Result<Option<Invitation>, DatabaseError> {
-    let statement = query!("extras/invitation", id = id);
+pub async fn invitation(
+    database: &impl Database,
+    id: &str,
+    owner: Option<&str>,
+) -> Result<Option<Invitation>, DatabaseError> {
+    let statement = query!("extras/invitation", id = id, owner = owner);
     read_first(database, statement).await
 }

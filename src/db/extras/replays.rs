@@ -1,10 +1,9 @@
 //! Replays of a backlog: their dry run, their recording and their totals.
 
-use libsql::Value;
-
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::query::json;
 use crate::db::row::row;
-use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::db::transaction::read_all;
 use crate::mail::intent::ReplayMode;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -40,7 +39,7 @@ pub async fn record_replay(
         ..Options::default()
     };
     let recording = Recording::new(intents, now, options);
-    let mut transaction = TransactionBuilder::repeatable_write();
+    let mut transaction = recording.begin();
     recording.insert(&mut transaction);
     if is_backfill {
         transaction.add(query!(
@@ -92,7 +91,7 @@ pub async fn foresee(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Vec<Foreseen>, DatabaseError> {
-    let list = Value::Text(serde_json::json!(intents).to_string());
+    let list = json(&intents);
     read_all(database, query!("extras/foresee", intents = list, now = now)).await
 }
 

@@ -22,6 +22,15 @@ struct Identity<'a> {
     send: Option<Named<'a>>,
     #[serde(flatten)]
     secret: Option<WithSecret<'a>>,
+    #[serde(flatten)]
+    shadowed: Option<Shadowed<'a>>,
+}
+
+/// The members by which the tallies tell whether a mail in shadow mode would have been suppressed.
+#[derive(Serialize)]
+struct Shadowed<'a> {
+    to_hashes: &'a [String],
+    requested: bool,
 }
 
 /// The members of an intent that names its send.
@@ -57,6 +66,10 @@ pub(super) fn identities(intents: &[NewIntent]) -> Value {
             facts: &intent.facts,
             recipient_hash: &intent.recipient_hash,
             secret: intent.secret.as_deref(),
+        }),
+        shadowed: (intent.status == Status::Shadowed).then(|| Shadowed {
+            to_hashes: &intent.to_hashes,
+            requested: intent.requested,
         }),
     });
     json(&list.collect::<Vec<_>>())

@@ -2,6 +2,7 @@
 
 mod identities;
 pub mod known;
+pub mod origin;
 pub mod record;
 pub mod revisions;
 mod send_secrets;

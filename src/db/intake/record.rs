@@ -1,5 +1,6 @@
 //! The intake's one round trip. It writes the mails with their keys, letters and first events, or nothing.
 
+use core::time::Duration;
 use std::sync::Arc;
 
 use libsql::Value;
@@ -12,6 +13,8 @@ use crate::db::lists::lists;
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::{Results, TransactionBuilder};
+use crate::mail::facts::Recipient;
+use crate::mail::message::attachment::Bytes;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard};
@@ -33,10 +36,27 @@ pub struct NewIntent {
     pub fingerprint_version: u32,
     /// The secret of the fingerprint.
     pub fingerprint_secret_id: String,
-    /// The hash of the recipient's address, under a secret of its own.
+    /// The hash of the first recipient's address, under a secret of its own.
     pub recipient_hash: String,
     /// The hash of the recipient's domain, under the same secret.
     pub domain_hash: String,
+    /// All its recipients, if it has several; otherwise none.
+    #[serde(skip)]
+    pub recipients: Vec<Recipient>,
+    /// The hashes of those in `to`.
+    pub to_hashes: Vec<String>,
+    /// Whether its family is mail that people ask for.
+    pub requested: bool,
+    /// The app that records it.
+    pub app: Option<String>,
+    /// Whether it came through Resend's API, whose keys last a day.
+    pub via_emails: bool,
+    /// The first mail of the batch that it came in, where they can share a call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub batch_of: Option<String>,
+    /// Where its app is kept apart: the keys that it would have otherwise.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub shared_keys: Vec<String>,
     /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
     /// True if the relay admits it to the queue.
@@ -60,9 +80,9 @@ pub struct NewIntent {
     pub letter: Arc<str>,
     /// Its length, with that of its attachments.
     pub letter_bytes: usize,
-    /// The attachments as JSON, in their order. They travel in lists of their own.
+    /// The attachments in their order. They travel in lists of their own.
     #[serde(skip)]
-    pub attachments: Arc<[String]>,
+    pub attachments: Arc<[NewAttachment]>,
     /// One per accepted secret.
     pub keys: Vec<NewKey>,
     /// Hash of the caller's name of this send.
@@ -77,6 +97,15 @@ pub struct NewIntent {
     pub again: bool,
     /// True if that earlier intent has another meaning.
     pub contradicts: bool,
+}
+
+/// An attachment to insert.
+#[derive(Clone, Debug)]
+pub struct NewAttachment {
+    /// Its row as JSON.
+    pub body: String,
+    /// Its key and its bytes, where they go into the file store. They must be there before the row is written.
+    pub object: Option<(String, Bytes)>,
 }
 
 /// An intent's key and fingerprint under one secret.
@@ -129,6 +158,9 @@ pub enum Recorded {
     MeaningConflict,
 }
 
+/// How long a key of Resend's API is remembered, as at Resend.
+const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
+
 /// Refuses a request in which a known key comes with another meaning.
 const OTHER_MEANING: Guard = Guard("other_meaning");
 
@@ -154,7 +186,7 @@ pub async fn record(
             ..Options::default()
         },
     );
-    let mut transaction = TransactionBuilder::repeatable_write();
+    let mut transaction = recording.begin();
     transaction.guard(
         OTHER_MEANING,
         query!("intake/refuse_other_meaning", intents = recording.identities()),
@@ -191,14 +223,13 @@ pub(in crate::db) struct Recording<'a> {
 #[derive(Serialize)]
 struct Letter<'a> {
     id: &'a str,
-    letter: &'a str,
 }
 
 #[derive(Serialize)]
 struct Attached<'a> {
     id: &'a str,
     position: usize,
-    body: &'a str,
+    object: Option<&'a str>,
 }
 
 impl<'a> Recording<'a> {
@@ -216,24 +247,47 @@ impl<'a> Recording<'a> {
         &self.identities
     }
 
+    /// Begins a repeatable transaction with the statements that decide which keys count as known. A caller whose intents may come
+    /// through Resend's API, or from an app that is kept apart, begins this way.
+    pub(in crate::db) fn begin(&self) -> TransactionBuilder {
+        let mut transaction = TransactionBuilder::repeatable_write();
+        if self.intents.iter().any(|intent| intent.via_emails) {
+            let recorded_until = self.now.minus(EMAILS_KEY_TIME);
+            transaction.add(query!(
+                "intake/expire_keys",
+                intents = &self.identities,
+                recorded_until = recorded_until
+            ));
+        }
+        if self.intents.iter().any(|intent| !intent.shared_keys.is_empty()) {
+            transaction.add(query!("intake/claim_shared_keys", intents = json(&self.intents)));
+        }
+        transaction
+    }
+
     /// Adds the statements that insert the new mails with their keys, letters and attachments.
     pub(in crate::db) fn insert(&self, transaction: &mut TransactionBuilder) {
         let (intents, now) = (self.intents, self.now);
         let recorded = || intents.iter().filter(|intent| !intent.again);
         let letters = recorded()
             .filter(|intent| !intent.letter.is_empty())
-            .map(|intent| Letter {
-                id: &intent.id,
-                letter: &intent.letter,
-            });
+            .map(|intent| (Letter { id: &intent.id }, &*intent.letter));
         let attached = recorded().flat_map(|intent| {
             let bodies = intent.attachments.iter().enumerate();
-            bodies.map(|(position, body)| Attached {
-                id: &intent.id,
-                position,
-                body,
+            bodies.map(|(position, file)| {
+                let object = file.object.as_ref().map(|(key, _)| key.as_str());
+                (
+                    Attached {
+                        id: &intent.id,
+                        position,
+                        object,
+                    },
+                    file.body.as_str(),
+                )
             })
         });
+        let several = recorded().filter(|intent| !intent.recipients.is_empty());
+        let recipients: Vec<_> = several.map(|intent| (&intent.id, &intent.recipients)).collect();
         transaction.add(query!(
             "intake/record_mails",
             intents = json(&intents),
@@ -241,11 +295,22 @@ impl<'a> Recording<'a> {
             replay = self.options.replay_batch
         ));
         transaction.add(query!("intake/record_keys", intents = &self.identities));
+        if !recipients.is_empty() {
+            transaction.add(query!("intake/record_recipients", recipients = json(&recipients)));
+        }
         for letters in lists(letters) {
-            transaction.add(query!("intake/record_letters", letters = letters));
+            transaction.add(query!(
+                "intake/record_letters",
+                letters = letters.items,
+                long_text = letters.long_text
+            ));
         }
         for attached in lists(attached) {
-            transaction.add(query!("intake/record_attachments", attachments = attached));
+            transaction.add(query!(
+                "intake/record_attachments",
+                attachments = attached.items,
+                long_text = attached.long_text
+            ));
         }
         // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
         transaction.add_all(revisions::statements(self.options.revisions, now));

@@ -38,11 +38,15 @@ row!(KnownStatus {
     updated_at,
 });
 
-/// Reads the states in the order of `ids`. An unknown id is left out.
+/// Reads the states in the order of `ids`. An unknown id is left out, and with an `owner` the mails of other apps.
 ///
 /// # Errors
 /// [`DatabaseError`].
-pub async fn standings(database: &impl Database, ids: &[&str]) -> Result<Vec<KnownStatus>, DatabaseError> {
-    let statement = query!("intake/statuses", ids = json(&ids));
+pub async fn standings(
+    database: &impl Database,
+    ids: &[&str],
+    owner: Option<&str>,
+) -> Result<Vec<KnownStatus>, DatabaseError> {
+    let statement = query!("intake/statuses", ids = json(&ids), owner = owner);
     read_all(database, statement).await
 }

@@ -38,12 +38,14 @@ pub struct Removed {
 }
 
 /// The result of forgetting a person.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forgotten {
     /// What was removed.
     pub removed: Removed,
     /// Mails to this person that are open or need an operator. Their letters are kept.
     pub open: i64,
+    /// The keys of the removed attachments in the file store. The caller deletes their objects.
+    pub objects: Vec<String>,
 }
 
 /// Removes the content of finished mails, unreadable input, and the rows of the flows. The mails stay as ids, states
@@ -108,10 +110,11 @@ pub async fn forget(
     let open = transaction.fetch(query!("operate/still_owed_to", recipient_hash = person.recipient_hash));
     transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
+    let attachments: Vec<String> = results.all(&attachments)?;
     Ok(Forgotten {
         removed: Removed {
             letters: results.count(&letters)?,
-            attachments: results.count(&attachments)?,
+            attachments: attachments.len(),
             parked: results.count(&parked)?,
             letterbox: results.count(&letterbox)?,
             leads: results.count(&leads)?,
@@ -121,5 +124,6 @@ pub async fn forget(
             form_submissions: results.count(&form_submissions)?,
         },
         open: results.first(&open)?.unwrap_or(0),
+        objects: attachments.into_iter().filter(|key| !key.is_empty()).collect(),
     })
 }

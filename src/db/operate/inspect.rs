@@ -44,9 +44,15 @@ pub struct IntentRow {
     pub created_at: i64,
     pub updated_at: i64,
     pub settled_at: Option<i64>,
+    pub app: Option<String>,
+    pub recipients: usize,
+    pub recipients_left_out: usize,
 }
 
 row!(IntentRow {
+    app,
+    recipients,
+    recipients_left_out,
     id,
     seq,
     family,
@@ -132,13 +138,15 @@ pub struct ReceiptRow {
     pub detail: Option<String>,
     pub at: i64,
     pub received_at: i64,
+    pub recipient_unclear: bool,
 }
 
 row!(ReceiptRow {
     news,
     detail,
     at,
-    received_at
+    received_at,
+    recipient_unclear
 });
 
 /// One mail's history.

@@ -163,6 +163,12 @@ pub async fn suppress(
         until = until,
         now = by.now
     ));
+    transaction.add(query!(
+        "operate/stop_requested",
+        recipient_hash = subject.recipient_hash,
+        family = subject.family,
+        until = until
+    ));
     let entry = transaction.fetch(entry_of(subject));
     transaction.run(database).await?.one(&entry)
 }

@@ -43,6 +43,8 @@ pub struct NewReceipt<'a> {
     pub tagged_id: Option<&'a str>,
     /// Whom it is about.
     pub about: About<'a>,
+    /// Whether that also holds for a mail with several recipients.
+    pub is_exact: bool,
 }
 
 /// Whom an event is about.
@@ -112,7 +114,8 @@ pub async fn store_event(
         message_id = receipt.message_id,
         tagged_id = receipt.tagged_id,
         recipient_hash = recipient,
-        of_the_row = of_the_row
+        of_the_row = of_the_row,
+        is_exact = receipt.is_exact
     ));
     transaction.add_all(effects(now));
     let result = transaction.fetch(query!("receipts/event_result", event_id = receipt.event_id, now = now));

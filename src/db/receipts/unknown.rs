@@ -191,6 +191,7 @@ pub async fn record_send_again(
         relay_at = relay_at
     ));
     transaction.add(query!("receipts/copy_letter", id = id, new_id = new_id));
+    transaction.add(query!("receipts/copy_recipients", id = id, new_id = new_id));
     transaction.add(query!("receipts/copy_secrets", id = id, new_id = new_id));
     transaction.add(query!("receipts/copy_attachments", id = id, new_id = new_id));
     transaction.add(query!("receipts/resolve", id = id, now = by.now));

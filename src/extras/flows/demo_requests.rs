@@ -80,7 +80,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
     let mut intents = intents_of(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {
         // The team's reply goes to the form user.
-        to_team.letter.reply_to = Some(Address {
+        to_team.letter.head.reply_to.push(Address {
             name: Some(name.clone()),
             ..email.clone()
         });

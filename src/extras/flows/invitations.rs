@@ -125,7 +125,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
         })
         .collect();
     let programme = Programme {
-        id: &request.programme_id,
+        id: &config.key_space(&request.programme_id),
         name: &request.programme,
         inviter: &request.inviter,
     };
@@ -230,7 +230,11 @@ fn colleague(
     let wrong = problems.into_result(RefusalCode::FormInvalid).err();
     match (address, wrong.and_then(|problem| problem.errors.into_iter().next())) {
         (Some(address), None) => Ok(Colleague {
-            invitation_id: invitation_id(&config.recipient_secret, &request.programme_id, &address),
+            invitation_id: invitation_id(
+                &config.recipient_secret,
+                &config.key_space(&request.programme_id),
+                &address,
+            ),
             email: address.email,
             name: address.name,
         }),

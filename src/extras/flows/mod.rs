@@ -72,7 +72,7 @@ fn checked<T>(read: Option<T>, problems: Problems) -> Result<T, IntakeError> {
 
 /// Intents that the program itself writes; they pass the same checks as a caller's.
 fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, IntakeError> {
-    let families = Families::of(config, world.zones());
+    let families = Families::of(world, config);
     drafts
         .iter()
         .map(|draft| IntentRequest::new(draft).into_intent(&families).map_err(refused))

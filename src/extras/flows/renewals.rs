@@ -68,19 +68,20 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     let mut keys = Vec::new();
     let mut seen: Vec<Option<String>> = Vec::with_capacity(intents.len());
     for intent in intents {
-        let facts = facts_for(&config.keys, &intent.family, &intent.identity);
+        let space = config.key_space(&intent.family);
+        let facts = facts_for(&config.keys, &space, &intent.identity);
         let name = facts.first().cloned();
         let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
         seen.push(name);
         // Both lists have one entry for each secret and spelling, in the same order.
-        for (own, fact_key) in keys_for(&config.keys, intent).into_iter().zip(facts) {
+        for (own, fact_key) in keys_for(&config.keys, &space, intent).into_iter().zip(facts) {
             keys.push(RevisionKey::of_revision(fact, own.key));
             keys.push(RevisionKey::of_fact(fact, fact_key, own.secret_id));
         }
         let nearest = intent.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..intent.revision;
         for revision in nearest.chain((intent.revision > 0).then_some(0)) {
             for secret in config.keys.accepted() {
-                let lower = business_keys(secret, &intent.family, &intent.identity, revision);
+                let lower = business_keys(secret, &space, &intent.identity, revision);
                 keys.extend(lower.into_iter().map(|key| RevisionKey::of_revision(fact, key)));
             }
         }

@@ -46,6 +46,10 @@ codes! {
         CauseGroup::General => WindowMissed = "window_missed";
         /// The recipient wants no such mails, or cannot get them.
         CauseGroup::General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
+        /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) keeps it from its recipients.
+        CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
+        /// Its files could not be read from R2, or the binding `FILES` is missing. It tries again, and no try is used up.
+        CauseGroup::General => FilesUnavailable = "files_unavailable";
         /// Called off by the app or an operator.
         CauseGroup::General =>
             CanceledByProducer = "canceled_by_producer",
@@ -97,6 +101,8 @@ codes! {
             LetterTooLarge = "letter_too_large",
             HeaderInvalid = "header_invalid",
             TagsInvalid = "tags_invalid";
+        /// Its family has got a provider that [cannot carry it](api.md#what-a-provider-cannot-carry), or an unsubscribe link although the mail has several recipients. Undo that, and retry.
+        CauseGroup::Unreadable => NotCarried = "not_carried";
         /// Correct `timeZone` in the table `letters`, and retry.
         CauseGroup::Unreadable => TimeZoneUnknown = "time_zone_unknown";
         /// Set `PUBLIC_URL`.

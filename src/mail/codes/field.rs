@@ -9,6 +9,7 @@ codes! {
         Required = "required",
         FieldUnknown = "field_unknown",
         NameTwice = "name_twice",
+        FieldTwice = "field_twice",
         StringExpected = "string_expected",
         ObjectExpected = "object_expected",
         FlagExpected = "flag_expected",
@@ -16,7 +17,7 @@ codes! {
         TooDeep = "too_deep",
         TooManyValues = "too_many_values",
         NumberInexact = "number_inexact";
-        /// An address: one recipient, with a full domain
+        /// Addresses: each by itself, with a full domain
         AddressAtMissing = "address_at_missing",
         AddressAtRepeated = "address_at_repeated",
         AddressControlCharacter = "address_control_character",
@@ -36,7 +37,13 @@ codes! {
         AddressNameTooLong = "address_name_too_long",
         AddressSeveral = "address_several",
         AddressSpace = "address_space",
-        AddressTooLong = "address_too_long";
+        AddressTooLong = "address_too_long",
+        RecipientsTooMany = "recipients_too_many";
+        /// [The rules of this token](security.md#keeping-apps-apart) forbid it
+        FamilyNotAllowed = "family_not_allowed",
+        SenderNotAllowed = "sender_not_allowed";
+        /// The [provider](api.md#what-a-provider-cannot-carry) of the family cannot carry it
+        NotCarried = "not_carried";
         /// [Which fact it is](api.md#one-fact-one-mail)
         FamilyUnknown = "family_unknown",
         IdentityRequired = "identity_required",
@@ -77,8 +84,10 @@ codes! {
         AttachmentsTooLarge = "attachments_too_large",
         AttachmentEmpty = "attachment_empty",
         Base64Invalid = "base64_invalid",
+        ContentIdInvalid = "content_id_invalid",
         ContentTypeInvalid = "content_type_invalid",
         FileNameInvalid = "file_name_invalid",
+        FilePathInvalid = "file_path_invalid",
         FileTypeRefused = "file_type_refused";
         /// [One-time codes](api.md#one-time-codes-and-links)
         SecretsCount = "secrets_count",

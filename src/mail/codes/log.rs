@@ -27,7 +27,7 @@ codes! {
         "alarm" => DecisionNotTaken = "decision_not_taken", MessageWithoutDecision = "message_without_decision";
         /// See [alarms](operating.md#alarms): `alarm`, `figure`.
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
-        /// Database or queue failed: `error`. It is repeated by itself.
+        /// Database, queue or R2 failed: `error`. It is repeated by itself.
         "warn" =>
             DatabaseFailed = "database_failed",
             PublishRefused = "publish_refused",
@@ -41,7 +41,8 @@ codes! {
             DayNotReconciled = "day_not_reckoned",
             LogNotLinked = "log_not_linked",
             LookUpFailed = "look_up_failed",
-            PruneFailed = "prune_failed";
+            PruneFailed = "prune_failed",
+            FileStoreFailed = "file_store_failed";
         /// `ALARM_URL` took nothing. The next tick posts again (`saidAgain` is 1).
         "warn" => AlarmsNotCarried = "alarms_not_carried";
         /// Set `RESEND_READ_KEY` to a key with full access.

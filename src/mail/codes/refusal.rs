@@ -18,6 +18,8 @@ codes! {
             DoorClosed = "door_closed",
             ReceiptDoorClosed = "receipt_door_closed",
             ReceiptSecretInvalid = "receipt_secret_invalid";
+        /// [The rules of this token](security.md#keeping-apps-apart) forbid it.
+        403 => NotAllowed = "not_allowed";
         /// Name the page's origin in `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
         /// Let the person pass the check again.
@@ -93,7 +95,11 @@ codes! {
         /// Wait: five forms an hour may name one address, and each person may send ten a minute.
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
         /// Repeat the request. Nothing was written.
-        503 => DatabaseBusy = "database_busy", CheckUnavailable = "check_unavailable";
+        503 =>
+            DatabaseBusy = "database_busy",
+            CheckUnavailable = "check_unavailable",
+            FilesUnavailable = "files_unavailable",
+            WorkerBusy = "worker_busy";
         /// Repeat the very same request: it may have been recorded.
         503 => DatabaseAmbiguous = "database_ambiguous";
         /// Nothing was written. Operators find the reason in [`/health`](operating.md#troubles-of-health).

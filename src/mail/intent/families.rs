@@ -1,10 +1,12 @@
 //! What the intake needs to know of families, their templates and time zones.
 
+use crate::mail::message::attachment::Attachment;
+use crate::mail::message::head::Head;
 use crate::mail::message::letter::Letter;
 use crate::mail::problem::FieldError;
 
 /// What intake has to know of a family.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FamilyShape {
     /// The name that intents use.
     pub name: String,
@@ -19,6 +21,10 @@ pub struct FamilyShape {
     pub window_hours: Option<(i32, i32)>,
     /// Whether its mails may carry attachments.
     pub attachments: bool,
+    /// Whether its mails carry an unsubscribe link of ours.
+    pub has_unsubscribe_link: bool,
+    /// Whether the caller's token may not use it.
+    pub is_forbidden: bool,
 }
 
 impl FamilyShape {
@@ -38,9 +44,20 @@ pub trait FamilyLookup {
     /// Whether the family's template prints a secret of this name.
     fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool;
 
-    /// Returns the field of this letter that the family's template cannot render. The default has no templates and finds nothing.
-    fn invalid_data(&self, _family: &FamilyShape, _letter: &Letter) -> Option<FieldError> {
+    /// Returns the field of this mail that the family's template cannot render, or that its provider cannot carry. The path
+    /// starts at the intent. The default finds nothing.
+    fn invalid_data(&self, _family: &FamilyShape, _letter: &Letter, _attachments: &[Attachment]) -> Option<FieldError> {
         None
+    }
+
+    /// Whether the caller's token may send a mail with this head. The default has no rules.
+    fn allows_sender(&self, _family: &FamilyShape, _head: &Head) -> bool {
+        true
+    }
+
+    /// Whether there is a store for large files.
+    fn has_file_store(&self) -> bool {
+        false
     }
 }
 

@@ -2,12 +2,12 @@
 
 use serde_json::Value;
 
-use super::{
-    FAMILY_UNKNOWN, FamilyLookup, FamilyShape, Intent, IntentRequest, REVISION_INVALID, is_field, read_document,
-};
+use super::request::{REVISION_INVALID, check_family, is_field};
+use super::{BODY_BYTES_MAX, FamilyLookup, FamilyShape, Intent, IntentRequest, read_document, refuse_too_many_files};
 use crate::mail::codes::{FieldCode, RefusalCode};
-use crate::mail::message::address::Address;
+use crate::mail::message::attachment::Upload;
 use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::recipients::{self, Recipients};
 use crate::mail::problem::{Fault, Pointer, Problem, Problems};
 use crate::mail::proof::identity::{self, Identity};
 
@@ -59,7 +59,7 @@ pub struct Fact {
     /// Counted by the producer.
     pub revision: u32,
     /// Who got the mail.
-    pub to: Address,
+    pub recipients: Recipients,
 }
 
 /// The entries of a replay, by its mode.
@@ -86,18 +86,23 @@ pub struct ReplayRequest {
 ///
 /// # Errors
 /// As for [`super::parse_intents`].
-pub fn parse_replay(body: &[u8], families: &dyn FamilyLookup) -> Result<ReplayRequest, Problem> {
+pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<ReplayRequest, Problem> {
     let root = Pointer::default();
-    let document = read_document(body, &root)?;
+    let document = read_document(body, BODY_BYTES_MAX)?;
     let mut problems = Problems::default();
-    let request = check(&document, &root, families, &mut problems);
+    let request = check(&document, &root, uploads, families, &mut problems);
     problems.into_result(RefusalCode::IntentsInvalid)?;
-    request.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))
+    let request = request.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))?;
+    if let Replayed::Intents(intents) = &request.replayed {
+        refuse_too_many_files(intents, families)?;
+    }
+    Ok(request)
 }
 
 fn check(
     document: &Value,
     root: &Pointer,
+    uploads: &[Upload],
     families: &dyn FamilyLookup,
     problems: &mut Problems,
 ) -> Option<ReplayRequest> {
@@ -117,7 +122,7 @@ fn check(
     let place = fields.place("intents");
     let replayed = match mode.unwrap_or(ReplayMode::Send) {
         ReplayMode::Send => Replayed::Intents(each(list?, &place, problems, |request, problems| {
-            request.check(families, problems)
+            IntentRequest { uploads, ..request }.check(families, problems)
         })),
         ReplayMode::Backfill => Replayed::Facts(each(list?, &place, problems, |request, problems| {
             fact(&request, families, problems)
@@ -154,8 +159,8 @@ fn each<'a, T>(
             break;
         }
         let request = IntentRequest {
-            value,
             place: place.index(index),
+            ..IntentRequest::new(value)
         };
         checked.extend(check(request, problems));
     }
@@ -165,21 +170,19 @@ fn each<'a, T>(
 /// Checks an entry of a backfill. Its content is not checked, because it is not stored.
 fn fact(request: &IntentRequest<'_>, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Fact> {
     let fields = Fields::open(request.value, &request.place, is_field, problems)?;
-    let family = fields.required("family", problems, |value| {
-        families.shape(fields::text(value)?).ok_or(FAMILY_UNKNOWN)
-    });
+    let family = check_family(&fields, families, problems);
     let identity = identity::check(&fields, family.map(FamilyShape::key_fields), problems);
     let revision = fields.optional("revision", problems, |value| {
         let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
         number.ok_or(REVISION_INVALID)
     });
-    let to = fields.required_address("to", problems);
+    let recipients = recipients::check(&fields, false, problems);
     let family = family?;
     Some(Fact {
         family: family.name.clone(),
         prefix: family.prefix.clone(),
         identity: identity?,
         revision: revision.unwrap_or(0),
-        to: to?,
+        recipients: recipients?,
     })
 }

@@ -17,8 +17,8 @@ pub const SECRETS_MAX: usize = 8;
 /// Bytes of a secret's name: it stands in templates.
 pub const SECRET_NAME_BYTES_MAX: usize = 40;
 
-/// Bytes of one code or link: signed links are long, and longer ones break in mail programs.
-pub const SECRET_BYTES_MAX: usize = 512;
+/// Bytes of one code or link: a sign-in link with a signed token and an address to return to.
+pub const SECRET_BYTES_MAX: usize = 2_048;
 
 const SEND_ID_INVALID: Fault = Fault::new(FieldCode::SendIdInvalid, "Send 1 to 128 printable ASCII characters.");
 const SECRET_NEEDS_TEMPLATE: Fault = Fault::new(
@@ -28,7 +28,7 @@ const SECRET_NEEDS_TEMPLATE: Fault = Fault::new(
 const SECRETS_COUNT: Fault = Fault::new(FieldCode::SecretsCount, "Send 1 to 8 secrets, or leave the field out.");
 const SECRET_INVALID: Fault = Fault::new(
     FieldCode::SecretInvalid,
-    "Send a text of 1 to 512 bytes without control characters.",
+    "Send a text of 1 to 2048 bytes without control characters.",
 );
 const SECRET_NAME_INVALID: Fault = Fault::new(
     FieldCode::SecretNameInvalid,

@@ -7,11 +7,11 @@ use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Pointer, Problems};
 use crate::mail::time::{Millis, TimeError};
 
-const REQUIRED: Fault = Fault::new(FieldCode::Required, "Add this field.");
-const FIELD_UNKNOWN: Fault = Fault::new(FieldCode::FieldUnknown, "Remove this field or correct its name.");
+pub(crate) const REQUIRED: Fault = Fault::new(FieldCode::Required, "Add this field.");
+pub(crate) const FIELD_UNKNOWN: Fault = Fault::new(FieldCode::FieldUnknown, "Remove this field or correct its name.");
 const OBJECT_EXPECTED: Fault = Fault::new(FieldCode::ObjectExpected, "Send an object, or leave the field out.");
 const STRING_EXPECTED: Fault = Fault::new(FieldCode::StringExpected, "Send a string, or leave the field out.");
-const ADDRESS_EXPECTED: Fault = Fault::new(
+pub(crate) const ADDRESS_EXPECTED: Fault = Fault::new(
     FieldCode::AddressExpected,
     "Send one address, as a string or as an object with email and name.",
 );
@@ -92,6 +92,30 @@ impl<'a> Fields<'a> {
     /// An address that may be left out.
     pub(crate) fn optional_address(&self, name: &str, problems: &mut Problems) -> Option<Address> {
         address(self.get(name)?, &self.place(name), problems)
+    }
+
+    /// One address or a list of at most `count_max`; none where the member is absent.
+    pub(crate) fn addresses(
+        &self,
+        name: &str,
+        count_max: usize,
+        too_many: Fault,
+        problems: &mut Problems,
+    ) -> Vec<Address> {
+        let place = self.place(name);
+        match self.get(name) {
+            Some(Value::Array(list)) if list.len() > count_max => {
+                problems.refuse(&place, too_many);
+                Vec::new()
+            }
+            Some(Value::Array(list)) => {
+                let entries = list.iter().enumerate();
+                entries
+                    .filter_map(|(index, entry)| address(entry, &place.index(index), problems))
+                    .collect()
+            }
+            Some(_) | None => Vec::from_iter(self.optional_address(name, problems)),
+        }
     }
 
     /// An address that must be there.

@@ -1,4 +1,4 @@
-//! Checks the headers that a caller may add to ready content, and lists the reserved ones.
+//! Checks the headers that a caller may add to a mail, and lists the reserved ones.
 
 use super::address::breaks_a_header;
 use crate::mail::codes::FieldCode;
@@ -13,6 +13,15 @@ pub const HEADER_NAME_BYTES_MAX: usize = 64;
 /// Bytes of a header's value, and of a subject: a line of RFC 5322 (section 2.1.1) at its longest.
 pub const HEADER_VALUE_BYTES_MAX: usize = 998;
 
+/// Headers whose values may be longer, with their bytes: a signed link, and the ids of a long thread. Providers fold them.
+const LONG_VALUES: [(&str, usize); 2] = [("list-unsubscribe", 2_048), ("references", 8_192)];
+
+/// The headers of an unsubscribe link. They are reserved where the family has a link of ours.
+pub const UNSUBSCRIBE_HEADERS: [&str; 2] = ["list-unsubscribe", "list-unsubscribe-post"];
+
+/// The header that Resend lets a caller set. It is reserved outside of Resend's API.
+pub const MESSAGE_ID: &str = "message-id";
+
 const NAME_INVALID: Fault = Fault::new(
     FieldCode::HeaderNameInvalid,
     "Send a header name of 1 to 64 letters, digits and hyphens or other token characters.",
@@ -22,7 +31,10 @@ const NAME_RESERVED: Fault = Fault::new(
     "Remove this header; it is set from the fields of the intent, or by the mail system.",
 );
 const VALUE_EMPTY: Fault = Fault::new(FieldCode::HeaderValueEmpty, "Send a value or leave the header out.");
-const VALUE_TOO_LONG: Fault = Fault::new(FieldCode::HeaderValueTooLong, "Send a value of at most 998 bytes.");
+const VALUE_TOO_LONG: Fault = Fault::new(
+    FieldCode::HeaderValueTooLong,
+    "Send a value of at most 998 bytes; List-Unsubscribe may have 2048, and References 8192.",
+);
 const VALUE_CONTROL: Fault = Fault::new(
     FieldCode::HeaderControlCharacter,
     "Remove line breaks and control characters.",
@@ -70,28 +82,31 @@ const RESERVED_PREFIXES: [&str; 8] = [
 ];
 
 /// Checks the name of a header: a token (RFC 9110, section 5.6.2), which is stricter than the printable ASCII
-/// of RFC 5322 and is what mail servers take, and not a reserved one.
-pub(crate) fn check_name(name: &str) -> Result<(), Fault> {
+/// of RFC 5322 and is what mail servers take, and not a reserved one, unless it is `free`.
+pub(crate) fn check_name(name: &str, free: &[&str]) -> Result<(), Fault> {
     let token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-.^_`|~".contains(&byte);
     if name.is_empty() || name.len() > HEADER_NAME_BYTES_MAX || !name.bytes().all(token) {
         return Err(NAME_INVALID);
     }
     let name = name.to_ascii_lowercase();
-    if RESERVED.contains(&name.as_str()) || RESERVED_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
+    let is_reserved =
+        RESERVED.contains(&name.as_str()) || RESERVED_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
+    if is_reserved && !free.contains(&name.as_str()) {
         return Err(NAME_RESERVED);
     }
     Ok(())
 }
 
-/// Checks the value of a header or a subject: one line that is not blank.
-pub(crate) fn check_value(value: &str) -> Result<(), Fault> {
+/// Checks the value of a header, or the subject: one line that is not blank.
+pub(crate) fn check_value(name: &str, value: &str) -> Result<(), Fault> {
     if value.contains(breaks_a_header) {
         return Err(VALUE_CONTROL);
     }
     if value.trim().is_empty() {
         return Err(VALUE_EMPTY);
     }
-    if value.len() > HEADER_VALUE_BYTES_MAX {
+    let long = LONG_VALUES.iter().find(|(long, _)| long.eq_ignore_ascii_case(name));
+    if value.len() > long.map_or(HEADER_VALUE_BYTES_MAX, |(_, bytes)| *bytes) {
         return Err(VALUE_TOO_LONG);
     }
     Ok(())
@@ -112,9 +127,9 @@ mod tests {
             "X_A.b",
             &"x".repeat(64),
         ] {
-            assert_eq!(check_name(name), Ok(()), "{name}");
+            assert_eq!(check_name(name, &[]), Ok(()), "{name}");
         }
-        assert_eq!(check_value("<1@b.example> caf\u{e9}"), Ok(()));
+        assert_eq!(check_value("X-A", "<1@b.example> caf\u{e9}"), Ok(()));
     }
 
     #[test]
@@ -129,7 +144,7 @@ mod tests {
             "\"X\"",
             &"x".repeat(65),
         ] {
-            assert_eq!(check_name(name), Err(NAME_INVALID), "{name:?}");
+            assert_eq!(check_name(name, &[]), Err(NAME_INVALID), "{name:?}");
         }
     }
 
@@ -161,7 +176,7 @@ mod tests {
             "ARC-Seal",
             "X-SES-CONFIGURATION-SET",
         ] {
-            assert_eq!(check_name(name), Err(NAME_RESERVED), "{name}");
+            assert_eq!(check_name(name, &[]), Err(NAME_RESERVED), "{name}");
         }
     }
 
@@ -178,10 +193,10 @@ mod tests {
             "a\u{2028}b",
             "\u{2029}",
         ] {
-            assert_eq!(check_value(value), Err(VALUE_CONTROL), "{value:?}");
+            assert_eq!(check_value("X-A", value), Err(VALUE_CONTROL), "{value:?}");
         }
-        assert_eq!(check_value(" "), Err(VALUE_EMPTY));
-        assert_eq!(check_value(&"a".repeat(998)), Ok(()));
-        assert_eq!(check_value(&"a".repeat(999)), Err(VALUE_TOO_LONG));
+        assert_eq!(check_value("X-A", " "), Err(VALUE_EMPTY));
+        assert_eq!(check_value("X-A", &"a".repeat(998)), Ok(()));
+        assert_eq!(check_value("X-A", &"a".repeat(999)), Err(VALUE_TOO_LONG));
     }
 }

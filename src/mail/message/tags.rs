@@ -99,11 +99,21 @@ pub fn restore(cleaned: &str) -> Option<String> {
     (clean(&text).ok()? == cleaned).then_some(text)
 }
 
-/// Checks and cleans a caller's tags, ordered by cleaned name.
+/// Checks and cleans a caller's tags, ordered by cleaned name. With `are_plain`, a text in the provider's character set stays as it
+/// is, although [`restore`] may then misread it.
 ///
 /// # Errors
 /// Any [`TagError`].
-pub fn clean_user(tags: &BTreeMap<String, String>) -> Result<Vec<Tag>, TagError> {
+pub fn clean_user(tags: &BTreeMap<String, String>, are_plain: bool) -> Result<Vec<Tag>, TagError> {
+    let clean = |text: &str| {
+        let is_legal =
+            (1..=TAG_CHARS_MAX).contains(&text.len()) && text.bytes().all(|byte| is_word(byte) || byte == b'-');
+        if are_plain && is_legal {
+            Ok(text.to_owned())
+        } else {
+            clean(text)
+        }
+    };
     if tags.len() > USER_TAGS_MAX {
         return Err(TagError::TooMany);
     }
@@ -129,7 +139,12 @@ pub fn clean_user(tags: &BTreeMap<String, String>) -> Result<Vec<Tag>, TagError>
 ///
 /// # Errors
 /// Any [`TagError`]. One for the environment or the id means that the configuration is invalid.
-pub fn assemble(environment: &str, outbox_id: &str, user: &BTreeMap<String, String>) -> Result<Vec<Tag>, TagError> {
+pub fn assemble(
+    environment: &str,
+    outbox_id: &str,
+    user: &BTreeMap<String, String>,
+    are_plain: bool,
+) -> Result<Vec<Tag>, TagError> {
     let mut tags = vec![
         Tag {
             name: ENVIRONMENT_TAG.to_owned(),
@@ -140,7 +155,7 @@ pub fn assemble(environment: &str, outbox_id: &str, user: &BTreeMap<String, Stri
             value: clean(outbox_id)?,
         },
     ];
-    tags.append(&mut clean_user(user)?);
+    tags.append(&mut clean_user(user, are_plain)?);
     Ok(tags)
 }
 
@@ -226,20 +241,26 @@ mod tests {
     #[test]
     fn a_caller_cannot_take_our_tags_or_all_the_room() {
         for name in ["sealpost_env", "sealpost_id", "Sealpost_ID"] {
-            assert_eq!(clean_user(&map(&[(name, "x")])), Err(TagError::Reserved));
+            assert_eq!(clean_user(&map(&[(name, "x")]), false), Err(TagError::Reserved));
         }
         let tags = |count: usize| -> BTreeMap<String, String> {
             (0..count).map(|n| (format!("t{n}"), "v".to_owned())).collect()
         };
-        assert_eq!(assemble("staging", "inv_1", &tags(73)).unwrap().len(), TAGS_MAX);
-        assert_eq!(clean_user(&tags(74)), Err(TagError::TooMany));
-        assert_eq!(clean_user(&map(&[("a", "")])), Err(TagError::Empty));
-        assert_eq!(clean_user(&map(&[("", "a")])), Err(TagError::Empty));
+        assert_eq!(assemble("staging", "inv_1", &tags(73), false).unwrap().len(), TAGS_MAX);
+        assert_eq!(clean_user(&tags(74), false), Err(TagError::TooMany));
+        assert_eq!(clean_user(&map(&[("a", "")]), true), Err(TagError::Empty));
+        assert_eq!(clean_user(&map(&[("", "a")]), false), Err(TagError::Empty));
     }
 
     #[test]
     fn ours_come_first_and_the_rest_is_ordered() {
-        let tags = assemble("production", "inv_1", &map(&[("b", "2"), ("a.c", "1"), ("Z", "3")])).unwrap();
+        let tags = assemble(
+            "production",
+            "inv_1",
+            &map(&[("b", "2"), ("a.c", "1"), ("Z", "3")]),
+            false,
+        )
+        .unwrap();
         let names: Vec<&str> = tags.iter().map(|tag| tag.name.as_str()).collect();
         assert_eq!(names, ["sealpost_env", "sealpost_id", "Z", "a--2ec", "b"]);
         assert_eq!(tags[1].value, "inv_1");

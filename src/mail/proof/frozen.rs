@@ -2,8 +2,14 @@
 //!
 //! The provider compares bodies under one key, so every attempt must send the bytes of the first. A [`FrozenBody`] can
 //! only be made by freezing a fresh one or by checking a stored one against its hash.
+//!
+//! A file in the store stands in the body as a reference with its own SHA-256. [`Assembled`] puts its base64 in that place.
+
+use std::borrow::Cow;
 
 use sha2::{Digest, Sha256};
+
+use crate::mail::message::attachment::{Bytes, StoredFile, base64_len};
 
 /// Why a stored body is not the one that was frozen. The text is a stable code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -18,12 +24,82 @@ pub enum FrozenBodyError {
 pub struct FrozenBody {
     body: String,
     sha256_hex: String,
+    files: Vec<StoredFile>,
 }
 
 /// Freezes a request body.
 pub fn freeze(body: String) -> FrozenBody {
-    let sha256_hex = sha256_hex(body.as_bytes());
-    FrozenBody { body, sha256_hex }
+    let files: Vec<StoredFile> = parts(&body).filter_map(|(_, file)| file).collect();
+    // A version that knows no references finds another hash, and so never sends one as if it were the file.
+    let label = if files.is_empty() { "" } else { "with files " };
+    let sha256_hex = hex(&Sha256::new_with_prefix(label).chain_update(&body).finalize());
+    FrozenBody {
+        body,
+        sha256_hex,
+        files,
+    }
+}
+
+/// The texts of a body, each with the file that follows it.
+fn parts(body: &str) -> impl Iterator<Item = (&str, Option<StoredFile>)> {
+    let mut rest = Some(body);
+    core::iter::from_fn(move || {
+        let text = rest.take()?;
+        let Some((before, file, after)) = StoredFile::first_in(text) else {
+            return Some((text, None));
+        };
+        rest = Some(after);
+        Some((before, Some(file)))
+    })
+}
+
+/// The bytes of one attempt: a frozen body with its stored files in their places. It does not print them.
+#[derive(Clone, Copy)]
+pub struct Assembled<'a> {
+    body: &'a str,
+    files: &'a [Bytes],
+}
+
+impl<'a> Assembled<'a> {
+    /// `files` are those of [`FrozenBody::files`], in that order, and each was checked against its hash.
+    pub const fn new(body: &'a str, files: &'a [Bytes]) -> Self {
+        Self { body, files }
+    }
+
+    /// Whether it has files from the store, and so may have many megabytes.
+    pub const fn has_files(&self) -> bool {
+        !self.files.is_empty()
+    }
+
+    /// Its length in bytes.
+    pub fn size(&self) -> usize {
+        let files = self.files.iter().map(|file| base64_len(file.len()));
+        parts(self.body).map(|(text, _)| text.len()).chain(files).sum()
+    }
+
+    /// Its text in pieces, each made when it is asked for.
+    pub fn pieces(&self) -> impl Iterator<Item = Cow<'a, str>> + use<'a> {
+        let mut files = self.files.iter();
+        parts(self.body).flat_map(move |(text, _)| {
+            let file = files.next().into_iter().flat_map(Bytes::base64_pieces);
+            core::iter::once(Cow::Borrowed(text)).chain(file.map(Cow::Owned))
+        })
+    }
+
+    /// Its text in one piece.
+    pub fn whole(&self) -> Cow<'a, str> {
+        if self.has_files() {
+            Cow::Owned(self.pieces().collect())
+        } else {
+            self.body.into()
+        }
+    }
+}
+
+impl core::fmt::Debug for Assembled<'_> {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        write!(out, "Assembled({} bytes)", self.size())
+    }
 }
 
 impl FrozenBody {
@@ -38,6 +114,11 @@ impl FrozenBody {
         } else {
             Err(FrozenBodyError::Mismatch)
         }
+    }
+
+    /// The stored files that it refers to, in their order.
+    pub fn files(&self) -> &[StoredFile] {
+        &self.files
     }
 
     /// The request body, byte for byte.
@@ -60,8 +141,8 @@ impl core::fmt::Debug for FrozenBody {
     }
 }
 
-fn sha256_hex(bytes: &[u8]) -> String {
-    Sha256::digest(bytes)
+fn hex(bytes: &[u8]) -> String {
+    bytes
         .iter()
         .flat_map(|byte| [byte >> 4, byte & 15])
         .filter_map(|digit| char::from_digit(u32::from(digit), 16))
@@ -98,6 +179,27 @@ mod tests {
             FrozenBody::verify("abc".to_owned(), &ABC.to_uppercase()),
             Err(FrozenBodyError::Mismatch)
         );
+    }
+
+    #[test]
+    fn a_stored_file_is_put_where_its_reference_stands_and_nowhere_else() {
+        use crate::mail::message::attachment::FileContent;
+        let bytes = [Bytes::from(&[7; 500_000][..]), Bytes::from(&b"hi"[..])];
+        let stored = bytes.clone().map(|bytes| StoredFile {
+            key: "test/rpt_1/0".to_owned(),
+            bytes: bytes.len(),
+            sha256: bytes.sha256_hex(),
+        });
+        let lookalike = serde_json::json!({ "content": FileContent::Stored(stored[0].clone()).base64() }).to_string();
+        let body = |[one, other]: [FileContent; 2]| {
+            serde_json::json!({ "a": one.base64(), "b": lookalike, "c": other.base64() }).to_string()
+        };
+        let frozen = freeze(body(stored.clone().map(FileContent::Stored)));
+        assert_eq!(frozen.files(), stored);
+        assert_ne!(frozen.sha256_hex(), hex(&Sha256::digest(frozen.body())));
+        let assembled = Assembled::new(frozen.body(), &bytes);
+        assert!(assembled.whole() == body(bytes.clone().map(FileContent::Bytes)));
+        assert_eq!(assembled.size(), assembled.whole().len());
     }
 
     #[test]

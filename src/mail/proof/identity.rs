@@ -9,8 +9,8 @@ use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Problems};
 
-/// Bytes of one text in a tuple; identifiers are short, and the longest common ones have 36.
-pub const KEY_TEXT_BYTES_MAX: usize = 256;
+/// Bytes of one text in a tuple: room for a signed token or a sign-in link. Only its hash is stored.
+pub const KEY_TEXT_BYTES_MAX: usize = 2_048;
 
 /// Bytes of a caller's own key; as long as the provider allows its idempotency keys to be.
 pub const CALLER_KEY_BYTES_MAX: usize = 256;
@@ -29,7 +29,7 @@ const PART_EXPECTED: Fault = Fault::new(
 );
 const PART_INVALID: Fault = Fault::new(
     FieldCode::KeyPartInvalid,
-    "Send 1 to 256 bytes of text without control characters.",
+    "Send 1 to 2048 bytes of text without control characters.",
 );
 const CALLER_INVALID: Fault = Fault::new(
     FieldCode::IdempotencyKeyInvalid,

@@ -61,6 +61,8 @@ pub enum Method {
     Get,
     /// Arguments stand in a JSON body, which request logs do not record.
     Post,
+    /// As for `Post`. Only Resend's API uses it.
+    Patch,
 }
 
 impl Method {
@@ -69,6 +71,7 @@ impl Method {
         match self {
             Self::Get => "GET",
             Self::Post => "POST",
+            Self::Patch => "PATCH",
         }
     }
 }
@@ -190,7 +193,7 @@ impl Operation {
                         let text = plain(value).ok_or(ArgumentError::NotPlain(argument.name))?;
                         query.append_pair(argument.name, &text);
                     }
-                    Method::Post => {
+                    Method::Post | Method::Patch => {
                         body.insert(argument.name.to_owned(), value.clone());
                     }
                 }

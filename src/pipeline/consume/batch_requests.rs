@@ -23,8 +23,9 @@ pub(super) fn merge_into_batches(
         let between = (now, now.plus(config.providers.window(provider).usable()));
         Some(claimed.hours.as_ref()?.utc_offsets(world.zones(), between))
     };
-    let may_be_batched =
-        |claimed: &ClaimedMail| claimed.may_be_batched() && config.providers.takes_batches_of(&claimed.mail.family);
+    let may_be_batched = |claimed: &ClaimedMail| {
+        claimed.shares_with().is_some() && config.providers.takes_batches_of(&claimed.mail.family)
+    };
     let (batchable, mut requests): (Vec<ProviderRequest>, Vec<ProviderRequest>) = requests
         .into_iter()
         .partition(|request| matches!(request.body, RequestBody::New(_)) && request.mails.iter().all(may_be_batched));
@@ -32,7 +33,13 @@ pub(super) fn merge_into_batches(
         .into_iter()
         .map(|request| {
             let claimed = request.mails.first();
-            let group_key = claimed.map(|claimed| (claimed.mail.family.clone(), offsets(claimed, request.provider)));
+            let group_key = claimed.map(|claimed| {
+                (
+                    claimed.mail.family.clone(),
+                    claimed.shares_with().flatten().cloned(),
+                    offsets(claimed, request.provider),
+                )
+            });
             (group_key, request)
         })
         .collect();

@@ -17,6 +17,8 @@ use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::db::consume::settle::NewPause;
 use crate::mail::codes::{Cause, LogCode};
+use crate::mail::message::address;
+use crate::mail::proof::frozen::Assembled;
 use crate::mail::status::Status;
 use crate::mail::time::window::Repetition;
 use crate::mail::time::{Millis, whole_ms};
@@ -168,7 +170,7 @@ impl<W: World> CallRound<'_, W> {
         };
         let sent = MailRequest {
             provider: request.provider,
-            body: request.body(),
+            body: Assembled::new(request.body(), &request.files),
             idempotency_key: &request.id,
             batch: request.batch_size.is_some(),
         };
@@ -178,11 +180,12 @@ impl<W: World> CallRound<'_, W> {
             MailAnswer::Response { status, .. } => Some(*status),
             MailAnswer::TimedOut | MailAnswer::Disconnected => None,
         };
-        let usual_sender = &self.config.sender.from;
+        let family_sender = request.mails.first().and_then(|claimed| claimed.family?.from);
+        let usual_senders = [Some(self.config.sender.from.as_str()), family_sender];
         let answers: Vec<Answer> = provider
             .answers(&raw_answer, request.batch_size, now)
             .into_iter()
-            .map(|answer| blame_other_sender(answer, provider, request.body(), usual_sender))
+            .map(|answer| blame_other_sender(answer, provider, request.body(), usual_senders))
             .map(|answer| blame_recipient(answer, request, self.probed_pauses))
             .collect();
         let accepted = |answer: &&Answer| matches!(answer, Answer::Accepted { .. });
@@ -309,15 +312,20 @@ fn is_too_late(context: &MailContext<'_>, now: Millis) -> bool {
 }
 
 /// Turns "domain not verified" into a refusal of this request, if one of its senders is not in the domain of
-/// `MAIL_FROM`. Such a sender is the mail's own or a former one of ours. The body is frozen, so no later try could
+/// `MAIL_FROM` or of its family's sender. Such a sender is the mail's own or a former one of ours. The body is frozen, so no later try could
 /// succeed, and a pause would stop all other mails again after each probe.
-fn blame_other_sender(answer: Answer, provider: &dyn Provider, body: &str, usual_sender: &str) -> Answer {
+fn blame_other_sender(answer: Answer, provider: &dyn Provider, body: &str, usual_senders: [Option<&str>; 2]) -> Answer {
     if let Answer::Misconfigured {
         code: code @ ProviderCode::DomainNotVerified,
     } = answer
     {
         let mut senders = provider.summarize(body).into_iter().filter_map(|mail| mail.from);
-        if senders.any(|sender| domain(&sender) != domain(usual_sender)) {
+        if senders.any(|sender| {
+            usual_senders
+                .iter()
+                .flatten()
+                .all(|usual| domain(&sender) != domain(usual))
+        }) {
             return Answer::Refused { code };
         }
     }
@@ -338,6 +346,6 @@ fn blame_recipient(answer: Answer, request: &ProviderRequest, probed_pauses: &[S
 }
 
 fn domain(mailbox: &str) -> Option<String> {
-    let (_, domain) = mailbox.rsplit_once('@')?;
-    Some(domain.trim_end_matches('>').to_ascii_lowercase())
+    let email = address::parse(mailbox).ok()?.email;
+    email.rsplit('@').next().map(str::to_owned)
 }

@@ -16,7 +16,8 @@
 //! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
 //!
 //! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), renders them, merges them into batch
-//! requests and plans their slots. `next_state.rs` decides what an answer means for a mail.
+//! requests, reads their stored files (`files.rs`) and plans their slots.
+//! `next_state.rs` decides what an answer means for a mail.
 //!
 //! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
 //! opens a round also writes the results of the one before.
@@ -27,6 +28,7 @@
 mod ack_or_retry;
 mod batch_requests;
 mod calls;
+mod files;
 mod next_state;
 mod pauses;
 mod queue_batch;

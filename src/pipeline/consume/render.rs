@@ -6,20 +6,23 @@ use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::StoredLetter;
 use crate::mail::codes::Cause;
-use crate::mail::message::attachment::Attachment;
-use crate::mail::message::content::Content;
+use crate::mail::facts::Surroundings;
+use crate::mail::message::attachment::{Attachment, base64_len};
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::unsubscribe;
 use crate::mail::proof::frozen::freeze;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::provider::{self, build_request};
+use crate::render::message::senders;
 use crate::render::{Draft, DraftBody, RenderError};
 
-/// Renders the requests that have no body yet. A mail that cannot be rendered becomes a dead letter, in `changes`.
+/// Renders the requests that have no body yet. A mail that cannot be rendered becomes a dead letter, and one that
+/// `ALLOWED_RECIPIENTS` keeps from everybody in its `to` is suppressed, in `changes`.
 pub(super) fn render_all(
     requests: Vec<ProviderRequest>,
     changes: &mut Vec<Change>,
+    surroundings: &Surroundings<'_>,
     config: &Config,
     now: Millis,
 ) -> Vec<ProviderRequest> {
@@ -39,14 +42,23 @@ pub(super) fn render_all(
             .template
             .as_deref()
             .and_then(|name| config.policy.version_of(name));
-        match render(claimed, letter, request.provider, config) {
-            Ok(body) => {
-                claimed.size = body.len();
-                request.body = RequestBody::New(freeze(body));
+        let suppressed = surroundings.suppressed_positions(&claimed.mail, now);
+        match render(claimed, letter, &suppressed, request.provider, config) {
+            Ok((body, left_out)) => {
+                let frozen = freeze(body);
+                let files = frozen.files().iter().map(|file| base64_len(file.bytes));
+                claimed.size = files.fold(frozen.body().len(), usize::saturating_add);
+                claimed.left_out = left_out;
+                request.body = RequestBody::New(frozen);
                 ready.push(request);
             }
             Err(code) => {
-                let ends = NotCalled::Ends(Status::DeadLetter, code);
+                let status = if code == Cause::RecipientNotAllowed {
+                    Status::Suppressed
+                } else {
+                    Status::DeadLetter
+                };
+                let ends = NotCalled::Ends(status, code);
                 let timing = config.timing_of(request.provider);
                 let contexts = request.contexts(now, 0);
                 changes.extend(contexts.iter().map(|context| not_called(context, ends, &timing)));
@@ -56,61 +68,59 @@ pub(super) fn render_all(
     ready
 }
 
-/// Renders the letter of a mail that has no request yet.
+/// Renders the letter of a mail that has no request yet. Returns the body, and the positions of the recipients that it leaves out.
 ///
 /// # Errors
-/// The cause that says what is wrong with the letter, its attachments or its template.
-fn render(claimed: &ClaimedMail, stored: StoredLetter, provider: &str, config: &Config) -> Result<String, Cause> {
+/// The cause that says what is wrong with the letter, its attachments or its template, or that nobody may get it.
+fn render(
+    claimed: &ClaimedMail,
+    stored: StoredLetter,
+    suppressed: &[usize],
+    provider: &str,
+    config: &Config,
+) -> Result<(String, Vec<usize>), Cause> {
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
-    let letter = stored.letter.as_deref().ok_or(Cause::LetterMissing)?;
-    let letter = Letter::from_json(letter).map_err(|_| Cause::LetterUnreadable)?;
+    let letter = Letter::from_json(&stored.letter.ok_or(Cause::LetterMissing)?).map_err(|_| Cause::LetterUnreadable)?;
+    let selected = letter.recipients.select(suppressed, config.allowed.as_ref());
+    let (recipients, left_out) = selected.ok_or(Cause::RecipientNotAllowed)?;
     let attachments = attachments(stored.attachments, &letter)?;
     let unsubscribe = unsubscribe_link(claimed, config)?;
-    let to = letter.to.mailbox();
+    if unsubscribe.is_some() && letter.recipients.are_several() {
+        return Err(Cause::NotCarried);
+    }
     let data;
-    let no_headers = Default::default();
-    let (from, reply_to, headers, body) = match (&letter.body, claimed.mail.template.as_deref()) {
+    let body = match (&letter.body, claimed.mail.template.as_deref()) {
         (Body::Data(map), Some(name)) => {
             config.policy.version_of(name).ok_or(Cause::TemplateMissing)?;
             data = letter.template_data(map);
-            let reply_to = letter.reply_to.as_ref().map(|one| one.mailbox());
-            (None, reply_to, &no_headers, DraftBody::Template { name, data: &data })
+            DraftBody::Template {
+                name,
+                data: &data,
+                subject: letter.subject.as_deref(),
+            }
         }
-        (Body::Content(content), None) => {
-            let Content {
-                subject,
-                html,
-                text,
-                from,
-                reply_to,
-                headers,
-            } = content.as_ref();
-            let body = DraftBody::Content {
-                subject,
-                html: html.as_deref(),
-                text: text.as_deref(),
-            };
-            (
-                from.as_ref().map(|one| one.mailbox()),
-                reply_to.as_ref().map(|one| one.mailbox()),
-                headers,
-                body,
-            )
-        }
+        (Body::Content(content), None) => DraftBody::Content {
+            subject: &content.subject,
+            html: content.html.as_deref(),
+            text: content.text.as_deref(),
+        },
         (Body::Data(_), None) | (Body::Content(_), Some(_)) => return Err(Cause::LetterUnreadable),
     };
+    let (from, reply_to) = senders(claimed.family, &letter.head);
     let draft = Draft {
-        to: &to,
+        recipients: &recipients,
         from: from.as_deref(),
-        reply_to: reply_to.as_deref(),
-        headers,
+        reply_to: &reply_to,
+        headers: &letter.head.headers,
         tags: &letter.tags,
+        has_plain_tags: letter.has_plain_tags,
         outbox_id: &claimed.mail.id,
         unsubscribe: unsubscribe.as_deref(),
         body,
         attachments: &attachments,
     };
-    build_request(provider, &config.sender, &draft).map_err(cause_of)
+    let body = build_request(provider, &config.sender, &draft).map_err(cause_of)?;
+    Ok((body, left_out))
 }
 
 const fn cause_of(error: RenderError) -> Cause {
@@ -124,6 +134,7 @@ const fn cause_of(error: RenderError) -> Cause {
         RenderError::LetterTooLarge => Cause::LetterTooLarge,
         RenderError::HeaderInvalid => Cause::HeaderInvalid,
         RenderError::TagsInvalid => Cause::TagsInvalid,
+        RenderError::NotCarried => Cause::NotCarried,
     }
 }
 

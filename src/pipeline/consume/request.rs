@@ -10,6 +10,7 @@ use crate::mail::codes::Cause;
 use crate::mail::facts::Mail;
 use crate::mail::family::Family;
 use crate::mail::id::{Random, attempt_id};
+use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
 use crate::pipeline::quiet_hours::QuietHours;
@@ -25,6 +26,8 @@ pub(super) struct ProviderRequest {
     /// The name of the provider that it goes to.
     pub(super) provider: &'static str,
     pub(super) body: RequestBody,
+    /// The stored files of its body, once they are read.
+    pub(super) files: Vec<Bytes>,
     /// Its mails that are still to be sent, in their order.
     pub(super) mails: Vec<ClaimedMail>,
     /// The number of mails in a batch request; `None` for a single mail. It may exceed `mails.len()`, since mails of a
@@ -59,15 +62,17 @@ pub(super) struct ClaimedMail {
     pub(super) family: Option<&'static Family>,
     /// Its quiet hours, if its family has some.
     pub(super) hours: Option<QuietHours>,
-    /// Whether its letter names its own sender. Otherwise the sender is `MAIL_FROM` as it was when the request was
-    /// frozen.
+    /// Whether its letter names its own sender. Otherwise the sender is its family's or `MAIL_FROM`, as it was when
+    /// the request was frozen.
     pub(super) own_sender: bool,
     /// The id of the attempt that step 2 will open.
     pub(super) attempt: String,
     /// Its position in the batch request, from 0.
     pub(super) position: usize,
-    /// The bytes of its own body in a new request.
+    /// The bytes of its own body in a new request, with its stored files.
     pub(super) size: usize,
+    /// The positions of the recipients that a new request leaves out.
+    pub(super) left_out: Vec<usize>,
     pub(super) template_version: Option<&'static str>,
 }
 
@@ -100,6 +105,7 @@ pub(super) fn group_by_request(
             attempt: attempt_id(now, random),
             position: mail.request_position.unwrap_or(0),
             size: 0,
+            left_out: Vec::new(),
             template_version: None,
             mail,
         };
@@ -173,6 +179,7 @@ impl ProviderRequest {
             id,
             provider,
             body,
+            files: Vec::new(),
             mails,
             batch_size,
             may_be_accepted: false,
@@ -186,6 +193,14 @@ impl ProviderRequest {
         match &self.body {
             RequestBody::New(frozen) | RequestBody::Frozen(frozen) => frozen.body(),
             RequestBody::Unrendered(_) | RequestBody::Unusable(_) => "",
+        }
+    }
+
+    /// The files of its body that are in the store.
+    pub(super) fn stored_files(&self) -> &[StoredFile] {
+        match &self.body {
+            RequestBody::New(frozen) | RequestBody::Frozen(frozen) => frozen.files(),
+            RequestBody::Unrendered(_) | RequestBody::Unusable(_) => &[],
         }
     }
 
@@ -260,6 +275,7 @@ impl ProviderRequest {
                     attempt: &claimed.attempt,
                     bytes: claimed.size,
                     template_version: claimed.template_version,
+                    left_out: &claimed.left_out,
                 })
                 .collect(),
         })
@@ -272,8 +288,13 @@ impl ClaimedMail {
         self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)
     }
 
-    /// Whether it may share a batch request with other mails of its family.
-    pub(super) fn may_be_batched(&self) -> bool {
-        !self.mail.goes_alone && self.family.is_some_and(|family| family.batch)
+    /// With which other mails of its family it may share a batch request: with all (`Some(None)`), with those of the batch that it
+    /// came in, or with none.
+    pub(super) fn shares_with(&self) -> Option<Option<&String>> {
+        match (self.family?.batch, &self.mail.batch_of) {
+            _ if self.mail.goes_alone => None,
+            (true, _) => Some(None),
+            (false, batch_of) => batch_of.as_ref().map(Some),
+        }
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::batch_requests::merge_into_batches;
 use super::calls::{CallResults, call_all};
+use super::files::load_files;
 use super::next_state::{NotCalled, behind_a_probe, not_called};
 use super::render::render_all;
 use super::request::{ProviderRequest, group_by_request};
@@ -42,10 +43,17 @@ impl<W: World> Run<'_, W> {
             world.random(),
         );
         let mut selected = select_requests(requests, &claimed.surroundings, world, config, now);
-        let mut ready = render_all(selected.requests, &mut selected.changes, config, now);
+        let mut ready = render_all(
+            selected.requests,
+            &mut selected.changes,
+            &claimed.surroundings,
+            config,
+            now,
+        );
         if !isolated {
             ready = merge_into_batches(ready, world, config, now);
         }
+        let _room = load_files(world, config, &mut ready, &mut selected.changes).await;
         if ready.is_empty() && selected.changes.is_empty() {
             return 0;
         }

@@ -6,11 +6,13 @@ use crate::config::Config;
 use crate::db::consume::change::{Change, GivesUp};
 use crate::mail::codes::Cause;
 use crate::mail::facts::Surroundings;
+use crate::mail::message::address;
 use crate::mail::next_step::{NextStep, Payload, Reason, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 use crate::ports::{World, random_number};
+use crate::provider;
 
 /// The longest wait of a mail that is blocked by its family's mode or by a change of account. A person has to act, and
 /// the relay wakes the mail once they have (`db::relay::kept_back`).
@@ -46,7 +48,7 @@ pub(super) fn select_requests<W: World>(
     for request in requests {
         let contexts = request.contexts(now, random_number(world.random()));
         let timing = config.timing_of(request.provider);
-        let mut withheld = why_not_called(&request, &contexts, surroundings, world, now);
+        let mut withheld = why_not_called(&request, &contexts, surroundings, world, config, now);
         if withheld.is_none() && !pass_or_probe(&request, surroundings, now, &mut selection.probed_pauses) {
             withheld = Some(Withheld::all(&contexts, behind_a_probe(now)));
         }
@@ -87,6 +89,7 @@ fn why_not_called(
     contexts: &[MailContext<'_>],
     surroundings: &Surroundings<'_>,
     world: &impl World,
+    config: &Config,
     now: Millis,
 ) -> Option<Withheld> {
     let steps: Vec<NextStep<'_>> = contexts
@@ -121,7 +124,14 @@ fn why_not_called(
         return Some(Withheld::all(contexts, NotCalled::Waits(cause, until)));
     }
     let wants_a_new_one = |step: &NextStep<'_>| *step == NextStep::Send(Payload::New);
-    if request.is_frozen() && request.ambiguous_attempts() == 0 && steps.iter().any(wants_a_new_one) {
+    let is_forbidden = names_somebody_not_allowed(request, config);
+    if is_forbidden && request.ambiguous_attempts() > 0 {
+        return Some(Withheld::all(
+            contexts,
+            NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed),
+        ));
+    }
+    if request.is_frozen() && request.ambiguous_attempts() == 0 && (is_forbidden || steps.iter().any(wants_a_new_one)) {
         return Some(Withheld {
             gives_up: true,
             ..Withheld::all(contexts, NotCalled::RequestOutdated)
@@ -131,6 +141,19 @@ fn why_not_called(
         return Some(Withheld::all(contexts, NotCalled::Ends(Status::DeadLetter, code)));
     }
     wait_for_quiet_hours(request, contexts, world, now)
+}
+
+/// Whether a frozen request names somebody whom `ALLOWED_RECIPIENTS` keeps out. It may be older than the setting, or come from a
+/// copy of production's database.
+fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> bool {
+    let Some((allowed, provider)) = config.allowed.as_ref().zip(provider::named(request.provider)) else {
+        return false;
+    };
+    let mut recipients = provider
+        .summarize(request.body())
+        .into_iter()
+        .flat_map(|mail| mail.recipients);
+    recipients.any(|mailbox| !address::parse(&mailbox).is_ok_and(|address| allowed.admits(&address.email)))
 }
 
 /// Stops a request of which some mail must not be sent any more. If the provider may have accepted the request, all its

@@ -83,7 +83,7 @@ fn bucket_costs(request: &ProviderRequest, config: &Config) -> BTreeMap<String, 
             format!("family:{}", claimed.mail.family),
             config.policy.interval_ms(&claimed.mail.family),
         );
-        if let Some(domain) = &claimed.mail.domain_hash {
+        for domain in claimed.mail.domain_hashes() {
             take(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }

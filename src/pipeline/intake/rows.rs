@@ -1,38 +1,110 @@
 //! Turns intents into the rows that are inserted if their keys are new.
 
 use crate::config::Config;
-use crate::db::intake::record::{NewIntent, NewKey};
-use crate::mail::codes::{Cause, FieldCode};
+use crate::db::intake::record::{NewAttachment, NewIntent, NewKey};
+use crate::mail::codes::Cause;
+use crate::mail::facts::Recipient;
 use crate::mail::family::{Family, Mode};
 use crate::mail::id::outbox_id;
-use crate::mail::intent::{FamilyLookup, FamilyShape, Intent, SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX};
-use crate::mail::message::attachment::Attachment;
-use crate::mail::message::letter::{Body, Letter, SECRET};
-use crate::mail::problem::{Fault, FieldError, Pointer};
-use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, facts_for, keys_for, recipient_hash, send_id_hash};
+use crate::mail::intent::{Intent, SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX};
+use crate::mail::message::attachment::{
+    Attachment, FileContent, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, StoredFile, base64_len,
+};
+use crate::mail::message::recipients::{Recipients, Role};
+use crate::mail::proof::identity::Identity;
+use crate::mail::proof::keys::{
+    FINGERPRINT_VERSION, business_keys, domain_hash, facts_for, keys_for, recipient_hash, send_id_hash,
+};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::pipeline::quiet_hours::{QuietHours, is_zone};
+use crate::pipeline::files::object_key;
+use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{World, Zones};
-use crate::provider;
-use crate::render::template::prints_secret;
-use crate::render::{RenderError, check_data};
 
 /// Bytes that the secret of an earlier revision may add to a letter: names, texts and the marks around them.
 const SECRET_ROOM_BYTES: usize = SECRETS_MAX * (SECRET_BYTES_MAX + SECRET_NAME_BYTES_MAX + 8);
 /// The priority of a row without a family: the column's own default.
 const PRIORITY_DEFAULT: u8 = 5;
 
-/// Makes a row with a new id for each intent.
+/// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
+    rows_of(world, config, intents, now, world.file_store().is_some())
+}
+
+/// The same, but all files stay in the database.
+pub(crate) fn new_intents_without_store<W: World>(
+    world: &W,
+    config: &Config,
+    intents: &[Intent],
+    now: Millis,
+) -> Vec<NewIntent> {
+    rows_of(world, config, intents, now, false)
+}
+
+fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis, has_store: bool) -> Vec<NewIntent> {
     let grace = now.plus(config.timing.pending_grace);
-    let mut new = Vec::with_capacity(intents.len());
+    let mut database_room = REQUEST_DATABASE_BYTES_MAX;
+    let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for intent in intents {
         let id = outbox_id(&intent.prefix, now, world.random());
+        let attachments = intent.attachments.iter().enumerate().map(|(position, attachment)| {
+            let size = attachment.content.size();
+            let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_room);
+            database_room = database_room.saturating_sub(if stays { size } else { 0 });
+            new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
+        });
+        let attachments = attachments.collect();
         let earliest = earliest_send(world.zones(), config, intent, now);
-        new.push(new_intent(config, intent, earliest, id, now, grace));
+        let mut row = new_intent(config, intent, earliest, id, attachments, now, grace);
+        // The provider's batch call takes no files, and bulk mails wait for the relay.
+        let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
+        if row.via_emails && intents.len() > 1 && may_share {
+            row.batch_of = Some(new.first().unwrap_or(&row).id.clone());
+        }
+        new.push(row);
     }
     new
+}
+
+/// The row of an attachment. With a `key`, its bytes go to the file store.
+fn new_attachment(attachment: &Attachment, key: Option<String>) -> NewAttachment {
+    let (Some(key), FileContent::Bytes(bytes)) = (key, &attachment.content) else {
+        return NewAttachment {
+            body: attachment.to_json(),
+            object: None,
+        };
+    };
+    let content = FileContent::Stored(StoredFile {
+        key: key.clone(),
+        bytes: bytes.len(),
+        sha256: bytes.sha256_hex(),
+    });
+    NewAttachment {
+        body: Attachment {
+            content,
+            ..attachment.clone()
+        }
+        .to_json(),
+        object: Some((key, bytes.clone())),
+    }
+}
+
+/// All recipients by their hashes.
+pub(crate) fn hashed(config: &Config, recipients: &Recipients) -> Vec<Recipient> {
+    let hashed = recipients.iter().map(|(role, address)| Recipient {
+        hash: recipient_hash(&config.recipient_secret, address),
+        domain_hash: domain_hash(&config.recipient_secret, address),
+        is_to: role == Role::To,
+    });
+    hashed.collect()
+}
+
+/// Where the caller is kept apart: the keys that this fact had before, when all apps shared theirs.
+pub(crate) fn shared_keys(config: &Config, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
+    let secrets = config.keys.accepted().filter(|_| config.owner().is_some());
+    secrets
+        .flat_map(|secret| business_keys(secret, family, identity, revision))
+        .collect()
 }
 
 /// Marks the rows as bulk mails, whatever their family. The relay then admits them as the pace allows, so that current
@@ -44,106 +116,6 @@ pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewInten
         row.relay_at = Some(row.not_before.map_or(now.get(), |at| at.max(now.get())));
     }
     new
-}
-
-/// Answers the intent parser's questions about this version's families.
-pub(crate) struct Families<'a, Z> {
-    shapes: Vec<FamilyShape>,
-    config: &'a Config,
-    zones: &'a Z,
-}
-
-impl<'a, Z> Families<'a, Z> {
-    pub(crate) fn of(config: &'a Config, zones: &'a Z) -> Self {
-        Self {
-            shapes: config
-                .policy
-                .families()
-                .map(|family| FamilyShape {
-                    name: family.name.to_owned(),
-                    prefix: family.prefix.to_owned(),
-                    key_fields: family.key_fields.iter().map(|&field| field.to_owned()).collect(),
-                    has_template: family.template.is_some(),
-                    window_hours: family.window_hours,
-                    attachments: family.attachments,
-                })
-                .collect(),
-            config,
-            zones,
-        }
-    }
-}
-
-impl<Z: Zones> FamilyLookup for Families<'_, Z> {
-    fn shape(&self, name: &str) -> Option<&FamilyShape> {
-        self.shapes.iter().find(|family| family.name == name)
-    }
-
-    fn has_zone(&self, name: &str) -> bool {
-        is_zone(self.zones, name)
-    }
-
-    fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool {
-        let template = self
-            .config
-            .policy
-            .family(&family.name)
-            .and_then(|family| family.template);
-        template.is_some_and(|template| prints_secret(template, name))
-    }
-
-    fn invalid_data(&self, family: &FamilyShape, letter: &Letter) -> Option<FieldError> {
-        let data = match &letter.body {
-            Body::Data(data) => data,
-            Body::Content(content) => {
-                let provider = provider::named(self.config.providers.of_family(&family.name))?;
-                let has_link = self.config.policy.family(&family.name)?.unsubscribe;
-                let (name, fault) = provider.refused_header(&content.headers, has_link)?;
-                let place = Pointer::default().field("content").field("headers").field(name);
-                return Some(fault.at(&place));
-            }
-        };
-        let template = self.config.policy.family(&family.name)?.template?;
-        let data = letter.template_data(data);
-        let invalid_data = check_data(template, &data, &self.config.sender.company).err()?;
-        let fault = fault_of(invalid_data.error)?;
-        let root = Pointer::default();
-        let place = match invalid_data.place.first() {
-            Some(first) if first == SECRET => root,
-            Some(_) | None => root.field("data"),
-        };
-        Some(fault.at(&invalid_data.place.iter().fold(place, |place, name| place.field(name))))
-    }
-}
-
-const DATA_INCOMPLETE: Fault = Fault::new(
-    FieldCode::TemplateDataIncomplete,
-    "Send this value: the template of the mail prints it.",
-);
-const DATA_INVALID: Fault = Fault::new(
-    FieldCode::TemplateDataInvalid,
-    "Send what the template can print here: text, a number, or for a link a whole web address.",
-);
-const SUBJECT_INVALID: Fault = Fault::new(
-    FieldCode::SubjectInvalid,
-    "Send one line of text: it stands in the subject.",
-);
-const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
-
-/// The fault that the caller is told. `None` if the caller cannot mend it; the mail then waits for another version of
-/// the program.
-const fn fault_of(error: RenderError) -> Option<Fault> {
-    match error {
-        RenderError::DataIncomplete => Some(DATA_INCOMPLETE),
-        RenderError::DataInvalid => Some(DATA_INVALID),
-        RenderError::SubjectInvalid => Some(SUBJECT_INVALID),
-        RenderError::LetterTooLarge => Some(LETTER_TOO_LARGE),
-        RenderError::TemplateMissing
-        | RenderError::TemplateFailed
-        | RenderError::LetterEmpty
-        | RenderError::HeaderInvalid
-        | RenderError::TagsInvalid => None,
-    }
 }
 
 /// The earliest time at which a new mail may be sent.
@@ -180,11 +152,19 @@ fn new_intent(
     intent: &Intent,
     earliest: EarliestSend,
     id: String,
+    attachments: Vec<NewAttachment>,
     now: Millis,
     grace: Millis,
 ) -> NewIntent {
     let not_before = earliest.not_before;
-    let keys: Vec<NewKey> = keys_for(&config.keys, intent)
+    let app = config.caller.as_ref().map(|app| app.name.clone());
+    let via_emails = intent.emails_request.is_some();
+    // A key of Resend's API belongs to its app, whatever the family.
+    let space = match &app {
+        Some(app) if via_emails => format!("{app}/"),
+        Some(_) | None => config.key_space(&intent.family),
+    };
+    let keys: Vec<NewKey> = keys_for(&config.keys, &space, intent)
         .into_iter()
         .map(|keys| NewKey {
             key: keys.key,
@@ -219,7 +199,7 @@ fn new_intent(
     };
     let letter = intent.letter.to_json();
     let facts = match family {
-        Some(family) if family.template.is_some() => facts_for(&config.keys, &intent.family, &intent.identity),
+        Some(family) if family.template.is_some() && !via_emails => facts_for(&config.keys, &space, &intent.identity),
         Some(_) | None => Vec::new(),
     };
     // A later revision may inherit the secret of an earlier one, whose size is not known yet.
@@ -228,23 +208,50 @@ fn new_intent(
     } else {
         SECRET_ROOM_BYTES
     };
-    let attachments: Vec<String> = intent.attachments.iter().map(Attachment::to_json).collect();
-    let attachment_bytes: usize = attachments.iter().map(String::len).sum();
+    let stored_bytes = |file: &NewAttachment| file.object.as_ref().map_or(0, |(_, bytes)| base64_len(bytes.len()));
+    let attachment_bytes: usize = attachments
+        .iter()
+        .flat_map(|file| [file.body.len(), stored_bytes(file)])
+        .sum();
+    let recipients = hashed(config, &intent.letter.recipients);
+    let (recipient_hash, domain_hash) = recipients
+        .first()
+        .map(|first| (first.hash.clone(), first.domain_hash.clone()))
+        .unwrap_or_default();
     NewIntent {
-        id,
         family: intent.family.clone(),
         template: family.and_then(|family: &Family| family.template),
         revision: intent.revision,
         fingerprint,
         fingerprint_version: FINGERPRINT_VERSION,
         fingerprint_secret_id: secret_id,
-        recipient_hash: recipient_hash(&config.recipient_secret, &intent.to),
-        domain_hash: domain_hash(&config.recipient_secret, &intent.to),
+        recipient_hash,
+        domain_hash,
+        to_hashes: recipients
+            .iter()
+            .filter(|one| one.is_to)
+            .map(|one| one.hash.clone())
+            .collect(),
+        recipients: if intent.letter.recipients.are_several() {
+            recipients
+        } else {
+            Vec::new()
+        },
+        requested: family.is_some_and(|family| family.requested),
+        app,
+        via_emails,
+        batch_of: None,
+        shared_keys: if via_emails {
+            Vec::new()
+        } else {
+            shared_keys(config, &intent.family, &intent.identity, intent.revision)
+        },
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
         // The provider's key follows from the intent's key, so the provider recognises even a mail that was lost and
-        // recorded again.
-        idempotency_key: format!("sealpost-{key}-0"),
+        // recorded again. A key of Resend's API may be used again after a day, so there it follows from the id.
+        idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &key }),
+        id,
         status,
         cause: cause.as_str(),
         relay_at: relay_at.map(Millis::get),
@@ -258,7 +265,7 @@ fn new_intent(
         send_id: intent
             .send_id
             .as_deref()
-            .map(|name| send_id_hash(&config.recipient_secret, &intent.family, name)),
+            .map(|name| send_id_hash(&config.recipient_secret, &space, name)),
         facts,
         secret: intent.letter.secret_json(),
         copies: 0,

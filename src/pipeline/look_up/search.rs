@@ -78,7 +78,7 @@ impl<'a> SearchCriteria<'a> {
         Some(Self {
             outbox_id: &unknown.id,
             environment: &config.sender.environment,
-            to: summary.to?,
+            to: summary.recipients.into_iter().next()?,
             subject: summary.subject?,
             from: Millis::new(unknown.first_at?).minus(timing.skew),
             until: until.plus(timing.skew),

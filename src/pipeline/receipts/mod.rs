@@ -133,6 +133,7 @@ pub async fn record_event<W: World>(
             (Named::Nobody, _) => About::TheRow,
             (Named::Several, _) | (Named::One(_), None) => About::Unclear,
         },
+        is_exact: hash.is_some() && provider.events_name_their_recipient(),
     };
     match store_event(world.database(), &new, now).await {
         Ok(recorded) => {

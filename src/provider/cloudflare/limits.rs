@@ -6,9 +6,10 @@
 use std::collections::BTreeMap;
 
 use crate::mail::codes::FieldCode;
-use crate::mail::message::attachment::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX};
-use crate::mail::message::headers::{HEADER_NAME_BYTES_MAX, HEADER_VALUE_BYTES_MAX};
-use crate::mail::problem::Fault;
+use crate::mail::message::attachment::ATTACHMENTS_MAX;
+use crate::mail::message::headers::HEADER_NAME_BYTES_MAX;
+use crate::mail::problem::{Fault, FieldError, Pointer};
+use crate::provider::outline::Outline;
 use crate::render::template::{LETTER_BYTES_MAX, SUBJECT_BYTES_MAX};
 
 /// Bytes of all headers, each with `: ` and its line break.
@@ -20,16 +21,18 @@ const ID_HEADER_BYTES: usize = 146;
 /// Bytes of the two headers of an unsubscribe link, with the longest `PUBLIC_URL`.
 const LINK_HEADERS_BYTES: usize = 700;
 
-// The service's other limits are wider than those that hold for every mail: a header's name and value, the subject, the number of
-// files, and 5 MiB for the message, with its files in lines of base64 and every byte of its text spelled with three.
-const _: () = {
-    assert!(HEADER_NAME_BYTES_MAX <= 100 && HEADER_VALUE_BYTES_MAX <= 2_048);
-    assert!(SUBJECT_BYTES_MAX <= 998 && ATTACHMENTS_MAX <= 32);
-    assert!(ATTACHMENT_BYTES_MAX.div_ceil(57) * 78 + LETTER_BYTES_MAX * 3 + HEADERS_BYTES_MAX < 5 * 1024 * 1024);
-};
+/// Bytes of a header's value.
+const VALUE_BYTES_MAX: usize = 2_048;
+/// Bytes of a whole message as it is sent.
+const MESSAGE_BYTES_MAX: usize = 5 * 1024 * 1024;
+/// Bytes of a message beside its parts and files: the headers, 50 recipients, and the headers of 22 parts.
+const FRAME_BYTES: usize = 64 * 1024;
+
+// The service's other limits are wider than those that hold for every mail.
+const _: () = assert!(HEADER_NAME_BYTES_MAX <= 100 && SUBJECT_BYTES_MAX <= 998 && ATTACHMENTS_MAX <= 32);
 
 /// Headers that it takes beside those that begin with `X-`, in lower case.
-const HEADERS_TAKEN: [&str; 20] = [
+const HEADERS_TAKEN: [&str; 22] = [
     "archived-at",
     "auto-submitted",
     "comments",
@@ -43,6 +46,8 @@ const HEADERS_TAKEN: [&str; 20] = [
     "list-owner",
     "list-post",
     "list-subscribe",
+    "list-unsubscribe",
+    "list-unsubscribe-post",
     "organization",
     "precedence",
     "priority",
@@ -98,12 +103,62 @@ const TOO_MANY: Fault = Fault::new(
     "Send at most 18 headers that do not begin with X-: the provider of this family takes 20, and the unsubscribe link needs two.",
 );
 
+const VALUE_TOO_LONG: Fault =
+    value_not_taken("Send at most 2048 bytes: the provider of this family takes no longer value.");
+const ONE_REPLY_ADDRESS: Fault = Fault::new(
+    FieldCode::NotCarried,
+    "Send one reply address: the provider of this family takes no more.",
+);
+const NO_PATH: Fault = Fault::new(
+    FieldCode::NotCarried,
+    "Send the file itself as content: the provider of this family fetches none.",
+);
+const MESSAGE_TOO_LARGE: Fault = Fault::new(
+    FieldCode::NotCarried,
+    "Send less, or a link: the provider of this family takes 5 MiB for an encoded message, which is about 3.6 MiB of files.",
+);
+
 const fn value_not_taken(detail: &'static str) -> Fault {
     Fault::new(FieldCode::HeaderNotTaken, detail)
 }
 
+/// The first field for which the service would refuse the mail.
+pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
+    let field = |name| Pointer::default().field(name);
+    if let Some((name, fault)) = refused_header(mail.headers, mail.has_unsubscribe_link) {
+        return Some(fault.at(&field("headers").field(name)));
+    }
+    if mail.reply_addresses > 1 {
+        return Some(ONE_REPLY_ADDRESS.at(&field("replyTo")));
+    }
+    if let Some(index) = mail.attachments.iter().position(|file| file.content.url().is_some()) {
+        return Some(NO_PATH.at(&field("attachments").index(index).field("path")));
+    }
+    let parts = mail.parts.map_or(LETTER_BYTES_MAX * 3, |parts| {
+        parts.into_iter().map(encoded_text_bytes).sum()
+    });
+    let files: usize = mail
+        .attachments
+        .iter()
+        .map(|file| in_base64_lines(file.content.size()))
+        .sum();
+    let largest = if files > 0 { "attachments" } else { "content" };
+    (parts.saturating_add(files) > MESSAGE_BYTES_MAX - FRAME_BYTES).then(|| MESSAGE_TOO_LARGE.at(&field(largest)))
+}
+
+const fn in_base64_lines(bytes: usize) -> usize {
+    bytes.div_ceil(57).saturating_mul(78)
+}
+
+/// The service does not say how it encodes a text, so this is the longer of base64 and quoted-printable.
+fn encoded_text_bytes(text: &str) -> usize {
+    let escaped = text.bytes().filter(|byte| !byte.is_ascii() || *byte == b'=').count();
+    let quoted = text.len().saturating_add(escaped.saturating_mul(2));
+    in_base64_lines(text.len()).max(quoted.div_ceil(75).saturating_mul(78))
+}
+
 /// The first header that the service would refuse, or with which all of them together pass a limit.
-pub(super) fn refused_header(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<(&str, Fault)> {
+fn refused_header(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<(&str, Fault)> {
     let (mut bytes, mut listed): (usize, usize) = if has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {
@@ -131,6 +186,9 @@ fn fault_of(name: &str, value: &str) -> Option<Fault> {
     };
     if !is_taken {
         return Some(NOT_TAKEN);
+    }
+    if value.len() > VALUE_BYTES_MAX {
+        return Some(VALUE_TOO_LONG);
     }
     let (_, values, fault) = VALUES_TAKEN.into_iter().find(|(known, ..)| *known == name)?;
     (!values.iter().any(|taken| value.trim().eq_ignore_ascii_case(taken))).then_some(fault)

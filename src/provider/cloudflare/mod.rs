@@ -15,13 +15,15 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::answer::Answer;
-use super::summary::{MailSummary, leading_members};
+use super::outline::Outline;
+use super::summary::{MailSummary, leading_members, one_or_list, recipients};
 use super::webhook::{Verified, Webhook, WebhookRefusal};
 use super::{Access, Call, Provider, Settings, resend};
 use crate::mail::delivery::Reading;
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
-use crate::mail::problem::Fault;
+use crate::mail::message::recipients::Role;
+use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -72,10 +74,15 @@ pub struct Cloudflare;
 #[serde(rename_all = "camelCase")]
 struct BindingMessage<'a> {
     from: Mailbox,
-    to: String,
+    #[serde(serialize_with = "one_or_list")]
+    to: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     reply_to: Option<Mailbox>,
     subject: &'a str,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    cc: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    bcc: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     html: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -100,7 +107,9 @@ struct Attached<'a> {
     #[serde(rename = "type")]
     content_type: &'a str,
     disposition: &'static str,
-    content: &'a str,
+    #[serde(rename = "contentId", skip_serializing_if = "Option::is_none")]
+    content_id: Option<&'a str>,
+    content: Option<String>,
 }
 
 impl Mailbox {
@@ -133,12 +142,12 @@ impl Provider for Cloudflare {
         Duration::ZERO
     }
 
-    fn refused_header<'a>(
-        &self,
-        headers: &'a BTreeMap<String, String>,
-        has_unsubscribe_link: bool,
-    ) -> Option<(&'a str, Fault)> {
-        limits::refused_header(headers, has_unsubscribe_link)
+    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
+        limits::cannot_carry(mail)
+    }
+
+    fn events_name_their_recipient(&self) -> bool {
+        true
     }
 
     fn remedy(&self, code: &str) -> Option<&'static str> {
@@ -173,13 +182,27 @@ impl Provider for Cloudflare {
                 .content_type
                 .as_deref()
                 .unwrap_or_else(|| type_of(&attachment.file_name)),
-            disposition: "attachment",
-            content: &attachment.content,
+            disposition: if attachment.content_id.is_some() {
+                "inline"
+            } else {
+                "attachment"
+            },
+            content_id: attachment.content_id.as_deref(),
+            content: attachment.content.base64(),
         });
+        let emails = |role| {
+            message
+                .recipients
+                .of(role)
+                .map(|address| address.email.clone())
+                .collect()
+        };
         serde_json::to_string(&BindingMessage {
             from: Mailbox::of(message.from),
-            to: address::parse(message.to).map_or_else(|_| message.to.to_owned(), |to| to.email),
-            reply_to: message.reply_to.map(Mailbox::of),
+            to: emails(Role::To),
+            cc: emails(Role::Cc),
+            bcc: emails(Role::Bcc),
+            reply_to: message.reply_to.first().map(|mailbox| Mailbox::of(mailbox)),
             subject: &message.subject,
             html: message.html.as_deref(),
             text: message.text.as_deref(),
@@ -194,7 +217,7 @@ impl Provider for Cloudflare {
         let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);
         vec![MailSummary {
             from: text("from").or_else(named_sender),
-            to: text("to"),
+            recipients: recipients(&mail),
             subject: text("subject"),
         }]
     }

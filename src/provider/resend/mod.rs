@@ -18,10 +18,12 @@ use serde_json::{Map, Value as Json};
 
 use super::answer::Answer;
 use super::look_up::{LookUpAnswer, Page, ProviderRecord};
-use super::summary::{MailSummary, leading_members};
+use super::summary::{MailSummary, leading_members, one_or_list, recipients};
 use super::webhook::{Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider, Settings};
 use crate::mail::delivery::Reading;
+use crate::mail::message::address::Address;
+use crate::mail::message::recipients::Role;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -35,10 +37,15 @@ pub struct Resend;
 #[derive(Serialize)]
 struct SendBody<'a> {
     from: &'a str,
-    to: &'a str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    reply_to: Option<&'a str>,
+    #[serde(serialize_with = "one_or_list")]
+    to: Vec<String>,
+    #[serde(skip_serializing_if = "<[String]>::is_empty", serialize_with = "one_or_list")]
+    reply_to: &'a [String],
     subject: &'a str,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    cc: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    bcc: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     html: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -55,7 +62,12 @@ struct Attached<'a> {
     filename: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     content_type: Option<&'a str>,
-    content: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    content_id: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    content: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    path: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -117,11 +129,16 @@ impl Provider for Resend {
         let attachments = message.attachments.iter().map(|attachment| Attached {
             filename: &attachment.file_name,
             content_type: attachment.content_type.as_deref(),
-            content: &attachment.content,
+            content_id: attachment.content_id.as_deref(),
+            content: attachment.content.base64(),
+            path: attachment.content.url(),
         });
+        let mailboxes = |role| message.recipients.of(role).map(Address::mailbox).collect();
         serde_json::to_string(&SendBody {
             from: message.from,
-            to: message.to,
+            to: mailboxes(Role::To),
+            cc: mailboxes(Role::Cc),
+            bcc: mailboxes(Role::Bcc),
             reply_to: message.reply_to,
             subject: &message.subject,
             html: message.html.as_deref(),
@@ -137,7 +154,7 @@ impl Provider for Resend {
             let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
             MailSummary {
                 from: text("from"),
-                to: text("to"),
+                recipients: recipients(mail),
                 subject: text("subject"),
             }
         };

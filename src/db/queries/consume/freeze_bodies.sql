@@ -1,6 +1,6 @@
 -- Stores the bodies of new requests.
 INSERT INTO provider_requests (id, mails, body, created_at)
-SELECT b.value ->> 'id', b.value ->> 'mails', b.value ->> 'body', :now
+SELECT b.value ->> 'id', b.value ->> 'mails', coalesce(b.value ->> 'text', :long_text), :now
 FROM json_each(:bodies) b
 WHERE EXISTS (SELECT 1 FROM outbox o WHERE o.request_id = b.value ->> 'id' AND o.claim_token = :token)
 ON CONFLICT (id) DO NOTHING

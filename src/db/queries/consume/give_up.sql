@@ -4,7 +4,7 @@
 -- up their request.
 UPDATE outbox SET
   request_id = NULL, request_position = NULL, request_sha256 = NULL, request_bytes = NULL, template_version = NULL,
-  provider = NULL, provider_scope = NULL, window_anchor_at = NULL, updated_at = :now,
+  provider = NULL, provider_scope = NULL, window_anchor_at = NULL, left_out = NULL, updated_at = :now,
   goes_alone = max(goes_alone, given_up.was_refused),
   idempotency_key = CASE
     WHEN outbox.request_id <> idempotency_key THEN idempotency_key

@@ -3,7 +3,7 @@
 -- Workers. Attachments are stored as JSON, so joining them with commas makes a JSON list.
 SELECT o.id, iif(o.request_sha256 IS NULL, l.body, NULL) AS letter,
   iif(json_valid(l.body), CAST(l.body ->> '$.timeZone' AS TEXT), '') AS time_zone,
-  iif(json_valid(l.body), l.body ->> '$.content.from' IS NOT NULL, 0) AS own_sender,
+  iif(json_valid(l.body), coalesce(l.body ->> '$.content.from', l.body ->> '$.from') IS NOT NULL, 0) AS own_sender,
   iif(o.request_sha256 IS NULL, (SELECT '[' || group_concat(a.body, ',') || ']'
     FROM (SELECT body FROM attachments WHERE outbox_id = o.id ORDER BY position) a), NULL) AS attachments
 FROM outbox o LEFT JOIN letters l ON l.outbox_id = o.id

@@ -16,8 +16,7 @@ FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
   UNION ALL SELECT 'shadow_recipient_suppressed', o.family, 1
   FROM intents j CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed'
-    AND EXISTS (SELECT 1 FROM suppressions s
-      WHERE s.recipient_hash = o.recipient_hash AND s.family IN ('*', o.family) AND {suppression_in_force})
+    AND {suppression_stops_intent}
   UNION ALL SELECT 'shadow_window_closed', o.family, 1 FROM intents j
     CROSS JOIN outbox o ON o.id = j.value ->> 'id'
   WHERE j.value ->> 'status' = 'shadowed' AND o.not_after <= :now) AS page

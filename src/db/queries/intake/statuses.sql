@@ -3,5 +3,5 @@ SELECT j.value AS asked, o.id, o.family, o.status, coalesce(o.cause, l.refused) 
   coalesce(o.updated_at, l.closed_at, l.created_at) AS updated_at
 FROM json_each(:ids) j LEFT JOIN letterbox l ON l.id = j.value
   LEFT JOIN outbox o ON o.id = coalesce(l.outbox_id, j.value)
-WHERE l.id IS NOT NULL OR o.id IS NOT NULL
+WHERE (l.id IS NOT NULL OR o.id IS NOT NULL) AND (:owner IS NULL OR o.app = :owner)
 ORDER BY j.key

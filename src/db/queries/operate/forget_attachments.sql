@@ -1,7 +1,4 @@
--- Deletes the attachments of finished mails that are to this person, or that tell the team about them.
-DELETE FROM attachments
-WHERE outbox_id IN (SELECT o.id FROM outbox o
-  WHERE o.recipient_hash IN (:recipient_hash, :team_hash) AND (o.settled_at IS NOT NULL OR o.resolved_at IS NOT NULL)
-    AND (o.recipient_hash = :recipient_hash
-        OR EXISTS (SELECT 1 FROM letters l WHERE l.outbox_id = o.id AND instr(lower(l.body), :email) > 0)))
-RETURNING 1
+-- Deletes the attachments of this person's finished mails. It returns the keys of their objects in the store, and an
+-- empty text for a file that was in the database.
+DELETE FROM attachments WHERE outbox_id IN {mails_to_forget}
+RETURNING coalesce(object, '')

@@ -1,6 +1,2 @@
--- Deletes the links to secrets of finished mails that are to this person, or that tell the team about them.
-DELETE FROM letter_secrets
-WHERE outbox_id IN (SELECT o.id FROM outbox o
-  WHERE o.recipient_hash IN (:recipient_hash, :team_hash) AND (o.settled_at IS NOT NULL OR o.resolved_at IS NOT NULL)
-    AND (o.recipient_hash = :recipient_hash
-        OR EXISTS (SELECT 1 FROM letters l WHERE l.outbox_id = o.id AND instr(lower(l.body), :email) > 0)))
+-- Deletes the links to the secrets of this person's finished mails.
+DELETE FROM letter_secrets WHERE outbox_id IN {mails_to_forget}

@@ -3,5 +3,5 @@ INSERT INTO suppressions (recipient_hash, family, reason, until, created_at, fac
 VALUES (:recipient_hash, :family, :reason, :until, :now, :now)
 ON CONFLICT (recipient_hash, family) DO UPDATE SET
   reason = excluded.reason, until = excluded.until, lifted_at = NULL, created_at = :now, fact_at = :now,
-    outbox_id = NULL
+    outbox_id = NULL, spares_from = NULL, complained_about = NULL
 WHERE NOT {suppression_in_force} OR until < coalesce(excluded.until, 9223372036854775807)

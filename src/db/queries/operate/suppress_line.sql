@@ -7,4 +7,4 @@ SELECT :now, :operator, :action, :recipient_hash,
   :family, :note
 WHERE NOT EXISTS (SELECT 1 FROM suppressions
   WHERE recipient_hash = :recipient_hash AND family = :family AND {suppression_in_force}
-    AND coalesce(until, 9223372036854775807) >= coalesce(:until, 9223372036854775807))
+    AND coalesce(spares_from, until, 9223372036854775807) >= coalesce(:until, 9223372036854775807))

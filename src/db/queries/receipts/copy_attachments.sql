@@ -1,3 +1,3 @@
--- The same attachments for the mail that is sent again.
-INSERT INTO attachments (outbox_id, position, body) SELECT :new_id, position, body FROM attachments
-  WHERE outbox_id = :id
+-- The same attachments for the mail that is sent again. Both mails name the same objects in the store.
+INSERT INTO attachments (outbox_id, position, body, object)
+SELECT :new_id, position, body, object FROM attachments WHERE outbox_id = :id

@@ -16,6 +16,7 @@ pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_M
 
 use crate::mail::intent::Intent;
 use crate::mail::message::address::Address;
+use crate::mail::message::attachment::{DATABASE_BYTES_MAX, FileContent};
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::time::Millis;
@@ -40,12 +41,13 @@ pub struct KeysOf {
     pub fingerprint: String,
 }
 
-/// The keys of an intent under every accepted secret, the minting one first.
-pub fn keys_for(ring: &KeyRing, intent: &Intent) -> Vec<KeysOf> {
+/// The keys of an intent under every accepted secret, the minting one first. Keys are unique within `space`: the family's name, or
+/// what `Config::key_space` makes of it.
+pub fn keys_for(ring: &KeyRing, space: &str, intent: &Intent) -> Vec<KeysOf> {
     let mut keys = Vec::new();
     for secret in ring.accepted() {
         let fingerprint = fingerprint(secret, intent);
-        let spelled = business_keys(secret, &intent.family, &intent.identity, intent.revision);
+        let spelled = business_keys(secret, space, &intent.identity, intent.revision);
         keys.extend(spelled.into_iter().map(|key| KeysOf {
             secret_id: secret.id().to_owned(),
             key,
@@ -80,19 +82,24 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
     parts.finish()
 }
 
-/// Hashes an intent's meaning to 64 hexadecimal digits: recipient, letter, tags, window and attachments. Two intents with the
+/// Hashes an intent's meaning to 64 hexadecimal digits: recipients, letter, tags, window and attachments. Two intents with the
 /// same key and different fingerprints conflict. The address enters as [`Address::hash_input`].
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     let letter = &intent.letter;
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
-    parts.text(&letter.to.hash_input());
-    match &letter.to.name {
+    if let Some(request) = &intent.emails_request {
+        parts.text(request);
+        return parts.finish();
+    }
+    let first = letter.recipients.first();
+    parts.text(&first.hash_input());
+    match &first.name {
         Some(name) => parts.text(name),
         None => parts.absent(),
     }
     let body = intent.meant.as_ref().unwrap_or(&letter.body);
     parts.text(body.kind());
-    parts.text(&canonical(&body.to_value()));
+    parts.text(&canonical(&body.to_value(&letter.head)));
     parts.count(letter.tags.len());
     for (name, value) in &letter.tags {
         parts.text(name);
@@ -100,7 +107,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     }
     parts.time(intent.not_before);
     parts.time(intent.not_after);
-    // Without attachments nothing is added, so that older rows keep their fingerprints.
+    // What a mail does not have adds nothing, so that older rows keep their fingerprints.
     if !intent.attachments.is_empty() {
         parts.text("attachments");
         parts.count(intent.attachments.len());
@@ -110,8 +117,24 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
                 Some(content_type) => parts.text(content_type),
                 None => parts.absent(),
             }
-            parts.text(&attachment.content);
+            match &attachment.content {
+                FileContent::Bytes(bytes) if bytes.len() > DATABASE_BYTES_MAX => {
+                    parts.text(&format!("sha256 {}", bytes.sha256_hex()))
+                }
+                FileContent::Url(url) => parts.text(url),
+                content @ (FileContent::Bytes(_) | FileContent::Stored(_)) => {
+                    parts.text(&content.base64().unwrap_or_default())
+                }
+            }
+            if let Some(id) = &attachment.content_id {
+                parts.count(1);
+                parts.text(id);
+            }
         }
+    }
+    if let Some(further) = &intent.further {
+        parts.absent();
+        parts.text(further);
     }
     parts.finish()
 }

@@ -1,0 +1,181 @@
+use super::*;
+
+const GOOD: &str = "prefix = 'inv'\nkey = ['invitationId']\nretry_limit = 5\npriority = 1\n";
+
+fn one(name: &str, body: &str) -> Result<Vec<(String, FileFamily)>, String> {
+    read(&format!("[family.{name}]\n{body}"))
+}
+
+#[test]
+fn fills_in_the_defaults() {
+    let families = one("invitation", GOOD).unwrap();
+    let (name, family) = families.first().unwrap();
+    assert_eq!(name, "invitation");
+    assert_eq!(family.template, None);
+    assert_eq!(family.mode, FileMode::Live);
+    assert!(!family.bulk && !family.unsubscribe && !family.batch && !family.attachments);
+    assert_eq!(
+        (family.quiet_hours, family.window_hours, family.pace_per_minute),
+        (None, None, None)
+    );
+}
+
+#[test]
+fn a_name_and_a_key_are_enough() {
+    let prefix = |name: &str| one(name, "key = ['id']").unwrap().remove(0).1.prefix;
+    assert_eq!(prefix("welcome"), "welcome");
+    // Mails carry these for years.
+    assert_eq!(
+        ["password_reset", "password_changed", "q3"].map(prefix),
+        ["passvcki", "passybbe", "qksrz"]
+    );
+    let (_, family) = one("receipt", "key = ['id']").unwrap().remove(0);
+    assert_eq!((family.retry_limit, family.priority), (12, 5));
+}
+
+#[test]
+fn each_broken_rule_is_named_with_file_and_family() {
+    // (line of the good family, what stands there instead, what the message must say)
+    let cases = [
+        ("prefix = 'inv'", "prefix = 'in'", "3 to 8 lower-case letters"),
+        ("prefix = 'inv'", "prefix = 'invitation'", "3 to 8 lower-case letters"),
+        ("prefix = 'inv'", "prefix = 'in1'", "3 to 8 lower-case letters"),
+        ("prefix = 'inv'", "prefix = 'Inv'", "3 to 8 lower-case letters"),
+        ("prefix = 'inv'", "prefix = 'ïnv'", "3 to 8 lower-case letters"),
+        ("key = ['invitationId']", "key = []", "1 to 8 fields"),
+        (
+            "key = ['invitationId']",
+            "key = ['a','b','c','d','e','f','g','h','i']",
+            "1 to 8 fields",
+        ),
+        ("key = ['invitationId']", "key = ['invitation_id']", "camelCase"),
+        ("key = ['invitationId']", "key = ['Invitation']", "camelCase"),
+        ("key = ['invitationId']", "key = ['']", "camelCase"),
+        ("key = ['invitationId']", "key = ['größe']", "camelCase"),
+        ("key = ['invitationId']", "key = ['a', 'b', 'a']", "\"a\" twice"),
+        ("key = ['invitationId']", "", "missing field `key`"),
+        ("retry_limit = 5", "retry_limit = 0", "retry_limit must be 1 to 100"),
+        ("retry_limit = 5", "retry_limit = 101", "retry_limit must be 1 to 100"),
+        ("retry_limit = 5", "retry_limit = -1", "invalid value"),
+        ("priority = 1", "priority = 10", "priority must be 0 to 9"),
+        ("priority = 1", "priority = 1\nmode = 'off'", "unknown variant `off`"),
+        (
+            "priority = 1",
+            "priority = 1\ntemplate = '../secret'",
+            "snake_case folder",
+        ),
+        ("priority = 1", "priority = 1\nretries = 3", "unknown field `retries`"),
+        ("priority = 1", "priority = 1\nquiet_hours = '21-7'", "HH:MM-HH:MM"),
+        (
+            "priority = 1",
+            "priority = 1\nquiet_hours = '21:00-24:00'",
+            "HH:MM-HH:MM",
+        ),
+        (
+            "priority = 1",
+            "priority = 1\nquiet_hours = '+1:00-02:00'",
+            "HH:MM-HH:MM",
+        ),
+        (
+            "priority = 1",
+            "priority = 1\nquiet_hours = '00:00-00:00'",
+            "at the same time",
+        ),
+        (
+            "priority = 1",
+            "priority = 1\nwindow_hours = [-24, -72]",
+            "the first before the second",
+        ),
+        (
+            "priority = 1",
+            "priority = 1\nwindow_hours = [-9000, 0]",
+            "within 8784 hours",
+        ),
+        ("priority = 1", "priority = 1\npace_per_minute = 0", "1 to 60000"),
+        ("priority = 1", "priority = 1\nbatch = true", "batch needs bulk"),
+        (
+            "priority = 1",
+            "priority = 1\nreply_to = 7",
+            "reply_to must be an address",
+        ),
+        (
+            "priority = 1",
+            "requested = true\nunsubscribe = true",
+            "exclude each other",
+        ),
+        (
+            "priority = 1",
+            "priority = 1\nbulk = true\nbatch = true\nattachments = true",
+            "exclude each other",
+        ),
+    ];
+    for (line, instead, rule) in cases {
+        let message = one("invitation", &GOOD.replace(line, instead)).unwrap_err();
+        assert!(
+            message.starts_with("families.toml: family \"invitation\": "),
+            "{instead}: {message}"
+        );
+        assert!(message.contains(rule), "{instead}: {message}");
+    }
+}
+
+#[test]
+fn family_names_are_snake_case() {
+    for name in ["Invitation", "in-vite", "1st", "a__b", "a_", "_a", "\"a.b\""] {
+        let message = one(name, GOOD).unwrap_err();
+        assert!(message.contains("must be snake_case"), "{name}: {message}");
+    }
+    assert!(one(&"a".repeat(NAME_CHARS_MAX + 1), GOOD).is_err());
+    assert!(one("q3_report", GOOD).is_ok());
+}
+
+#[test]
+fn two_families_may_not_share_a_prefix() {
+    let message = read(&format!("[family.a]\n{GOOD}[family.b]\n{GOOD}")).unwrap_err();
+    assert_eq!(
+        message,
+        "families.toml: family \"b\": prefix \"inv\" is already taken by family \"a\""
+    );
+}
+
+#[test]
+fn an_empty_or_crowded_file_is_refused() {
+    assert!(read("[family]\n").unwrap_err().contains("1 to 64 families"));
+    assert!(read("").unwrap_err().contains("families.toml"));
+    assert!(read("[families.a]\n").unwrap_err().contains("unknown field `families`"));
+    let letters = |n: usize| char::from(b'a' + u8::try_from(n % 26).unwrap());
+    let many: String = (0..=FAMILIES_MAX)
+        .map(|n| {
+            format!(
+                "[family.f{n}]\n{}",
+                GOOD.replace("'inv'", &format!("'p{}{}'", letters(n / 26), letters(n)))
+            )
+        })
+        .collect();
+    assert!(read(&many).unwrap_err().contains("1 to 64 families"));
+}
+
+#[test]
+fn the_shipped_file_is_good() {
+    let names: Vec<String> = read(include_str!("../../../../families.toml"))
+        .unwrap()
+        .into_iter()
+        .map(|(name, _)| name)
+        .collect();
+    assert_eq!(
+        names,
+        [
+            "announcement",
+            "application_decision",
+            "campaign",
+            "demo_request_team",
+            "demo_request_visitor",
+            "invitation",
+            "notice",
+            "pledge_receipt",
+            "renewal_notice",
+            "report",
+            "report_test"
+        ]
+    );
+}

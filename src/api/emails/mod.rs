@@ -1,0 +1,48 @@
+//! Resend's API at `/emails`, so that an app with Resend's SDK changes only its base URL and its key.
+//!
+//! It is a translation into intents and back, and its IO steps are those of the intake (see [`crate::pipeline::intake`]). Where Resend
+//! and Sealpost differ, the caller gets what Resend promises: a key lasts a day, a call without a key is a new mail, a batch has one
+//! key, and errors have Resend's shape.
+
+mod errors;
+mod send;
+mod stored;
+mod translate;
+
+pub(super) use errors::{in_resends_shape, is_resends};
+pub(super) use send::BODY_BYTES_MAX;
+
+use crate::config::Config;
+use crate::http::message::{Request, Response};
+use crate::operate::handler::Failure;
+use crate::ports::World;
+
+/// The endpoints below `/emails`.
+#[derive(Clone, Copy)]
+pub(super) enum Emails<'a> {
+    Send,
+    SendBatch,
+    List,
+    Get(&'a str),
+    Update(&'a str),
+    Cancel(&'a str),
+}
+
+/// Answers the app that `config` is for. Refusals are problem documents, which the router puts into Resend's shape.
+pub(super) async fn answer<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    endpoint: Emails<'_>,
+) -> Result<Response, Failure> {
+    let app = config.caller.as_ref().map_or("", |app| &app.name);
+    let answer = match endpoint {
+        Emails::Send => send::send(world, config, request, false).await,
+        Emails::SendBatch => send::send(world, config, request, true).await,
+        Emails::List => stored::list(world, config, request, app).await,
+        Emails::Get(id) => stored::get(world, config, app, id).await,
+        Emails::Update(id) => stored::update(world, request, app, id).await,
+        Emails::Cancel(id) => stored::cancel(world, app, id).await,
+    };
+    Ok(answer?.with_header("cache-control", "no-store"))
+}

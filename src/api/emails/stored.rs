@@ -1,0 +1,217 @@
+//! Gets, lists, moves and cancels the mails that an app sent through Resend's API.
+//!
+//! Unlike all other answers to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
+//! recorded as an intent, whose codes and links no answer may show.
+
+use serde_json::{Value, json};
+
+use super::translate::{in_resends_names, time_of};
+use crate::config::Config;
+use crate::db::emails::{self, Email};
+use crate::db::intake::origin::{Origin, origin};
+use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
+use crate::mail::intent::invalid;
+use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::recipients::Role;
+use crate::mail::message::{address::Address, fields};
+use crate::mail::problem::Pointer;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::operate::cancel;
+use crate::operate::handler::Failure;
+use crate::operate::story::time;
+use crate::ports::{Clock as _, World};
+use crate::render::message::{render_with_company, senders};
+
+/// Mails of a page where the caller does not say, as at Resend.
+const LIMIT_DEFAULT: usize = 20;
+/// The most mails of a page.
+const LIMIT_MAX: usize = 100;
+
+fn not_found() -> Response {
+    Response::problem(
+        RefusalCode::NoSuchIntent,
+        "This app has sent no mail with this id through /emails, or the mail is past its retention.",
+    )
+}
+
+/// `GET /emails/{id}`
+pub(super) async fn get<W: World>(world: &W, config: &Config, app: &str, id: &str) -> Result<Response, Failure> {
+    let email = emails::one(world.database(), app, id).await?;
+    let shown = email.and_then(|email| shown(&email, config, world.clock().now(), true));
+    Ok(Response::json(200, shown.ok_or_else(not_found)?))
+}
+
+/// `GET /emails`: the newest first.
+pub(super) async fn list<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    app: &str,
+) -> Result<Response, Failure> {
+    let wrong = || {
+        Response::problem(
+            RefusalCode::QueryInvalid,
+            "Send a limit from 1 to 100, and at most one of after and before.",
+        )
+    };
+    let limit = request
+        .parameter("limit")
+        .map_or(Some(LIMIT_DEFAULT), |limit| limit.parse().ok());
+    let limit = limit
+        .filter(|limit| (1..=LIMIT_MAX).contains(limit))
+        .ok_or_else(wrong)?;
+    let (after, before) = (request.parameter("after"), request.parameter("before"));
+    let mut rows = match (&after, &before) {
+        (after, None) => emails::older(world.database(), app, after.as_deref(), limit.saturating_add(1)).await?,
+        (None, Some(before)) => emails::newer(world.database(), app, before, limit.saturating_add(1)).await?,
+        (Some(_), Some(_)) => return Err(wrong().into()),
+    };
+    let has_more = rows.len() > limit;
+    rows.truncate(limit);
+    if before.is_some() {
+        rows.reverse();
+    }
+    let now = world.clock().now();
+    let data: Vec<Value> = rows
+        .iter()
+        .filter_map(|email| shown(email, config, now, false))
+        .collect();
+    Ok(Response::json(
+        200,
+        json!({ "object": "list", "has_more": has_more, "data": data }),
+    ))
+}
+
+/// `PATCH /emails/{id}`: gives a scheduled mail another time.
+pub(super) async fn update<W: World>(
+    world: &W,
+    request: &Request<'_>,
+    app: &str,
+    id: &str,
+) -> Result<Response, Failure> {
+    let now = world.clock().now();
+    let body: Value = request.json_body()?;
+    let at = body
+        .get("scheduled_at")
+        .ok_or(fields::REQUIRED)
+        .and_then(|at| time_of(at, now))
+        .map_err(|fault| {
+            let error = fault.at(&Pointer::default().field("scheduled_at"));
+            Response::refused(&invalid(vec![in_resends_names(error)]))
+        })?;
+    require_own(world, app, id).await?;
+    if !emails::reschedule(world.database(), app, id, at, now).await? {
+        return Ok(Response::problem(
+            RefusalCode::TooLate,
+            "Only a mail that still waits for its scheduled time can be moved.",
+        ));
+    }
+    let answer = Response::json(200, json!({ "object": "email", "id": id }));
+    Ok(if at <= now { answer.then_sweep() } else { answer })
+}
+
+/// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
+pub(super) async fn cancel<W: World>(world: &W, app: &str, id: &str) -> Result<Response, Failure> {
+    require_own(world, app, id).await?;
+    let answer = cancel::cancel(world, id, None).await?;
+    Ok(match answer.body.get("canceled").and_then(Value::as_bool) {
+        Some(true) => Response::json(200, json!({ "object": "email", "id": id })),
+        Some(false) => Response::problem(
+            RefusalCode::TooLate,
+            "The mail is not tried again, but it may have gone out already.",
+        ),
+        None => answer,
+    })
+}
+
+async fn require_own<W: World>(world: &W, app: &str, id: &str) -> Result<(), Failure> {
+    match origin(world.database(), id, app).await? {
+        Some(Origin::Emails) => Ok(()),
+        Some(Origin::Intents) | None => Err(not_found().into()),
+    }
+}
+
+/// A mail as Resend shows it, `whole` or as an item of a list; `None` if its letter cannot be read.
+fn shown(email: &Email, config: &Config, now: Millis, whole: bool) -> Option<Value> {
+    let letter = Letter::from_json(&email.letter).ok()?;
+    let (subject, html, text) = match &letter.body {
+        Body::Content(content) => (content.subject.clone(), content.html.clone(), content.text.clone()),
+        // The template may have changed since, or be gone.
+        Body::Data(data) => {
+            let rendered = render_with_company(
+                email.template.as_deref()?,
+                &letter.template_data(data),
+                &config.sender.company,
+            )
+            .ok();
+            let (subject, parts) = rendered
+                .map(|rendered| (rendered.subject, (rendered.html, rendered.text)))
+                .unzip();
+            let (html, text) = parts.unzip();
+            (letter.subject.clone().or(subject).unwrap_or_default(), html, text)
+        }
+    };
+    let (from, reply_to) = senders(config.policy.family(&email.family), &letter.head);
+    let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
+    let mailboxes = |role| or_null(letter.recipients.of(role).map(Address::mailbox).map(plain).collect());
+    let mut shown = json!({
+        "id": email.id,
+        "message_id": null,
+        "from": plain(from.unwrap_or_else(|| config.sender.from.clone())),
+        "to": mailboxes(Role::To),
+        "cc": mailboxes(Role::Cc),
+        "bcc": mailboxes(Role::Bcc),
+        "reply_to": or_null(reply_to.into_iter().map(plain).collect()),
+        "subject": subject,
+        "created_at": time(email.created_at),
+        "scheduled_at": email.not_before.map(time),
+        "last_event": last_event(email, now),
+        "sealpost": { "status": email.status, "cause": email.cause },
+    });
+    if let (true, Some(members)) = (whole, shown.as_object_mut()) {
+        let tags = letter
+            .tags
+            .iter()
+            .map(|(name, value)| json!({ "name": name, "value": value }))
+            .collect();
+        let more = [
+            ("object", "email".into()),
+            ("html", html.into()),
+            ("text", text.into()),
+            ("tags", tags),
+        ];
+        members.extend(more.map(|(name, value)| (name.to_owned(), value)));
+    }
+    Some(shown)
+}
+
+/// A mailbox as apps write it: without quotation marks around a name that needs none.
+fn plain(mailbox: String) -> String {
+    let parts = mailbox.strip_prefix('"').and_then(|rest| rest.rsplit_once("\" <"));
+    match parts.filter(|(name, _)| !name.contains(|character| "\"(),:;<>@[\\]".contains(character))) {
+        Some((name, rest)) => format!("{name} <{rest}"),
+        None => mailbox,
+    }
+}
+
+/// Resend's word for where a mail stands. It has none for a mail of which nobody knows whether it went out, and `sent` or `failed`
+/// could both be false.
+fn last_event(email: &Email, now: Millis) -> &str {
+    match email.status {
+        Status::Pending | Status::Enqueued | Status::Retry if email.not_before > Some(now.get()) => "scheduled",
+        // A dead letter goes out once an operator retries it.
+        Status::Pending | Status::Enqueued | Status::Retry | Status::Processing | Status::DeadLetter => "queued",
+        Status::Sent => match email.delivery.as_deref() {
+            Some("delivered") => email.engagement.as_deref().unwrap_or("delivered"),
+            Some("delayed") => "delivery_delayed",
+            Some("scheduled") | None => "sent",
+            Some(delivery) => delivery,
+        },
+        Status::Failed | Status::Expired => "failed",
+        Status::Suppressed => "suppressed",
+        Status::Canceled | Status::External | Status::Shadowed => "canceled",
+        Status::Unknown => "unknown",
+    }
+}

@@ -1,0 +1,32 @@
+//! `ALLOWED_RECIPIENTS` and `REDIRECT_TO`: the only people whom an environment such as staging may mail.
+
+use super::read::{self, Lookup, SettingError};
+use crate::mail::message::address;
+use crate::mail::message::recipients::AllowList;
+
+const NAME: &str = "ALLOWED_RECIPIENTS";
+
+/// `None` where neither is set, so that everybody may be mailed. A list that is set and empty allows nobody.
+pub(super) fn read(lookup: &dyn Lookup) -> Result<Option<AllowList>, SettingError> {
+    let redirect_to = read::mailbox(lookup, "REDIRECT_TO")?.and_then(|mailbox| address::parse(&mailbox).ok());
+    let text = lookup.get(NAME);
+    if text.is_none() && redirect_to.is_none() {
+        return Ok(None);
+    }
+    let wrong = || SettingError::invalid(NAME, "must be addresses and @domains, comma separated");
+    let (mut addresses, mut domains) = (Vec::new(), Vec::new());
+    for entry in text.iter().flat_map(|text| text.split([',', '\n'])).map(str::trim) {
+        match entry.strip_prefix('@') {
+            Some(domain) => domains.push(read::domain(domain).ok_or_else(wrong)?),
+            None if entry.is_empty() => {}
+            // As an address, `*@example.com` would match nobody.
+            None if entry.starts_with('*') => return Err(wrong()),
+            None => addresses.push(address::parse(entry).map_err(|_| wrong())?),
+        }
+    }
+    Ok(Some(AllowList {
+        addresses,
+        domains,
+        redirect_to,
+    }))
+}

@@ -1,0 +1,99 @@
+//! Reads and moves the mails that an app sent through Resend's API.
+
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// A mail with its letter. It has no `Debug`, because it is personal data.
+#[derive(Clone)]
+#[allow(
+    missing_docs,
+    reason = "the fields are the columns of the outbox, documented in the migrations"
+)]
+pub struct Email {
+    pub id: String,
+    pub family: String,
+    pub template: Option<String>,
+    pub status: Status,
+    pub cause: String,
+    pub delivery: Option<String>,
+    pub created_at: i64,
+    pub not_before: Option<i64>,
+    /// `clicked` or `opened`, if the provider has reported that.
+    pub engagement: Option<String>,
+    /// The letter as JSON; in a list, without HTML and text.
+    pub letter: String,
+}
+
+row!(Email {
+    id,
+    family,
+    template,
+    status,
+    cause,
+    delivery,
+    created_at,
+    not_before,
+    engagement,
+    letter
+});
+
+/// Reads one of the app's mails; `None` if it has none with this id, or the letter is gone.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn one(database: &impl Database, app: &str, id: &str) -> Result<Option<Email>, DatabaseError> {
+    read_first(database, query!("emails/one", app = app, id = id)).await
+}
+
+/// Lists the app's mails from before the one with this id, or from the newest on. The newest is first.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn older(
+    database: &impl Database,
+    app: &str,
+    id: Option<&str>,
+    rows_max: usize,
+) -> Result<Vec<Email>, DatabaseError> {
+    read_all(
+        database,
+        query!("emails/older", app = app, id = id, rows_max = rows_max),
+    )
+    .await
+}
+
+/// Lists the app's mails from after the one with this id. The oldest is first.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn newer(
+    database: &impl Database,
+    app: &str,
+    id: &str,
+    rows_max: usize,
+) -> Result<Vec<Email>, DatabaseError> {
+    read_all(
+        database,
+        query!("emails/newer", app = app, id = id, rows_max = rows_max),
+    )
+    .await
+}
+
+/// Gives a scheduled mail of the app another time. Returns whether it was still waiting for its time.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn reschedule(
+    database: &impl Database,
+    app: &str,
+    id: &str,
+    at: Millis,
+    now: Millis,
+) -> Result<bool, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    let moved = transaction.fetch(query!("emails/reschedule", app = app, id = id, at = at, now = now));
+    Ok(transaction.run(database).await?.affected(&moved)? > 0)
+}

@@ -1,0 +1,51 @@
+//! Checks the `tags` of an intent.
+
+use std::collections::BTreeMap;
+
+use crate::mail::codes::FieldCode;
+use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::tags::{self, TAG_CHARS_MAX, TagError, USER_TAGS_MAX};
+use crate::mail::problem::{Fault, Problems};
+
+const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
+const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
+
+/// Returns the valid tags. `are_plain` is as for [`tags::clean_user`].
+pub(super) fn check(intent: &Fields<'_>, are_plain: bool, problems: &mut Problems) -> BTreeMap<String, String> {
+    let place = intent.place("tags");
+    let Some(members) = intent.optional("tags", problems, fields::object) else {
+        return BTreeMap::new();
+    };
+    if members.len() > USER_TAGS_MAX {
+        problems.refuse(&place, TAGS_TOO_MANY);
+        return BTreeMap::new();
+    }
+    let fits = |text: &str| (1..=TAG_CHARS_MAX).contains(&text.len());
+    let mut tags = BTreeMap::new();
+    for (name, value) in members {
+        let checked = fields::text(value).and_then(|value| {
+            let both_fit = fits(name) && fits(value);
+            both_fit.then_some(value).ok_or(TAG_INVALID)
+        });
+        if let Some(value) = problems.keep(&place.field(name), checked) {
+            tags.insert(name.clone(), value.to_owned());
+        }
+    }
+    // Invalid tags are refused here, so that the provider never refuses a mail for them.
+    if let Err(error) = tags::clean_user(&tags, are_plain) {
+        problems.refuse(&place, tag_fault(error));
+    }
+    tags
+}
+
+const fn tag_fault(error: TagError) -> Fault {
+    match error {
+        TagError::Reserved => Fault::new(FieldCode::TagReserved, "Choose another tag name; this one is ours."),
+        TagError::TooMany => TAGS_TOO_MANY,
+        TagError::Empty => TAG_INVALID,
+        TagError::TooLong => Fault::new(
+            FieldCode::TagTooLong,
+            "Send a shorter tag: what is no letter, digit, hyphen or underscore takes four characters a byte.",
+        ),
+    }
+}

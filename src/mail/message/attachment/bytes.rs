@@ -1,0 +1,110 @@
+//! The bytes of a file. They are kept in pieces, so that 20 MiB are never copied or moved as a whole: a Worker has 128 MB.
+
+use core::fmt;
+use std::sync::Arc;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use sha2::{Digest, Sha256};
+
+/// Bytes of every piece but the last. A multiple of three, so that the pieces can be encoded in base64 one by one.
+const PIECE_BYTES: usize = 3 * 64 * 1024;
+
+/// The bytes of a file. A clone shares them, and `Debug` shows their number alone.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Bytes(Arc<Vec<Vec<u8>>>);
+
+impl Bytes {
+    /// Appends bytes.
+    pub fn push(&mut self, mut bytes: &[u8]) {
+        let pieces = Arc::make_mut(&mut self.0);
+        while !bytes.is_empty() {
+            if pieces.last().is_none_or(|last| last.len() == PIECE_BYTES) {
+                pieces.push(Vec::with_capacity(if pieces.is_empty() { 0 } else { PIECE_BYTES }));
+            }
+            let Some(last) = pieces.last_mut() else { return };
+            let (taken, rest) = bytes.split_at(bytes.len().min(PIECE_BYTES.saturating_sub(last.len())));
+            last.extend_from_slice(taken);
+            bytes = rest;
+        }
+    }
+
+    /// Their number.
+    pub fn len(&self) -> usize {
+        self.pieces().map(<[u8]>::len).sum()
+    }
+
+    /// Whether there are none.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The pieces in their order.
+    pub fn pieces(&self) -> impl Iterator<Item = &[u8]> {
+        self.0.iter().map(Vec::as_slice)
+    }
+
+    /// The pieces in base64. Joined, they are the base64 of the whole.
+    pub fn base64_pieces(&self) -> impl Iterator<Item = String> {
+        self.pieces().map(|piece| STANDARD.encode(piece))
+    }
+
+    /// Their SHA-256, as 64 lower-case hex digits.
+    pub fn sha256_hex(&self) -> String {
+        let hash = self.pieces().fold(Sha256::new(), Digest::chain_update).finalize();
+        hash.iter().map(|byte| format!("{byte:02x}")).collect()
+    }
+}
+
+/// The length in base64 of this many bytes.
+pub const fn base64_len(bytes: usize) -> usize {
+    bytes.div_ceil(3).saturating_mul(4)
+}
+
+impl From<&[u8]> for Bytes {
+    fn from(slice: &[u8]) -> Self {
+        let mut bytes = Self::default();
+        bytes.push(slice);
+        bytes
+    }
+}
+
+impl fmt::Debug for Bytes {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "Bytes({})", self.len())
+    }
+}
+
+/// Decodes base64 that arrives in parts. It takes only the canonical form (RFC 4648, section 4): the standard alphabet, padded, with
+/// no bits left over.
+#[derive(Debug, Default)]
+pub(super) struct Base64Decoder {
+    /// Digits that are not decoded yet. The last group waits for the end, since only it may be padded.
+    pending: Vec<u8>,
+}
+
+impl Base64Decoder {
+    /// Decodes more digits into `bytes`; `None` if they are no base64.
+    pub(super) fn push(&mut self, digits: &[u8], bytes: &mut Bytes) -> Option<()> {
+        for part in digits.chunks(PIECE_BYTES) {
+            self.pending.extend_from_slice(part);
+            let whole = self.pending.len().saturating_sub(1) / 4 * 4;
+            let decoded = STANDARD.decode(self.pending.drain(..whole).as_slice()).ok()?;
+            (decoded.len() == whole / 4 * 3).then(|| bytes.push(&decoded))?;
+        }
+        Some(())
+    }
+
+    /// Decodes the last group.
+    pub(super) fn finish(&self, bytes: &mut Bytes) -> Option<()> {
+        STANDARD.decode(&self.pending).ok().map(|decoded| bytes.push(&decoded))
+    }
+}
+
+/// Decodes a whole text of canonical base64.
+pub(super) fn from_base64(text: &str) -> Option<Bytes> {
+    let (mut decoder, mut bytes) = (Base64Decoder::default(), Bytes::default());
+    decoder.push(text.as_bytes(), &mut bytes)?;
+    decoder.finish(&mut bytes)?;
+    Some(bytes)
+}

@@ -1,0 +1,209 @@
+//! Checks the `attachments` of an intent.
+
+use serde_json::Value;
+
+use super::bytes::from_base64;
+use super::file_types::is_refused;
+use super::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, DATABASE_BYTES_MAX, FileContent, Upload, total_bytes};
+use crate::mail::codes::FieldCode;
+use crate::mail::message::address::breaks_a_header;
+use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::invisible::{has_needless, is_hidden, is_right_to_left};
+use crate::mail::problem::{Fault, Problems};
+
+/// Characters of a file's name. File systems allow 255 bytes, and the name has to fit a header.
+pub const FILE_NAME_CHARS_MAX: usize = 200;
+
+/// Bytes of a content type with its parameters; the longest registered ones have about 80.
+pub const CONTENT_TYPE_BYTES_MAX: usize = 200;
+
+/// Bytes of a content id; Resend takes fewer than 128 characters.
+const CONTENT_ID_BYTES_MAX: usize = 127;
+
+/// Bytes of the address of a file that the provider fetches. Signed addresses are long.
+const PATH_BYTES_MAX: usize = 4_096;
+
+const LIST_EXPECTED: Fault = Fault::new(
+    FieldCode::AttachmentsExpected,
+    "Send a list of 1 to 20 attachments, or leave it out.",
+);
+const CONTENT_ID_INVALID: Fault = Fault::new(
+    FieldCode::ContentIdInvalid,
+    "Send what follows cid: in the HTML, 1 to 127 printable ASCII characters without spaces.",
+);
+const PATH_INVALID: Fault = Fault::new(
+    FieldCode::FilePathInvalid,
+    "Send a whole web address of at most 4096 bytes, or send the file itself as content.",
+);
+const CONTENT_AND_PATH: Fault = Fault::new(FieldCode::FieldTwice, "Send content or path, not both.");
+const UNEXPECTED: Fault = Fault::new(
+    FieldCode::AttachmentsUnexpected,
+    "Remove the attachments; this family has none.",
+);
+pub(crate) const TOO_LARGE: Fault = Fault::new(
+    FieldCode::AttachmentsTooLarge,
+    "Send files of at most 20 MiB for a mail and for a request, or a link to them.",
+);
+pub(crate) const NEEDS_STORE: Fault = Fault::new(
+    FieldCode::AttachmentsTooLarge,
+    "Send files of at most 2 MiB for a mail and 3 MiB for a request. With the R2 binding FILES, requests over HTTP may have 20 MiB.",
+);
+const NAME_INVALID: Fault = Fault::new(
+    FieldCode::FileNameInvalid,
+    "Send a name of 1 to 200 characters without slashes, control characters and invisible ones that its script does not need, and no dot or space at its end.",
+);
+const TYPE_REFUSED: Fault = Fault::new(
+    FieldCode::FileTypeRefused,
+    "Send another kind of file, or a link to it: the provider refuses files whose names end like this.",
+);
+const CONTENT_TYPE_INVALID: Fault = Fault::new(
+    FieldCode::ContentTypeInvalid,
+    "Send a content type such as application/pdf, or leave it out.",
+);
+const BASE64_INVALID: Fault = Fault::new(
+    FieldCode::Base64Invalid,
+    "Send the file in base64 with the standard alphabet and padding, without line breaks.",
+);
+const EMPTY: Fault = Fault::new(FieldCode::AttachmentEmpty, "Send a file with at least one byte.");
+
+/// What the check needs to know beside the intent.
+#[derive(Clone, Copy)]
+pub(crate) struct Rules<'a> {
+    /// Whether the family takes files. It is true for an unknown family.
+    pub(crate) are_allowed: bool,
+    /// Whether there is a store for large files.
+    pub(crate) has_store: bool,
+    /// The files that were taken out of the request's body.
+    pub(crate) uploads: &'a [Upload],
+}
+
+/// Returns the attachments that are valid, and adds the errors of the others to `problems`.
+pub(crate) fn check(intent: &Fields<'_>, rules: Rules<'_>, problems: &mut Problems) -> Vec<Attachment> {
+    let place = intent.place("attachments");
+    if !rules.are_allowed && intent.has("attachments") {
+        problems.refuse(&place, UNEXPECTED);
+        return Vec::new();
+    }
+    let list = intent.optional("attachments", problems, |value| match value.as_array() {
+        Some(list) if (1..=ATTACHMENTS_MAX).contains(&list.len()) => Ok(list),
+        Some(_) | None => Err(LIST_EXPECTED),
+    });
+    let mut attachments = Vec::new();
+    let mut was_cut_off = false;
+    for (index, value) in list.into_iter().flatten().enumerate() {
+        let known = |name: &str| matches!(name, "filename" | "contentType" | "contentId" | "content" | "path");
+        let Some(fields) = Fields::open(value, &place.index(index), known, problems) else {
+            continue;
+        };
+        let file_name = fields.required("filename", problems, file_name);
+        let content_type = fields.optional("contentType", problems, content_type);
+        let content_id = fields.optional("contentId", problems, content_id);
+        let content = match (fields.has("content"), fields.has("path")) {
+            (true, true) => fields.optional("path", problems, |_| Err(CONTENT_AND_PATH)),
+            (false, true) => fields.optional("path", problems, path),
+            (_, false) => {
+                let read = fields.required("content", problems, |value| content(value, rules.uploads));
+                was_cut_off |= read == Some(None);
+                read.flatten()
+            }
+        };
+        if let (Some(file_name), Some(content)) = (file_name, content) {
+            attachments.push(Attachment {
+                file_name,
+                content_type,
+                content_id,
+                content,
+            });
+        }
+    }
+    let (bytes_max, fault) = match rules.has_store {
+        true => (ATTACHMENT_BYTES_MAX, TOO_LARGE),
+        false => (DATABASE_BYTES_MAX, NEEDS_STORE),
+    };
+    if was_cut_off || total_bytes(&attachments) > bytes_max {
+        problems.refuse(&place, fault);
+    }
+    attachments
+}
+
+/// The bytes of a file; `None` if they were too many to be kept.
+fn content(value: &Value, uploads: &[Upload]) -> Result<Option<FileContent>, Fault> {
+    let text = fields::text(value)?;
+    let bytes = match Upload::named_by(text, uploads) {
+        Some(Upload::Read(bytes)) => bytes.clone(),
+        Some(Upload::Invalid) => return Err(BASE64_INVALID),
+        Some(Upload::TooLarge) => return Ok(None),
+        None => from_base64(text).ok_or(BASE64_INVALID)?,
+    };
+    if bytes.is_empty() {
+        Err(EMPTY)
+    } else {
+        Ok(Some(FileContent::Bytes(bytes)))
+    }
+}
+
+fn path(value: &Value) -> Result<FileContent, Fault> {
+    let url = fields::text(value)?;
+    let is_web = url.starts_with("https://") || url.starts_with("http://");
+    let is_valid = is_web && url.len() <= PATH_BYTES_MAX && !url.contains(breaks_a_header);
+    is_valid.then(|| FileContent::Url(url.to_owned())).ok_or(PATH_INVALID)
+}
+
+fn content_id(value: &Value) -> Result<String, Fault> {
+    let id = fields::text(value)?;
+    let is_valid = (1..=CONTENT_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic());
+    is_valid.then(|| id.to_owned()).ok_or(CONTENT_ID_INVALID)
+}
+
+fn file_name(value: &Value) -> Result<String, Fault> {
+    let name = fields::text(value)?;
+    let is_forbidden = |character: char| breaks_a_header(character) || matches!(character, '/' | '\\');
+    let seen = name.replace(is_hidden, "");
+    // Some systems strip trailing dots and spaces, so the extension is checked without them.
+    let bare = seen.trim_end_matches(|character: char| character == '.' || character.is_whitespace());
+    let is_too_long = name.chars().count() > FILE_NAME_CHARS_MAX;
+    if bare.is_empty() || is_too_long || name.contains(is_forbidden) || has_needless(name) || is_reordered(name) {
+        return Err(NAME_INVALID);
+    }
+    match bare.rsplit_once('.') {
+        Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
+        Some(_) | None if bare.len() < seen.len() => Err(NAME_INVALID),
+        // An invisible joiner or mark could disguise the extension.
+        Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
+        Some(_) | None => Ok(name.to_owned()),
+    }
+}
+
+fn is_extension(ending: &str) -> bool {
+    ending.bytes().all(|byte| byte.is_ascii_alphanumeric())
+}
+
+/// Whether direction marks alone reorder the parts of a name: with a right-to-left mark before and after `pdf`, `pdf.html` shows
+/// as `html.pdf`.
+fn is_reordered(name: &str) -> bool {
+    let mut parts = name.split(['\u{200f}', '\u{61c}']);
+    let has_letters = |part: &str| part.contains(char::is_alphabetic);
+    let starts_right_to_left = !parts.next().is_some_and(has_letters);
+    starts_right_to_left && parts.filter(|part| has_letters(part)).count() > 1 && !name.contains(is_right_to_left)
+}
+
+/// `type/subtype`, each a token (RFC 9110, section 5.6.2), and perhaps parameters in printable ASCII.
+fn content_type(value: &Value) -> Result<String, Fault> {
+    let text = fields::text(value)?;
+    let token = |part: &str| {
+        let is_token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$&^_.+-".contains(&byte);
+        !part.is_empty() && part.bytes().all(is_token)
+    };
+    let media_type = text
+        .split_once(';')
+        .map_or(text, |(media_type, _)| media_type.trim_end());
+    let has_shape = media_type
+        .split_once('/')
+        .is_some_and(|(kind, subtype)| token(kind) && token(subtype));
+    let is_line = text.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    if has_shape && is_line && text.len() <= CONTENT_TYPE_BYTES_MAX {
+        Ok(text.to_owned())
+    } else {
+        Err(CONTENT_TYPE_INVALID)
+    }
+}

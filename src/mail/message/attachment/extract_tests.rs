@@ -1,0 +1,124 @@
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+use super::*;
+
+fn extract(body: &[u8], part_bytes: usize, is_lenient: bool) -> (Vec<u8>, Vec<Upload>) {
+    let (mut extractor, mut text) = (Extractor::new(1, is_lenient), Vec::new());
+    body.chunks(part_bytes).for_each(|part| extractor.push(part, &mut text));
+    (text, extractor.finish())
+}
+
+/// What becomes of this content. The text around it must come through whole.
+fn upload_of(content: &str, is_lenient: bool) -> Upload {
+    let body = format!(r#"{{"attachments":[{{"content": {content},"filename":"a"}}],"to":"b"}}"#);
+    let (text, mut uploads) = extract(body.as_bytes(), 1, is_lenient);
+    assert_eq!(
+        text, br#"{"attachments":[{"content": "\u00000","filename":"a"}],"to":"b"}"#,
+        "{content}"
+    );
+    uploads.remove(0)
+}
+
+#[test]
+fn every_spelling_of_the_same_bytes_is_read() {
+    for content in [
+        r#""+/8=""#,
+        r#""\u002B\/8\u003d""#,
+        r#""+/\r\n8=\n""#,
+        "[251,255]",
+        "[ 251, 255 ]",
+        r#"{"type":"Buffer","data":[251,255]}"#,
+        r#"{ "data": [251, 255], "type": "Buffer" }"#,
+    ] {
+        assert_eq!(
+            upload_of(content, true),
+            Upload::Read([251, 255][..].into()),
+            "{content}"
+        );
+    }
+}
+
+#[test]
+fn what_is_not_certainly_a_file_is_invalid() {
+    for content in [
+        r#""Hello World!""#,
+        r#""aGk""#,
+        r#""aGk=aGk=""#,
+        r#""aG\"k=""#,
+        r#""aGk=\\""#,
+        r#""aGk=\u00""#,
+        "{}",
+        r#"{"0":104,"1":105}"#,
+        r#"{"type":"Buffer}]","data":[1]}"#,
+        r#"{"type":"Blob","data":[1]}"#,
+        "[256]",
+        "[-1]",
+        "[1.5]",
+        "[1,,2]",
+        "[[1]]",
+        r#"["1"]"#,
+    ] {
+        assert_eq!(upload_of(content, true), Upload::Invalid, "{content}");
+    }
+    assert_eq!(upload_of(r#""aG\nk=""#, false), Upload::Invalid);
+}
+
+#[test]
+fn only_the_attachments_of_the_mail_itself_are_taken_out() {
+    let file = json!([{ "content": "aGk=" }]);
+    let body = json!({
+        "data": { "attachments": file },
+        "content": "aGk=",
+        "html": json!({ "attachments": file }).to_string(),
+        "attachments2": file,
+        "attachments": [{ "content": { "content": "aGk=" }, "contents": "aGk=" }],
+    });
+    let body = body.to_string().into_bytes();
+    assert_eq!(extract(&body, 7, false), (body, vec![]));
+}
+
+#[test]
+fn files_beyond_the_limit_of_a_request_are_not_kept() {
+    let file = |bytes: usize| json!({ "content": STANDARD.encode(vec![7; bytes]) });
+    let body = json!({ "attachments": [file(ATTACHMENT_BYTES_MAX - 1), file(2), file(1)] }).to_string();
+    let (_, uploads) = extract(body.as_bytes(), 65_536, false);
+    assert!(matches!(
+        uploads.as_slice(),
+        [Upload::Read(_), Upload::TooLarge, Upload::Read(_)]
+    ));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(34), ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_body_says_the_same_with_its_files_put_back(
+        files in prop::collection::vec((prop::collection::vec(any::<u8>(), 0..200), 0..3), 0..4),
+        name in r#"[\\"{}\[\]:,a-z\u{e4}]{0,20}"#,
+        part_bytes in 1usize..64,
+    ) {
+        let mail = |content: &dyn Fn(usize, &[u8], i32) -> Value| {
+            let files = files.iter().enumerate();
+            let files = files.map(|(at, (bytes, form))| json!({ "a": name, "content": content(at, bytes, *form), "z": name }));
+            json!({ "a": name, "attachments": files.collect::<Vec<_>>(), "z": name })
+        };
+        let sent = mail(&|_, bytes, form| match form {
+            0 => json!(STANDARD.encode(bytes)),
+            1 => json!(bytes),
+            _ => json!({ "type": "Buffer", "data": bytes }),
+        });
+        let (text, uploads) = extract(format!("{sent:#}").as_bytes(), part_bytes, true);
+        prop_assert_eq!(serde_json::from_slice::<Value>(&text).unwrap(), mail(&|at, _, _| json!(format!("\0{at}"))));
+        let wanted: Vec<Upload> = files.iter().map(|(bytes, _)| Upload::Read(bytes[..].into())).collect();
+        prop_assert_eq!(uploads, wanted);
+    }
+
+    #[test]
+    fn the_size_of_the_parts_changes_nothing(tail in r#"[\\"{}\[\]:,0-9aGk=u ]{0,40}"#, part_bytes in 1usize..9) {
+        let body = format!(r#"{{"attachments":[{{"content":{tail}"#);
+        prop_assert_eq!(extract(body.as_bytes(), part_bytes, true), extract(body.as_bytes(), 1_000, true));
+    }
+}

@@ -1,0 +1,167 @@
+use serde_json::json;
+
+use super::*;
+use crate::mail::message::address::parse;
+
+fn with_data(data: Value) -> Letter {
+    Letter {
+        recipients: parse("Ada <ada@b.example>").unwrap().into(),
+        head: Head::default(),
+        subject: None,
+        has_plain_tags: false,
+        body: Body::Data(data.as_object().unwrap().clone()),
+        tags: [("plan".to_owned(), "pro".to_owned())].into(),
+        time_zone: None,
+        secret: BTreeMap::new(),
+        attachments: 0,
+    }
+}
+
+fn with_content() -> Letter {
+    let content = json!({ "subject": "Hi", "text": "t" });
+    Letter {
+        recipients: parse("ada@b.example").unwrap().into(),
+        head: Head {
+            from: None,
+            reply_to: vec![parse("r@b.example").unwrap()],
+            headers: [("X-A".to_owned(), "1".to_owned())].into(),
+        },
+        subject: None,
+        has_plain_tags: false,
+        body: Body::Content(serde_json::from_value(content).unwrap()),
+        tags: BTreeMap::new(),
+        time_zone: None,
+        secret: BTreeMap::new(),
+        attachments: 2,
+    }
+}
+
+fn with_zone() -> Letter {
+    Letter {
+        time_zone: Some("Europe/Kiev".to_owned()),
+        ..with_data(json!({}))
+    }
+}
+
+fn with_secret() -> Letter {
+    Letter {
+        secret: [("code".to_owned(), "81 \"27\"".to_owned())].into(),
+        ..with_data(json!({ "a": 1 }))
+    }
+}
+
+#[test]
+fn a_letter_says_where_answers_go_and_means_the_same() {
+    let letter = Letter {
+        head: Head {
+            reply_to: vec![parse("Eve <eve@b.example>").unwrap()],
+            ..Head::default()
+        },
+        ..with_data(json!({}))
+    };
+    let text = letter.to_json();
+    assert!(text.contains(r#""replyTo":{"email":"eve@b.example","name":"Eve"}"#));
+    assert!(Letter::from_json(&text) == Ok(letter));
+}
+
+#[test]
+fn a_secret_stands_beside_the_data_and_the_template_sees_both() {
+    let letter = with_secret();
+    assert!(letter.to_json().contains(r#""secret":{"code":"81 \"27\""}"#));
+    assert_eq!(letter.secret_json().unwrap(), r#"{"code":"81 \"27\""}"#);
+    assert_eq!(with_content().secret_json(), None);
+    let data = json!({ "a": 1 });
+    assert_eq!(
+        letter.template_data(data.as_object().unwrap()),
+        json!({ "a": 1, "secret": { "code": "81 \"27\"" } })
+    );
+}
+
+#[test]
+fn the_stored_form_is_fixed() {
+    assert_eq!(
+        with_data(json!({"b": 1, "a": null})).to_json(),
+        r#"{"data":{"a":null,"b":1},"tags":{"plan":"pro"},"to":{"email":"ada@b.example","name":"Ada"},"v":1}"#
+    );
+    assert_eq!(
+        with_content().to_json(),
+        r#"{"attachments":2,"content":{"headers":{"X-A":"1"},"replyTo":{"email":"r@b.example"},"subject":"Hi","text":"t"},"to":{"email":"ada@b.example"},"v":1}"#
+    );
+}
+
+#[test]
+fn the_stored_form_of_a_whole_message_is_fixed() {
+    let text = r#"{"bcc":[{"email":"d@b.example"}],"cc":[{"email":"c@b.example"}],"data":{},"from":{"email":"f@b.example"},"headers":{"X-A":"1"},"moreTo":[{"email":"b@b.example"}],"plainTags":true,"replyTo":[{"email":"r@b.example"},{"email":"s@b.example"}],"subject":"s","to":{"email":"a@b.example"},"v":1}"#;
+    let letter = Letter::from_json(text).unwrap();
+    let recipients: Vec<_> = letter
+        .recipients
+        .iter()
+        .map(|(role, one)| (role, &one.email[..1]))
+        .collect();
+    assert_eq!(
+        recipients,
+        [(Role::To, "a"), (Role::To, "b"), (Role::Cc, "c"), (Role::Bcc, "d")]
+    );
+    assert_eq!((letter.head.reply_to.len(), letter.to_json().as_str()), (2, text));
+}
+
+#[test]
+fn a_zone_is_named_as_it_was_sent() {
+    assert_eq!(
+        with_zone().to_json(),
+        r#"{"data":{},"tags":{"plan":"pro"},"timeZone":"Europe/Kiev","to":{"email":"ada@b.example","name":"Ada"},"v":1}"#
+    );
+}
+
+#[test]
+fn reads_back_what_was_written() {
+    for letter in [
+        with_data(json!({})),
+        with_data(json!({"n": [1, 0.5, "\u{0}"]})),
+        // `serde_json` treats this name specially if another crate of the build enables a feature.
+        with_data(json!({"n": {"$serde_json::private::RawValue": "[1]"}})),
+        // Numbers whose last digit a fast reader gets wrong.
+        with_data(json!({"n": [-0.9737921478692171, 0.30000000000000004, -2.764583629991671e-292]})),
+        with_content(),
+        with_zone(),
+        with_secret(),
+    ] {
+        assert!(Letter::from_json(&letter.to_json()) == Ok(letter));
+    }
+}
+
+#[test]
+fn what_is_not_a_letter_is_told_apart_from_a_newer_one() {
+    for text in [
+        "",
+        "null",
+        "{}",
+        r#"{"v":1}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"}}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"content":{"subject":"s"}}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"cc":[]}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"content":{"subject":"s","bcc":"x"}}"#,
+        // A list in place of an object, a repeated name, and texts that would not be written back the same.
+        r#"{"v":1,"to":["a@b.example"],"data":{}}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"content":["s"]}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{"a":1,"a":2}}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"tags":{"a":"1","a":"2"}}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"content":null}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"timeZone":null}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"timeZone":7}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"attachments":0}"#,
+        r#"{"v":1,"to":{"email":"a@b.example"},"data":{},"attachments":-1}"#,
+        r#"[2]"#,
+    ] {
+        assert!(Letter::from_json(text) == Err(LetterError::Unreadable), "{text}");
+    }
+    assert!(Letter::from_json(r#"{"v":2,"pages":[]}"#) == Err(LetterError::VersionUnknown));
+}
+
+#[test]
+fn debug_shows_nothing_of_the_letter() {
+    assert_eq!(
+        format!("{:?} {:?}", with_data(json!({})), with_content()),
+        "Letter(Data(..)) Letter(Content(..))"
+    );
+}

@@ -1,0 +1,231 @@
+//! The recipients of a mail: who is named in `to`, `cc` and `bcc`, and who of them gets it.
+
+use super::address::Address;
+use super::fields::{ADDRESS_EXPECTED, Fields};
+use crate::mail::codes::FieldCode;
+use crate::mail::problem::{Fault, Problems};
+
+/// Recipients of one mail, in `to`, `cc` and `bcc` together. Both providers take as many.
+pub const RECIPIENTS_MAX: usize = 50;
+
+const TOO_MANY: Fault = Fault::new(
+    FieldCode::RecipientsTooMany,
+    "Send at most 50 recipients in to, cc and bcc together.",
+);
+const ONE_FOR_A_LINK: Fault = Fault::new(
+    FieldCode::AddressSeveral,
+    "Send one mail to each recipient: this family has an unsubscribe link, which belongs to one person.",
+);
+
+/// The field in which a recipient is named.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// `to`
+    To,
+    /// `cc`
+    Cc,
+    /// `bcc`: no other recipient may see it.
+    Bcc,
+}
+
+/// The recipients of a mail. There is always a first one in `to`. Their positions count from 0, through `to`, `cc` and `bcc`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recipients {
+    first: Address,
+    others: Vec<(Role, Address)>,
+}
+
+impl From<Address> for Recipients {
+    fn from(first: Address) -> Self {
+        Self {
+            first,
+            others: Vec::new(),
+        }
+    }
+}
+
+impl Recipients {
+    /// `None` if `to` is empty.
+    pub fn new(to: Vec<Address>, cc: Vec<Address>, bcc: Vec<Address>) -> Option<Self> {
+        let mut to = to.into_iter();
+        let first = to.next()?;
+        let lists = [(Role::To, to), (Role::Cc, cc.into_iter()), (Role::Bcc, bcc.into_iter())];
+        let others = lists
+            .into_iter()
+            .flat_map(|(role, list)| list.map(move |address| (role, address)));
+        Some(Self {
+            first,
+            others: others.collect(),
+        })
+    }
+
+    /// The first one in `to`.
+    pub const fn first(&self) -> &Address {
+        &self.first
+    }
+
+    /// Whether there is more than one.
+    pub const fn are_several(&self) -> bool {
+        !self.others.is_empty()
+    }
+
+    /// All of them, by position.
+    pub fn iter(&self) -> impl Iterator<Item = (Role, &Address)> {
+        let others = self.others.iter().map(|(role, address)| (*role, address));
+        core::iter::once((Role::To, &self.first)).chain(others)
+    }
+
+    /// Those in one field.
+    pub fn of(&self, role: Role) -> impl Iterator<Item = &Address> {
+        self.iter()
+            .filter(move |(own, _)| *own == role)
+            .map(|(_, address)| address)
+    }
+
+    /// Decides who gets the mail. Returns them, and the positions of those who do not; `None` if nobody is left in `to`.
+    ///
+    /// The `suppressed` positions are left out. Those who are not `allowed` are left out too, and the redirect address takes the
+    /// place of the first of them.
+    pub fn select(&self, suppressed: &[usize], allowed: Option<&AllowList>) -> Option<(Self, Vec<usize>)> {
+        let (mut kept, mut left_out) = (Vec::<(Role, Address)>::new(), Vec::new());
+        let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
+        for (position, (role, address)) in self.iter().enumerate() {
+            let is_suppressed = suppressed.contains(&position);
+            let is_kept = !is_suppressed && allowed.is_none_or(|allowed| allowed.admits(&address.email));
+            left_out.extend((!is_kept).then_some(position));
+            let Some(address) = (if is_kept {
+                Some(address)
+            } else {
+                redirect_to.filter(|_| !is_suppressed)
+            }) else {
+                continue;
+            };
+            let is_same = |other: &Address| other.email.eq_ignore_ascii_case(&address.email);
+            if !(redirect_to.is_some_and(is_same) && kept.iter().any(|(_, other)| is_same(other))) {
+                kept.push((role, address.clone()));
+            }
+        }
+        let mut kept = kept.into_iter();
+        let (_, first) = kept.next().filter(|(role, _)| *role == Role::To)?;
+        let others = kept.collect();
+        Some((Self { first, others }, left_out))
+    }
+}
+
+/// `ALLOWED_RECIPIENTS` and `REDIRECT_TO`: the only people whom this environment may mail.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AllowList {
+    /// The addresses that are allowed.
+    pub addresses: Vec<Address>,
+    /// The domains that are allowed, in lower-case ASCII. Their subdomains are not.
+    pub domains: Vec<String>,
+    /// Who gets a mail in place of everybody else.
+    pub redirect_to: Option<Address>,
+}
+
+impl AllowList {
+    /// Whether this address, without a name, may be mailed.
+    pub fn admits(&self, email: &str) -> bool {
+        let domain = email.rsplit('@').next().unwrap_or_default();
+        let mut addresses = self.addresses.iter().chain(&self.redirect_to);
+        addresses.any(|allowed| allowed.email.eq_ignore_ascii_case(email))
+            || self.domains.iter().any(|allowed| allowed.eq_ignore_ascii_case(domain))
+    }
+}
+
+/// Checks `to`, `cc` and `bcc` of an intent.
+pub(crate) fn check(intent: &Fields<'_>, has_unsubscribe_link: bool, problems: &mut Problems) -> Option<Recipients> {
+    let names_somebody =
+        |value: &serde_json::Value| !value.is_null() && value.as_array().is_none_or(|list| !list.is_empty());
+    intent.required("to", problems, |value| {
+        names_somebody(value).then_some(()).ok_or(ADDRESS_EXPECTED)
+    });
+    let (count_max, fault) = if has_unsubscribe_link {
+        (1, ONE_FOR_A_LINK)
+    } else {
+        (RECIPIENTS_MAX, TOO_MANY)
+    };
+    let mut room = count_max;
+    let [to, cc, bcc] = ["to", "cc", "bcc"].map(|name| {
+        let list = intent.addresses(name, room, fault, problems);
+        if list.len() > room {
+            problems.refuse(&intent.place(name), fault);
+        }
+        room = room.saturating_sub(list.len());
+        list
+    });
+    Recipients::new(to, cc, bcc)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::mail::message::address::parse;
+
+    /// Recipients as `to / cc / bcc`.
+    fn recipients(text: &str) -> Recipients {
+        let mut lists = text
+            .split('/')
+            .map(|list| list.split_whitespace().map(|one| parse(one).unwrap()).collect());
+        let mut next = || lists.next().unwrap_or_default();
+        Recipients::new(next(), next(), next()).unwrap()
+    }
+
+    fn staging(redirect_to: Option<&str>) -> AllowList {
+        AllowList {
+            addresses: vec![parse("Tester@out.example").unwrap()],
+            domains: vec!["team.example".to_owned()],
+            redirect_to: redirect_to.map(|address| parse(address).unwrap()),
+        }
+    }
+
+    #[test]
+    fn suppressed_recipients_are_left_out_and_no_copy_goes_without_a_to() {
+        let all = recipients("a@x.example b@x.example / c@x.example / d@x.example");
+        assert_eq!(all.select(&[], None), Some((all.clone(), vec![])));
+        assert_eq!(
+            all.select(&[0, 2], None),
+            Some((recipients("b@x.example // d@x.example"), vec![0, 2]))
+        );
+        assert_eq!(all.select(&[0, 1], None), None);
+    }
+
+    #[test]
+    fn only_listed_addresses_and_domains_are_allowed() {
+        let list = staging(None);
+        for email in ["tester@out.example", "a@team.example", "A@TEAM.example"] {
+            assert!(list.admits(email), "{email}");
+        }
+        for email in [
+            "tester+1@out.example",
+            "a@sub.team.example",
+            "a@myteam.example",
+            "a@team.example.net",
+            "",
+        ] {
+            assert!(!list.admits(email), "{email}");
+        }
+    }
+
+    #[test]
+    fn everybody_else_is_replaced_once_or_left_out() {
+        let select = |text, redirect_to| recipients(text).select(&[], Some(&staging(redirect_to)));
+        let all = "a@x.example b@x.example / c@team.example / d@x.example";
+        assert_eq!(select(all, None), None);
+        assert_eq!(
+            select(all, Some("r@r.example")),
+            Some((recipients("r@r.example / c@team.example"), vec![0, 1, 3]))
+        );
+        let hidden = "a@team.example // d@x.example";
+        assert_eq!(select(hidden, None), Some((recipients("a@team.example"), vec![1])));
+        assert_eq!(
+            select(hidden, Some("r@r.example")),
+            Some((recipients("a@team.example // r@r.example"), vec![1]))
+        );
+        let twice = "a@x.example / r@r.example";
+        assert_eq!(
+            select(twice, Some("r@r.example")),
+            Some((recipients("r@r.example"), vec![0]))
+        );
+    }
+}

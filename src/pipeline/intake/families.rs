@@ -1,0 +1,145 @@
+//! What the intent parser asks of this version's families, their templates and providers, and of the caller's rules.
+
+use crate::config::Config;
+use crate::mail::codes::FieldCode;
+use crate::mail::intent::{FamilyLookup, FamilyShape};
+use crate::mail::message::attachment::Attachment;
+use crate::mail::message::head::Head;
+use crate::mail::message::letter::{Body, Letter, SECRET};
+use crate::mail::problem::{Fault, FieldError, Pointer};
+use crate::pipeline::quiet_hours::is_zone;
+use crate::ports::{World, Zones};
+use crate::provider;
+use crate::provider::outline::Outline;
+use crate::render::message::senders;
+use crate::render::template::prints_secret;
+use crate::render::{RenderError, check_data};
+
+/// Answers the intent parser's questions about this version's families.
+pub(crate) struct Families<'a, Z> {
+    shapes: Vec<FamilyShape>,
+    config: &'a Config,
+    zones: &'a Z,
+    has_file_store: bool,
+}
+
+impl<'a, Z> Families<'a, Z> {
+    pub(crate) fn of(world: &'a impl World<Zones = Z>, config: &'a Config) -> Self {
+        Self {
+            shapes: config
+                .policy
+                .families()
+                .map(|family| FamilyShape {
+                    name: family.name.to_owned(),
+                    prefix: family.prefix.to_owned(),
+                    key_fields: family.key_fields.iter().map(|&field| field.to_owned()).collect(),
+                    has_template: family.template.is_some(),
+                    window_hours: family.window_hours,
+                    attachments: family.attachments,
+                    has_unsubscribe_link: family.unsubscribe,
+                    is_forbidden: config.caller.as_ref().is_some_and(|app| !app.may_use(family.name)),
+                })
+                .collect(),
+            config,
+            zones: world.zones(),
+            has_file_store: world.file_store().is_some(),
+        }
+    }
+
+    /// The same for intents whose files must stay in the database.
+    pub(crate) fn without_file_store(self) -> Self {
+        Self {
+            has_file_store: false,
+            ..self
+        }
+    }
+}
+
+impl<Z: Zones> FamilyLookup for Families<'_, Z> {
+    fn shape(&self, name: &str) -> Option<&FamilyShape> {
+        self.shapes.iter().find(|family| family.name == name)
+    }
+
+    fn has_zone(&self, name: &str) -> bool {
+        is_zone(self.zones, name)
+    }
+
+    fn prints_secret(&self, family: &FamilyShape, name: &str) -> bool {
+        let template = self
+            .config
+            .policy
+            .family(&family.name)
+            .and_then(|family| family.template);
+        template.is_some_and(|template| prints_secret(template, name))
+    }
+
+    fn allows_sender(&self, family: &FamilyShape, head: &Head) -> bool {
+        let Some(app) = &self.config.caller else { return true };
+        let (from, _) = senders(self.config.policy.family(&family.name), head);
+        app.may_send_from(from.as_ref().unwrap_or(&self.config.sender.from))
+    }
+
+    fn has_file_store(&self) -> bool {
+        self.has_file_store
+    }
+
+    fn invalid_data(&self, family: &FamilyShape, letter: &Letter, attachments: &[Attachment]) -> Option<FieldError> {
+        let outline = Outline {
+            headers: &letter.head.headers,
+            has_unsubscribe_link: family.has_unsubscribe_link,
+            reply_addresses: senders(self.config.policy.family(&family.name), &letter.head).1.len(),
+            parts: match &letter.body {
+                Body::Content(content) => {
+                    Some([&content.html, &content.text].map(|part| part.as_deref().unwrap_or_default()))
+                }
+                Body::Data(_) => None,
+            },
+            attachments,
+        };
+        let not_carried = provider::named(self.config.providers.of_family(&family.name))?.cannot_carry(&outline);
+        let (Body::Data(data), None) = (&letter.body, &not_carried) else {
+            return not_carried;
+        };
+        let template = self.config.policy.family(&family.name)?.template?;
+        let data = letter.template_data(data);
+        let invalid_data = check_data(template, &data, &self.config.sender.company).err()?;
+        let fault = fault_of(invalid_data.error)?;
+        let root = Pointer::default();
+        let place = match invalid_data.place.first() {
+            Some(first) if first == SECRET => root,
+            Some(_) | None => root.field("data"),
+        };
+        Some(fault.at(&invalid_data.place.iter().fold(place, |place, name| place.field(name))))
+    }
+}
+
+const DATA_INCOMPLETE: Fault = Fault::new(
+    FieldCode::TemplateDataIncomplete,
+    "Send this value: the template of the mail prints it.",
+);
+const DATA_INVALID: Fault = Fault::new(
+    FieldCode::TemplateDataInvalid,
+    "Send what the template can print here: text, a number, or for a link a whole web address.",
+);
+const SUBJECT_INVALID: Fault = Fault::new(
+    FieldCode::SubjectInvalid,
+    "Send one line of text: it stands in the subject.",
+);
+const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a letter of at most 256 KiB.");
+
+/// The fault that the caller is told. `None` if the caller cannot mend it; the mail then waits for another version of
+/// the program.
+const fn fault_of(error: RenderError) -> Option<Fault> {
+    match error {
+        RenderError::DataIncomplete => Some(DATA_INCOMPLETE),
+        RenderError::DataInvalid => Some(DATA_INVALID),
+        RenderError::SubjectInvalid => Some(SUBJECT_INVALID),
+        RenderError::LetterTooLarge => Some(LETTER_TOO_LARGE),
+        RenderError::TemplateMissing
+        | RenderError::TemplateFailed
+        | RenderError::LetterEmpty
+        | RenderError::HeaderInvalid
+        | RenderError::NotCarried
+        | RenderError::TagsInvalid => None,
+    }
+}

@@ -1,0 +1,74 @@
+//! The store for large files. In the Worker it is the R2 bucket behind the binding `FILES`.
+
+use core::any::Any;
+
+use crate::mail::message::attachment::Bytes;
+use crate::mail::time::Millis;
+
+/// The store refused, or did not answer in time. A write may have happened all the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("file_store_failed")]
+pub struct StoreError;
+
+/// An object of a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Listed {
+    /// Its key.
+    pub key: String,
+    /// When it was written.
+    pub written_at: Millis,
+}
+
+/// A page of a list.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Listing {
+    /// Its objects, ordered by key.
+    pub objects: Vec<Listed>,
+    /// Whether more follow.
+    pub has_more: bool,
+}
+
+/// A share of the memory that all invocations of a Worker's instance have together. Dropping it gives the share back.
+pub type Room = Box<dyn Any>;
+
+/// Objects by key. Each function makes one request, bounded in time, and returns [`StoreError`] if that fails.
+#[allow(clippy::missing_errors_doc, reason = "the trait says it once")]
+pub trait FileStore {
+    /// Writes an object.
+    async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError>;
+
+    /// Reads an object; `None` if there is none. Of one that is longer than `bytes_max`, only a start that is longer too is read.
+    async fn get(&self, key: &str, bytes_max: usize) -> Result<Option<Bytes>, StoreError>;
+
+    /// Deletes up to 1,000 objects. One that does not exist is no error.
+    async fn delete(&self, keys: &[String]) -> Result<(), StoreError>;
+
+    /// Lists up to `limit` objects whose keys begin with `prefix` and sort after `after`.
+    async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError>;
+
+    /// Waits for a short time until this many bytes may be read; `None` if others hold the memory for longer.
+    async fn room_for(&self, _bytes: usize) -> Option<Room> {
+        Some(Box::new(()))
+    }
+}
+
+/// The type of the store in a world that has none.
+pub(super) enum NoStore {}
+
+impl FileStore for NoStore {
+    async fn put(&self, _: &str, _: &Bytes) -> Result<(), StoreError> {
+        match *self {}
+    }
+
+    async fn get(&self, _: &str, _: usize) -> Result<Option<Bytes>, StoreError> {
+        match *self {}
+    }
+
+    async fn delete(&self, _: &[String]) -> Result<(), StoreError> {
+        match *self {}
+    }
+
+    async fn list(&self, _: &str, _: &str, _: usize) -> Result<Listing, StoreError> {
+        match *self {}
+    }
+}
