@@ -302,3 +302,50 @@ fn a_provider_that_knows_keys_for_a_short_time_is_used_for_most_of_it() {
     let minutes = |length: u64| timing.window_of(Duration::from_secs(length * 60)).usable().as_secs() / 60;
     assert_eq!([0, 60, 24 * 60, 48 * 60].map(minutes), [0, 57, 23 * 60, 23 * 60]);
 }
+
+#[test]
+fn rules_are_read_strictly_because_a_mistake_would_leave_a_token_unbound() {
+    let tokens = format!("shop:{},blog:{}", "0".repeat(64), "1".repeat(64));
+    let with = |rules| read(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", rules)]);
+    let config = with("shop: families=notice , report senders=B\u{fc}cher.example\nblog: mails=own;").unwrap();
+    let [shop, blog, other] = ["shop", "blog", "other"].map(|name| config.for_app(name).caller.unwrap());
+    assert_eq!(["report", "emails"].map(|family| shop.may_use(family)), [true, false]);
+    assert!(shop.may_send_from("\"A\" <a@xn--bcher-kva.example>") && !shop.may_send_from("a@b.example"));
+    assert_eq!([&shop, &blog, &other].map(App::owner), [None, Some("blog"), None]);
+    for wrong in [
+        "shopp: mails=own",
+        "shop",
+        "shop:",
+        "shop: own",
+        "shop: mails=all",
+        "shop: families=nothing",
+        "shop: families=",
+        "shop: senders=a@b.example",
+        "shop: families=notice families=report",
+        "shop: mails=own; shop: families=notice",
+        "shop: mails=own blog: mails=own",
+    ] {
+        assert!(
+            with(wrong).unwrap_err().to_string().starts_with("PRODUCER_RULES "),
+            "{wrong}"
+        );
+    }
+}
+
+#[test]
+fn a_list_of_allowed_recipients_that_names_nobody_allows_nobody() {
+    assert_eq!(read(&[]).unwrap().allowed, None);
+    for setting in [
+        ("ALLOWED_RECIPIENTS", ""),
+        ("ALLOWED_RECIPIENTS", " , "),
+        ("REDIRECT_TO", "qa@b.example"),
+    ] {
+        assert!(!read(&[setting]).unwrap().allowed.unwrap().admits("a@b.example"));
+    }
+    for wrong in ["b.example", "*@b.example", "@*.example", "a@b.example; c@d.example"] {
+        assert!(
+            refused(&[("ALLOWED_RECIPIENTS", wrong)]).starts_with("ALLOWED_RECIPIENTS "),
+            "{wrong}"
+        );
+    }
+}

@@ -222,6 +222,12 @@ fn late(cause: &str) -> Meaning {
             "It has answered, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its answers.",
             &[May::TryNow],
         ),
+        "files_unavailable" => means(
+            Class::Ours,
+            "The files of these mails cannot be read",
+            "R2 fails, or the Worker has lost the binding FILES. Look at Cloudflare's status page and at wrangler.toml. When it works again, try them now.",
+            &[May::TryNow],
+        ),
         "provider_scope_changed" => means(
             Class::Ours,
             "Mails wait for a former provider or account",
@@ -249,6 +255,10 @@ fn unsendable(cause: &str) -> Meaning {
     let (text, may): (_, &[May]) = match cause {
         "template_missing" | "template_failed" | "outbox_id_unclaimed" => (
             "This version lacks their family or template, or the template is broken. Deploy one that can write them: it sends them by itself.",
+            &[May::RetryDead],
+        ),
+        "not_carried" => (
+            "Since they were recorded, their family has got a provider that cannot carry them, or an unsubscribe link although they have several recipients. Undo that, and retry them.",
             &[May::RetryDead],
         ),
         "claims_exhausted" => (

@@ -2,10 +2,11 @@
 
 use base64::Engine as _;
 use proptest::prelude::*;
-use sealpost::mail::intent::{DELAY_MS_MAX, FamilyShape, INTENTS_MAX, Intent, TAGS_MAX, parse_intents};
+use sealpost::mail::intent::{DELAY_MS_MAX, FamilyShape, INTENTS_MAX, Intent, parse_intents};
 use sealpost::mail::json::{self, DATA_DEPTH_MAX, VALUES_MAX};
 use sealpost::mail::message::attachment::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, FILE_NAME_CHARS_MAX};
-use sealpost::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter};
+use sealpost::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
+use sealpost::mail::message::tags::USER_TAGS_MAX;
 use sealpost::mail::problem::{FIELD_ERRORS_MAX, Problem};
 use sealpost::mail::proof::canonical::canonical;
 use sealpost::mail::proof::identity::{CALLER_KEY_BYTES_MAX, Identity, KEY_TEXT_BYTES_MAX, KeyValue};
@@ -13,6 +14,7 @@ use sealpost::mail::proof::keys::{KeyRing, keys_for};
 use sealpost::mail::time::quiet::is_zone_name;
 use sealpost::provider::build_request;
 use sealpost::provider::resend::Resend;
+use sealpost::render::message::senders;
 use sealpost::render::{Draft, DraftBody, Sender};
 use serde_json::{Value, json};
 
@@ -47,6 +49,9 @@ pub const NAMES: &[&str] = &[
     "attachments",
     "filename",
     "contentType",
+    "contentId",
+    "cc",
+    "bcc",
 ];
 
 /// Every step of a path, escaped, and the slashes before them.
@@ -60,6 +65,7 @@ pub fn families() -> Vec<FamilyShape> {
         has_template,
         window_hours: (name == "invitation").then_some((-72, -24)),
         attachments: !has_template,
+        ..FamilyShape::default()
     };
     vec![
         family("invitation", &["companyId", "inviteeId"], true),
@@ -78,6 +84,7 @@ pub fn request() -> Value {
         },
         {
             "family": "notice", "idempotencyKey": "order 7", "to": "Ada <a@b.example>",
+            "cc": ["c@b.example", { "email": "d@b.example" }], "bcc": "e@b.example",
             "content": {
                 "subject": "Hello", "text": "Hi", "html": "<p>Hi</p>", "from": "Team <t@b.example>",
                 "replyTo": { "email": "r@b.example" }, "headers": { "X-A": "1", "References": "<1@b.example>" },
@@ -85,7 +92,7 @@ pub fn request() -> Value {
             "notAfter": "2026-03-01T00:00:00+01:00",
             "attachments": [
                 { "filename": "a.pdf", "contentType": "application/pdf", "content": "QUJD" },
-                { "filename": "b \u{e9}.csv", "content": "QQ==" },
+                { "filename": "b \u{e9}.csv", "content": "QQ==", "contentId": "b" },
             ],
         },
     ]})
@@ -95,8 +102,12 @@ fn sound(intents: &[Intent]) -> Result<(), TestCaseError> {
     prop_assert!((1..=INTENTS_MAX).contains(&intents.len()));
     for intent in intents {
         let stored = intent.letter.to_json();
-        prop_assert!(stored.len() <= LETTER_BYTES_MAX && intent.letter.tags.len() <= TAGS_MAX);
-        prop_assert!(intent.to == intent.letter.to);
+        let bytes_max = if matches!(intent.letter.body, Body::Data(_)) {
+            LETTER_BYTES_MAX
+        } else {
+            STORED_BYTES_MAX
+        };
+        prop_assert!(stored.len() <= bytes_max && intent.letter.tags.len() <= USER_TAGS_MAX);
         prop_assert_eq!(intent.letter.attachments, intent.attachments.len());
         attached(&intent.attachments)?;
         let read = Letter::from_json(&stored);
@@ -158,11 +169,11 @@ fn attached(attachments: &[Attachment]) -> Result<(), TestCaseError> {
             !name.contains(|one: char| one.is_control() || "/\\".contains(one)),
             "{name:?}"
         );
-        let content = base64::engine::general_purpose::STANDARD.decode(&attachment.content);
+        let content = base64::engine::general_purpose::STANDARD.decode(attachment.content.base64().unwrap());
         prop_assert!(
             content.as_ref().is_ok_and(|content| !content.is_empty()),
             "{:?}",
-            attachment.content
+            attachment
         );
         bytes += content.map_or(0, |content| content.len());
     }
@@ -182,14 +193,13 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
         message_id: true,
         company: "Us".to_owned(),
     };
-    let mailbox =
-        |address: &Option<sealpost::mail::message::address::Address>| address.as_ref().map(|one| one.mailbox());
-    let (from, reply_to) = (mailbox(&content.from), mailbox(&content.reply_to));
+    let (from, reply_to) = senders(None, &intent.letter.head);
     let draft = Draft {
-        to: &intent.to.mailbox(),
+        recipients: &intent.letter.recipients,
         from: from.as_deref(),
-        reply_to: reply_to.as_deref(),
-        headers: &content.headers,
+        reply_to: &reply_to,
+        headers: &intent.letter.head.headers,
+        has_plain_tags: false,
         tags: &intent.letter.tags,
         outbox_id: "ntc_0123456789",
         unsubscribe: Some("https://mail.example/v1/unsubscribe/x"),
@@ -246,7 +256,7 @@ proptest! {
     #[test]
     fn a_nearly_right_request_is_sound_or_its_fields_are_named(changes in changes(NAMES)) {
         let body = changed(&request(), &changes);
-        match parse_intents(&body, &families()) {
+        match parse_intents(&body, &[], &families()) {
             Ok(intents) => sound(&intents)?,
             Err(problem) => says_nothing(&problem)?,
         }
@@ -258,7 +268,7 @@ proptest! {
         let mut request = request();
         request["intents"][at][member] = json!(format!("a{MARK}\n"));
         let body = String::from_utf8_lossy(&changed(&request, &changes)).replace(&format!("\"{MARK}\":"), "\"x\":");
-        if let Err(problem) = parse_intents(body.as_bytes(), &families())
+        if let Err(problem) = parse_intents(body.as_bytes(), &[], &families())
             && !body.contains(&format!("{MARK}\\n\":")) && !body.contains(&format!("{MARK}{MARK}\":"))
         {
             prop_assert!(!serde_json::to_string(&problem).unwrap().contains(MARK));
@@ -269,13 +279,13 @@ proptest! {
     fn the_same_request_has_the_same_keys_and_letters(changes in changes(NAMES)) {
         let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
         let body = changed(&request(), &changes);
-        if let Ok(intents) = parse_intents(&body, &families()) {
+        if let Ok(intents) = parse_intents(&body, &[], &families()) {
             // Written with spaces by another library, in another order.
             let other = serde_json::to_string_pretty(&json::read(&body).unwrap()).unwrap();
-            let again = parse_intents(other.as_bytes(), &families()).unwrap();
+            let again = parse_intents(other.as_bytes(), &[], &families()).unwrap();
             for (one, two) in intents.iter().zip(&again) {
-                let keys = keys_for(&ring, one);
-                prop_assert_eq!(&keys, &keys_for(&ring, two));
+                let keys = keys_for(&ring, &one.family, one);
+                prop_assert_eq!(&keys, &keys_for(&ring, &two.family, two));
                 prop_assert!(keys.iter().all(|key| key.key.len() == 64 && key.fingerprint.len() == 64));
                 prop_assert!(one == two);
             }
@@ -301,7 +311,7 @@ proptest! {
         let mut request = request();
         request["intents"][at][member]["name"] = value.clone();
         request["intents"][at][member]["text"] = value;
-        match parse_intents(request.to_string().as_bytes(), &families()) {
+        match parse_intents(request.to_string().as_bytes(), &[], &families()) {
             Ok(intents) => {
                 sound(&intents)?;
                 for intent in &intents {
@@ -329,7 +339,7 @@ proptest! {
         let at = at.min(body.len());
         body.splice(at..at, text.bytes().chain(bytes));
         if std::str::from_utf8(&body).is_err() {
-            prop_assert_eq!(parse_intents(&body, &families()).unwrap_err().code.status() / 100, 4);
+            prop_assert_eq!(parse_intents(&body, &[], &families()).unwrap_err().code.status() / 100, 4);
         }
     }
 }

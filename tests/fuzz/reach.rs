@@ -47,7 +47,7 @@ fn envelopes() {
 #[test]
 fn requests() {
     reaches(changes(intents::NAMES), |changes| {
-        parse_intents(&changed(&intents::request(), &changes), &intents::families()).is_ok()
+        parse_intents(&changed(&intents::request(), &changes), &[], &intents::families()).is_ok()
     });
 }
 

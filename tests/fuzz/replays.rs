@@ -52,7 +52,7 @@ proptest! {
         mode in prop::sample::select(vec!["send", "backfill"]), changes in changes(NAMES),
     ) {
         let body = changed(&request(mode), &changes);
-        match parse_replay(&body, &families()) {
+        match parse_replay(&body, &[], &families()) {
             Ok(replay) => {
                 let legal = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'-');
                 prop_assert!((1..=BATCH_CHARS_MAX).contains(&replay.batch.len()) && replay.batch.bytes().all(legal));
@@ -72,7 +72,7 @@ proptest! {
                         // What the replay takes, the intake takes as well.
                         let whole: Value = serde_json::from_slice(&body).unwrap();
                         let alone = json!({ "intents": whole["intents"] }).to_string();
-                        prop_assert!(parse_intents(alone.as_bytes(), &families()) == Ok(intents));
+                        prop_assert!(parse_intents(alone.as_bytes(), &[], &families()) == Ok(intents));
                     }
                 }
             }

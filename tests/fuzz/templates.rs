@@ -147,9 +147,10 @@ proptest! {
         let body = if ready {
             DraftBody::Content { subject: &subject, html: None, text: Some("Hi") }
         } else {
-            DraftBody::Template { name: template, data: &data }
+            DraftBody::Template { name: template, data: &data, subject: None }
         };
-        let draft = Draft { to: &to, from: None, reply_to: None, headers: &headers, tags: &tags, outbox_id: "ntc_01234567", unsubscribe: None, body, attachments: &[] };
+        let recipients = sealpost::mail::message::address::Address { email: to.clone(), name: None }.into();
+        let draft = Draft { recipients: &recipients, from: None, reply_to: &[], has_plain_tags: false, headers: &headers, tags: &tags, outbox_id: "ntc_01234567", unsubscribe: None, body, attachments: &[] };
         match build_request(&Resend, &sender, &draft) {
             Ok(request) => {
                 prop_assert!(request.len() <= REQUEST_BYTES_MAX);

@@ -10,9 +10,12 @@ use sealpost_testkit::{TestQueue, TestWorld, file, notice_with_key, report};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
 fn arrived(world: &TestWorld) -> Vec<Json> {
-    let accepted: Json = serde_json::from_str(&world.mailer.model.borrow().ledger().accepted_json()).unwrap();
-    let list = accepted.as_array().unwrap();
-    list.iter().map(|mail| mail["attachments"].clone()).collect()
+    world
+        .mailer
+        .messages()
+        .iter()
+        .map(|mail| mail["attachments"].clone())
+        .collect()
 }
 
 fn two_files() -> Json {

@@ -107,7 +107,7 @@ async fn letters_that_are_too_long_together_are_several_calls_and_one_mail_alone
     let world = world_with(&[]).await;
     let mut mails: Vec<Json> = (0..7).map(|number| mail(&format!("c{number}"))).collect();
     for mail in &mut mails[1..] {
-        mail["content"]["text"] = json!("x".repeat(200_000));
+        mail["content"]["text"] = json!("x".repeat(sealpost::provider::BATCH_BYTES_MAX / 6));
     }
     let alone = admitted(&world, &mails[..1]).await;
     world.deliver().await;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use libsql::Value;
+use sealpost::ports::file_store::FileStore as _;
 use serde_json::{Value as Json, json};
 
 use crate::flows::PAGE;
@@ -95,6 +96,37 @@ impl Tour {
     fn advance_to(&self, hour: i64) {
         let until = (hour * 3_600_000 - self.world.clock.now().get()).rem_euclid(86_400_000);
         self.world.clock.advance(Duration::from_millis(until.unsigned_abs()));
+    }
+
+    /// Resend's API, several recipients, an app that is kept apart, and a file store with more than one page.
+    async fn whole_messages(&mut self) {
+        let mut mail = crate::emails::email("ada");
+        mail["cc"] = json!("eve@example.com");
+        mail["scheduled_at"] = json!("in 1 hour");
+        mail["attachments"] = json!([file("a.pdf", 70_000)]);
+        let id = self.produce("/emails", mail, 200).await["id"]
+            .as_str()
+            .unwrap()
+            .to_owned();
+        for path in [
+            format!("/emails/{id}"),
+            "/emails".to_owned(),
+            format!("/emails?before={id}"),
+        ] {
+            assert_eq!(self.world.get(&path, PRODUCER).await.status, 200);
+        }
+        let later = json!({ "scheduled_at": "in 2 hours" });
+        self.world
+            .call("PATCH", &format!("/emails/{id}"), PRODUCER, &[], &later)
+            .await;
+        for number in 0..300 {
+            let store = self.world.files.as_ref().unwrap();
+            store.put(&format!("test/{number}"), &Default::default()).await.unwrap();
+        }
+        self.tick_and_deliver().await;
+        self.world.config = config_with(&[("PRODUCER_RULES", "d1990f97: mails=own")]);
+        self.produce("/v1/intents", json!({ "intents": [notice_with_key("own")] }), 202)
+            .await;
     }
 
     /// Mails that are sent, paused, in a batch, asleep, not understood and called off.
@@ -382,7 +414,7 @@ async fn walks(world: &TestWorld, sql: &str, variables: usize) -> Vec<String> {
 
 #[tokio::test]
 async fn no_statement_walks_a_table_that_grows() {
-    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let world = TestWorld::with(config_with(SETTINGS)).await.with_file_store();
     let mut tour = Tour {
         world,
         seen: BTreeMap::new(),
@@ -395,6 +427,7 @@ async fn no_statement_walks_a_table_that_grows() {
     tour.unknown().await;
     tour.world.notes.refuses.set(false);
     tour.operators().await;
+    tour.whole_messages().await;
     for (sql, variables) in &tour.seen {
         let walks = walks(&tour.world, sql, *variables).await;
         assert!(walks.is_empty(), "{walks:?}\nin {sql}");

@@ -117,6 +117,11 @@ impl ModelMailer {
         .collect()
     }
 
+    /// The mails that went out, with their addresses, headers, tags and files, as the model lists them.
+    pub fn messages(&self) -> Vec<Json> {
+        serde_json::from_str(&self.model.borrow().ledger().accepted_json()).expect("a list")
+    }
+
     /// Sends that were called for.
     pub fn calls(&self) -> usize {
         let model = self.model.borrow();

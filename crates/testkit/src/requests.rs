@@ -77,6 +77,21 @@ impl TestWorld {
         self.ask(&request).await
     }
 
+    /// A request of a producer with a JSON body and further headers, as Resend's SDKs make it.
+    pub async fn call(&self, method: &str, path: &str, token: &str, headers: &[(&str, &str)], body: &Json) -> Response {
+        let body = body.to_string();
+        let request = Request {
+            method,
+            path,
+            authorization: Some(token),
+            content_type: Some("application/json"),
+            headers,
+            body: Some(body.as_bytes()),
+            ..Request::default()
+        };
+        self.ask(&request).await
+    }
+
     /// What `GET /v1/intents/{id}` answers.
     pub async fn intent(&self, id: &str) -> Json {
         let answer = self.get(&format!("/v1/intents/{id}"), PRODUCER).await;

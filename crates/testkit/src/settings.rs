@@ -1,6 +1,7 @@
 //! Settings for tests.
 
 use sealpost::config::Config;
+use sealpost::mail::message::attachment::Bytes;
 
 /// Signs the provider's events.
 pub const WEBHOOK_SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -31,6 +32,12 @@ const USUAL: &[(&str, &str)] = &[
     ("PACE_PER_DOMAIN_PER_MINUTE", "0"),
     ("SUBREQUEST_BUDGET", "1000"),
 ];
+
+/// `PRODUCER_TOKENS` for apps whose tokens are their names.
+pub fn tokens_of(apps: &[&str]) -> String {
+    let hash = |app: &str| Bytes::from(app.as_bytes()).sha256_hex();
+    apps.iter().map(|app| format!("{app}:{},", hash(app))).collect()
+}
 
 pub fn config() -> Config {
     config_with(&[])

@@ -138,7 +138,7 @@ impl Why {
                 "Nothing went out, and nothing will: cause says who refused it. Once that is mended, its producer sends it again with a higher revision."
             }
             Self::Suppressed => {
-                "Nothing went out: its recipient must not be written to. If that is over, lift the suppression; then its producer sends it again with a higher revision."
+                "Nothing went out: its recipient must not be written to. If that is over, lift the suppression, or add the recipient to ALLOWED_RECIPIENTS if the cause is recipient_not_allowed; then its producer sends it again with a higher revision."
             }
             Self::Expired => "Nothing went out, because its window closed first. It is too late for it now.",
             Self::Canceled => {

@@ -82,6 +82,8 @@ pub(crate) fn suppression(recipient: &str, family: &str) -> Suppression {
         family: family.to_owned(),
         until: None,
         lifted_at: None,
+        spares_from: None,
+        complained_about: None,
     }
 }
 
@@ -107,6 +109,9 @@ pub(crate) fn mail() -> Mail {
         bulk: false,
         goes_alone: false,
         isolated_crashes: 0,
+        recipients: Vec::new(),
+        left_out: Vec::new(),
+        batch_of: None,
         attempt_count: 0,
         idle_claims: 0,
         claim_count: 0,

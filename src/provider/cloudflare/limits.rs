@@ -158,7 +158,7 @@ fn encoded_text_bytes(text: &str) -> usize {
 }
 
 /// The first header that the service would refuse, or with which all of them together pass a limit.
-fn refused_header(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<(&str, Fault)> {
+pub(super) fn refused_header(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<(&str, Fault)> {
     let (mut bytes, mut listed): (usize, usize) = if has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {

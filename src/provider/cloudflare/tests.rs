@@ -23,9 +23,10 @@ fn a_request_has_the_fields_of_the_binding() {
         BTreeMap::from([("internal".to_owned(), "b".to_owned())]),
     );
     let draft = Draft {
-        to: "Ada <ada@example.net>",
+        recipients: &address::parse("Ada <ada@example.net>").unwrap().into(),
         from: None,
-        reply_to: None,
+        reply_to: &[],
+        has_plain_tags: false,
         headers: &headers,
         tags: &tags,
         outbox_id: "ntc_01",
@@ -75,7 +76,7 @@ fn only_headers_that_it_takes_are_taken() {
     ] {
         let headers = BTreeMap::from([(name.to_owned(), value.to_owned())]);
         assert_eq!(
-            Cloudflare.refused_header(&headers, false).is_none(),
+            limits::refused_header(&headers, false).is_none(),
             taken,
             "{name}: {value}"
         );
@@ -89,11 +90,7 @@ fn headers_leave_room_for_ours() {
         .map(|number| (format!("X-{number}"), "a".repeat(992)))
         .collect();
     headers.insert("X-26".to_owned(), "a".repeat(230));
-    let refused = |headers: &_, has_link| {
-        Cloudflare
-            .refused_header(headers, has_link)
-            .map(|(name, _)| name.to_owned())
-    };
+    let refused = |headers: &_, has_link| limits::refused_header(headers, has_link).map(|(name, _)| name.to_owned());
     assert_eq!(refused(&headers, false), None);
     assert_eq!(refused(&headers, true).as_deref(), Some("X-25"));
     headers.insert("X-26".to_owned(), "a".repeat(231));

@@ -4,11 +4,22 @@ use proptest::prelude::*;
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::mail::message::attachment::{ATTACHMENT_BYTES_MAX, Attachment};
-use crate::mail::message::tags;
+use crate::mail::message::attachment::{Attachment, FileContent};
+use crate::mail::message::content::PART_BYTES_MAX;
+use crate::mail::message::recipients::Recipients;
+use crate::mail::message::{address, tags};
 use crate::provider::build_request;
-use crate::render::template::{self, LETTER_BYTES_MAX};
+use crate::render::template;
 use crate::render::{Draft, DraftBody, RenderError, Sender};
+
+/// One recipient, whose address is not checked.
+fn only(email: &str) -> &'static Recipients {
+    let address = address::parse(email).unwrap_or(Address {
+        email: email.to_owned(),
+        name: None,
+    });
+    Box::leak(Box::new(address.into()))
+}
 
 fn sender() -> Sender {
     Sender {
@@ -33,9 +44,10 @@ fn build(headers: &BTreeMap<String, String>, tags: &BTreeMap<String, String>) ->
         &Resend,
         &sender(),
         &Draft {
-            to: "ada@example.com",
+            recipients: only("ada@example.com"),
             from: None,
-            reply_to: None,
+            reply_to: &[],
+            has_plain_tags: false,
             headers,
             tags,
             outbox_id: "ntc_01",
@@ -54,9 +66,10 @@ fn content(subject: &str, html: Option<&str>, text: Option<&str>) -> Result<Stri
     let none = BTreeMap::new();
     let body = DraftBody::Content { subject, html, text };
     let draft = Draft {
-        to: "a@example.com",
+        recipients: only("a@example.com"),
         from: None,
-        reply_to: None,
+        reply_to: &[],
+        has_plain_tags: false,
         headers: &none,
         tags: &none,
         outbox_id: "ntc_01",
@@ -84,9 +97,10 @@ fn a_template_fills_subject_html_and_text() {
     let none = BTreeMap::new();
     let data = json!({"company": "Northwind", "name": "Ada", "replyWithin": "one working day"});
     let draft = Draft {
-        to: "\"Lovelace, Ada\" <ada@example.com>",
+        recipients: only("\"Lovelace, Ada\" <ada@example.com>"),
         from: Some("Sales <sales@example.com>"),
-        reply_to: Some("help@example.com"),
+        reply_to: &["help@example.com".to_owned()],
+        has_plain_tags: false,
         headers: &none,
         tags: &none,
         outbox_id: "drv_01",
@@ -95,6 +109,7 @@ fn a_template_fills_subject_html_and_text() {
         body: DraftBody::Template {
             name: "demo_request_visitor",
             data: &data,
+            subject: None,
         },
     };
     let body = build_request(&Resend, &sender(), &draft).unwrap();
@@ -113,9 +128,10 @@ fn a_template_fills_subject_html_and_text() {
 #[test]
 fn our_own_headers_stand_between_the_callers_by_name() {
     let draft = |headers, unsubscribe| Draft {
-        to: "a@example.com",
+        recipients: only("a@example.com"),
         from: Some("\"a@b <c>\" <news@news.example.net>"),
-        reply_to: None,
+        reply_to: &[],
+        has_plain_tags: false,
         headers,
         tags: headers,
         outbox_id: "ann_01",
@@ -172,9 +188,10 @@ fn the_senders_reply_address_is_the_default() {
         text: None,
     };
     let draft = Draft {
-        to: "a@example.com",
+        recipients: only("a@example.com"),
         from: None,
-        reply_to: None,
+        reply_to: &[],
+        has_plain_tags: false,
         headers: &none,
         tags: &none,
         outbox_id: "ntc_01",
@@ -197,19 +214,17 @@ fn ready_content_obeys_the_rules_of_a_letter() {
     );
     assert_eq!(content("Hi", None, None), Err(RenderError::LetterEmpty));
     assert_eq!(content("Hi", Some(""), Some("")), Err(RenderError::LetterEmpty));
-    let half = "a".repeat(LETTER_BYTES_MAX / 2);
-    assert_eq!(
-        content("Hi", Some(&half), Some(&half)),
-        Err(RenderError::LetterTooLarge)
-    );
+    let long = "a".repeat(PART_BYTES_MAX + 1);
+    assert_eq!(content("Hi", Some(&long), None), Err(RenderError::LetterTooLarge));
     // Within the letter's limit, but JSON spells each of these bytes with six.
-    let escaped = "\u{1}".repeat(LETTER_BYTES_MAX / 2);
+    let escaped = "\u{1}".repeat(PART_BYTES_MAX / 2);
     assert_eq!(content("Hi", None, Some(&escaped)), Err(RenderError::LetterTooLarge));
     let none = BTreeMap::new();
     let draft = |to| Draft {
-        to,
+        recipients: only(to),
         from: None,
-        reply_to: None,
+        reply_to: &[],
+        has_plain_tags: false,
         headers: &none,
         tags: &none,
         outbox_id: "ntc_01",
@@ -258,19 +273,20 @@ fn a_bad_tag_is_an_error_and_not_a_changed_tag() {
 }
 
 #[test]
-fn attachments_come_last_and_their_content_has_a_limit_of_its_own() {
+fn attachments_come_last() {
     let none = BTreeMap::new();
-    let text = |bytes: usize| "\"".repeat(bytes / 2);
-    let file = |file_name: &str, content_type: Option<&str>, content: String| Attachment {
+    let file = |file_name: &str, content_type: Option<&str>, content: &[u8]| Attachment {
         file_name: file_name.to_owned(),
         content_type: content_type.map(str::to_owned),
-        content,
+        content_id: None,
+        content: FileContent::Bytes(content.into()),
     };
     let build = |attachments: &[Attachment], text: &str| {
         let draft = Draft {
-            to: "a@example.com",
+            recipients: only("a@example.com"),
             from: None,
-            reply_to: None,
+            reply_to: &[],
+            has_plain_tags: false,
             headers: &none,
             tags: &none,
             outbox_id: "rpt_01",
@@ -285,8 +301,8 @@ fn attachments_come_last_and_their_content_has_a_limit_of_its_own() {
         build_request(&Resend, &sender(), &draft)
     };
     let two = [
-        file("a \"1\".pdf", Some("application/pdf"), "QQ==".to_owned()),
-        file("b", None, "QUI=".to_owned()),
+        file("a \"1\".pdf", Some("application/pdf"), b"A"),
+        file("b", None, b"AB"),
     ];
     let body = build(&two, "x").unwrap();
     let (_, end) = body.split_once("}],\"attachments\":").unwrap();
@@ -296,15 +312,9 @@ fn attachments_come_last_and_their_content_has_a_limit_of_its_own() {
     );
     assert!(!build(&[], "x").unwrap().contains("attachments"));
     for (name, content_type) in [("", None), ("a\r\nb", None), ("a", Some("a/b\r\nX: 1"))] {
-        let broken = [file(name, content_type, "QQ==".to_owned())];
+        let broken = [file(name, content_type, b"A")];
         assert_eq!(build(&broken, "x"), Err(RenderError::HeaderInvalid));
     }
-    let largest = [file("a", None, "A".repeat(ATTACHMENT_BYTES_MAX.div_ceil(3) * 4))];
-    let frozen = build(&largest, &text(990_000)).unwrap();
-    // As it travels to the database: a text in a list in JSON.
-    assert!(serde_json::json!([frozen]).to_string().len() < 5_000_000);
-    assert_eq!(build(&largest, &text(1_000_000)), Err(RenderError::LetterTooLarge));
-    assert!(build(&[], &text(1_000_000)).is_ok());
 }
 
 proptest! {
@@ -316,9 +326,10 @@ proptest! {
         headers in prop::collection::btree_map("X-[A-Za-z]{1,9}", "[ -~]{0,20}", 0..6),
     ) {
         let draft = Draft {
-            to: "ada@example.com",
+            recipients: only("ada@example.com"),
             from: None,
-            reply_to: None,
+            reply_to: &[],
+ has_plain_tags: false,
             headers: &headers,
             tags: &tags,
             outbox_id: "ntc_01",

@@ -1,7 +1,7 @@
 -- Claims the dequeued mails that are due and unclaimed, the most urgent first. The mails of one frozen request are
--- claimed together or not at all, and the mails of a batch come with each other.
--- A repetition finds what the first run claimed, and claims no more. A possible poison
--- message (`is_poison`) is claimed only with :alone; `lone_deaths` counts its crashes in isolation.
+-- claimed together or not at all, and a mail brings the others of its batch along. A repetition finds what the first
+-- run claimed, and claims no more. A possible poison message (`is_poison`) is claimed only with :alone; `lone_deaths`
+-- counts its crashes in isolation.
 WITH mails AS MATERIALIZED (
   SELECT o.id, o.priority, o.seq, coalesce(o.request_id, o.id) AS unit,
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,
@@ -14,8 +14,9 @@ WITH mails AS MATERIALIZED (
       UNION SELECT id FROM outbox WHERE request_id IN (
         SELECT x.request_id FROM json_each(:ids) j JOIN outbox x ON x.id = j.value
         WHERE x.relay_at IS NOT NULL AND x.request_id IS NOT NULL)
-      UNION SELECT id FROM outbox WHERE relay_at IS NOT NULL AND +request_id IS NULL AND goes_alone = 0 AND batch_of IN (
-        SELECT x.batch_of FROM json_each(:ids) j JOIN outbox x ON x.id = j.value WHERE NOT :alone)) AS wanted
+      UNION SELECT id FROM outbox WHERE relay_at IS NOT NULL AND +request_id IS NULL AND goes_alone = 0
+        AND batch_of IN (SELECT x.batch_of FROM json_each(:ids) j JOIN outbox x ON x.id = j.value
+          WHERE NOT :alone)) AS wanted
     JOIN outbox o ON o.id = wanted.id
   WHERE o.relay_at IS NOT NULL),
 units AS (

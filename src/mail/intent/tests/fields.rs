@@ -3,10 +3,30 @@
 use super::*;
 
 #[test]
-fn one_intent_has_one_recipient() {
+fn a_mail_has_up_to_fifty_recipients() {
+    let people = |count: usize| Some((0..count).map(|n| json!(format!("p{n}@b.example"))).collect());
+    let mail = |to, cc, bcc| {
+        with(
+            invitation(),
+            &[("to", people(to)), ("cc", people(cc)), ("bcc", people(bcc))],
+        )
+    };
+    assert_eq!(
+        parse(&[mail(20, 20, 10)]).unwrap()[0].letter.recipients.iter().count(),
+        50
+    );
+    assert_eq!(one_error(mail(51, 0, 0)), ("/to".to_owned(), "recipients_too_many"));
+    assert_eq!(one_error(mail(20, 20, 11)), ("/bcc".to_owned(), "recipients_too_many"));
+    let one_more = with(mail(50, 0, 0), &[("cc", Some(json!("z@b.example")))]);
+    assert_eq!(one_error(one_more), ("/cc".to_owned(), "recipients_too_many"));
+    let wrong = with(invitation(), &[("cc", Some(json!(["z@b.example", "z"])))]);
+    assert_eq!(one_error(wrong), ("/cc/1".to_owned(), "address_at_missing"));
+}
+
+#[test]
+fn each_address_names_one_person() {
     for (to, code) in [
-        (json!(["a@b.example"]), "address_several"),
-        (json!([]), "address_several"),
+        (json!([]), "address_expected"),
         (json!("a@b.example, c@d.example"), "address_several"),
         (json!(null), "address_expected"),
         (json!(7), "address_expected"),
@@ -27,10 +47,6 @@ fn one_intent_has_one_recipient() {
         one_error(with(invitation(), &[("to", None)])),
         ("/to".to_owned(), "required")
     );
-    for name in ["cc", "bcc"] {
-        let intent = with(invitation(), &[(name, Some(json!("z@example.com")))]);
-        assert_eq!(one_error(intent), (format!("/{name}"), "field_unknown"));
-    }
     let with_cc = json!({"email": "a@b.example", "cc": "z@example.com"});
     assert_eq!(
         one_error(with(invitation(), &[("to", Some(with_cc))])),
@@ -70,7 +86,7 @@ fn the_key_has_exactly_the_declared_fields() {
             ("/key/inviteeId".to_owned(), "key_part_expected")
         );
     }
-    for value in [String::new(), "a\nb".to_owned(), "a".repeat(257)] {
+    for value in [String::new(), "a\nb".to_owned(), "a".repeat(2_049)] {
         assert_eq!(
             one_error(key(json!({"companyId": "c1", "inviteeId": value}))),
             ("/key/inviteeId".to_owned(), "key_part_invalid")
@@ -146,13 +162,13 @@ fn tags_and_revision_are_bounded() {
             .map(|index| (format!("t{index}"), json!("v")))
             .collect::<serde_json::Map<_, _>>()
     };
-    assert!(parse(&[tags(json!(numbered(20)))]).is_ok());
+    assert!(parse(&[tags(json!(numbered(73)))]).is_ok());
     assert_eq!(
-        one_error(tags(json!(numbered(21)))),
+        one_error(tags(json!(numbered(74)))),
         ("/tags".to_owned(), "tags_too_many")
     );
-    assert!(parse(&[tags(json!({"t": "v".repeat(80)}))]).is_ok());
-    for value in [json!(""), json!("v".repeat(81))] {
+    assert!(parse(&[tags(json!({"t": "v".repeat(256)}))]).is_ok());
+    for value in [json!(""), json!("v".repeat(257))] {
         assert_eq!(
             one_error(tags(json!({"t": value}))),
             ("/tags/t".to_owned(), "tag_invalid")

@@ -1,6 +1,8 @@
 //! What the mail is made of, and what it cannot carry.
 
 use super::*;
+use crate::mail::message::content::PART_BYTES_MAX;
+use crate::mail::message::letter::LETTER_BYTES_MAX;
 
 #[test]
 fn an_intent_for_a_template_is_normalised_once() {
@@ -26,8 +28,7 @@ fn an_intent_for_a_template_is_normalised_once() {
             ])
     );
     assert_eq!(intent.revision, u32::MAX);
-    assert_eq!(intent.to.email, "Reader@xn--bcher-kva.example");
-    assert!(intent.letter.to == intent.to);
+    assert_eq!(intent.letter.recipients.first().email, "Reader@xn--bcher-kva.example");
     assert_eq!(
         intent.letter.to_json(),
         r#"{"data":{"name":"Ada"},"tags":{"plan":"pro ä"},"to":{"email":"Reader@xn--bcher-kva.example"},"v":1}"#
@@ -201,4 +202,80 @@ fn a_letter_is_bounded_as_it_is_stored() {
         one_error(data(LETTER_BYTES_MAX - overhead + 1)),
         ("/data".to_owned(), "letter_too_large")
     );
+}
+
+#[test]
+fn html_may_have_2_mib_whatever_it_holds() {
+    let content = |content: Value| {
+        let intent = with(notice(), &[("content", Some(content))]);
+        let first = |problem: Problem| (problem.errors[0].path.clone(), problem.errors[0].code.as_str());
+        IntentRequest::new(&intent)
+            .into_intent(&families())
+            .map(drop)
+            .map_err(first)
+    };
+    let quotes = "\"".repeat(PART_BYTES_MAX);
+    assert_eq!(content(json!({"subject": "s", "html": quotes})), Ok(()));
+    assert_eq!(
+        content(json!({"subject": "s", "html": "a".repeat(PART_BYTES_MAX + 1)})),
+        Err(("/content/html".to_owned(), "letter_too_large"))
+    );
+    assert_eq!(
+        content(json!({"subject": "s", "html": quotes, "text": quotes})),
+        Err(("/content".to_owned(), "letter_too_large"))
+    );
+}
+
+#[test]
+fn the_head_means_the_same_in_the_intent_and_in_its_content() {
+    let head = json!({"from": "f@b.example", "replyTo": ["r@b.example"], "headers": {"List-Unsubscribe": "<https://b.example/u>"}});
+    let (mut outside, mut inside) = (notice(), notice());
+    for (name, value) in head.as_object().unwrap() {
+        (outside[name], inside["content"][name]) = (value.clone(), value.clone());
+    }
+    assert!(parse(&[outside]).unwrap() == parse(&[inside.clone()]).unwrap());
+    inside["from"] = json!("f@b.example");
+    assert_eq!(one_error(inside), ("/from".to_owned(), "field_twice"));
+    let subject = |intent| with(intent, &[("subject", Some(json!("s")))]);
+    assert_eq!(one_error(subject(notice())), ("/subject".to_owned(), "field_unknown"));
+    assert!(parse(&[subject(invitation())]).is_ok());
+}
+
+#[test]
+fn a_long_thread_fits_into_references() {
+    let header = |name: &str, bytes| with(invitation(), &[("headers", Some(json!({ name: "a".repeat(bytes) })))]);
+    for (name, bytes) in [("References", 8_192), ("list-unsubscribe", 2_048), ("In-Reply-To", 998)] {
+        assert!(parse(&[header(name, bytes)]).is_ok(), "{name}");
+        assert_eq!(one_error(header(name, bytes + 1)).1, "header_value_too_long");
+    }
+}
+
+#[test]
+fn all_that_is_added_to_a_mail_is_part_of_its_meaning() {
+    let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
+    let (a, b) = (json!("a@b.example"), json!({"filename": "a", "content": "QQ=="}));
+    let mut inline = b.clone();
+    inline["contentId"] = json!("logo");
+    let added = [("cc", &a), ("bcc", &a), ("from", &a), ("replyTo", &a), ("subject", &a)];
+    let mut intents = Vec::from(added.map(|(name, value)| with(invitation(), &[(name, Some(value.clone()))])));
+    intents.extend([
+        invitation(),
+        with(invitation(), &[("to", Some(json!([invitation()["to"], a])))]),
+        with(invitation(), &[("headers", Some(json!({"X-A": "1"})))]),
+        with(notice(), &[("attachments", Some(json!([b])))]),
+        with(notice(), &[("attachments", Some(json!([inline])))]),
+    ]);
+    let fingerprints = |intents: &[Value]| -> std::collections::BTreeSet<String> {
+        parse(intents)
+            .unwrap()
+            .iter()
+            .map(|intent| fingerprint(&secret, intent))
+            .collect()
+    };
+    assert_eq!(fingerprints(&intents).len(), intents.len());
+    let as_list = with(
+        invitation(),
+        &[("to", Some(json!([invitation()["to"]]))), ("cc", Some(json!([])))],
+    );
+    assert_eq!(fingerprints(&[invitation(), as_list]).len(), 1);
 }

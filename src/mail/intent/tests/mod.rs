@@ -21,6 +21,7 @@ fn families() -> Vec<FamilyShape> {
         has_template,
         window_hours: None,
         attachments: name == "notice",
+        ..FamilyShape::default()
     };
     vec![
         family("invitation", &["companyId", "inviteeId"], true),
@@ -56,7 +57,7 @@ fn with(mut intent: Value, changes: &[(&str, Option<Value>)]) -> Value {
 }
 
 fn parse(intents: &[Value]) -> Result<Vec<Intent>, Problem> {
-    parse_intents(json!({ "intents": intents }).to_string().as_bytes(), &families())
+    parse_intents(json!({ "intents": intents }).to_string().as_bytes(), &[], &families())
 }
 
 /// Returns the paths of the intent's errors with their codes.
@@ -80,7 +81,7 @@ fn one_error(intent: Value) -> (String, &'static str) {
 }
 
 fn body_error(body: &[u8]) -> (u16, &'static str, Vec<(String, &'static str)>) {
-    let problem = parse_intents(body, &families()).unwrap_err();
+    let problem = parse_intents(body, &[], &families()).unwrap_err();
     let errors = problem
         .errors
         .into_iter()
@@ -161,7 +162,7 @@ fn the_order_of_members_has_no_meaning() {
     let secret = Secret::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
     let meaning = |intent: &str| {
         let body = format!(r#"{{"intents":[{intent}]}}"#);
-        let intent = parse_intents(body.as_bytes(), &families()).unwrap().remove(0);
+        let intent = parse_intents(body.as_bytes(), &[], &families()).unwrap().remove(0);
         let key = business_key(&secret, &intent.family, &intent.identity, intent.revision);
         (key, fingerprint(&secret, &intent), intent.letter.to_json())
     };
@@ -232,7 +233,7 @@ fn nearly() -> impl Strategy<Value = Value> {
 proptest! {
     #[test]
     fn never_panics_on_bytes(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
-        let _ = parse_intents(&bytes, &families());
+        let _ = parse_intents(&bytes, &[], &families());
     }
 
     #[test]

@@ -155,7 +155,7 @@ fn content_id(value: &Value) -> Result<String, Fault> {
     is_valid.then(|| id.to_owned()).ok_or(CONTENT_ID_INVALID)
 }
 
-fn file_name(value: &Value) -> Result<String, Fault> {
+pub(super) fn file_name(value: &Value) -> Result<String, Fault> {
     let name = fields::text(value)?;
     let is_forbidden = |character: char| breaks_a_header(character) || matches!(character, '/' | '\\');
     let seen = name.replace(is_hidden, "");

@@ -1,15 +1,29 @@
 use proptest::prelude::*;
 use serde_json::json;
 
+use super::check::{Rules, check};
 use super::*;
 use crate::mail::codes::RefusalCode;
-use crate::mail::problem::Pointer;
+use crate::mail::message::fields::Fields;
+use crate::mail::problem::{Pointer, Problems};
+
+fn decoded_bytes(text: &str) -> Option<usize> {
+    bytes::from_base64(text).map(|bytes| bytes.len())
+}
 
 fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static str)>> {
     let intent = json!({ "attachments": attachments });
     let mut problems = Problems::default();
     let fields = Fields::open(&intent, &Pointer::default(), |_| true, &mut problems).unwrap();
-    let attachments = check(&fields, Some(true), &mut problems);
+    let attachments = check(
+        &fields,
+        Rules {
+            are_allowed: true,
+            has_store: false,
+            uploads: &[],
+        },
+        &mut problems,
+    );
     match problems.into_result(RefusalCode::IntentsInvalid) {
         Ok(()) => Ok(attachments),
         Err(problem) => Err(problem
@@ -67,14 +81,22 @@ fn each_fault_has_its_code_and_its_place() {
         "attachments_expected"
     );
     assert_eq!(
-        checked(&json!([{}, { "filename": "a", "content": "Q", "path": "https://x.example" }])).unwrap_err(),
+        checked(&json!([{}, { "filename": "a", "content": "Q", "url": "https://x.example" }])).unwrap_err(),
         [
             ("/attachments/0/filename".to_owned(), "required"),
             ("/attachments/0/content".to_owned(), "required"),
-            ("/attachments/1/path".to_owned(), "field_unknown"),
+            ("/attachments/1/url".to_owned(), "field_unknown"),
             ("/attachments/1/content".to_owned(), "base64_invalid"),
         ]
     );
+    assert_eq!(code(&one("path", json!("https://x.example"))), "field_twice");
+    assert_eq!(
+        code(&json!([{ "filename": "a", "path": "/etc/passwd" }])),
+        "file_path_invalid"
+    );
+    for id in ["", "a b", "a\r\nX: 1", &"a".repeat(128)] {
+        assert_eq!(code(&one("contentId", json!(id))), "content_id_invalid");
+    }
     assert_eq!(code(&json!(["QQ=="])), "object_expected");
     assert_eq!(code(&one("content", json!(""))), "attachment_empty");
     assert_eq!(code(&one("content", json!([65]))), "string_expected");
@@ -127,7 +149,7 @@ fn a_file_name_may_have_joiners_and_marks_outside_its_extension() {
         "\u{200e}report\u{200e}.pdf",
         "\u{1f469}\u{200d}\u{1f4bb}.png",
     ] {
-        assert_eq!(file_name(&json!(name)).as_deref(), Ok(name));
+        assert_eq!(check::file_name(&json!(name)).as_deref(), Ok(name));
     }
     for character in "\u{61c}\u{200c}\u{200d}\u{200e}\u{200f}".chars() {
         for (name, wanted) in [
@@ -206,11 +228,11 @@ fn a_content_type_is_one_line_of_a_media_type() {
 #[test]
 fn all_files_of_a_mail_together_have_a_limit() {
     let file = |bytes| json!({ "filename": "a.bin", "content": of_bytes(bytes) });
-    let half = ATTACHMENT_BYTES_MAX / 2;
+    let half = DATABASE_BYTES_MAX / 2;
     assert!(checked(&json!([file(half), file(half)])).is_ok());
     assert_eq!(code(&json!([file(half), file(half + 1)])), "attachments_too_large");
-    assert!(checked(&json!([file(ATTACHMENT_BYTES_MAX)])).is_ok());
-    assert_eq!(code(&json!([file(ATTACHMENT_BYTES_MAX + 1)])), "attachments_too_large");
+    assert!(checked(&json!([file(DATABASE_BYTES_MAX)])).is_ok());
+    assert_eq!(code(&json!([file(DATABASE_BYTES_MAX + 1)])), "attachments_too_large");
 }
 
 #[test]
@@ -248,7 +270,7 @@ fn there_is_one_way_to_write_a_file() {
 #[test]
 fn what_is_stored_comes_back_and_nothing_else_does() {
     let files = checked(&json!([
-        { "filename": "\"a\".csv", "contentType": "text/csv", "content": "QUJD" }, { "filename": "b", "content": "QQ==" },
+        { "filename": "\"a\".csv", "contentType": "text/csv", "content": "QUJD" }, { "filename": "b", "content": "QQ==", "contentId": "b" }, { "filename": "c", "path": "https://x.example/c" },
     ]))
     .unwrap();
     assert_eq!(
@@ -267,7 +289,7 @@ fn what_is_stored_comes_back_and_nothing_else_does() {
         "[{}]",
         r#"[{"filename":"a"}]"#,
         r#"[{"filename":"a","content":1}]"#,
-        r#"[{"filename":"a","content":"QQ==","contentId":"x"}]"#,
+        r#"[{"filename":"a","content":"QQ==","disposition":"x"}]"#,
         r#"[{"filename":"a","content":"QQ==","contentType":null}]"#,
     ] {
         assert_eq!(Attachment::list_from_json(text), Err(Unreadable), "{text}");
@@ -278,7 +300,7 @@ fn what_is_stored_comes_back_and_nothing_else_does() {
 #[test]
 fn debug_shows_nothing_of_a_file() {
     let shown = format!("{:?}", checked(&one("filename", json!("ada.pdf"))).unwrap());
-    assert_eq!(shown, "[Attachment(4 characters)]");
+    assert_eq!(shown, "[Attachment(1 bytes)]");
 }
 
 proptest! {

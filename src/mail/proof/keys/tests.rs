@@ -1,5 +1,6 @@
 //! Pins the encodings to values that another program computed, and tests what must and must not change a key.
 
+use base64::prelude::*;
 use serde_json::json;
 
 use super::*;
@@ -30,7 +31,8 @@ fn file(name: &str, content_type: Option<&str>, content: &str) -> Attachment {
     Attachment {
         file_name: name.to_owned(),
         content_type: content_type.map(str::to_owned),
-        content: content.to_owned(),
+        content_id: None,
+        content: FileContent::Bytes(BASE64_STANDARD.decode(content).unwrap()[..].into()),
     }
 }
 
@@ -43,8 +45,10 @@ fn intent() -> Intent {
         identity: tuple(&[("companyId", text("c1")), ("seat", KeyValue::Integer(-9))]),
         revision: 2,
         letter: Letter {
-            to: to.clone(),
-            reply_to: None,
+            recipients: to.into(),
+            head: Default::default(),
+            subject: None,
+            has_plain_tags: false,
             body: Body::Data(data.as_object().unwrap().clone()),
             tags: [("plan".to_owned(), "pro".to_owned())].into(),
             time_zone: None,
@@ -53,7 +57,8 @@ fn intent() -> Intent {
         },
         meant: None,
         attachments: Vec::new(),
-        to,
+        further: None,
+        emails_request: None,
         send_id: None,
         invalid_data: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
@@ -120,7 +125,7 @@ fn the_encoding_of_attachments_is_fixed() {
 #[test]
 fn the_encoding_of_a_recipient_is_fixed() {
     assert_eq!(
-        recipient_hash(&secret(), &intent().to),
+        recipient_hash(&secret(), intent().letter.recipients.first()),
         "ee5ed1d26b4a9c50af9b73fcf36e77abc6db2596f18a037bb0fa0a8526fbd243"
     );
 }
@@ -156,8 +161,8 @@ fn family_revision_and_secret_make_other_keys() {
 #[test]
 fn every_part_of_the_meaning_changes_the_fingerprint() {
     let changes: [fn(&mut Intent); 13] = [
-        |intent| intent.letter.to = parse("\"Ada, VP\" <eve@b\u{fc}cher.example>").unwrap(),
-        |intent| intent.letter.to.name = None,
+        |intent| intent.letter.recipients = parse("\"Ada, VP\" <eve@b\u{fc}cher.example>").unwrap().into(),
+        |intent| intent.letter.recipients = parse("Ada@b\u{fc}cher.example").unwrap().into(),
         |intent| intent.letter.body = Body::Data(json!({"z": [1, 1.5]}).as_object().unwrap().clone()),
         |intent| {
             let content = json!({"subject": "s", "text": "t"});
@@ -186,7 +191,7 @@ fn which_fact_it_is_has_no_part_in_the_meaning() {
     let mut other = intent();
     other.revision = 3;
     other.identity = Identity::Caller("x".to_owned());
-    other.letter.to = parse("\"Ada, VP\" <ADA@B\u{fc}cher.example>").unwrap();
+    other.letter.recipients = parse("\"Ada, VP\" <ADA@B\u{fc}cher.example>").unwrap().into();
     assert_eq!(fingerprint(&secret(), &other), fingerprint(&secret(), &intent()));
 }
 
@@ -201,14 +206,18 @@ fn spellings_of_one_recipient_have_one_hash_and_a_tag_has_its_own() {
 #[test]
 fn an_intent_has_keys_under_every_accepted_secret() {
     let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
-    let keys = keys_for(&ring, &intent());
+    let keys = keys_for(&ring, "invitation", &intent());
     assert_eq!(
         keys.iter().map(|keys| keys.secret_id.as_str()).collect::<Vec<_>>(),
         ["b", "a"]
     );
     assert_ne!(keys[0].key, keys[1].key);
     assert_ne!(keys[0].fingerprint, keys[1].fingerprint);
-    let alone = keys_for(&KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap(), &intent());
+    let alone = keys_for(
+        &KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap(),
+        "invitation",
+        &intent(),
+    );
     assert_eq!(keys[1], alone[0]);
 }
 
@@ -250,16 +259,22 @@ fn nothing_of_the_attempt_enters_the_key() {
     again.send_id = Some("welcome-bo".to_owned());
     again.letter.secret = [("code".to_owned(), "8127".to_owned())].into();
     assert_eq!(
-        keys_for(&ring, &again),
-        keys_for(&ring, &first),
+        keys_for(&ring, "invitation", &again),
+        keys_for(&ring, "invitation", &first),
         "neither key nor meaning"
     );
     again.not_before = None;
     again.not_after = Some(Millis::new(1_900_000_000_000));
     again.letter.tags.clear();
-    assert_eq!(keys_for(&ring, &again)[0].key, keys_for(&ring, &first)[0].key);
+    assert_eq!(
+        keys_for(&ring, "invitation", &again)[0].key,
+        keys_for(&ring, "invitation", &first)[0].key
+    );
     again.revision = 3;
-    assert_ne!(keys_for(&ring, &again)[0].key, keys_for(&ring, &first)[0].key);
+    assert_ne!(
+        keys_for(&ring, "invitation", &again)[0].key,
+        keys_for(&ring, "invitation", &first)[0].key
+    );
 }
 
 #[test]

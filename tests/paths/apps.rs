@@ -1,0 +1,230 @@
+//! `PRODUCER_RULES`: apps that are kept apart, and bound to families and senders.
+
+use sealpost::config::Config;
+use sealpost_testkit::{Response, TestWorld, config_with, notice_with_key, refusal, tokens_of};
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+
+const SHOP: &str = "Bearer shop";
+const BLOG: &str = "Bearer blog";
+const ADMIN: &str = "Bearer admin";
+const APART: &str = "shop: mails=own; blog: mails=own";
+
+fn config(rules: &str) -> Config {
+    config_with(&[
+        ("PRODUCER_TOKENS", &tokens_of(&["shop", "blog", "admin"])),
+        ("PRODUCER_RULES", rules),
+    ])
+}
+
+async fn post(world: &TestWorld, token: &str, intent: Json) -> Response {
+    world.post("/v1/intents", token, &json!({ "intents": [intent] })).await
+}
+
+async fn record(world: &TestWorld, token: &str, intent: Json) -> String {
+    let answer = post(world, token, intent).await;
+    answer.body["intents"][0]["id"]
+        .as_str()
+        .unwrap_or_else(|| panic!("{}", answer.body))
+        .to_owned()
+}
+
+#[tokio::test]
+async fn an_app_that_is_kept_apart_reaches_only_its_own_mails() {
+    let world = TestWorld::with(config(APART)).await;
+    let id = record(&world, SHOP, notice_with_key("k")).await;
+    let (story, cancel) = (format!("/v1/intents/{id}"), format!("/v1/intents/{id}/cancel"));
+    let listed = async |token| {
+        world.get(&format!("/v1/intents?ids={id}"), token).await.body["intents"]
+            .as_array()
+            .unwrap()
+            .len()
+    };
+    assert_eq!(refusal(&world.get(&story, BLOG).await), (404, "no_such_intent"));
+    assert_eq!(
+        refusal(&world.post(&cancel, BLOG, &json!({})).await),
+        (404, "no_such_intent")
+    );
+    assert_eq!(
+        refusal(&world.post("/v1/wake", BLOG, &json!({ "ids": [id] })).await),
+        (403, "not_allowed")
+    );
+    assert_eq!([listed(BLOG).await, listed(SHOP).await, listed(ADMIN).await], [0, 1, 1]);
+    assert_eq!(world.get(&story, ADMIN).await.body["app"], "shop");
+    assert_eq!(world.post(&cancel, SHOP, &json!({})).await.body["canceled"], true);
+}
+
+#[tokio::test]
+async fn its_keys_and_names_of_sends_are_its_own() {
+    let world = TestWorld::with(config(APART)).await;
+    let mut intent = notice_with_key("k");
+    intent["id"] = json!("digest");
+    let of_shop = record(&world, SHOP, intent.clone()).await;
+    assert_ne!(record(&world, BLOG, intent.clone()).await, of_shop);
+    let backfill = json!({ "batch": "b", "mode": "backfill", "intents": [intent] });
+    world.post("/v1/replays", BLOG, &backfill).await;
+    assert_eq!(record(&world, SHOP, intent).await, of_shop);
+    assert_eq!(world.status(&of_shop).await, "enqueued");
+}
+
+#[tokio::test]
+async fn what_it_recorded_before_its_rule_is_still_a_duplicate() {
+    let mut world = TestWorld::with(config("")).await;
+    let (own, nobodys) = (
+        record(&world, SHOP, notice_with_key("own")).await,
+        record(&world, SHOP, notice_with_key("old")).await,
+    );
+    world
+        .sql(
+            "UPDATE outbox SET app = NULL WHERE id = ?1",
+            vec![nobodys.clone().into()],
+        )
+        .await;
+    world.config = config(APART);
+    let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("own"), notice_with_key("old")] });
+    assert_eq!(
+        world.post("/v1/replays", SHOP, &replay).await.body["forecast"]["known"]["count"],
+        2
+    );
+    let changed = |key| {
+        let mut intent = notice_with_key(key);
+        intent["content"]["text"] = json!("Other news.");
+        intent
+    };
+    assert_eq!(
+        refusal(&post(&world, SHOP, changed("own")).await),
+        (409, "key_known_with_other_meaning")
+    );
+    assert_eq!(record(&world, SHOP, notice_with_key("own")).await, own);
+    assert_eq!(record(&world, SHOP, notice_with_key("old")).await, nobodys);
+    assert_ne!(record(&world, BLOG, notice_with_key("own")).await, own);
+    assert_ne!(record(&world, BLOG, changed("old")).await, nobodys);
+}
+
+#[tokio::test]
+async fn its_invitees_are_its_own_and_applications_are_nobodys() {
+    let world = TestWorld::with(config(APART)).await;
+    let invite = async |token, inviter: &str| {
+        let body = json!({
+            "programmeId": "programme-1", "programme": "Mentoring", "inviterName": inviter, "acceptUrl": "https://example.com/{invitation}",
+            "colleagues": ["ada@example.com"],
+        });
+        let answer = world.post("/v1/flows/invitations", token, &body).await.body;
+        assert_eq!(answer["invited"], 1, "{answer}");
+        format!(
+            "/v1/flows/invitations/{}",
+            answer["colleagues"][0]["invitationId"].as_str().unwrap()
+        )
+    };
+    let of_shop = invite(SHOP, "Shop").await;
+    invite(BLOG, "Blog").await;
+    assert_eq!(
+        (
+            world.get(&of_shop, SHOP).await.status,
+            world.get(&of_shop, BLOG).await.status
+        ),
+        (200, 404)
+    );
+    let items = world
+        .get("/v1/flows/invitations?programmeId=programme-1", BLOG)
+        .await
+        .body["items"]
+        .take();
+    assert_eq!(
+        (items.as_array().unwrap().len(), &items[0]["inviterName"]),
+        (1, &json!("Blog"))
+    );
+    assert_eq!(
+        refusal(&world.get("/v1/flows/applications", BLOG).await),
+        (403, "not_allowed")
+    );
+    assert_eq!(world.get("/v1/flows/applications", ADMIN).await.status, 200);
+}
+
+#[tokio::test]
+async fn a_token_is_bound_to_its_families_and_senders_on_every_way_in() {
+    let world = TestWorld::with(config("shop: families=notice, emails senders=Shop.example.com")).await;
+    let from = |from: Option<&str>, family: &str| {
+        let mut intent = notice_with_key("k");
+        (intent["from"], intent["family"]) = (json!(from), json!(family));
+        intent
+    };
+    for (intent, path, code) in [
+        (
+            from(Some("a@shop.example.com"), "report"),
+            "/intents/0/family",
+            "family_not_allowed",
+        ),
+        (
+            from(Some("\"a@shop.example.com\" <a@bank.example.com>"), "notice"),
+            "/intents/0/from",
+            "sender_not_allowed",
+        ),
+        (
+            from(Some("a@x.shop.example.com"), "notice"),
+            "/intents/0/from",
+            "sender_not_allowed",
+        ),
+        (from(None, "notice"), "/intents/0/from", "sender_not_allowed"),
+    ] {
+        let replay = world
+            .post("/v1/replays", SHOP, &json!({ "batch": "b", "intents": [intent] }))
+            .await;
+        for answer in [post(&world, SHOP, intent).await, replay] {
+            assert_eq!(refusal(&answer), (403, "not_allowed"));
+            assert_eq!(
+                (&answer.body["errors"][0]["path"], &answer.body["errors"][0]["code"]),
+                (&json!(path), &json!(code))
+            );
+        }
+    }
+    let demo = json!({ "id": "form-0001-0001-0001", "name": "Ada", "email": "ada@example.com" });
+    for answer in [
+        world.post("/emails", SHOP, &email("ada")).await,
+        world.post("/v1/flows/demo-requests", SHOP, &demo).await,
+        world
+            .post(
+                "/v1/resubscribe",
+                SHOP,
+                &json!({ "to": "a@example.com", "family": "announcement" }),
+            )
+            .await,
+        world.get("/v1/flows/invitations?programmeId=programme-1", SHOP).await,
+    ] {
+        assert_eq!(refusal(&answer), (403, "not_allowed"), "{}", answer.body);
+    }
+    record(&world, SHOP, from(Some("Shop <a@SHOP.example.com>"), "notice")).await;
+    assert_eq!(world.count("enqueued").await, 1);
+}
+
+#[tokio::test]
+async fn resends_api_shows_an_app_only_what_it_sent_there_even_without_a_rule() {
+    let world = TestWorld::with(config("")).await;
+    let send = async |token| {
+        world
+            .call("POST", "/emails", token, &[("idempotency-key", "k")], &email("ada"))
+            .await
+            .body["id"]
+            .take()
+    };
+    let (of_shop, of_blog) = (send(SHOP).await, send(BLOG).await);
+    let intent = json!(record(&world, BLOG, notice_with_key("k")).await);
+    for id in [of_shop, intent] {
+        let path = format!("/emails/{}", id.as_str().unwrap());
+        assert_eq!(world.get(&path, BLOG).await.status, 404);
+        assert_eq!(
+            world.post(&format!("{path}/cancel"), BLOG, &Json::Null).await.status,
+            404
+        );
+        assert_eq!(
+            world
+                .call("PATCH", &path, BLOG, &[], &json!({ "scheduled_at": "in 1 day" }))
+                .await
+                .status,
+            404
+        );
+    }
+    let listed = world.get("/emails", BLOG).await.body["data"].take();
+    assert_eq!((listed.as_array().unwrap().len(), &listed[0]["id"]), (1, &of_blog));
+}

@@ -1,0 +1,315 @@
+//! Resend's API, where it takes a clock or a count of calls to see. The official SDKs are in `tests/package/`.
+
+use std::time::Duration;
+
+use sealpost_testkit::{PRODUCER, Response, TestWorld, config_with, envelope, hear, message_ids};
+use serde_json::{Value as Json, json};
+
+const MINUTE: Duration = Duration::from_secs(60);
+const HOUR: Duration = Duration::from_secs(3_600);
+
+pub fn email(to: &str) -> Json {
+    json!({ "from": "Shop <shop@example.com>", "to": [format!("{to}@example.com")], "subject": "Hello", "html": "<p>Hello</p>" })
+}
+
+fn emails(count: usize) -> Json {
+    (0..count).map(|number| email(&format!("p{number}"))).collect()
+}
+
+async fn with_key(world: &TestWorld, path: &str, body: &Json) -> Response {
+    world
+        .call("POST", path, PRODUCER, &[("idempotency-key", "order/7")], body)
+        .await
+}
+
+fn id(answer: &Response) -> String {
+    answer.body["id"]
+        .as_str()
+        .unwrap_or_else(|| panic!("{}", answer.body))
+        .to_owned()
+}
+
+fn error(answer: &Response) -> (u16, &str) {
+    assert_eq!(answer.body["statusCode"], answer.status, "{}", answer.body);
+    (answer.status, answer.body["name"].as_str().unwrap())
+}
+
+async fn last_event(world: &TestWorld, id: &str) -> Json {
+    world.get(&format!("/emails/{id}"), PRODUCER).await.body["last_event"].take()
+}
+
+#[tokio::test]
+async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
+    let world = TestWorld::new().await;
+    let mut mail = email("ada");
+    mail["scheduled_at"] = json!("in 1 min");
+    let first = id(&with_key(&world, "/emails", &mail).await);
+    let last_moment = world.clock.now().plus(24 * HOUR - Duration::from_millis(1));
+    world.run_for(2 * MINUTE, MINUTE).await;
+    world.clock.advance(last_moment.since(world.clock.now()));
+    assert_eq!(id(&with_key(&world, "/emails", &mail).await), first);
+    mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
+    assert_eq!(
+        error(&with_key(&world, "/emails", &mail).await),
+        (409, "invalid_idempotent_request")
+    );
+    world.clock.advance(Duration::from_millis(1));
+    let second = id(&with_key(&world, "/emails", &mail).await);
+    assert!(second.starts_with("ntc_") && id(&with_key(&world, "/emails", &mail).await) == second);
+    for _ in 0..2 {
+        world.post("/emails", PRODUCER, &mail).await;
+    }
+    world.run_for(2 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted(), 4);
+}
+
+#[tokio::test]
+async fn a_batch_has_one_key() {
+    let world = TestWorld::new().await;
+    let first = with_key(&world, "/emails/batch", &emails(3)).await;
+    assert_eq!(
+        (first.status, &with_key(&world, "/emails/batch", &emails(3)).await.body),
+        (200, &first.body)
+    );
+    for other in [2, 4] {
+        assert_eq!(
+            error(&with_key(&world, "/emails/batch", &emails(other)).await),
+            (409, "invalid_idempotent_request")
+        );
+    }
+    assert_eq!(world.count("enqueued").await, 3);
+}
+
+#[tokio::test]
+async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
+    let world = TestWorld::with(config_with(&[("SUBREQUEST_BUDGET", "50")])).await;
+    let mut batch = emails(100);
+    batch
+        .as_array_mut()
+        .unwrap()
+        .iter_mut()
+        .for_each(|mail| mail["html"] = json!("<p class=\"a\">b</p>".repeat(1_500)));
+    let answer = world.post("/emails/batch", PRODUCER, &batch).await;
+    let other = id(&world.post("/emails", PRODUCER, &email("other")).await);
+    let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
+    world.deliver_bodies(&[bodies[57].clone(), envelope(&other)]).await;
+    assert_eq!((world.count("sent").await, world.mailer.calls()), (101, 2));
+    world.deliver_bodies(&bodies[..100]).await;
+    assert_eq!(world.mailer.calls(), 2);
+    let last = answer.body["data"][99]["id"].as_str().unwrap();
+    assert_eq!(
+        world.get(&format!("/emails/{last}"), PRODUCER).await.body["to"],
+        json!(["p99@example.com"])
+    );
+}
+
+#[tokio::test]
+async fn a_batch_arrives_whole_where_it_cannot_be_one_call() {
+    let mut with_file = emails(3);
+    with_file[0]["attachments"] = json!([{ "filename": "a.txt", "content": [104, 105] }]);
+    for (provider, fault, batch, calls) in [
+        ("cloudflare", None, emails(3), 3),
+        ("resend", Some("refuse"), emails(3), 4),
+        ("resend", None, with_file, 2),
+    ] {
+        let world = TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await;
+        fault.inspect(|fault| world.mailer.fault(fault, 1));
+        world.post("/emails/batch", PRODUCER, &batch).await;
+        world.run_for(3 * MINUTE, MINUTE).await;
+        assert_eq!(
+            (world.count("sent").await, world.mailer.calls()),
+            (3, calls),
+            "{provider} {fault:?}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
+    let world = TestWorld::new().await;
+    let mut ids = Vec::new();
+    for (to, at) in [
+        ("later", "in 30 seconds"),
+        ("sooner", "in 2 days"),
+        ("never", "in 2 minutes"),
+    ] {
+        let mut mail = email(to);
+        mail["scheduled_at"] = json!(at);
+        ids.push(id(&world.post("/emails", PRODUCER, &mail).await));
+    }
+    let update = async |id: &str, at: &str| {
+        world
+            .call(
+                "PATCH",
+                &format!("/emails/{id}"),
+                PRODUCER,
+                &[],
+                &json!({ "scheduled_at": at }),
+            )
+            .await
+    };
+    let cancel = async |id: &str| world.post(&format!("/emails/{id}/cancel"), PRODUCER, &Json::Null).await;
+    assert_eq!(
+        update(&ids[0], "in 1 hour").await.body,
+        json!({ "object": "email", "id": ids[0] })
+    );
+    assert_eq!(
+        (
+            update(&ids[1], "in 5 minutes").await.status,
+            cancel(&ids[2]).await.status
+        ),
+        (200, 200)
+    );
+    world.run_for(4 * MINUTE, MINUTE).await;
+    assert_eq!(world.mailer.accepted(), 0);
+    world.run_for(MINUTE, MINUTE).await;
+    for (id, wanted) in ids.iter().zip(["scheduled", "sent", "canceled"]) {
+        assert_eq!(last_event(&world, id).await, wanted);
+    }
+    for too_late in [
+        update(&ids[1], "in 1 hour").await,
+        update(&ids[2], "in 1 hour").await,
+        cancel(&ids[1]).await,
+    ] {
+        assert_eq!(error(&too_late), (422, "validation_error"));
+    }
+    world.run_for(55 * MINUTE, 5 * MINUTE).await;
+    assert_eq!(
+        (last_event(&world, &ids[0]).await, world.mailer.accepted()),
+        (json!("sent"), 2)
+    );
+}
+
+#[tokio::test]
+async fn the_last_event_is_true() {
+    let world = TestWorld::new().await;
+    let sent = id(&world.post("/emails", PRODUCER, &email("ada")).await);
+    assert_eq!(last_event(&world, &sent).await, "queued");
+    world.deliver().await;
+    for kind in ["delivery_delayed", "delivered", "opened", "clicked", "complained"] {
+        world.clock.advance(MINUTE);
+        hear(
+            &world,
+            kind,
+            &message_ids(&world)[0],
+            &format!("email.{kind}"),
+            Json::Null,
+        )
+        .await;
+        assert_eq!(last_event(&world, &sent).await, kind);
+    }
+    let lost = id(&world.post("/emails", PRODUCER, &email("eve")).await);
+    world.mailer.fault("accept_then_drop", -1);
+    world.deliver().await;
+    let cancel = world
+        .post(&format!("/emails/{lost}/cancel"), PRODUCER, &Json::Null)
+        .await;
+    assert_eq!(
+        (error(&cancel), last_event(&world, &lost).await),
+        ((422, "validation_error"), json!("unknown"))
+    );
+}
+
+#[tokio::test]
+async fn a_list_is_paged_in_both_directions() {
+    let world = TestWorld::new().await;
+    let ids = world.post("/emails/batch", PRODUCER, &emails(5)).await.body["data"].take();
+    let at = |position: usize| ids[position]["id"].as_str().unwrap();
+    for (query, positions, has_more) in [
+        (String::new(), [4, 3], true),
+        (format!("&after={}", at(2)), [1, 0], false),
+        (format!("&before={}", at(0)), [2, 1], true),
+    ] {
+        let page = world.get(&format!("/emails?limit=2{query}"), PRODUCER).await.body;
+        let listed: Vec<&str> = page["data"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|item| item["id"].as_str().unwrap())
+            .collect();
+        assert_eq!(
+            (listed, &page["has_more"]),
+            (positions.map(at).to_vec(), &json!(has_more)),
+            "{query}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn tags_and_a_message_id_reach_the_provider_as_the_app_wrote_them() {
+    let world = TestWorld::new().await;
+    let (mut mail, value) = (email("ada"), "a--b".repeat(64));
+    mail["tags"] = json!([{ "name": "token", "value": value }]);
+    mail["headers"] = json!({ "Message-Id": "<own@example.com>" });
+    world.post("//emails", PRODUCER, &mail).await;
+    world.deliver().await;
+    let sent = world.mailer.messages().remove(0);
+    assert_eq!(
+        (&sent["tags"][2], &sent["headers"]),
+        (&mail["tags"][0], &mail["headers"])
+    );
+}
+
+#[tokio::test]
+async fn every_refusal_has_resends_shape() {
+    let world = TestWorld::new().await;
+    for (field, value, wanted) in [
+        ("to", Json::Null, "missing_required_field"),
+        ("html", json!(""), "missing_required_field"),
+        ("from", json!("nobody"), "invalid_from_address"),
+        ("cc", json!(["nobody"]), "validation_error"),
+        (
+            "attachments",
+            json!([{ "filename": "a", "content": {} }]),
+            "invalid_attachment",
+        ),
+        ("scheduled_at", json!("tomorrow"), "validation_error"),
+        ("topic_id", json!("t"), "validation_error"),
+    ] {
+        let mut mail = email("ada");
+        mail[field] = value;
+        let answer = world.post("/emails", PRODUCER, &mail).await;
+        assert_eq!(error(&answer), (422, wanted), "{field}");
+        assert!(
+            answer.body["message"].as_str().unwrap().contains(field),
+            "{}",
+            answer.body
+        );
+        let batch = world
+            .post("/emails/batch", PRODUCER, &json!([email("eve"), mail]))
+            .await;
+        assert_eq!(error(&batch), (422, wanted), "{field}");
+        assert!(
+            batch.body["message"].as_str().unwrap().starts_with("`emails[1]"),
+            "{}",
+            batch.body
+        );
+    }
+    assert_eq!(
+        error(&world.post("/emails", None, &email("ada")).await),
+        (401, "missing_api_key")
+    );
+    assert_eq!(
+        error(&world.post("/emails", "Bearer re_123", &email("ada")).await),
+        (403, "invalid_api_key")
+    );
+    let empty_key = world
+        .call("POST", "/emails", PRODUCER, &[("idempotency-key", "")], &email("ada"))
+        .await;
+    assert_eq!(error(&empty_key), (400, "invalid_idempotency_key"));
+    let domains = world
+        .call(
+            "GET",
+            "/domains",
+            PRODUCER,
+            &[("user-agent", "resend-node:6")],
+            &Json::Null,
+        )
+        .await;
+    assert_eq!(error(&domains), (404, "not_found"));
+    assert_eq!(
+        error(&world.call("DELETE", "/emails/em_1", PRODUCER, &[], &Json::Null).await),
+        (405, "method_not_allowed")
+    );
+    assert!(world.sql("SELECT 1 FROM outbox", vec![]).await.is_empty());
+}

@@ -1,0 +1,210 @@
+//! Large files: they are in the store before their mail is recorded, go out with the same bytes, and leave nothing behind.
+
+use std::time::Duration;
+
+use sealpost::mail::message::attachment::Bytes;
+use sealpost::ports::file_store::FileStore as _;
+use sealpost_testkit::{PRODUCER, Response, TestFileStore, TestWorld, config_with, file, order, refusal, report, text};
+use serde_json::json;
+
+const MINUTE: Duration = Duration::from_secs(60);
+const HOUR: Duration = Duration::from_secs(3_600);
+/// Just too large for the database.
+const LARGE: usize = 64 * 1024 + 1;
+
+async fn world() -> TestWorld {
+    TestWorld::new().await.with_file_store()
+}
+
+fn store(world: &TestWorld) -> &TestFileStore {
+    world.files.as_ref().unwrap()
+}
+
+async fn post(world: &TestWorld, run: &str, sizes: &[usize]) -> Response {
+    let files = sizes.iter().map(|bytes| file("a.pdf", *bytes)).collect();
+    world
+        .post("/v1/intents", PRODUCER, &json!({ "intents": [report(run, files)] }))
+        .await
+}
+
+async fn record(world: &TestWorld, run: &str) -> String {
+    let answer = post(world, run, &[LARGE]).await;
+    answer.body["intents"][0]["id"].as_str().unwrap().to_owned()
+}
+
+#[tokio::test]
+async fn large_files_are_not_in_the_database_and_every_try_has_the_same_bytes() {
+    let world = world().await;
+    let sizes = [400_000, 10, LARGE];
+    world.transport.take_requests();
+    let id = post(&world, "1", &sizes).await.body["intents"][0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
+    assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
+    assert_eq!(store(&world).keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
+    world.mailer.fault("bad_gateway_html", 1);
+    world.deliver().await;
+    assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
+    world.run_for(MINUTE, MINUTE).await;
+    let tries = world.mailer.hashes_by_key().into_values().next().unwrap();
+    assert_eq!(
+        (world.status(&id).await.as_str(), tries.len(), &tries[0]),
+        ("sent", 2, &tries[1])
+    );
+
+    let plain = TestWorld::new().await;
+    post(&plain, "1", &sizes).await;
+    plain.deliver().await;
+    assert_eq!(
+        world.mailer.messages()[0]["attachments"],
+        plain.mailer.messages()[0]["attachments"]
+    );
+}
+
+#[tokio::test]
+async fn a_repeated_request_is_a_duplicate_with_or_without_the_store_and_leaves_no_file() {
+    let world = TestWorld::new().await;
+    let id = record(&world, "1").await;
+    let world = world.with_file_store();
+    assert_eq!((record(&world, "1").await, store(&world).keys()), (id, vec![]));
+    assert_eq!(
+        refusal(&post(&world, "1", &[LARGE + 1]).await),
+        (409, "key_known_with_other_meaning")
+    );
+}
+
+#[tokio::test]
+async fn without_the_store_a_refusal_names_the_binding() {
+    let world = TestWorld::new().await;
+    let two = [
+        report("1", json!([file("a", 1_600_000)])),
+        report("2", json!([file("a", 1_600_000)])),
+    ];
+    for (answer, wanted) in [
+        (
+            post(&world, "1", &[2 * 1024 * 1024 + 1]).await,
+            (422, "intents_invalid"),
+        ),
+        (
+            world.post("/v1/intents", PRODUCER, &json!({ "intents": two })).await,
+            (413, "body_too_large"),
+        ),
+    ] {
+        assert_eq!(refusal(&answer), wanted);
+        assert!(answer.body["errors"][0]["detail"].as_str().unwrap().contains("FILES"));
+    }
+}
+
+#[tokio::test]
+async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded() {
+    let world = world().await;
+    let id = record(&world, "1").await;
+    store(&world).is_down.set(true);
+    assert_eq!(refusal(&post(&world, "2", &[LARGE]).await), (503, "files_unavailable"));
+    let plain = world.notices(1).await.remove(0);
+    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    assert_eq!(
+        world.state(&id).await,
+        ("retry".to_owned(), "files_unavailable".to_owned())
+    );
+    assert_eq!(
+        (world.status(&plain).await.as_str(), world.attempts(&id).await),
+        ("sent", vec![])
+    );
+    store(&world).is_down.set(false);
+    world.run_for(2 * HOUR, 10 * MINUTE).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), store(&world).keys()),
+        ("sent", vec![format!("test/{id}/0")])
+    );
+}
+
+#[tokio::test]
+async fn a_mail_never_goes_out_with_a_file_that_is_gone_or_changed() {
+    let world = world().await;
+    let (gone, changed) = (record(&world, "1").await, record(&world, "2").await);
+    store(&world).delete(&[format!("test/{gone}/0")]).await.unwrap();
+    store(&world)
+        .put(&format!("test/{changed}/0"), &Bytes::from(&[0; LARGE][..]))
+        .await
+        .unwrap();
+    world.deliver().await;
+    assert_eq!(
+        world.state(&gone).await,
+        ("dead_letter".to_owned(), "attachments_missing".to_owned())
+    );
+    assert_eq!(
+        world.state(&changed).await,
+        ("dead_letter".to_owned(), "attachments_unreadable".to_owned())
+    );
+    assert_eq!(world.mailer.calls(), 0);
+}
+
+#[tokio::test]
+async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
+    let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")]))
+        .await
+        .with_file_store();
+    let id = record(&world, "1").await;
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    let again = order(
+        &world,
+        &format!("/v1/unknown/{id}/resolve"),
+        &json!({ "verdict": "send_again", "note": "asked" }),
+    )
+    .await;
+    assert!(again.status < 300, "{}", again.body);
+    let forget = async |dry_run: bool| {
+        order(
+            &world,
+            "/v1/recipients/forget",
+            &json!({ "address": "ada@example.com", "dryRun": dry_run }),
+        )
+        .await
+    };
+    assert_eq!(forget(false).await.body["removed"]["attachments"], 1);
+    // The lost answer has paused sending for some seconds.
+    world.run_for(MINUTE, MINUTE).await;
+    assert_eq!(
+        text(&world.sql("SELECT status FROM outbox WHERE resend = 1", vec![]).await[0][0]),
+        "sent"
+    );
+    forget(true).await;
+    assert_eq!(store(&world).keys().len(), 1);
+    forget(false).await;
+    assert!(store(&world).keys().is_empty());
+
+    record(&world, "2").await;
+    world.deliver().await;
+    world.run_for(2 * HOUR, HOUR).await;
+    assert_eq!(store(&world).keys().len(), 1);
+    world.clock.advance(world.config.timing.retention);
+    world.tick().await;
+    assert!(store(&world).keys().is_empty());
+}
+
+#[tokio::test]
+async fn the_sweep_goes_through_every_page_and_spares_what_is_new_or_not_ours() {
+    let world = world().await;
+    let put = async |key: String| store(&world).put(&key, &Bytes::from(&b"x"[..])).await.unwrap();
+    world.transport.take_requests();
+    world.tick().await;
+    let with_an_empty_store = world.transport.take_requests();
+    put("production/em_1/0".to_owned()).await;
+    put("test/old/0".to_owned()).await;
+    world.clock.advance(HOUR);
+    for number in 0..450 {
+        put(format!("test/new_{number}/0")).await;
+    }
+    world.run_for(3 * MINUTE, MINUTE).await;
+    assert_eq!(store(&world).keys().len(), 451);
+    world.run_for(2 * HOUR, 20 * MINUTE).await;
+    assert_eq!(store(&world).keys(), ["production/em_1/0"]);
+
+    let plain = TestWorld::new().await;
+    plain.transport.take_requests();
+    plain.tick().await;
+    assert_eq!(plain.transport.take_requests(), with_an_empty_store);
+}

@@ -1,0 +1,332 @@
+//! A mail with several recipients: who gets it, whom an event suppresses, and whom `forget` reaches.
+
+use std::time::Duration;
+
+use sealpost::pipeline::consume::ReceivedMessage;
+use sealpost::pipeline::receipts::consume_events;
+use sealpost::provider::cloudflare::Cloudflare;
+use sealpost_provider_model::binding::event_of;
+use sealpost_testkit::{
+    PRODUCER, TestWorld, config_with, hear, message_ids, notice_with_key, order, policy_with, refusal,
+};
+use serde_json::{Value as Json, json};
+
+const MINUTE: Duration = Duration::from_secs(60);
+
+/// To `a` and `b`, with a copy to `c` and a blind one to `d`.
+pub fn to_four(key: &str) -> Json {
+    let mut intent = notice_with_key(key);
+    intent["to"] = json!(["a@one.example.com", "b@one.example.com"]);
+    intent["cc"] = json!("c@two.example.com");
+    intent["bcc"] = json!(["d@three.example.com"]);
+    intent
+}
+
+/// The first letters of the addresses of each mail that went out, as `to/cc/bcc`.
+pub fn went_to(world: &TestWorld) -> Vec<String> {
+    let letters = |list: &Json| -> String {
+        list.as_array()
+            .unwrap()
+            .iter()
+            .map(|one| &one.as_str().unwrap()[..1])
+            .collect()
+    };
+    let fields = |mail: &Json| ["to", "cc", "bcc"].map(|name| letters(&mail[name])).join("/");
+    world.mailer.messages().iter().map(fields).collect()
+}
+
+async fn suppress(world: &TestWorld, address: &str) {
+    let answer = order(
+        world,
+        "/v1/suppressions",
+        &json!({ "address": address, "note": "asked" }),
+    )
+    .await;
+    assert!(answer.status < 300, "{}", answer.body);
+}
+
+async fn suppressed(world: &TestWorld) -> String {
+    let mut letters = String::new();
+    for address in ["a@one", "b@one", "c@two", "d@three"] {
+        let found = order(
+            world,
+            "/v1/suppressions/look-up",
+            &json!({ "address": format!("{address}.example.com") }),
+        )
+        .await;
+        if !found.body["entries"].as_array().unwrap().is_empty() {
+            letters.push_str(&address[..1]);
+        }
+    }
+    letters
+}
+
+async fn through(provider: &str) -> TestWorld {
+    TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await
+}
+
+#[tokio::test]
+async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
+    for provider in ["resend", "cloudflare"] {
+        let world = through(provider).await;
+        let mut intent = to_four("k");
+        intent["family"] = json!("report");
+        intent["from"] = json!("billing@example.com");
+        intent["replyTo"] = json!(["help@example.com"]);
+        intent["headers"] = json!({ "List-Unsubscribe": "<https://example.com/u>", "In-Reply-To": "<1@example.com>" });
+        intent["attachments"] = json!([{ "filename": "logo.png", "content": "QUJD", "contentId": "logo" }]);
+        let id = world.record(&[intent]).await.remove(0);
+        world.transport.take_requests();
+        world.deliver().await;
+        assert_eq!(
+            (world.transport.take_requests(), went_to(&world)),
+            (3, vec!["ab/c/d".to_owned()]),
+            "{provider}"
+        );
+        let mut mail = world.mailer.messages().remove(0);
+        assert_eq!(
+            (&mail["from"], &mail["replyTo"]),
+            (&json!("billing@example.com"), &json!(["help@example.com"]))
+        );
+        assert_eq!(mail["headers"]["List-Unsubscribe"], "<https://example.com/u>");
+        assert_eq!(mail["attachments"][0]["contentId"], "logo");
+        mail["bcc"].take();
+        assert!(!mail.to_string().contains("three"));
+        let story = world.intent(&id).await;
+        assert_eq!(
+            (&story["recipients"], &story["recipientsLeftOut"]),
+            (&json!(4), &json!(0))
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_template_takes_the_head_of_its_mail_or_else_of_its_family() {
+    let mut world = TestWorld::new().await;
+    world.config.policy = policy_with(|family| {
+        (family.from, family.reply_to) = (
+            Some("Sales <sales@example.com>"),
+            &["one@example.com", "two@example.com"],
+        );
+    });
+    let usual = json!({ "family": "demo_request_visitor", "idempotencyKey": "1", "to": "a@example.com", "data": { "name": "Ada", "replyWithin": "a day" } });
+    let mut own = usual.clone();
+    for (name, value) in [
+        ("idempotencyKey", "2"),
+        ("from", "own@example.com"),
+        ("replyTo", "desk@example.com"),
+        ("subject", "Own"),
+    ] {
+        own[name] = json!(value);
+    }
+    world.record(&[usual, own]).await;
+    world.deliver().await;
+    let heads: Vec<Json> = world
+        .mailer
+        .messages()
+        .iter()
+        .map(|mail| json!([mail["from"], mail["replyTo"], mail["subject"] == "Own"]))
+        .collect();
+    assert_eq!(
+        json!(heads),
+        json!([
+            [
+                "\"Sales\" <sales@example.com>",
+                ["one@example.com", "two@example.com"],
+                false
+            ],
+            ["own@example.com", ["desk@example.com"], true]
+        ])
+    );
+}
+
+#[tokio::test]
+async fn what_cannot_go_out_is_refused_by_its_field() {
+    let world = through("cloudflare").await;
+    for (family, field, value, path, code) in [
+        ("announcement", "cc", json!("c@example.com"), "/cc", "address_several"),
+        (
+            "announcement",
+            "headers",
+            json!({ "List-Unsubscribe": "<x>" }),
+            "/headers/List-Unsubscribe",
+            "header_reserved",
+        ),
+        (
+            "report",
+            "replyTo",
+            json!(["a@example.com", "b@example.com"]),
+            "/replyTo",
+            "not_carried",
+        ),
+        (
+            "report",
+            "attachments",
+            json!([{ "filename": "a", "path": "https://example.com/a" }]),
+            "/attachments/0/path",
+            "not_carried",
+        ),
+        (
+            "report",
+            "headers",
+            json!({ "References": "a".repeat(2_049) }),
+            "/headers/References",
+            "header_not_taken",
+        ),
+        (
+            "report",
+            "content",
+            json!({ "subject": "s", "html": "=".repeat(1_800_000) }),
+            "/content",
+            "not_carried",
+        ),
+    ] {
+        let mut intent = notice_with_key("k");
+        (intent["family"], intent[field]) = (json!(family), value);
+        let answer = world
+            .post("/v1/intents", PRODUCER, &json!({ "intents": [intent] }))
+            .await;
+        assert_eq!(refusal(&answer), (422, "intents_invalid"));
+        let error = &answer.body["errors"][0];
+        assert_eq!(
+            (&error["path"], &error["code"]),
+            (&json!(format!("/intents/0{path}")), &json!(code))
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_mail_loses_nothing_when_its_family_gets_a_provider_that_cannot_carry_it() {
+    let mut world = TestWorld::new().await;
+    let mut intent = notice_with_key("k");
+    intent["replyTo"] = json!(["a@example.com", "b@example.com"]);
+    let id = world.record(&[intent]).await.remove(0);
+    world.config = through("cloudflare").await.config;
+    world.deliver().await;
+    assert_eq!(
+        world.state(&id).await,
+        ("dead_letter".to_owned(), "not_carried".to_owned())
+    );
+}
+
+#[tokio::test]
+async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppressed() {
+    let world = TestWorld::new().await;
+    suppress(&world, "a@one.example.com").await;
+    suppress(&world, "d@three.example.com").await;
+    let first = world.record(&[to_four("1")]).await.remove(0);
+    world.deliver().await;
+    assert_eq!(world.intent(&first).await["recipientsLeftOut"], 2);
+    suppress(&world, "b@one.example.com").await;
+    let second = world.record(&[to_four("2")]).await.remove(0);
+    world.deliver().await;
+    assert_eq!(
+        world.state(&second).await,
+        ("suppressed".to_owned(), "recipient_suppressed".to_owned())
+    );
+    assert_eq!(went_to(&world), ["b/c/"]);
+}
+
+#[tokio::test]
+async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
+    for (fault, status, mails) in [
+        ("rate_limit", "sent", vec!["ab//d"]),
+        ("bad_gateway_html", "unknown", vec![]),
+    ] {
+        let world = TestWorld::new().await;
+        let id = world.record(&[to_four("1")]).await.remove(0);
+        world.mailer.fault(fault, 1);
+        world.deliver().await;
+        suppress(&world, "c@two.example.com").await;
+        world.run_for(5 * MINUTE, MINUTE).await;
+        assert_eq!(world.status(&id).await, status);
+        assert_eq!(went_to(&world), mails);
+    }
+}
+
+#[tokio::test]
+async fn resends_bounce_suppresses_nobody_of_several_and_the_mail_says_so() {
+    let world = TestWorld::new().await;
+    // The event lists one address in `to`, but the copy may be what bounced.
+    let mut intent = to_four("1");
+    intent["to"] = json!("a@one.example.com");
+    let id = world.record(&[intent]).await.remove(0);
+    world.deliver().await;
+    hear(&world, "e1", &message_ids(&world)[0], "email.bounced", Json::Null).await;
+    let story = world.intent(&id).await;
+    assert_eq!(
+        (&story["delivery"], &story["receipts"][0]["recipientUnclear"]),
+        (&json!("bounced"), &json!(true))
+    );
+    assert_eq!(suppressed(&world).await, "");
+}
+
+#[tokio::test]
+async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_answer_was_lost() {
+    let world = through("cloudflare").await;
+    let id = world.record(&[to_four("1")]).await.remove(0);
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    assert_eq!(world.status(&id).await, "unknown");
+    let (now, message) = (world.clock.now(), message_ids(&world).remove(0));
+    let event = world.mailer.model.borrow_mut().event_about(
+        now,
+        &message,
+        "email.bounced",
+        "c@two.example.com",
+        Default::default(),
+    );
+    let body = event_of(&event.unwrap(), "e1");
+    consume_events(
+        &world,
+        &world.config,
+        &Cloudflare,
+        &[ReceivedMessage { body, attempts: 1 }],
+    )
+    .await;
+    let story = world.intent(&id).await;
+    assert_eq!(
+        (&story["status"], &story["receipts"][0]["recipientUnclear"]),
+        (&json!("sent"), &json!(false))
+    );
+    assert_eq!(suppressed(&world).await, "c");
+}
+
+#[tokio::test]
+async fn the_search_for_a_person_and_forget_see_a_blind_copy() {
+    let world = TestWorld::new().await;
+    let id = world.record(&[to_four("1")]).await.remove(0);
+    let person = json!({ "address": "D@three.example.com" });
+    assert_eq!(order(&world, "/v1/recipients/forget", &person).await.body["open"], 1);
+    world.deliver().await;
+    assert_eq!(
+        order(&world, "/v1/suppressions/look-up", &person).await.body["mails"][0]["id"],
+        json!(id)
+    );
+    let revealed = order(&world, &format!("/v1/intents/{id}/reveal"), &json!({}))
+        .await
+        .body;
+    assert_eq!(
+        (&revealed["to"], &revealed["bcc"]),
+        (
+            &json!("a@one.example.com, b@one.example.com"),
+            &json!("d@three.example.com")
+        )
+    );
+    assert_eq!(
+        order(&world, "/v1/recipients/forget", &person).await.body["removed"]["letters"],
+        1
+    );
+}
+
+#[tokio::test]
+async fn the_pace_of_a_domain_counts_a_copy() {
+    let world = TestWorld::with(config_with(&[("PACE_PER_DOMAIN_PER_MINUTE", "1")])).await;
+    world.record(&[to_four("1")]).await;
+    world.deliver().await;
+    let mut intent = notice_with_key("2");
+    intent["cc"] = json!("other@three.example.com");
+    let id = world.record(&[intent]).await.remove(0);
+    world.deliver().await;
+    assert_eq!(world.state(&id).await, ("retry".to_owned(), "paced".to_owned()));
+}

@@ -1,0 +1,137 @@
+//! Mail that people ask for: only a permanent bounce, an operator or a complaint about that family stops it.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use sealpost_testkit::inside::MIGRATIONS;
+use sealpost_testkit::{PRODUCER, TestWorld, hear, message_ids, notice_with_key, order, policy_with};
+use serde_json::{Value as Json, json};
+
+const HOUR: Duration = Duration::from_secs(3_600);
+/// The first stands for a newsletter. The others are requested.
+const FAMILIES: [&str; 3] = ["notice", "report", "report_test"];
+
+/// A person who has got one mail of each family.
+struct Person {
+    world: TestWorld,
+    keys: Cell<u32>,
+}
+
+impl Person {
+    async fn new() -> Self {
+        let mut world = TestWorld::new().await;
+        world.config.policy = policy_with(|family| {
+            family.requested = family.name.starts_with("report");
+            family.priority = 5;
+        });
+        let person = Self {
+            world,
+            keys: Cell::new(0),
+        };
+        assert_eq!(person.gets().await, [true; 3]);
+        person
+    }
+
+    /// Whether a new mail of each family goes out. A dry run of a replay must foresee the same.
+    async fn gets(&self) -> Vec<bool> {
+        let intents = FAMILIES.map(|family| {
+            let mut intent = notice_with_key(&self.keys.replace(self.keys.get() + 1).to_string());
+            (intent["family"], intent["to"]) = (json!(family), json!("ada@example.com"));
+            intent
+        });
+        let replay = json!({ "batch": "b", "dryRun": true, "intents": intents });
+        let forecast = self.world.post("/v1/replays", PRODUCER, &replay).await.body;
+        let ids = self.world.record(&intents).await;
+        self.world.deliver().await;
+        let sent: Vec<bool> = self
+            .world
+            .statuses(&ids)
+            .await
+            .iter()
+            .map(|status| status == "sent")
+            .collect();
+        assert_eq!(
+            forecast["forecast"]["suppressed"]["count"],
+            sent.iter().filter(|sent| !**sent).count()
+        );
+        sent
+    }
+
+    async fn event(&self, kind: &str, family: usize) {
+        self.world.clock.advance(Duration::from_secs(1));
+        let id = format!("e{}", self.keys.replace(self.keys.get() + 1));
+        hear(&self.world, &id, &message_ids(&self.world)[family], kind, Json::Null).await;
+    }
+
+    async fn operator(&self, lasts: Option<Duration>) {
+        let until = lasts.map(|lasts| self.world.clock.now().plus(lasts).to_string());
+        let body = json!({ "address": "ada@example.com", "until": until, "note": "asked" });
+        assert!(order(&self.world, "/v1/suppressions", &body).await.status < 300);
+    }
+
+    /// Takes the suppression back to how schema 7 had it, and migrates it again.
+    async fn migrate(&self) {
+        self.world
+            .sql(
+                "UPDATE suppressions SET spares_from = NULL, complained_about = NULL",
+                vec![],
+            )
+            .await;
+        let script = MIGRATIONS[7].script;
+        self.world
+            .sql(
+                script[script.find("UPDATE suppressions").unwrap()..].trim_end_matches([';', '\n']),
+                vec![],
+            )
+            .await;
+    }
+}
+
+#[tokio::test]
+async fn a_complaint_stops_all_but_other_requested_families() {
+    let person = Person::new().await;
+    person.event("email.complained", 0).await;
+    assert_eq!(person.gets().await, [false, true, true]);
+    person.event("email.complained", 1).await;
+    person.event("email.complained", 0).await;
+    assert_eq!(person.gets().await, [false, false, true]);
+    person.migrate().await;
+    assert_eq!(person.gets().await, [false, false, true]);
+}
+
+#[tokio::test]
+async fn a_permanent_bounce_stops_all_before_and_after_a_complaint() {
+    for kinds in [
+        ["email.bounced", "email.complained"],
+        ["email.complained", "email.bounced"],
+    ] {
+        let person = Person::new().await;
+        for kind in kinds {
+            person.event(kind, 0).await;
+        }
+        assert_eq!(person.gets().await, [false; 3], "{kinds:?}");
+        person.migrate().await;
+        assert_eq!(person.gets().await, [false; 3], "{kinds:?}, migrated");
+    }
+}
+
+#[tokio::test]
+async fn an_operator_stops_all_for_as_long_as_they_say_before_and_after_a_complaint() {
+    for (is_first, lasts) in [(true, Some(HOUR)), (false, Some(HOUR)), (true, None), (false, None)] {
+        let person = Person::new().await;
+        if is_first {
+            person.operator(lasts).await;
+        }
+        person.event("email.complained", 0).await;
+        if !is_first {
+            person.operator(lasts).await;
+        }
+        assert_eq!(person.gets().await, [false; 3]);
+        person.world.clock.advance(HOUR);
+        assert_eq!(
+            person.gets().await,
+            [false, lasts.is_some(), lasts.is_some()],
+            "{is_first}"
+        );
+    }
+}

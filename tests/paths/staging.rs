@@ -1,0 +1,74 @@
+//! `ALLOWED_RECIPIENTS`: an environment mails nobody else, however and whenever the mail came in.
+
+use std::time::Duration;
+
+use sealpost::config::Config;
+use sealpost_testkit::{PRODUCER, TestWorld, config_with, hear, message_ids};
+use serde_json::json;
+
+use crate::recipients::{to_four, went_to};
+
+const MINUTE: Duration = Duration::from_secs(60);
+
+fn staging(redirect_to: &str) -> Config {
+    config_with(&[
+        ("ALLOWED_RECIPIENTS", "B@one.example.com, @two.example.com"),
+        ("REDIRECT_TO", redirect_to),
+    ])
+}
+
+/// One mail as an intent, one through Resend's API, and one through the letterbox.
+async fn by_every_way(world: &TestWorld) {
+    world.record(&[to_four("1")]).await;
+    let email = json!({ "to": "x@example.com", "subject": "s", "text": "t" });
+    assert_eq!(world.post("/emails", PRODUCER, &email).await.status, 200);
+    let letter = "INSERT INTO letterbox (id, intent, created_at) VALUES ('letter-1', ?1, 0)";
+    world.sql(letter, vec![to_four("2").to_string().into()]).await;
+    world.run_for(MINUTE, MINUTE).await;
+}
+
+#[tokio::test]
+async fn everybody_else_is_left_out() {
+    let world = TestWorld::with(staging("")).await;
+    by_every_way(&world).await;
+    assert_eq!(went_to(&world), ["b/c/", "b/c/"]);
+    let kept_back = world
+        .sql("SELECT cause FROM outbox WHERE status = 'suppressed'", vec![])
+        .await;
+    assert_eq!(kept_back, [["recipient_not_allowed".into()]]);
+}
+
+#[tokio::test]
+async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
+    let world = TestWorld::with(staging("r@example.com")).await;
+    by_every_way(&world).await;
+    assert_eq!(went_to(&world), ["rb/c/", "r//", "rb/c/"]);
+    hear(
+        &world,
+        "e1",
+        &message_ids(&world)[1],
+        "email.bounced",
+        json!({ "to": [] }),
+    )
+    .await;
+    assert!(world.sql("SELECT 1 FROM suppressions", vec![]).await.is_empty());
+}
+
+#[tokio::test]
+async fn a_request_that_was_frozen_before_does_not_go_out_as_it_is() {
+    for (fault, status, mails) in [
+        ("rate_limit", "sent", vec!["b/c/"]),
+        ("bad_gateway_html", "unknown", vec![]),
+    ] {
+        let mut world = TestWorld::new().await;
+        let mut intent = to_four("1");
+        intent["to"] = json!("b@one.example.com");
+        let id = world.record(&[intent]).await.remove(0);
+        world.mailer.fault(fault, 1);
+        world.deliver().await;
+        world.config = staging("");
+        world.run_for(5 * MINUTE, MINUTE).await;
+        assert_eq!(world.status(&id).await, status);
+        assert_eq!(went_to(&world), mails);
+    }
+}
