@@ -22,6 +22,32 @@ export interface Mail extends Receipt {
   family: FamilyName;
 }
 
+export interface Replayed {
+  batch: string;
+  mode: 'send' | 'backfill';
+  new: number;
+  known: number;
+  /** Known with another meaning: nothing was recorded for them. */
+  changed: number;
+  /** In the order of the request. */
+  intents: (Omit<Receipt, 'duplicate'> & { outcome: 'new' | 'known' | 'changed' })[];
+}
+
+/** How many intents of a replay are of one kind, and the first of them. */
+interface Counted {
+  count: number;
+  samples: { position: number; id?: string; status?: Status }[];
+}
+
+/** What a replay would do. Intents outside their window and suppressed ones count as new, too. */
+export interface Forecast {
+  new: Counted;
+  known: Counted;
+  changed: Counted;
+  outsideWindow: { closed: Counted; notYetOpen: Counted };
+  suppressed: Counted;
+}
+
 export interface FormReceipt {
   id: string;
   duplicate: boolean;
@@ -115,6 +141,12 @@ export interface Story {
   id: string;
   seq: number;
   family: FamilyName;
+  /** The name of the token that recorded it. */
+  app: string | null;
+  /** How many it has in `to`, `cc` and `bcc`. */
+  recipients: number;
+  /** How many of them do not get it: suppressed, or not allowed in this environment. */
+  recipientsLeftOut: number;
   revision: number;
   status: Status;
   cause: Cause;
@@ -140,5 +172,6 @@ export interface Story {
   settledAt: string | null;
   attempts: { id: string; openedAt: string; closedAt: string | null; outcome: string | null; httpStatus: number | null; code: string | null }[];
   events: { from: Status | null; to: Status; cause: string; at: string; replayBatch?: string }[];
-  receipts: { news: string; detail: string | null; at: string; receivedAt: string }[];
+  /** `recipientUnclear`: a bounce or complaint that suppressed nobody, since the provider does not say whom it is about. */
+  receipts: { news: string; detail: string | null; at: string; receivedAt: string; recipientUnclear: boolean }[];
 }

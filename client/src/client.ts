@@ -1,7 +1,7 @@
-import type { Application, Canceled, Decided, FormReceipt, Invitation, Invited, Page, Receipt, Resubscribed, Standing, Story } from './answers.js';
+import type { Application, Canceled, Decided, Forecast, FormReceipt, Invitation, Invited, Page, Receipt, Replayed, Resubscribed, Standing, Story } from './answers.js';
 import { exchange, type Fetcher, type Holds, type Limits, type Options, type Request } from './exchange.js';
 import { fieldsOf, type ApplicationForm, type DecisionOrder, type DemoRequestForm, type Fields, type InvitationOrder, type PledgeForm, type RenewalNotice } from './forms.js';
-import type { FamilyName, Intent } from './intent.js';
+import type { FamilyName, Intent, Replay } from './intent.js';
 import { toJson } from './json.js';
 import type { Letter } from './letters.js';
 import { platform, type World } from './world.js';
@@ -11,6 +11,9 @@ const TRY_MS = 10_000;
 
 /** About as long as a person waits for a page. */
 const CALL_MS = 30_000;
+
+/** What a try gets more for each whole megabyte of its request: enough for an upload at 4 Mbit/s. */
+const TRY_MS_PER_MEGABYTE = 2_000;
 
 /** With their pauses they outlast a short failure; a longer one is the caller's to show. */
 const TRIES = 5;
@@ -28,7 +31,7 @@ export interface Settings {
   token?: string | undefined;
   /** A service binding, or anything else that has `fetch`. */
   fetcher?: Fetcher | undefined;
-  /** Other limits than 10 s for a try, 30 s for a call, and 5 tries. */
+  /** Other limits than 10 s for a try, 30 s for a call, and 5 tries. Those times grow with a request of megabytes; yours do not. */
   limits?: Partial<Limits>;
 }
 
@@ -40,6 +43,11 @@ export interface Part {
 
 export type Client = ReturnType<typeof createClient>;
 
+function limitsFor({ body = '' }: Request): Limits {
+  const tryMs = TRY_MS + Math.floor(body.length / 1_000_000) * TRY_MS_PER_MEGABYTE;
+  return { tryMs, callMs: (tryMs / TRY_MS) * CALL_MS, tries: TRIES };
+}
+
 /**
  * Every call may be given again: it repeats itself where that helps, and throws a `SealpostError` where nothing did. Each takes
  * `Options` as its last argument.
@@ -50,11 +58,11 @@ export function createClient(settings: Settings, world: World = platform) {
   if (!url) throw new TypeError('createClient needs a url or a fetcher.');
   // An address that is none fails here, and not after five tries.
   const base = new URL(url).href.replace(/\/+$/, '');
-  const limits = { tryMs: TRY_MS, callMs: CALL_MS, tries: TRIES, ...settings.limits };
   const authorization: Record<string, string> = token ? { authorization: `Bearer ${token}` } : {};
 
   async function call<Answer>(request: Request, holds: Holds, options: Options = {}): Promise<Answer> {
-    return (await exchange(fetcher, request, holds, { ...limits, ...options.limits }, world, options.signal)) as Answer;
+    const limits = { ...limitsFor(request), ...settings.limits, ...options.limits };
+    return (await exchange(fetcher, request, holds, limits, world, options.signal)) as Answer;
   }
 
   function ask<Answer>(path: string, holds: Holds, parameters: object, options?: Options): Promise<Answer> {
@@ -79,6 +87,14 @@ export function createClient(settings: Settings, world: World = platform) {
     /** Records 1 to 100 intents, all or none; a receipt for each, in order. */
     async recordIntents(intents: Intent[], options?: Options): Promise<Receipt[]> {
       return (await order<{ intents: Receipt[] }>('/v1/intents', { list: 'intents' }, { intents }, options)).intents;
+    },
+
+    /** Records what is new of a backlog, and says of each intent whether it was. */
+    replay: (replay: Replay, options?: Options) => order<Replayed>('/v1/replays', { list: 'intents' }, replay, options),
+
+    /** Counts what `replay` would do, and records nothing. */
+    async forecast(replay: Replay, options?: Options): Promise<Forecast> {
+      return (await order<{ forecast: Forecast }>('/v1/replays', { value: 'forecast' }, { ...replay, dryRun: true }, options)).forecast;
     },
 
     requestDemo: (form: DemoRequestForm | Fields, options?: Options) => order<FormReceipt>('/v1/flows/demo-requests', FORM, fieldsOf(form), options),

@@ -1,3 +1,4 @@
+export type { Bytes } from './bytes.js';
 export { createClient } from './client.js';
 export type { Client, Part, Settings } from './client.js';
 export { SealpostError } from './error.js';
@@ -5,7 +6,7 @@ export type { FieldError, Problem } from './error.js';
 export type { Fetcher, Limits, Options } from './exchange.js';
 export { newFormId } from './forms.js';
 export type { ApplicationForm, Decision, DecisionOrder, DemoRequestForm, Fields, InvitationOrder, PledgeForm, RenewalNotice } from './forms.js';
-export type { Attachment, Content, FamilyName, Intent, Recipient, Time } from './intent.js';
+export type { Attachment, Content, FamilyName, Intent, Recipient, Recipients, RemoteAttachment, Replay, Time } from './intent.js';
 export { outboxStatements } from './letters.js';
 export type { Letter } from './letters.js';
 export { isMoving } from './moving.js';

@@ -1,4 +1,5 @@
 // An intent as an app writes it. What a family needs comes from `schema.ts`, so a missing field is an error of the compiler.
+import type { Bytes } from './bytes.js';
 import type { Families } from './schema.js';
 
 export type FamilyName = keyof Families;
@@ -6,29 +7,53 @@ export type FamilyName = keyof Families;
 /** One address: `"a@b.example"`, `"Ada <a@b.example>"`, or with the name apart. */
 export type Recipient = string | { email: string; name?: string };
 
+/** One address, or a list of them. */
+export type Recipients = Recipient | readonly Recipient[];
+
 /** An RFC 3339 time with an offset, or a Date. */
 export type Time = string | Date;
 
-/** A mail that is ready. It has `html`, `text` or both. */
-export interface Content {
-  subject: string;
-  html?: string;
-  text?: string;
+/** What stands in the intent or in its `content`, and not in both. */
+interface Head {
   from?: Recipient;
-  replyTo?: Recipient;
+  /** Up to 10; through Cloudflare, one. */
+  replyTo?: Recipients;
   headers?: Record<string, string>;
 }
 
-/** A file, in base64. */
-export interface Attachment {
+/** A mail that is ready. It has `html`, `text` or both. */
+export interface Content extends Head {
+  subject: string;
+  html?: string;
+  text?: string;
+}
+
+interface Named {
   filename: string;
   contentType?: string;
-  content: string;
+  /** Makes it an inline image, which the HTML shows with `src="cid:…"`. */
+  contentId?: string;
+}
+
+/** A file: in base64, or as `Attachment<Bytes>` its bytes. */
+export interface Attachment<Body extends string | Bytes = string> extends Named {
+  content: Body;
+  path?: never;
+}
+
+/** A file that the provider fetches. Only Resend does. */
+export interface RemoteAttachment extends Named {
+  /** An https URL. */
+  path: string;
+  content?: never;
 }
 
 /** What every intent may say. */
-interface Common {
-  to: Recipient;
+interface Common extends Head {
+  /** With `cc` and `bcc` up to 50; in a family with an unsubscribe link, one. */
+  to: Recipients;
+  cc?: Recipients;
+  bcc?: Recipients;
   /** 0 unless a second mail about the same fact is meant. */
   revision?: number;
   tags?: Record<string, string>;
@@ -46,12 +71,23 @@ interface Common {
 /** What makes a repetition the same fact. Exactly one of them, so that whatever is repeated sends no second mail. */
 type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: string; key?: never };
 
-type Words<F> = F extends { data: infer Data } ? { data: Data; content?: never } : { content: Content; data?: never };
+/** Beside `data`, a `subject` takes the place of the template's. */
+type Words<F> = F extends { data: infer Data } ? { data: Data; subject?: string; content?: never } : { content: Content; data?: never };
 type Secret<F> = F extends { secret: infer Codes } ? { secret?: Codes } : unknown;
 type Window<F> = F extends { window: true } ? { businessAt: Time } : { businessAt?: Time };
-type Files<F> = F extends { attachments: true } ? { attachments?: Attachment[] } : unknown;
+type Files<F> = F extends { attachments: true } ? { attachments?: (Attachment<string | Bytes> | RemoteAttachment)[] } : unknown;
 
 type Of<Name extends FamilyName, F extends Families[Name]> = { family: Name } & Common & Identity<F['key']> & Words<F> & Secret<F> & Window<F> & Files<F>;
 
-/** The obligation to send one mail to one recipient; `Intent<'invitation'>` is one of that family. */
+/** The obligation to send one mail; `Intent<'invitation'>` is one of that family. */
 export type Intent<Name extends FamilyName = FamilyName> = { [Each in Name]: Of<Each, Families[Each]> }[Name];
+
+/** A backlog that is sent again. */
+export interface Replay {
+  /** Its name. Several requests may share one. */
+  batch: string;
+  /** `backfill` records facts that another system has sent, and sends nothing. */
+  mode?: 'send' | 'backfill';
+  /** 1 to 500. */
+  intents: Intent[];
+}

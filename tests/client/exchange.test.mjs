@@ -48,6 +48,17 @@ test('a call ends within its time, whatever hangs', async () => {
   assert.deepEqual([short.seen.length, short.world.passed], [1, 50]);
 });
 
+test('a request of megabytes has time for its upload, unless the caller has set limits', async () => {
+  const report = { ...NOTICE, attachments: [{ filename: 'a.pdf', content: new Uint8Array(3_000_000) }] };
+  const passed = async (limits) => {
+    const { sealpost, world } = against([SILENCE], { limits });
+    await failure(sealpost.recordIntents([report]));
+    return world.passed;
+  };
+  // It has 4 MB in base64.
+  assert.deepEqual([await passed({ tries: 1 }), await passed({}), await passed({ callMs: 5_000 })], [18_000, 54_000, 5_000]);
+});
+
 test('a call that is given up ends at once, while it is asked, while it waits, and before it begins', async () => {
   const giveUp = new AbortController();
   const asked = against([SILENCE]);

@@ -1,6 +1,8 @@
 // What the client sends: where it sends it, and how it writes what JSON cannot.
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
+import { runInNewContext } from 'node:vm';
 import { HandWorld, against, answer, client } from './hand.mjs';
 
 const { createClient, newFormId, outboxStatements } = client;
@@ -62,6 +64,17 @@ test('a letter is a statement with one intent, and has an id that wake knows', a
   const { sealpost, seen } = against([answer(200, { intents: [] })]);
   await sealpost.wake([...letters, 'letter-0001']);
   assert.deepEqual(JSON.parse(seen[0].body), { ids: [id, other, 'letter-0001'] });
+});
+
+test('the bytes of a file are written in base64, whatever holds them, and no other bytes are', () => {
+  const written = (intent) => JSON.parse(outboxStatements([intent])[0].args[1]);
+  const sent = (content) => written({ attachments: [{ filename: 'a.pdf', content }] }).attachments[0].content;
+  const { buffer } = Uint8Array.of(0, 1, 250, 251, 252, 253, 254, 255);
+  const views = [new Uint8Array(buffer, 2, 4), Buffer.from(buffer, 2, 4), new DataView(buffer, 2, 4), new Uint16Array(buffer, 2, 2)];
+  for (const content of [...views, buffer.slice(2, 6), runInNewContext('Uint8Array.of(250, 251, 252, 253).buffer'), '+vv8/Q==']) assert.equal(sent(content), '+vv8/Q==');
+  const large = randomBytes(20 * 2 ** 20);
+  assert.ok(sent(large) === large.toString('base64'), '20 MiB are as Node writes them');
+  assert.equal(typeof written({ content: { html: Buffer.from('<p>') } }).content.html, 'object', 'the Worker refuses it');
 });
 
 test('what JSON cannot say is written right or refused, and never changed into another fact', () => {

@@ -1,6 +1,7 @@
 // The client package as an app takes it: packed from its folder, held against the released types, and used against the
 // running stack.
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,6 +10,8 @@ import { createClient as openDatabase } from '@libsql/client';
 import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
 import { run } from '../../npm/lib/run.mjs';
 import { resultOf, stories } from '../client/stories.mjs';
+import { freePort } from '../e2e/ports.mjs';
+import { startRuntime } from '../e2e/runtime.mjs';
 import { failure, program } from './client/program.ts';
 import { stack } from './stack.mjs';
 
@@ -20,6 +23,15 @@ const AROUND = `declare const process: { env: Record<string, string | undefined>
 declare const order: { id: string; email: string };
 declare const ctx: { waitUntil(promise: Promise<unknown>): void };
 `;
+
+/** An app that is a Worker: it mails the body of its request as a file. */
+const APP = `import { createClient } from './index.js';
+export default {
+  async fetch(request, { SETTINGS, INTENT }) {
+    const attachments = [{ filename: 'invoice.pdf', content: await request.arrayBuffer() }];
+    return Response.json(await createClient(SETTINGS).recordIntents([{ ...INTENT, attachments }]));
+  },
+};`;
 
 describe('the client package', () => {
   let folder;
@@ -60,6 +72,12 @@ describe('the client package', () => {
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
   }
 
+  /** Fails unless each `[call, answer]` has the members of the call's type, and no other. */
+  async function haveTheirTypes(answers) {
+    const lines = answers.map(([call, answer]) => `((): Awaited<ReturnType<Client['${call}']>> => (${JSON.stringify(answer)}))();`);
+    await compile([`import type { Client } from 'sealpost-client';\n${lines.join('\n')}`]);
+  }
+
   test('a program that uses every function runs, and the types of the answers have each member that came, and no other', async () => {
     const database = openDatabase({ url: stack.settings.databaseUrl, authToken: stack.secrets.databaseToken });
     const { answers, isMoving, refused } = await program(client, settings, (letters) => database.batch(letters, 'write'));
@@ -76,8 +94,34 @@ describe('the client package', () => {
     const steps = stories().flatMap((story) => story.steps).filter((step) => step.answer?.status < 300);
     const recorded = steps.map(({ call: [call], answer }) => [call, resultOf(call, answer.body)]);
     const all = [...Object.entries(answers), ...recorded];
-    const lines = all.map(([call, answer]) => `((): Awaited<ReturnType<Client['${call}']>> => (${JSON.stringify(answer)}))();`);
-    await compile([`import type { Client } from 'sealpost-client';\n${lines.join('\n')}`]);
+    await haveTheirTypes(all);
+  });
+
+  test('the bytes of a file are the same from a Worker, in a replay and in a letter', async (context) => {
+    const pdf = randomBytes(2 ** 20);
+    const people = { to: ['client-ada@example.org', 'client-alan@example.org'], cc: 'client-joan@example.org', bcc: [{ email: 'client-rosa@example.org' }] };
+    const intent = { family: 'report', idempotencyKey: 'client-invoice', ...people, content: { subject: 'Invoice', text: 'Attached.' } };
+    const main = join(folder, 'package', 'dist', 'app.js');
+    writeFileSync(main, APP);
+    const port = await freePort();
+    const variables = { SETTINGS: settings, INTENT: intent };
+    const app = await startRuntime({ home: join(stack.home, 'app'), name: 'app', config: join(root, 'wrangler.toml'), main, port, variables });
+    context.after(() => app.stop());
+    const [{ id }] = await (await fetch(`http://127.0.0.1:${port}/`, { method: 'POST', body: pdf })).json();
+
+    // With other bytes, the same fact would count as changed.
+    const withFile = (content) => ({ ...intent, attachments: [{ filename: 'invoice.pdf', content }] });
+    const sealpost = client.createClient(settings);
+    const backlog = { batch: 'client-backlog', intents: [pdf.toString('base64'), pdf, pdf.subarray(1)].map(withFile) };
+    const [forecast, replay] = [await sealpost.forecast(backlog), await sealpost.replay(backlog)];
+    assert.deepEqual([forecast.known.count, replay.intents.map((each) => [each.id, each.outcome])], [2, [[id, 'known'], [id, 'known'], [id, 'changed']]]);
+    const letters = client.outboxStatements([withFile(pdf)]);
+    await stack.sql(letters[0].sql, letters[0].args);
+    assert.equal((await sealpost.wake(letters))[0].id, id);
+
+    const story = await sealpost.intent(id);
+    assert.deepEqual([story.recipients, story.recipientsLeftOut], [4, 0]);
+    await haveTheirTypes(Object.entries({ forecast, replay, intent: story }));
   });
 
   test('an error says what was wrong, and not to whom', async () => {

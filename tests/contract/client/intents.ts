@@ -1,6 +1,6 @@
 // What the compiler must take and must refuse; it is never run. A line below `@ts-expect-error` that has no error is one.
 import { createClient as libsql } from '@libsql/client';
-import { createClient, outboxStatements, type Intent } from 'sealpost-client';
+import { createClient, outboxStatements, type Attachment, type Intent } from 'sealpost-client';
 
 const to = 'ada@example.com';
 const content = { subject: 'Hello', text: 'Good news.' };
@@ -11,7 +11,12 @@ export const right: Intent[] = [
   { family: 'invitation', idempotencyKey: 'a', to: { email: to, name: 'Ada' }, data: { ...data, note: 'Do come.' }, revision: 1 },
   { family: 'notice', key: { reference: 7n }, to, content },
   { family: 'report', idempotencyKey: 'b', to, content, attachments: [{ filename: 'a.txt', content: 'YQ==' }] },
+  { family: 'invitation', idempotencyKey: 'c', to: [to, { email: to }], cc: to, bcc: [], from: to, replyTo: [to], headers: { References: '<a@b>' }, subject: 'Come', data },
+  { family: 'report', idempotencyKey: 'd', to, content, attachments: [{ filename: 'a.png', content: new ArrayBuffer(1), contentId: 'a' }, { filename: 'b.pdf', path: 'https://example.com/b' }] },
 ];
+
+/** A program that reads the files it has made finds text there. */
+export const decoded = (file: Attachment): string => atob(file.content);
 
 export const wrong: Intent[] = [
   // @ts-expect-error: it names no fact
@@ -30,6 +35,12 @@ export const wrong: Intent[] = [
   { family: 'renewal_notice', idempotencyKey: 'a', to, data: { company: 'a', customerName: 'b', plan: 'c', renewsOn: 'd', amount: 'e', manageUrl: 'https://f' } },
   // @ts-expect-error: no such decision
   { family: 'application_decision', idempotencyKey: 'a', to, data: { company: 'a', programme: 'b', applicantName: 'c', decision: 'maybe' } },
+  // @ts-expect-error: a file is in one place
+  { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ filename: 'a.txt', content: 'YQ==', path: 'https://example.com/a' }] },
+  // @ts-expect-error: a Blob must be read first
+  { family: 'report', idempotencyKey: 'a', to, content, attachments: [{ filename: 'a.txt', content: new Blob() }] },
+  // @ts-expect-error: ready content has its own subject
+  { family: 'notice', idempotencyKey: 'a', to, content, subject: 'Hello' },
   // @ts-expect-error: no such family
   { family: 'unheard_of', idempotencyKey: 'a', to, content },
 ];

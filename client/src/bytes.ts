@@ -1,0 +1,23 @@
+// The bytes of a file, and their base64.
+
+/** A `Uint8Array`, a `Buffer`, any other view, or an `ArrayBuffer`. */
+export type Bytes = ArrayBufferView | ArrayBufferLike;
+
+/** What one call of `String.fromCharCode` gets as arguments. A multiple of 3, so that no piece but the last is padded. */
+const PIECE_BYTES = 3 * 4_096;
+
+/** Whether a value is bytes, even those of another realm, as test runners make them. */
+export function isBytes(value: unknown): value is Bytes {
+  return ArrayBuffer.isView(value) || Object.prototype.toString.call(value).endsWith('ArrayBuffer]');
+}
+
+export function toBase64(given: Bytes): string {
+  const bytes: Uint8Array & { toBase64?(): string } = ArrayBuffer.isView(given)
+    ? new Uint8Array(given.buffer, given.byteOffset, given.byteLength)
+    : new Uint8Array(given);
+  // Workers and browsers have it; Node 22 does not.
+  if (bytes.toBase64) return bytes.toBase64();
+  let text = '';
+  for (let at = 0; at < bytes.length; at += PIECE_BYTES) text += btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE_BYTES)));
+  return text;
+}
