@@ -1,11 +1,11 @@
 // The Cloudflare account, through wrangler.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { project, stackHome } from '../lib/paths.mjs';
 import { run } from '../lib/run.mjs';
 import { Failure } from '../lib/say.mjs';
-import { wranglerProgram } from '../lib/wrangler.mjs';
-import { configPath, type Environment } from './environment.ts';
+import { projectConfig, readRawConfig, wranglerProgram } from '../lib/wrangler.mjs';
+import type { Bucket, Environment } from './environment.ts';
 
 /** How much of wrangler's output a failure shows, from its end. */
 const SHOWN_CHARS = 2_000;
@@ -27,6 +27,15 @@ const CAUSES: [RegExp, string][] = [
   ],
   [/fetch failed|Unable to resolve Cloudflare/, 'Cloudflare cannot be reached: check the network.'],
 ];
+
+/** What the API answers to the creation of a bucket, by its codes. */
+const BUCKET_ANSWERS = { 10004: 'there', 10042: 'noR2', 10000: 'noPermission' } as const;
+
+/** The API's codes for an upload whose bucket is not there, whose account has no R2, or whose token may not bind it. */
+const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
+
+/** An upload failed, and may pass without its bucket. */
+export class BucketNotBound extends Failure {}
 
 interface Result {
   code: number;
@@ -69,6 +78,15 @@ export class Account {
     return true;
   }
 
+  /** Makes a bucket, unless it is there. One call, since `r2 bucket info` needs the permission for analytics, too. */
+  async createBucket(name: string, jurisdiction: string | undefined): Promise<'made' | 'there' | 'noR2' | 'noPermission'> {
+    const result = await this.#wrangler(['r2', 'bucket', 'create', name, ...(jurisdiction ? ['--jurisdiction', jurisdiction] : [])]);
+    const known = Object.entries(BUCKET_ANSWERS).find(([code]) => result.said.includes(`[code: ${code}]`));
+    if (known) return known[1];
+    this.#must(`The bucket ${name} could not be made.`, result);
+    return 'made';
+  }
+
   /** Whether the events of Cloudflare Email Service are brought into this queue. */
   async hasEmailSubscription(queue: string): Promise<boolean> {
     const { code, stdout } = await this.#wrangler(['queues', 'subscription', 'list', queue, '--json']);
@@ -76,23 +94,35 @@ export class Account {
   }
 
   /** Uploads the Worker together with these secrets, so that it never runs without them. Returns the hosts at which it answers. */
-  async upload(secrets: Record<string, string>): Promise<string[]> {
+  async upload(secrets: Record<string, string>, without?: Bucket): Promise<string[]> {
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const [secretsPath, outputPath] = [join(folder, 'secrets.json'), join(folder, 'output.jsonl')];
+    // Beside wrangler.toml, because its paths count from there. That file keeps the binding for a later deployment.
+    const otherConfig = join(project, `.wrangler-${basename(folder)}.json`);
     try {
+      if (without) writeFileSync(otherConfig, JSON.stringify(this.#configWithout(without)));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
-      this.#must('The upload failed.', await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }));
+      const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, without && otherConfig);
+      this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
       const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
       // Among them are schedules and queues, which begin with a word and a space or colon.
       return targets.flatMap((target) => /^(?:https:\/\/)?([\w-]+(?:\.[\w-]+)+)/.exec(target)?.[1] ?? []);
     } finally {
       rmSync(folder, { recursive: true, force: true });
+      rmSync(otherConfig, { force: true });
     }
   }
 
-  async #wrangler(args: string[], env: Record<string, string> = {}): Promise<Result> {
+  #configWithout({ binding }: Bucket): object {
+    const { name, config } = this.#environment;
+    const raw = readRawConfig();
+    (name ? raw.env[name] : raw).r2_buckets = config.r2_buckets.filter((each) => each.binding !== binding);
+    return raw;
+  }
+
+  async #wrangler(args: string[], env: Record<string, string> = {}, configPath: string = projectConfig): Promise<Result> {
     // Without `--config`, wrangler takes the wrangler.jsonc of an app in a folder above.
     const words = [wranglerProgram, ...args, `--config=${configPath}`, `--env=${this.#environment.name}`];
     const options = {
@@ -104,9 +134,9 @@ export class Account {
     return { code, stdout, said: `${stdout}\n${stderr}`.trim() };
   }
 
-  #must(what: string, result: Result): Result {
+  #must(what: string, result: Result, Kind = Failure): Result {
     if (result.code === 0) return result;
     const cause = CAUSES.find(([pattern]) => pattern.test(result.said))?.[1] ?? `${what} wrangler said:\n${result.said.slice(-SHOWN_CHARS)}`;
-    throw new Failure(`${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.`);
+    throw new Kind(`${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.`);
   }
 }

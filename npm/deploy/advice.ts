@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import type { Environment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
+import { howToAllow } from './recipients.ts';
 import { ask } from './worker.ts';
 
 export interface Deployment {
@@ -59,6 +60,8 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
   }
   if (mail.status === 'sent' && ON_ITS_WAY.includes(mail.delivery ?? ''))
     return `The provider's last word is "${mail.delivery}". Give it more time with --wait, or take another mailbox with --to.`;
+  if (mail.cause === 'recipient_not_allowed')
+    return `The mail was not sent, because ALLOWED_RECIPIENTS of ${environment.title} does not name its recipient (recipient_not_allowed). ${howToAllow(environment)} --to sends the check to another address.`;
 
   const explained = await ask<{ text: string; pausedFor: string | null }>(`${url}/v1/explain/${mail.id}`, operatorToken);
   const { text = '', pausedFor } = explained.body;

@@ -5,6 +5,7 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
 import { advice, type Deployment, isFinal, type Mail } from './advice.ts';
 import { type Environment, findEnvironment } from './environment.ts';
+import { whoGetsMail } from './recipients.ts';
 import { keptPath, readKept } from './secrets.ts';
 import { readSettings, UNKNOWN_SENDER } from './settings.ts';
 import { ask, faultOf, type Health } from './worker.ts';
@@ -52,6 +53,8 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const provider = settings.providerOf[family] ?? '';
   const troubles = await checkWorker(environment, url, operatorToken);
   const deployment: Deployment = { environment, url, operatorToken, provider, from: settings.from, troubles };
+  const who = whoGetsMail(environment);
+  if (who) sayPart('recipients', who);
 
   const recipient = to ?? (provider === 'resend' ? RESEND_TEST_ADDRESS : settings.team);
   if (recipient === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
@@ -72,10 +75,7 @@ function chooseFamily(wanted: string | undefined): string {
     .map(({ name }) => name);
   const chosen = fit.find((name) => name === (wanted ?? 'notice')) ?? (wanted ? undefined : fit[0]);
   if (chosen) return chosen;
-  const cure =
-    fit.length > 0
-      ? `Take one of: ${fit.join(', ')}.`
-      : 'Add this to families.toml, and deploy:\n[family.check]\nprefix = "chk"\nkey = ["reference"]\nretry_limit = 3\npriority = 5';
+  const cure = fit.length > 0 ? `Take one of: ${fit.join(', ')}.` : 'Add this to families.toml, and deploy:\n[family.check]\nkey = ["reference"]';
   throw new Failure(`The check needs a live family without a template, bulk, quiet hours or a window. ${cure}`);
 }
 

@@ -9,10 +9,10 @@ import { sharedDatabase } from './settings.ts';
 /** How long the database may take to answer a question. */
 const ANSWER_MS = 15_000;
 
-const QUESTION = 'SELECT EXISTS (SELECT 1 FROM intent_keys), applied_at FROM schema_migrations WHERE version = 1';
+const QUESTION = 'SELECT EXISTS (SELECT 1 FROM intent_keys), EXISTS (SELECT 1 FROM files), applied_at FROM schema_migrations WHERE version = 1';
 
-/** Migrates the database, notes in `kept` which one it is, and says whether it has mails. */
-export async function prepareDatabase(environment: Environment, url: string, kept: Kept): Promise<{ hasMails: boolean }> {
+/** Migrates the database, notes in `kept` which one it is, and says whether it has mails, and mails with files in R2. */
+export async function prepareDatabase(environment: Environment, url: string, kept: Kept): Promise<{ hasMails: boolean; hasFiles: boolean }> {
   try {
     sayPart('database', await migrate(url, kept.DATABASE_TOKEN));
   } catch (error) {
@@ -23,12 +23,12 @@ export async function prepareDatabase(environment: Environment, url: string, kep
       : `Then run \`${deploy}\` again.`;
     throw new Failure(`${message}.\nNothing was uploaded. ${next}`);
   }
-  const [hasMails, createdAt] = await ask(url, kept.DATABASE_TOKEN);
+  const [hasMails, hasFiles, createdAt] = await ask(url, kept.DATABASE_TOKEN);
   // The moment of the first migration names a database under any address. A copy has it too, and with it the other's waiting mails.
   const other = environment.others().find((each) => readKept(each).databaseCreatedAt === createdAt);
   if (other) throw new Failure(`${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`);
   kept.databaseCreatedAt = createdAt;
-  return { hasMails: hasMails === '1' };
+  return { hasMails: hasMails === '1', hasFiles: hasFiles === '1' };
 }
 
 async function ask(url: string, token: string | undefined): Promise<string[]> {

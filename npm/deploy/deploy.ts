@@ -3,10 +3,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
+import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
 import { ensureQueues } from './queues.ts';
+import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
 import { checkPlaceholders, checkWiring, readSettings, type Settings } from './settings.ts';
 import { ask, faultOf, type Health } from './worker.ts';
@@ -27,16 +29,18 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
   const secrets = new Secrets(environment, deployed, uses(settings, 'resend'));
   await secrets.bring();
   readSettings(environment, secrets.toUpload(), deployed);
-  const { hasMails } = await prepareDatabase(environment, settings.databaseUrl, secrets.kept);
+  const { hasMails, hasFiles } = await prepareDatabase(environment, settings.databaseUrl, secrets.kept);
+  if (hasFiles) checkFilesStay(environment, secrets.kept);
   secrets.make(hasMails);
   // Before anything is uploaded: a deployment that was stopped goes on with the same secrets.
   secrets.save();
 
   await ensureQueues(account, environment);
   const upload = secrets.toUpload();
-  const hosts = await account.upload(upload);
+  const hosts = await uploadWithBucket(account, environment, upload, hasFiles);
   const url = settings.publicUrl ?? `https://${hosts[0]}`;
   secrets.kept.workerUrl = url;
+  secrets.kept.filesAt = environment.filesAt;
   secrets.save();
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   say(
@@ -47,6 +51,10 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
 
   const fault = await faultAt(url, { hosts, waitMs: Number(wait) * 1_000, newToken: upload.OPERATOR_TOKENS && secrets.kept.operatorToken });
   if (fault) throw new Failure(`The Worker was uploaded, but ${fault}.\nMend that, and run \`${environment.command('deploy')}\` again.`);
+  const who = whoGetsMail(environment);
+  if (who) sayPart('recipients', who);
+  const key = secrets.kept.producerToken ? `producerToken of ${keptPath(environment)}` : "the app's token";
+  say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
   for (const steps of await stepsLeft(environment, account, secrets, settings, url)) say(`\nLeft to do, so that you hear what became of each mail. ${steps}`);
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
 }

@@ -1,24 +1,22 @@
-// One environment of wrangler.toml, read by wrangler's own code.
-import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join } from 'node:path';
-import { nodeModule, project } from '../lib/paths.mjs';
+// One environment of wrangler.toml.
 import { Failure } from '../lib/say.mjs';
+import { readConfig, readRawConfig } from '../lib/wrangler.mjs';
 
-export const configPath: string = join(project, 'wrangler.toml');
+/** A binding of an R2 bucket. Without a name, wrangler makes one up. */
+export interface Bucket {
+  binding: string;
+  bucket_name?: string;
+  jurisdiction?: string;
+}
 
 /** What Sealpost reads of wrangler's configuration. */
 export interface Config {
   name: string;
   vars: Record<string, unknown>;
   queues: { producers: { binding: string; queue: string }[]; consumers: { queue: string; max_batch_size?: number }[] };
+  r2_buckets: Bucket[];
   send_email: { name: string }[];
   triggers: { crons?: string[] };
-}
-
-interface Wrangler {
-  unstable_readConfig(args: { config: string; env: string }, options: { hideWarnings: boolean }): Config;
-  experimental_readRawConfig(args: { config: string }): { rawConfig: { env?: object } };
 }
 
 export class Environment {
@@ -28,12 +26,24 @@ export class Environment {
 
   constructor(name: string) {
     this.name = name;
-    this.config = read((wrangler) => wrangler.unstable_readConfig({ config: configPath, env: name }, { hideWarnings: true }));
+    this.config = readConfig(name);
   }
 
   /** What people call it. */
   get title(): string {
     return this.name || 'production';
+  }
+
+  /** The bucket for large attachments. */
+  get bucket(): Bucket | undefined {
+    return this.config.r2_buckets.find(({ binding }) => binding === 'FILES');
+  }
+
+  /** Where its files are: their keys begin with `ENVIRONMENT`. */
+  get filesAt(): string | undefined {
+    if (!this.bucket) return undefined;
+    const { bucket_name: name = `${this.config.name}-files`, jurisdiction } = this.bucket;
+    return `${jurisdiction ? `${jurisdiction}:` : ''}${name}/${this.variable('ENVIRONMENT')?.trim()}/`;
   }
 
   /** A variable as the Worker reads it. */
@@ -68,17 +78,5 @@ export function findEnvironment(name: string): Environment {
 }
 
 function names(): string[] {
-  const { rawConfig } = read((wrangler) => wrangler.experimental_readRawConfig({ config: configPath }));
-  return ['', ...Object.keys(rawConfig.env ?? {})];
-}
-
-function read<T>(ask: (wrangler: Wrangler) => T): T {
-  if (!existsSync(configPath)) throw new Failure('There is no wrangler.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
-  const wrangler = createRequire(import.meta.url)(nodeModule('wrangler', 'wrangler-dist', 'cli.js')) as Wrangler;
-  try {
-    return ask(wrangler);
-  } catch (error) {
-    const { message, location } = error as Error & { location?: { line: number } };
-    throw new Failure(`wrangler.toml${location ? `, line ${location.line}` : ''}: ${message}`);
-  }
+  return ['', ...Object.keys(readRawConfig().env ?? {})];
 }

@@ -1,8 +1,9 @@
 // The queues of an environment, and what their creation tells about the account's plan.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Failure, sayPart } from '../lib/say.mjs';
+import { projectConfig } from '../lib/wrangler.mjs';
 import type { Account } from './account.ts';
-import { configPath, Environment } from './environment.ts';
+import { Environment } from './environment.ts';
 
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
@@ -30,8 +31,8 @@ export async function ensureQueues(account: Account, environment: Environment): 
 
 function fitFreePlan(environment: Environment): void {
   const [consumers, vars] = [environment.table('queues.consumers'), environment.table('vars')];
-  const text = readFileSync(configPath, 'utf8');
-  writeFileSync(configPath, lowered(lowered(text, consumers, 'max_batch_size'), vars, 'SUBREQUEST_BUDGET'));
+  const text = readFileSync(projectConfig, 'utf8');
+  writeFileSync(projectConfig, lowered(lowered(text, consumers, 'max_batch_size'), vars, 'SUBREQUEST_BUDGET'));
   const fitted = new Environment(environment.name);
   const isTooLarge = fitted.config.queues.consumers.some(({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size);
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {

@@ -8,7 +8,7 @@ import { stackHome } from '../lib/paths.mjs';
 import { Failure, say } from '../lib/say.mjs';
 import type { Environment } from './environment.ts';
 
-/** What this machine keeps of a deployment: its secrets, `workerUrl` and `databaseCreatedAt`. */
+/** What this machine keeps of a deployment: its secrets, `workerUrl`, `databaseCreatedAt` and `filesAt`. */
 export type Kept = Record<string, string | undefined>;
 
 interface Made {
@@ -29,7 +29,8 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 
 /** Secrets that are made here, by the Worker's names for them. */
 const MADE: Record<string, Made> = {
-  PRODUCER_TOKENS: { name: 'producerToken', create: () => `producer_${random('base64url')}`, sent: sha256 },
+  // Mails belong to the token's name, and stay the app's when another token gets that name.
+  PRODUCER_TOKENS: { name: 'producerToken', create: () => `producer_${random('base64url')}`, sent: (token) => `app:${sha256(token)}` },
   OPERATOR_TOKENS: { name: 'operatorToken', create: () => `operator_${random('base64url')}`, sent: sha256 },
   KEY_SECRETS: { name: 'keySecrets', isLasting: true, create: () => `k1:${random('base64')}`, sent: String },
   RECIPIENT_SECRET: { name: 'recipientSecret', isLasting: true, create: () => random('base64'), sent: String },
@@ -72,6 +73,9 @@ export class Secrets {
   /** Takes what a person brings from the environment's variables, or asks for it. */
   async bring(): Promise<void> {
     for (const name of this.#brought) this.kept[name] = process.env[name]?.trim() || this.kept[name];
+    // An app that sends through Sealpost has a variable of the same name.
+    if (this.kept.RESEND_API_KEY?.startsWith('producer_'))
+      throw new Failure("RESEND_API_KEY is an app's token for Sealpost, and the Worker needs Resend's own key (re_…). Unset or correct it. Nothing was uploaded.");
     // The database is migrated from here each time, so its token is needed even where the Worker has one.
     this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
     if (this.#brought.includes('RESEND_API_KEY') && !this.has('RESEND_API_KEY')) {

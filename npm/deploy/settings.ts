@@ -106,6 +106,8 @@ function sharedWith(environment: Environment, other: Environment): string[] {
   const shared = environment.config.queues.consumers.filter(({ queue }) => other.config.queues.consumers.some((consumer) => consumer.queue === queue));
   const faults = shared.map(({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`);
   if (database(environment) === database(other)) faults.push(sharedDatabase(environment, other));
+  if (environment.filesAt && environment.filesAt === other.filesAt)
+    faults.push(`${other.title} has the same bucket and the same ENVIRONMENT, and each Worker would delete the other's files: change one of the two`);
   return faults;
 }
 

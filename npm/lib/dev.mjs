@@ -1,10 +1,8 @@
 // The whole of Sealpost on this machine, until Ctrl-C.
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { exchange } from './http.mjs';
 import { ensureFreePort } from './part.mjs';
-import { nodeModule, project, stackHome } from './paths.mjs';
+import { stackHome } from './paths.mjs';
 import { watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
@@ -14,6 +12,7 @@ import { connectWebhook, migrate, startDatabase, startProvider, startWorker } fr
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
 import { printWelcome } from './welcome.mjs';
+import { readConfig } from './wrangler.mjs';
 
 /**
  * When the relay sends a message again that it takes for lost. The local queues live in memory, and the Worker starts anew with
@@ -48,7 +47,7 @@ export async function runStack({ build, example }) {
     await build();
     const withoutApp = await example?.prepareApp(settings.appPort);
     const secrets = loadSecrets(stackHome);
-    const variables = { ...projectVariables(settings, secrets, await projectVars()), ENQUEUED_PATIENCE_MS };
+    const variables = { ...projectVariables(settings, secrets, readConfig('').vars), ENQUEUED_PATIENCE_MS };
     const home = stackHome;
     await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
     sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
@@ -93,16 +92,6 @@ export async function runStack({ build, example }) {
     forgetStack(stackHome);
   }
   say('\nended; nothing is left running');
-}
-
-/** `[vars]` of wrangler.toml, as wrangler reads them. */
-async function projectVars() {
-  const { unstable_readConfig: read } = await import(pathToFileURL(nodeModule('wrangler', 'wrangler-dist', 'cli.js')).href);
-  try {
-    return read({ config: join(project, 'wrangler.toml'), env: '' }, { hideWarnings: true }).vars;
-  } catch (error) {
-    throw new Failure(`wrangler.toml${error.location ? `: line ${error.location.line}` : ''}: ${error.message}`);
-  }
 }
 
 /** With a wrong setting the Worker would answer 503 to everything. */

@@ -61,6 +61,10 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
     ...local,
     ...(!hasSender && { MAIL_FROM }),
     FORM_ORIGINS: [...new Set(origins.filter(Boolean))].slice(0, ORIGINS_MAX).join(','),
+    // No mail leaves this machine, and its one token is not among those that the rules name.
+    ALLOWED_RECIPIENTS: '',
+    REDIRECT_TO: '',
+    PRODUCER_RULES: '',
     // Nothing on this machine alarms real people, or asks the real Turnstile. An empty value counts as not set.
     ...(!isOnThisMachine(vars.ALARM_URL) && { ALARM_URL: '' }),
     ...(!isOnThisMachine(vars.TURNSTILE_URL) && { TURNSTILE_SECRET: '' }),

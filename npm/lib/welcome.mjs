@@ -27,5 +27,9 @@ export function printWelcome(settings, secrets) {
   say(`  -d '${JSON.stringify(intent)}'`);
   say('');
   say(`A moment later \`${installed ? 'npx sealpost' : 'node scripts/sealpost.mjs'} intent ID\` says that it was delivered.`);
+  say("Or give these two settings to an app that uses Resend's SDK:");
+  say('');
+  say(`RESEND_BASE_URL=${settings.workerUrl}`);
+  say(`RESEND_API_KEY=${secrets.producerToken}`);
   say('');
 }

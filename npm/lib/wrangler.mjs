@@ -1,11 +1,35 @@
 // How wrangler is run: offline, quiet, on the pinned Node, and with everything it writes inside one stack's home.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { Failure } from './say.mjs';
 import { buildDir, nodeModule, project } from './paths.mjs';
 
 /** The wrangler program; run it with the pinned Node. */
 export const wranglerProgram = nodeModule('wrangler', 'bin', 'wrangler.js');
+
+/** The project's own configuration. */
+export const projectConfig = join(project, 'wrangler.toml');
+
+/** One environment of it, as wrangler's own code reads it; '' is the file's top level. */
+export function readConfig(env) {
+  return read((wrangler) => wrangler.unstable_readConfig({ config: projectConfig, env }, { hideWarnings: true }));
+}
+
+/** All of it, as it is written. */
+export function readRawConfig() {
+  return read((wrangler) => wrangler.experimental_readRawConfig({ config: projectConfig }).rawConfig);
+}
+
+function read(ask) {
+  if (!existsSync(projectConfig)) throw new Failure('There is no wrangler.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
+  const wrangler = createRequire(import.meta.url)(nodeModule('wrangler', 'wrangler-dist', 'cli.js'));
+  try {
+    return ask(wrangler);
+  } catch ({ message, location }) {
+    throw new Failure(`wrangler.toml${location ? `, line ${location.line}` : ''}: ${message}`);
+  }
+}
 
 /** The environment for every run of wrangler. `home` takes what it would write into the user's own folders. */
 export function wranglerEnv(home) {
@@ -50,7 +74,7 @@ export function writeLocalConfig(path) {
   const main = join(dirname(path), 'worker.mjs');
   const [worker, binding] = [join(buildDir, 'index.js'), join(import.meta.dirname, 'binding.mjs')].map((file) => JSON.stringify(file));
   writeFileSync(main, `import Worker from ${worker};\nimport { onThisMachine } from ${binding};\nexport default onThisMachine(Worker);\n`);
-  writeFileSync(path, localConfig(readFileSync(join(project, 'wrangler.toml'), 'utf8'), main));
+  writeFileSync(path, localConfig(readFileSync(projectConfig, 'utf8'), main));
 }
 
 /** The text of such a configuration, from one that any editor may have saved. */

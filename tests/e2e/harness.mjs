@@ -47,6 +47,7 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, what = check.
  * Starts a stack, to be stopped in the test's `after`. The provider takes any pace. `vars` are laid over the Worker's
  * variables; a value of undefined takes one away. `consumer` is laid over both queue consumers (`{ maxRetries: 2 }`).
  * `databaseUrl` is an empty database that runs already: it has no faults. `build` is the folder of another build.
+ * With `files: false` the Worker has no R2 binding.
  */
 export async function startStack(options = {}) {
   const stack = new Stack(mkdtempSync(join(tmpdir(), 'sealpost-e2e-')));
@@ -72,7 +73,7 @@ class Stack {
   }
 
   /** Starts everything; `startStack` calls it. */
-  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir }) {
+  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true }) {
     this.secrets = loadSecrets(this.home);
     const { home } = this;
     if (!databaseUrl) this.parts.unshift(await startDatabase({ home }));
@@ -85,16 +86,17 @@ class Stack {
     this.provider = providerControl(providerUrl);
     /** The faults of both servers, as their `/_/faults` takes them. */
     this.faults = { database: this.database.faults, provider: this.provider.faults };
-    this.profile = { vars, consumer, build };
+    this.profile = { vars, consumer, build, files };
     await this.startWorker();
   }
 
   /**
    * Starts the Worker on the same port, once it has ended. What is given here replaces what it ran with before, and
    * stays for the next start. The queues of the local runtime live in memory: a new Worker starts with empty ones.
+   * The bucket keeps its objects.
    */
-  async startWorker(vars = this.profile.vars, { build = this.profile.build } = {}) {
-    this.profile = { ...this.profile, vars, build };
+  async startWorker(vars = this.profile.vars, { build = this.profile.build, files = this.profile.files } = {}) {
+    this.profile = { ...this.profile, vars, build, files };
     this.worker = await startRuntime({
       home: this.home,
       name: 'sealpost',
@@ -104,11 +106,12 @@ class Stack {
       port: this.settings.workerPort,
       variables: { ...workerVariables(this.settings, this.secrets), ...vars },
       consumer: { maxBatchTimeout: BATCH_TIMEOUT_S, ...this.profile.consumer },
+      files,
     });
   }
 
   /**
-   * Starts a second Worker on the same database and provider, with variables and queues of its own. Returns the stack as
+   * Starts a second Worker on the same database and provider, with variables, queues and a bucket of its own. Returns the stack as
    * it is seen from there: requests and ticks go to that Worker. It ends with the stack.
    */
   async startNeighbour(vars) {
@@ -186,6 +189,12 @@ class Stack {
   /** `POST /v1/receipts/resend` with these bytes and headers. */
   async receipt(body, headers) {
     return this.fetch('/v1/receipts/resend', { method: 'POST', headers, body });
+  }
+
+  /** The objects in the bucket `FILES`, as `{ key, size }`. To read or change one, take `await stack.worker.bucket()`. */
+  async files() {
+    const { objects } = await (await this.worker.bucket()).list();
+    return objects.map(({ key, size }) => ({ key, size }));
   }
 
   /** Everything the provider accepted so far. */

@@ -14,9 +14,10 @@ process.env.WRANGLER_LOG ??= 'error';
  * Starts the Worker of a configuration file (`config`) on a port of 127.0.0.1 and returns it with `stop()`, which kills
  * workerd as a power cut would. `main` is its first module, beside the others; `front` is the file of one that takes its
  * place there. `variables` are laid over those of the file, `consumer` over every queue consumer. Workers with the same
- * `home` find each other by their names. At `inspectorPort`, if there is one, V8's inspector can be reached.
+ * `home` find each other by their names. At `inspectorPort`, if there is one, V8's inspector can be reached. R2 objects stay
+ * in `home`, and `bucket()` is the binding `FILES`; with `files: false` the Worker has no bucket.
  */
-export async function startRuntime({ home, name, config, main, front, port, variables, consumer, inspectorPort }) {
+export async function startRuntime({ home, name, config, main, front, port, variables, consumer, inspectorPort, files: hasFiles = true }) {
   // The types of modules are given with each of them, below.
   const { modulesRules, queueConsumers, ...options } = readOptions(config, '').workerOptions;
   const folder = dirname(main);
@@ -38,10 +39,12 @@ export async function startRuntime({ home, name, config, main, front, port, vari
       // The path that fires the schedule.
       unsafeTriggerHandlers: true,
       unsafeDevRegistryPath: join(home, 'registry'),
+      resourcePersistencePath: join(home, 'state'),
       handleStructuredLogs: ({ message }) => appendFileSync(join(logs, `${name}.log`), `${message}\n`),
       workers: [
         {
           ...options,
+          ...(!hasFiles && { r2Buckets: {} }),
           name,
           modules,
           modulesRoot: folder,
@@ -56,5 +59,5 @@ export async function startRuntime({ home, name, config, main, front, port, vari
     await runtime.dispose().catch(() => {});
     throw error;
   });
-  return { stop: () => runtime.dispose() };
+  return { stop: () => runtime.dispose(), bucket: () => runtime.getR2Bucket('FILES') };
 }

@@ -16,11 +16,12 @@ class Refusal extends Error {
 }
 
 /**
- * Starts an account and returns it. Tests may change `isFree`, `accounts` (their number), `subdomain` and `failsUploads` at any time,
- * and read `queues`, `workers`, `subscriptions` and `writes` (every request that was no GET).
+ * Starts an account and returns it. Tests may change `isFree`, `hasR2`, `mayUseR2` (the token), `accounts` (their number), `subdomain` and
+ * `failsUploads` at any time, and read `queues`, `buckets`, `workers`, `subscriptions` and `writes` (every request that was no GET).
  */
 export async function startAccount(given = {}) {
-  const account = { isFree: false, accounts: 1, subdomain: 'acme', failsUploads: false, queues: {}, workers: {}, subscriptions: [], writes: [], ...given };
+  const account = { queues: {}, buckets: [], workers: {}, subscriptions: [], writes: [] };
+  Object.assign(account, { isFree: false, hasR2: true, mayUseR2: true, accounts: 1, subdomain: 'acme', failsUploads: false }, given);
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
     const path = pathname.replace(/^\/client\/v4(\/accounts\/[^/]+(?=\/))?/, '');
@@ -72,6 +73,7 @@ async function answer(account, method, path, query, body) {
       if (!account.subdomain) throw new Refusal(404, 10007, 'This account has no workers.dev subdomain');
       return { subdomain: account.subdomain };
   }
+  if (path.startsWith('/r2/buckets')) return aboutBucket(account, method, path.split('/')[3], body);
   const [, queue] = /^\/queues\/id-([^/]+)\/consumers/.exec(path) ?? [];
   if (queue && method !== 'GET') {
     const consumer = await body.json();
@@ -82,6 +84,19 @@ async function answer(account, method, path, query, body) {
   if (!name) throw new Refusal(404, 7003, `No route for ${method} ${path}`);
   const isUpload = `${method} ${rest}` === 'PUT ' || `${method} ${rest}` === 'POST /versions';
   return isUpload ? upload(account, name, await body.formData()) : aboutWorker(account, method, { kind, name, rest }, body);
+}
+
+async function aboutBucket(account, method, asked, body) {
+  if (!account.mayUseR2) throw new Refusal(403, 10000, 'Authentication error');
+  if (!account.hasR2) throw new Refusal(403, 10042, 'Please enable R2 through the Cloudflare Dashboard.');
+  if (method === 'GET') {
+    if (!account.buckets.includes(asked)) throw new Refusal(404, 10006, 'The specified bucket does not exist.');
+    return { name: asked };
+  }
+  const { name } = await body.json();
+  if (account.buckets.includes(name)) throw new Refusal(409, 10004, 'The bucket you tried to create already exists, and you own it.');
+  account.buckets.push(name);
+  return { name };
 }
 
 async function aboutWorker(account, method, { kind, name, rest }, body) {
@@ -101,6 +116,9 @@ async function upload(account, name, form) {
   if (account.failsUploads) throw new Refusal(400, 10013, 'An unknown error has occurred');
   const part = form.get('metadata');
   const metadata = JSON.parse(typeof part === 'string' ? part : await part.text());
+  for (const { bucket_name: bucket } of metadata.bindings.filter(({ type }) => type === 'r2_bucket')) {
+    if (!account.hasR2 || !account.buckets.includes(bucket)) throw new Refusal(400, 10085, `R2 bucket '${bucket}' not found.`);
+  }
   const before = account.workers[name];
   const uploaded = Object.fromEntries(metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]));
   const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && before?.secrets), ...uploaded };

@@ -16,27 +16,30 @@ const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
 const MAIL_FROM = 'Acme <mail@acme.example>';
 const STAGING = 'env.staging.vars';
 const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
-const FOLLOWED = /^worker .*\ndatabase .*\nrecorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
+const FOLLOWED = /^worker .*\ndatabase .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
 
 const webhookSecret = () => `whsec_${randomBytes(32).toString('base64')}`;
 const addReports = ({ home }) =>
   appendFileSync(join(home, 'families.toml'), '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n');
 const batchSizes = ({ queues }) => Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);
+const bucketOf = ({ metadata }) => metadata.bindings.find(({ name }) => name === 'FILES')?.bucket_name;
 const retentions = ({ queues }) => Object.values(queues).map(({ settings }) => settings.message_retention_period);
 
 /** Sends a mail with a binary file as an app does, and waits until it is sent. */
-async function sendFile(url, { producerToken }) {
+async function sendFile(url, { producerToken }, file = FILE) {
   const headers = { authorization: `Bearer ${producerToken}` };
   const intent = {
     family: 'report',
     key: { id: 1 },
     to: 'ada@example.org',
     content: { subject: 'Report', text: 'Attached.' },
-    attachments: [{ filename: 'report.pdf', content: FILE.toString('base64') }],
+    attachments: [{ filename: 'report.pdf', content: file.toString('base64') }],
   };
   const { status, body } = await request(`${url}/v1/intents`, { method: 'POST', headers, body: { intents: [intent] } });
   assert.equal(status, 202, JSON.stringify(body));
-  await until(async () => (await request(`${url}/v1/intents/${body.intents[0].id}`, { headers })).body.status === 'sent', { what: 'the mail is sent' });
+  const story = async () => (await request(`${url}/v1/intents/${body.intents[0].id}`, { headers })).body;
+  await until(async () => (await story()).status === 'sent', { what: 'the mail is sent' });
+  return story();
 }
 
 suite('a deployment', { concurrency: 2 }, () => {
@@ -53,7 +56,9 @@ suite('a deployment', { concurrency: 2 }, () => {
     const first = await says(`${BROUGHT} npx sealpost deploy`, 0, /answers, and reaches its database/, /v1\/receipts\/resend/);
     assert.deepEqual([retentions(account), batchSizes(account), project.config()], [[1_209_600, 1_209_600], [100, 100], config]);
     assert.deepEqual(account.workers.sealpost.schedules, [{ cron: '* * * * *' }]);
-    await sendFile(production.url, project.kept());
+    assert.deepEqual(account.buckets, []);
+    assert.ok(first.includes(`RESEND_BASE_URL is ${production.url}, and its RESEND_API_KEY is producerToken of .sealpost/deployed.json`), first);
+    assert.equal((await sendFile(production.url, project.kept())).app, 'app');
     assert.deepEqual(Buffer.from(production.toResend[0].attachments[0].content, 'base64'), FILE);
 
     const unheard = await says(printed(first, 'sealpost check'), 1, /^sent /m, /stopped at "delivered"/);
@@ -94,21 +99,35 @@ suite('a deployment', { concurrency: 2 }, () => {
     assert.equal(account.workers.sealpost, asDeployed, 'nothing was uploaded to production');
   });
 
-  test("through Cloudflare's own binding on the free plan: production, then staging", async (context) => {
+  test("through Cloudflare's own binding on the free plan, and without R2: production, then staging", async (context) => {
     const project = await newProject(context, { init: '--provider cloudflare', isFree: true });
     const { account, says } = project;
     addReports(project);
     // As an editor on Windows saves it.
     writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
-    for (const [name, table, worker, file] of [
-      ['', 'vars', 'sealpost', 'deployed'],
-      ['staging', STAGING, 'sealpost-staging', 'deployed-staging'],
+    for (const [name, table, worker, file, r2, lack] of [
+      ['', 'vars', 'sealpost', 'deployed', { mayUseR2: false }, /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m],
+      ['staging', STAGING, 'sealpost-staging', 'deployed-staging', { mayUseR2: true, hasR2: false }, /^bucket +none, since .* no R2.* turn it on/m],
     ]) {
+      Object.assign(account, r2);
       const edge = await project.edge(worker);
       project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: edge.url, MAIL_FROM }, table);
-      const said = await says(`DATABASE_TOKEN=database-token npx sealpost deploy ${name}`, 0, /^plan +free/m, /email sending enable acme\.example/);
+      const said = await says(`DATABASE_TOKEN=database-token npx sealpost deploy ${name}`, 0, /^plan +free/m, /email sending enable acme\.example/, lack);
       assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([10])]);
       assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
+      assert.deepEqual([bucketOf(account.workers[worker]), readdirSync(project.home).filter((each) => each.startsWith('.wrangler-'))], [undefined, []]);
+      account.subscriptions.length = 0;
+      await says(printed(said, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
+
+      if (name === 'staging') {
+        assert.match(said, /^recipients staging mails nobody yet\. .*ALLOWED_RECIPIENTS under \[env\.staging\.vars\]/m);
+        await says(printed(said, 'sealpost check'), 1, /mails nobody yet/, /stopped at "sent".*does not name its recipient.*REDIRECT_TO/);
+        project.set({ ALLOWED_RECIPIENTS: 'ada@example.org, @acme.example' }, STAGING);
+        account.hasR2 = true;
+        const later = await says('npx sealpost deploy staging', 0, /staging mails only ada@example\.org, @acme\.example; everybody else is left out/);
+        assert.doesNotMatch(later, /Left to do|^queue .*was made/m);
+        assert.deepEqual([account.buckets, bucketOf(account.workers[worker])], [['sealpost-staging-files'], 'sealpost-staging-files']);
+      }
 
       await sendFile(edge.url, project.kept(file));
       const sentFile = () =>
@@ -119,8 +138,6 @@ suite('a deployment', { concurrency: 2 }, () => {
       // Miniflare writes the file after it has answered.
       await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
 
-      account.subscriptions.length = 0;
-      await says(printed(said, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
       let told;
       const checked = await project.sh(printed(said, 'sealpost check'), (soFar) => {
         const [, messageId] = /took it as (.*)\n/.exec(soFar) ?? [];
@@ -131,7 +148,6 @@ suite('a deployment', { concurrency: 2 }, () => {
       assert.equal(checked.code, 0);
     }
     assert.equal(Object.keys(account.queues).length, 6);
-    assert.doesNotMatch(await says('npx sealpost deploy staging', 0), /Left to do|was made/);
     assert.deepEqual(new Set(batchSizes(account)), new Set([10]), 'a later deployment still fits');
   });
 
@@ -149,9 +165,12 @@ suite('a deployment', { concurrency: 2 }, () => {
         stop: server.close,
       })),
     );
-    const right = { DATABASE_URL: database.url, PUBLIC_URL: (await project.edge('sealpost')).url, MAIL_FROM, QUEUE_NAME: 'sealpost-outbox' };
+    // Two environments may share a bucket, as long as their keys differ.
+    project.edit('sealpost-staging-files', 'sealpost-files');
+    const right = { ENVIRONMENT: 'production', DATABASE_URL: database.url, PUBLIC_URL: (await project.edge('sealpost')).url, MAIL_FROM, QUEUE_NAME: 'sealpost-outbox' };
     for (const [wrong, pattern] of [
       [{ MAIL_FROM: 'Acme Ltd' }, /MAIL_FROM must be one mailbox/],
+      [{ ENVIRONMENT: 'staging' }, /staging has the same bucket and the same ENVIRONMENT/],
       [{ QUEUE_NAME: 'outbox' }, /QUEUE_NAME names a queue that no \[\[queues\.consumers\]\] reads/],
       [{ PUBLIC_URL: 'https://mail.acme.workers.dev' }, /PUBLIC_URL is the address of another Worker/],
     ]) {
@@ -166,6 +185,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
     account.accounts = 1;
     await refuses('npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
+    await refuses(`${BROUGHT} RESEND_API_KEY=producer_a npx sealpost deploy`, /RESEND_API_KEY is an app's token/);
     await refuses(`${BROUGHT} WEBHOOK_SECRETS=secret npx sealpost deploy`, /WEBHOOK_SECRETS must be/);
     await refuses(`${BROUGHT} npx sealpost deploy`, /the database refuses the token/, /DATABASE_TOKEN=… npx sealpost deploy/);
     project.set({ DATABASE_URL: (await project.ending(startNewEngine())).url });
@@ -173,7 +193,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     assert.deepEqual(account.writes, []);
   });
 
-  test('goes on where it was stopped, and never replaces the secrets that mails were recorded with', async (context) => {
+  test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {
     const project = await newProject(context, { init: '', failsUploads: true });
     const { account, says } = project;
     const resend = await project.ending(startProvider({ home: project.home }));
@@ -187,14 +207,31 @@ suite('a deployment', { concurrency: 2 }, () => {
     assert.doesNotMatch(await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*answers 404.*PUBLIC_URL/), /was made/);
     await says('npx sealpost check', 1, /stopped at "worker".*answers 404/);
     assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, keySecrets);
-    await sendFile(edge.url, project.kept());
+    const large = randomBytes(3 * 2 ** 20);
+    await sendFile(edge.url, project.kept(), large);
+    assert.ok(Buffer.from(edge.toResend[0].attachments[0].content, 'base64').equals(large));
 
-    // Somebody else deployed it, and this machine knows no secrets.
+    const withFiles = account.workers.sealpost;
+    for (const [right, wrong, pattern] of [
+      ['"FILES"', '"OTHER"', /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/],
+      ['"sealpost-files"', '"other-files"', /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/],
+    ]) {
+      project.edit(right, wrong);
+      await says('npx sealpost deploy', 1, pattern);
+      project.edit(wrong, right);
+    }
+    account.hasR2 = false;
+    await says('npx sealpost deploy', 1, /have files in the bucket sealpost-files, but your Cloudflare account has no R2/);
+    assert.equal(account.workers.sealpost, withFiles, 'nothing was uploaded');
+
+    // Somebody else deployed it: this machine knows no secrets, and its token may not use R2.
+    Object.assign(account, { hasR2: true, mayUseR2: false });
     const keptPath = join(project.home, '.sealpost', 'deployed.json');
     rmSync(keptPath);
     project.set({ PUBLIC_URL: edge.url });
     await says('DATABASE_TOKEN=database-token npx sealpost deploy', 0, /whoever deployed it first/);
     assert.deepEqual(account.workers.sealpost.uploaded, { DATABASE_TOKEN: 'database-token' });
+    assert.equal(bucketOf(account.workers.sealpost), 'sealpost-files');
 
     // The Worker was deleted, and its mails are still in the database.
     account.workers = {};

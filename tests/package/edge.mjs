@@ -34,7 +34,7 @@ export async function startEdge({ account, name, home, resendUrl }) {
     const queueProducers = Object.keys(options.queueConsumers);
     const cloudflare = { name: 'cloudflare', modules: true, script: 'export default {};', compatibilityDate: options.compatibilityDate, queueProducers };
     const shared = { host: '127.0.0.1', cf: false, logRequests: false, resourceTmpPath: edge.sentFolder, handleStructuredLogs: () => {} };
-    return new Miniflare(convertV4MiniflareOptions({ ...shared, workers: [options, cloudflare] }));
+    return new Miniflare(convertV4MiniflareOptions({ ...shared, resourcePersistencePath: join(home, `state-${name}`), workers: [options, cloudflare] }));
   }
 
   function runtime() {
@@ -94,6 +94,7 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
     ),
     bindings: { ...byName('plain_text', ({ text }) => text), ...byName('json', ({ json }) => json), ...secrets },
     ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
+    r2Buckets: byName('r2_bucket', ({ bucket_name }) => bucket_name),
     email: { send_email: bound('send_email').map((binding) => ({ name: binding.name })) },
     queueProducers: byName('queue', ({ queue_name }) => ({ queueName: queue_name })),
     queueConsumers: Object.fromEntries(

@@ -1,6 +1,7 @@
 // The npm package as somebody without Rust meets it: installed from its tarball into an empty folder outside the checkout.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -37,7 +38,9 @@ async function dev() {
   running.stdout.on('data', (text) => (said += text));
   await until(() => said.includes('sealpost ready') || running.exitCode !== null, { what: 'sealpost dev is up' });
   assert.equal(running.exitCode, null, said);
-  return JSON.parse(readFileSync(at('.sealpost', 'dev.json'), 'utf8'));
+  const stack = JSON.parse(readFileSync(at('.sealpost', 'dev.json'), 'utf8'));
+  assert.ok(said.includes(`\nRESEND_BASE_URL=${stack.workerUrl}\nRESEND_API_KEY=${stack.producerToken}\n`), said);
+  return stack;
 }
 
 /** Ends it as Ctrl-C does. */
@@ -48,14 +51,22 @@ async function stop() {
   return ended;
 }
 
-/** Sends a mail as an app does, and resolves with its id and its subject in the inbox. */
-async function mail({ workerUrl, providerUrl, producerToken }, intent) {
-  const to = `ada-${Math.random().toString(36).slice(2)}@example.com`;
-  const { status, body } = await request(`${workerUrl}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: { intents: [{ ...intent, to }] } });
+/** Records a mail as an app does, and resolves with its id. */
+async function record({ workerUrl, producerToken }, intent) {
+  const { status, body } = await request(`${workerUrl}/v1/intents`, { method: 'POST', headers: { authorization: `Bearer ${producerToken}` }, body: { intents: [intent] } });
   assert.equal(status, 202, JSON.stringify(body));
+  return body.intents[0].id;
+}
+
+const operate = (...words) => mustRun(`sealpost ${words[0]}`, command, [...words, '--yes'], { cwd: folder, env });
+
+/** Sends a mail, and resolves with its id and its subject in the inbox. */
+async function mail(stack, intent) {
+  const to = `ada-${Math.random().toString(36).slice(2)}@example.com`;
+  const id = await record(stack, { ...intent, to });
   let found;
-  await until(async () => (found = (await request(`${providerUrl}/_/accepted`)).body.find((each) => each.to.includes(to))), { what: 'the mail is in the inbox' });
-  return { id: body.intents[0].id, subject: found.subject };
+  await until(async () => (found = (await request(`${stack.providerUrl}/_/accepted`)).body.find((each) => each.to.includes(to))), { what: 'the mail is in the inbox' });
+  return { id, subject: found.subject };
 }
 
 /** Saves a change, and waits until the Worker has started with it. */
@@ -72,18 +83,26 @@ test('from an empty folder to a mail, a changed text and a new family', async ()
   const again = await run(command, ['init'], { cwd: folder, env });
   assert.deepEqual([again.code, /wrangler\.toml, families\.toml, templates: there already/.test(again.stderr)], [1, true]);
 
+  // No mail leaves this machine, so these concern the deployment alone.
+  const guards = 'ALLOWED_RECIPIENTS = "@acme.example"\nREDIRECT_TO = "qa@acme.example"\nPRODUCER_RULES = "app: families=notice"';
+  writeFileSync(at('wrangler.toml'), readFileSync(at('wrangler.toml'), 'utf8').replace('\n[vars]', `$&\n${guards}`));
   const first = await dev();
   const { id, subject } = await mail(first, welcome(1));
   assert.equal(subject, 'Welcome to Acme, Ada');
-  const isDelivered = async () => /^ why +delivered$/m.test((await run(command, ['explain', id], { cwd: folder, env })).stdout);
-  await until(isDelivered, { what: 'the command says that the mail was delivered' });
+  const isDelivered = async (id) => /^ why +delivered$/m.test((await run(command, ['explain', id], { cwd: folder, env })).stdout);
+  await until(() => isDelivered(id), { what: 'the command says that the mail was delivered' });
 
   await save(() => writeFileSync(at('templates', 'welcome', 'subject.txt'), 'Good to see you, {{ name }}\n'));
   assert.equal((await mail(first, welcome(2))).subject, 'Good to see you, Ada');
 
-  await save(() => appendFileSync(at('families.toml'), '\n[family.reminder]\nprefix = "rem"\nkey = ["taskId"]\nretry_limit = 3\npriority = 4\n'));
+  await save(() => appendFileSync(at('families.toml'), '\n[family.reminder]\nkey = ["taskId"]\nattachments = true\n'));
   const reminder = { family: 'reminder', key: { taskId: 'a' }, content: { subject: 'Due today', text: 'One task.' } };
   assert.equal((await mail(first, reminder)).subject, 'Due today');
+
+  // A mail with a large file waits while the stack is down.
+  await operate('pause', '--scope', 'reminder', '--until', '2h', '--reason', 'manual');
+  const attachments = [{ filename: 'tasks.pdf', content: randomBytes(3 * 2 ** 20).toString('base64') }];
+  const waiting = await record(first, { ...reminder, key: { taskId: 'b' }, to: 'ada@example.com', attachments });
 
   assert.equal(await stop(), 0);
   assert.deepEqual(Object.values(first.pids).filter(groupLives), []);
@@ -92,6 +111,8 @@ test('from an empty folder to a mail, a changed text and a new family', async ()
   const second = await dev();
   const known = await request(`${second.workerUrl}/v1/intents/${id}`, { headers: { authorization: `Bearer ${second.producerToken}` } });
   assert.equal(known.body.status, 'sent');
+  await operate('lift-pause', 'reminder');
+  await until(() => isDelivered(waiting), { what: 'the mail with the file is delivered' });
   await stop();
 });
 

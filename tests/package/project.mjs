@@ -61,6 +61,9 @@ export async function newProject(context, { init, ...accountOptions }) {
 
     config: () => readFileSync(path, 'utf8'),
 
+    /** Replaces a text of wrangler.toml. */
+    edit: (text, replacement) => writeFileSync(path, project.config().replace(text, replacement)),
+
     /** Sets variables of the first table of variables, or of staging's. */
     set(vars, table = 'vars') {
       const [before, after] = project.config().split(`\n[${table}]`);
