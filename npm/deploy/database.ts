@@ -9,7 +9,8 @@ import { sharedDatabase } from './settings.ts';
 /** How long the database may take to answer a question. */
 const ANSWER_MS = 15_000;
 
-const QUESTION = 'SELECT EXISTS (SELECT 1 FROM intent_keys), EXISTS (SELECT 1 FROM files), applied_at FROM schema_migrations WHERE version = 1';
+const QUESTION = `SELECT EXISTS (SELECT 1 FROM intent_keys), EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL), applied_at
+  FROM schema_migrations WHERE version = 1`;
 
 /** Migrates the database, notes in `kept` which one it is, and says whether it has mails, and mails with files in R2. */
 export async function prepareDatabase(environment: Environment, url: string, kept: Kept): Promise<{ hasMails: boolean; hasFiles: boolean }> {

@@ -6,6 +6,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { stackHome } from '../lib/paths.mjs';
 import { Failure, say } from '../lib/say.mjs';
+import { producerTokens } from '../lib/settings.mjs';
 import type { Environment } from './environment.ts';
 
 /** What this machine keeps of a deployment: its secrets, `workerUrl`, `databaseCreatedAt` and `filesAt`. */
@@ -29,8 +30,7 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 
 /** Secrets that are made here, by the Worker's names for them. */
 const MADE: Record<string, Made> = {
-  // Mails belong to the token's name, and stay the app's when another token gets that name.
-  PRODUCER_TOKENS: { name: 'producerToken', create: () => `producer_${random('base64url')}`, sent: (token) => `app:${sha256(token)}` },
+  PRODUCER_TOKENS: { name: 'producerToken', create: () => `producer_${random('base64url')}`, sent: (token) => producerTokens(sha256(token)) },
   OPERATOR_TOKENS: { name: 'operatorToken', create: () => `operator_${random('base64url')}`, sent: sha256 },
   KEY_SECRETS: { name: 'keySecrets', isLasting: true, create: () => `k1:${random('base64')}`, sent: String },
   RECIPIENT_SECRET: { name: 'recipientSecret', isLasting: true, create: () => random('base64'), sent: String },

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { programDir } from '../lib/paths.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
-import { PLACEHOLDER } from '../lib/settings.mjs';
+import { NOBODYS_HASH, PLACEHOLDER, producerTokens } from '../lib/settings.mjs';
 import type { Environment } from './environment.ts';
 
 /** The settings as the Worker understands them. */
@@ -55,7 +55,12 @@ export function checkPlaceholders(environment: Environment): void {
  * secrets at Cloudflare, once they are known.
  */
 export function readSettings(environment: Environment, secrets: Record<string, string> = {}, deployed?: string[]): Settings {
-  const standIns = { ...STAND_INS, ...((deployed?.includes('MAIL_FROM') ?? true) && { MAIL_FROM: UNKNOWN_SENDER }) } as typeof STAND_INS;
+  const mayBeDeployed = (name: string): boolean => deployed?.includes(name) ?? true;
+  const standIns = {
+    ...STAND_INS,
+    ...(mayBeDeployed('MAIL_FROM') && { MAIL_FROM: UNKNOWN_SENDER }),
+    PRODUCER_TOKENS: producerTokens(NOBODYS_HASH, mayBeDeployed('PRODUCER_TOKENS') ? environment.variable('PRODUCER_RULES') : ''),
+  } as typeof STAND_INS;
   const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
   const binding = (name: string): string | undefined => environment.config.send_email.find((each) => each.name === name)?.name;
   const get = (name: string): string | undefined => secrets[name] ?? environment.variable(name) ?? binding(name) ?? standIns[name];

@@ -8,6 +8,9 @@ const TICK_MS_DEFAULT = 5_000;
 /** What stands in wrangler.toml until somebody has decided. */
 export const PLACEHOLDER = 'change-me';
 
+/** A SHA-256 of which no text is known. */
+export const NOBODYS_HASH = '0'.repeat(64);
+
 /** Origins that the Worker takes in `FORM_ORIGINS`. */
 const ORIGINS_MAX = 16;
 
@@ -61,14 +64,20 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
     ...local,
     ...(!hasSender && { MAIL_FROM }),
     FORM_ORIGINS: [...new Set(origins.filter(Boolean))].slice(0, ORIGINS_MAX).join(','),
-    // No mail leaves this machine, and its one token is not among those that the rules name.
-    ALLOWED_RECIPIENTS: '',
-    REDIRECT_TO: '',
-    PRODUCER_RULES: '',
+    PRODUCER_TOKENS: producerTokens(local.PRODUCER_TOKENS, vars.PRODUCER_RULES),
     // Nothing on this machine alarms real people, or asks the real Turnstile. An empty value counts as not set.
     ...(!isOnThisMachine(vars.ALARM_URL) && { ALARM_URL: '' }),
     ...(!isOnThisMachine(vars.TURNSTILE_URL) && { TURNSTILE_SECRET: '' }),
   };
+}
+
+/**
+ * `PRODUCER_TOKENS` with this hash under the name `app`: mails belong to the name, and stay the app's when its token is replaced.
+ * The Worker refuses `rules` about an app without a token, so the other apps in them get one that nobody has.
+ */
+export function producerTokens(hash, rules = '') {
+  const others = [...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]+)\s*:/g)].map(([, name]) => name).filter((name) => name !== 'app');
+  return [`app:${hash}`, ...others.map((name) => `${name}:${NOBODYS_HASH}`)].join(',');
 }
 
 function isOnThisMachine(url) {

@@ -185,6 +185,9 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
     account.accounts = 1;
     await refuses('npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
+    project.edit('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
+    await refuses(`${BROUGHT} npx sealpost deploy`, /PRODUCER_RULES names an app that has no token/);
+    project.set({ PRODUCER_RULES: 'app: mails=own' });
     await refuses(`${BROUGHT} RESEND_API_KEY=producer_a npx sealpost deploy`, /RESEND_API_KEY is an app's token/);
     await refuses(`${BROUGHT} WEBHOOK_SECRETS=secret npx sealpost deploy`, /WEBHOOK_SECRETS must be/);
     await refuses(`${BROUGHT} npx sealpost deploy`, /the database refuses the token/, /DATABASE_TOKEN=… npx sealpost deploy/);

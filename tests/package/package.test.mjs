@@ -83,9 +83,9 @@ test('from an empty folder to a mail, a changed text and a new family', async ()
   const again = await run(command, ['init'], { cwd: folder, env });
   assert.deepEqual([again.code, /wrangler\.toml, families\.toml, templates: there already/.test(again.stderr)], [1, true]);
 
-  // No mail leaves this machine, so these concern the deployment alone.
-  const guards = 'ALLOWED_RECIPIENTS = "@acme.example"\nREDIRECT_TO = "qa@acme.example"\nPRODUCER_RULES = "app: families=notice"';
-  writeFileSync(at('wrangler.toml'), readFileSync(at('wrangler.toml'), 'utf8').replace('\n[vars]', `$&\n${guards}`));
+  // Only the deployment has a token of the second app.
+  const rules = 'PRODUCER_RULES = "app: mails=own; blog: families=notice"';
+  writeFileSync(at('wrangler.toml'), readFileSync(at('wrangler.toml'), 'utf8').replace('\n[vars]', `$&\n${rules}`));
   const first = await dev();
   const { id, subject } = await mail(first, welcome(1));
   assert.equal(subject, 'Welcome to Acme, Ada');
@@ -110,7 +110,7 @@ test('from an empty folder to a mail, a changed text and a new family', async ()
 
   const second = await dev();
   const known = await request(`${second.workerUrl}/v1/intents/${id}`, { headers: { authorization: `Bearer ${second.producerToken}` } });
-  assert.equal(known.body.status, 'sent');
+  assert.deepEqual([known.body.status, known.body.app], ['sent', 'app']);
   await operate('lift-pause', 'reminder');
   await until(() => isDelivered(waiting), { what: 'the mail with the file is delivered' });
   await stop();
