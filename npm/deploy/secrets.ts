@@ -75,7 +75,9 @@ export class Secrets {
     for (const name of this.#brought) this.kept[name] = process.env[name]?.trim() || this.kept[name];
     // An app that sends through Sealpost has a variable of the same name.
     if (this.kept.RESEND_API_KEY?.startsWith('producer_'))
-      throw new Failure("RESEND_API_KEY is an app's token for Sealpost, and the Worker needs Resend's own key (re_…). Unset or correct it. Nothing was uploaded.");
+      throw new Failure(
+        "RESEND_API_KEY is an app's token for Sealpost, and the Worker needs Resend's own key (re_…). Unset or correct it. Nothing was uploaded.",
+      );
     // The database is migrated from here each time, so its token is needed even where the Worker has one.
     this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
     if (this.#brought.includes('RESEND_API_KEY') && !this.has('RESEND_API_KEY')) {

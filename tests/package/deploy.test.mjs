@@ -167,7 +167,13 @@ suite('a deployment', { concurrency: 2 }, () => {
     );
     // Two environments may share a bucket, as long as their keys differ.
     project.edit('sealpost-staging-files', 'sealpost-files');
-    const right = { ENVIRONMENT: 'production', DATABASE_URL: database.url, PUBLIC_URL: (await project.edge('sealpost')).url, MAIL_FROM, QUEUE_NAME: 'sealpost-outbox' };
+    const right = {
+      ENVIRONMENT: 'production',
+      DATABASE_URL: database.url,
+      PUBLIC_URL: (await project.edge('sealpost')).url,
+      MAIL_FROM,
+      QUEUE_NAME: 'sealpost-outbox',
+    };
     for (const [wrong, pattern] of [
       [{ MAIL_FROM: 'Acme Ltd' }, /MAIL_FROM must be one mailbox/],
       [{ ENVIRONMENT: 'staging' }, /staging has the same bucket and the same ENVIRONMENT/],
