@@ -1,5 +1,6 @@
 -- Several recipients, files in R2, the app of each mail, Resend's API, and complaints that spare requested mail.
 -- It only adds, so a Worker of schema 7 goes on working.
+-- The new tables begin with outbox_, because an app may share the database and have tables of its own.
 
 -- app: the name of the token that recorded the mail.
 ALTER TABLE outbox ADD COLUMN app TEXT;
@@ -14,7 +15,7 @@ CREATE INDEX outbox_emails ON outbox (app, seq) WHERE via_emails = 1 AND pruned_
 
 CREATE INDEX outbox_batch_of ON outbox (batch_of) WHERE batch_of IS NOT NULL AND relay_at IS NOT NULL;
 
-CREATE TABLE recipients (
+CREATE TABLE outbox_recipients (
   -- Only a mail with several recipients has rows here: one for each, the first included.
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
   -- From 0, through to, cc and bcc.
@@ -25,14 +26,14 @@ CREATE TABLE recipients (
   PRIMARY KEY (outbox_id, position)
 ) STRICT, WITHOUT ROWID;
 
-CREATE INDEX recipients_by_hash ON recipients (recipient_hash);
+CREATE INDEX outbox_recipients_by_hash ON outbox_recipients (recipient_hash);
 
 -- object: the key of the file's bytes in R2. NULL where `body` has them.
 ALTER TABLE attachments ADD COLUMN object TEXT;
 
 CREATE INDEX attachments_by_object ON attachments (object) WHERE object IS NOT NULL;
 
-CREATE TABLE file_sweep (
+CREATE TABLE outbox_file_sweep (
   id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
   -- The key in R2 after which the next tick looks for objects that no row names.
   after_key TEXT NOT NULL

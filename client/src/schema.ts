@@ -107,6 +107,7 @@ export type Cause =
   | 'disconnected'
   | 'domain_not_verified'
   | 'endpoint_wrong'
+  | 'files_unavailable'
   | 'first_was_sent'
   | 'forbidden'
   | 'frozen_anew'
@@ -131,6 +132,7 @@ export type Cause =
   | 'message_id_conflict'
   | 'missing_api_key'
   | 'missing_required_field'
+  | 'not_carried'
   | 'outbox_id_unclaimed'
   | 'outside_hours'
   | 'paced'
@@ -153,6 +155,7 @@ export type Cause =
   | 'purged'
   | 'queue_exhausted'
   | 'readable_again'
+  | 'recipient_not_allowed'
   | 'recipient_suppressed'
   | 'recorded'
   | 'released'
@@ -213,6 +216,7 @@ export type AnswerCode =
   | 'door_closed'
   | 'entry_closed'
   | 'family_unknown'
+  | 'files_unavailable'
   | 'form_expected'
   | 'form_invalid'
   | 'form_known_with_other_words'
@@ -238,6 +242,7 @@ export type AnswerCode =
   | 'no_such_queue'
   | 'no_such_replay'
   | 'no_such_suppression'
+  | 'not_allowed'
   | 'not_unknown'
   | 'note_names_somebody'
   | 'note_required'
@@ -269,7 +274,8 @@ export type AnswerCode =
   | 'too_late'
   | 'too_many_for_address'
   | 'too_many_forms'
-  | 'until_invalid';
+  | 'until_invalid'
+  | 'worker_busy';
 
 /** Codes of refused fields: docs/errors.md. */
 export type FieldCode =
@@ -303,6 +309,7 @@ export type FieldCode =
   | 'business_at_required'
   | 'colleagues_expected'
   | 'content_empty'
+  | 'content_id_invalid'
   | 'content_nul'
   | 'content_required'
   | 'content_type_invalid'
@@ -314,9 +321,12 @@ export type FieldCode =
   | 'delay_invalid'
   | 'duration_invalid'
   | 'duration_too_long'
+  | 'family_not_allowed'
   | 'family_unknown'
+  | 'field_twice'
   | 'field_unknown'
   | 'file_name_invalid'
+  | 'file_path_invalid'
   | 'file_type_refused'
   | 'flag_expected'
   | 'header_control_character'
@@ -340,10 +350,12 @@ export type FieldCode =
   | 'link_invalid'
   | 'message_too_long'
   | 'name_twice'
+  | 'not_carried'
   | 'notices_expected'
   | 'number_inexact'
   | 'object_expected'
   | 'place_missing'
+  | 'recipients_too_many'
   | 'replay_batch_invalid'
   | 'replay_intents_expected'
   | 'replay_mode_invalid'
@@ -356,6 +368,7 @@ export type FieldCode =
   | 'secret_not_printed'
   | 'secrets_count'
   | 'send_id_invalid'
+  | 'sender_not_allowed'
   | 'string_expected'
   | 'subject_invalid'
   | 'tag_invalid'
@@ -378,4 +391,4 @@ export type FieldCode =
   | 'window_empty';
 
 /** Failures of the service after which it is known that nothing was written. */
-export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict'];
+export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'files_unavailable', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'worker_busy'];

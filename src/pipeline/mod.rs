@@ -16,7 +16,7 @@
 //!    that body.
 //!
 //! Outside the letter, recipients are known only by hashes (`intake/rows.rs`): the first in the mail's row, and all of them
-//! in the table `recipients` if there are several. These hashes decide about suppressions (`mail::facts`), the pace of
+//! in `outbox_recipients` if there are several. These hashes decide about suppressions (`mail::facts`), the pace of
 //! domains (`consume/slots.rs`), the recipient of an event (`receipts`), and what `forget` erases.
 
 pub(crate) mod admission;

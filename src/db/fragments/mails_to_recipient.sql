@@ -1,3 +1,3 @@
 -- Subquery: the ids of the mails that have :recipient_hash among their recipients.
 (SELECT id FROM outbox WHERE recipient_hash = :recipient_hash
-  UNION ALL SELECT outbox_id FROM recipients WHERE recipient_hash = :recipient_hash AND position > 0)
+  UNION ALL SELECT outbox_id FROM outbox_recipients WHERE recipient_hash = :recipient_hash AND position > 0)

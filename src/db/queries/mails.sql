@@ -10,7 +10,7 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
   o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope, o.batch_of, o.left_out,
   (SELECT nullif(json_group_array(json_object('hash', r.recipient_hash, 'domain_hash', r.domain_hash,
       'is_to', json(iif(r.is_to, 'true', 'false')))), '[]')
-    FROM (SELECT * FROM recipients WHERE outbox_id = o.id ORDER BY position) r) AS recipients,
+    FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r) AS recipients,
   EXISTS (WITH RECURSIVE earlier (id) AS (SELECT o.resend_of
       UNION ALL SELECT e.resend_of FROM earlier JOIN outbox e ON e.id = earlier.id WHERE e.resend_of IS NOT NULL)
     SELECT 1 FROM earlier JOIN outbox e ON e.id = earlier.id WHERE e.status = 'sent') AS earlier_was_sent

@@ -3,6 +3,6 @@ SELECT p.name, p.next_free_at
 FROM (SELECT value AS name FROM json_each(:providers)
     UNION SELECT 'family:' || family FROM outbox WHERE claim_token = :token
     UNION SELECT 'domain:' || domain_hash FROM outbox WHERE claim_token = :token
-    UNION SELECT 'domain:' || r.domain_hash FROM outbox o JOIN recipients r ON r.outbox_id = o.id
+    UNION SELECT 'domain:' || r.domain_hash FROM outbox o JOIN outbox_recipients r ON r.outbox_id = o.id
       WHERE o.claim_token = :token) taken
   JOIN pace p ON p.name = taken.name

@@ -3,6 +3,7 @@ SELECT id, family, status, cause, delivery, created_at
 FROM outbox
 WHERE seq IN (SELECT seq FROM (SELECT seq FROM outbox WHERE recipient_hash = :recipient_hash
     ORDER BY seq DESC LIMIT :rows_max)
-  UNION ALL SELECT o.seq FROM recipients r JOIN outbox o ON o.id = r.outbox_id WHERE r.recipient_hash = :recipient_hash)
+  UNION ALL SELECT o.seq FROM outbox_recipients r JOIN outbox o ON o.id = r.outbox_id
+    WHERE r.recipient_hash = :recipient_hash)
 ORDER BY seq DESC
 LIMIT :rows_max

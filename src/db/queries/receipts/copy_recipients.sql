@@ -1,3 +1,3 @@
 -- The same recipients for the mail that is sent again.
-INSERT INTO recipients (outbox_id, position, is_to, recipient_hash, domain_hash)
-SELECT :new_id, position, is_to, recipient_hash, domain_hash FROM recipients WHERE outbox_id = :id
+INSERT INTO outbox_recipients (outbox_id, position, is_to, recipient_hash, domain_hash)
+SELECT :new_id, position, is_to, recipient_hash, domain_hash FROM outbox_recipients WHERE outbox_id = :id

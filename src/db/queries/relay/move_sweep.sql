@@ -1,3 +1,3 @@
 -- Keeps the key in the file store after which the next sweep goes on.
-INSERT INTO file_sweep (id, after_key) VALUES (1, :after_key)
+INSERT INTO outbox_file_sweep (id, after_key) VALUES (1, :after_key)
 ON CONFLICT (id) DO UPDATE SET after_key = excluded.after_key

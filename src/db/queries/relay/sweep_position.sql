@@ -1,2 +1,2 @@
 -- The key in the file store after which the sweep goes on.
-SELECT after_key FROM file_sweep WHERE id = 1
+SELECT after_key FROM outbox_file_sweep WHERE id = 1
