@@ -39,7 +39,9 @@ const documented = new Map(Object.entries(JSON.parse(readFileSync(join(root, 'te
 const ELSEWHERE = {
   'forms.test.mjs': 'person_not_shown check_unavailable too_many_forms redirect_not_allowed',
   'mcp.test.mjs': 'confirmation_invalid',
-  'settings.test.mjs': 'door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
+  'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
+  'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
+  'other large requests hold the memory for a minute': 'worker_busy',
   'a letter or a body goes after an hour at the earliest (RETENTION_MS)': 'letter_gone body_gone',
   'a database that somebody changed by hand, or an error of the service': 'letter_unreadable database_constraint database_statement_failed database_row_shape',
 };
@@ -268,6 +270,16 @@ describe('the HTTP surface', () => {
     assert.deepEqual(await states([mail.waiting]), ['pending'], 'the first form only tries');
     await done('POST /mcp', { jsonrpc: '2.0', id: 1, method: 'ping' });
     assert.match(await done('GET /metrics'), /^sealpost_claims_minted_total \d+$/m);
+  });
+
+  test("Resend's API", async () => {
+    const email = { to: 'surface-emails@example.org', subject: 'Later', text: 'Good news.', scheduled_at: 'in 1 day' };
+    const { id } = await done('POST /emails', email);
+    const { data: [other] } = await done('POST /emails/batch', [email]);
+    await done(`PATCH /emails/${id}`, { scheduled_at: '2099-01-01T00:00:00Z' });
+    assert.equal((await done(`GET /emails/${id}`)).scheduled_at, '2099-01-01T00:00:00.000Z');
+    for (const each of [id, other.id]) await done(`POST /emails/${each}/cancel`);
+    assert.deepEqual((await done('GET /emails?limit=2')).data.map((each) => [each.id, each.last_event]), [[other.id, 'canceled'], [id, 'canceled']]);
   });
 
   test('every code of a refused request', async () => {

@@ -10,7 +10,12 @@ import { call, notices, renewal } from './calls.mjs';
 const ERRORS_MAX = 20;
 
 /** No request can bring these about, as `families.toml` is. */
-const OUT_OF_REACH = { key_not_declared: 'every family declares key fields', header_not_taken: 'Resend takes every header: cloudflare.test.mjs' };
+const OUT_OF_REACH = {
+  header_not_taken: 'Resend takes every header: cloudflare.test.mjs',
+  not_carried: 'Resend carries everything: tests/paths/recipients.rs',
+  family_not_allowed: 'the token has no rules: settings.test.mjs',
+  sender_not_allowed: 'the token has no rules: settings.test.mjs',
+};
 
 const letters = (count) => 'x'.repeat(count);
 const many = (count, value) => Object.fromEntries(Array.from({ length: count }, (_, index) => [`x-${index}`, value]));
@@ -45,6 +50,9 @@ const INTENTS = [
   ['/to', 'address_too_long', { to: `${letters(60)}@${`${letters(60)}.`.repeat(4)}org` }],
   ['/to/colour', 'field_unknown', { to: { email: 'ada@example.org', colour: 1 } }],
   ['/to', 'required', { to: undefined }],
+  ['/cc', 'recipients_too_many', { cc: Array(50).fill('bo@example.org') }],
+  ['/from', 'field_twice', { from: 'bo@example.org', ...content({ from: 'bo@example.org' }) }],
+  ['/key', 'key_not_declared', { ...key('a'), family: 'emails' }],
   ['/family', 'family_unknown', { family: 'none' }],
   ['/key', 'identity_required', { key: { reference: 'a' } }],
   ['/idempotencyKey', 'idempotency_key_invalid', { idempotencyKey: ' a' }],
@@ -57,7 +65,8 @@ const INTENTS = [
   ['/content/text', 'content_empty', content({ text: '' })],
   ['/content/html', 'content_nul', content({ html: 'a\0' })],
   ['/content', 'object_expected', { content: 'Good news.' }],
-  ['/content', 'letter_too_large', content({ text: letters(256 * 1024) })],
+  ['/data', 'letter_too_large', template({ data: { note: letters(256 * 1024) } })],
+  ['/content/text', 'letter_too_large', content({ text: letters(2 * 1024 * 1024 + 1) })],
   ['/content', 'content_unexpected', template(content())],
   ['/data', 'data_required', template({ data: undefined })],
   ['/data', 'data_unexpected', { data: {} }],
@@ -71,7 +80,7 @@ const INTENTS = [
   ['/tags/a', 'tag_invalid', { tags: { a: '' } }],
   ['/tags', 'tag_reserved', { tags: { sealpost_id: 'a' } }],
   ['/tags', 'tag_too_long', { tags: { a: '.'.repeat(80) } }],
-  ['/tags', 'tags_too_many', { tags: many(21, 'a') }],
+  ['/tags', 'tags_too_many', { tags: many(74, 'a') }],
   ['/delay', 'delay_invalid', { delay: -1 }],
   ['/notBefore', 'business_at_required', { notBefore: '-PT1H' }],
   ['/notBefore', 'duration_invalid', { businessAt: '2030-01-01T00:00:00Z', notBefore: 'P1Y' }],
@@ -90,9 +99,11 @@ const INTENTS = [
   ['/data/secret', 'secret_in_data', link({ cancelUrl: 'a' }, { secret: 1 })],
   ['/attachments', 'attachments_unexpected', { ...file(), family: 'notice' }],
   ['/attachments', 'attachments_expected', { ...file(), attachments: [] }],
-  ['/attachments', 'attachments_too_large', file({ content: Buffer.alloc(2 * 1024 * 1024 + 1).toString('base64') })],
+  ['/attachments', 'attachments_too_large', file({ content: Buffer.alloc(20 * 1024 * 1024 + 1).toString('base64') })],
   ['/attachments/0/content', 'attachment_empty', file({ content: '' })],
   ['/attachments/0/content', 'base64_invalid', file({ content: 'AAA' })],
+  ['/attachments/0/contentId', 'content_id_invalid', file({ contentId: 'a b' })],
+  ['/attachments/0/path', 'file_path_invalid', file({ content: undefined, path: 'a.pdf' })],
   ['/attachments/0/contentType', 'content_type_invalid', file({ contentType: 'pdf' })],
   ['/attachments/0/filename', 'file_name_invalid', file({ filename: 'a/b.pdf' })],
   ['/attachments/0/filename', 'file_type_refused', file({ filename: 'a.EXE' })],

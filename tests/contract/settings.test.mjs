@@ -52,6 +52,9 @@ const TEXTS = {
   RESEND_READ_KEY: [[undefined, 're_key'], []],
   MAIL_FROM: [['mail@example.com', 'Name <mail@example.com>', '"Name, Ltd" <mail@example.com>'], [undefined, 'nobody', 'a@example.com, b@example.com']],
   MAIL_REPLY_TO: [[undefined, 'Name <mail@example.com>'], ['nobody']],
+  ALLOWED_RECIPIENTS: [[undefined, '@example.com, ada@example.org'], ['example.com']],
+  REDIRECT_TO: [[undefined, 'Name <mail@example.com>'], ['nobody']],
+  PRODUCER_RULES: [[undefined], ['nobody: mails=own']],
   MESSAGE_ID_HEADER: [[undefined, 'on', 'off'], ['yes']],
   QUEUE_NAME: [['outbox'], [undefined]],
   DEAD_LETTER_QUEUE_NAME: [['dead'], [undefined]],
@@ -99,6 +102,8 @@ const NOT_SEEN = {
   PROVIDER: 'cloudflare.test.mjs',
   EMAIL: 'cloudflare.test.mjs',
   EVENTS_QUEUE_NAME: 'cloudflare.test.mjs',
+  ALLOWED_RECIPIENTS: 'tests/package/deploy.test.mjs',
+  REDIRECT_TO: 'tests/paths/staging.rs',
   PROVIDER_URL: 'every mail of these tests goes there',
   TURNSTILE_SECRET: 'forms.test.mjs',
   TURNSTILE_URL: 'forms.test.mjs',
@@ -230,6 +235,9 @@ describe('settings', () => {
     const known = (duplicate) => (answer) => assert.equal(answer.body.intents[0].duplicate, duplicate);
     await show({ KEY_SECRETS: `new:${base64(32)},k1:${keySecret}` }, again(fact), known(true));
     await show({ KEY_SECRETS: `new:${base64(32)}` }, again(other), known(false));
+    for (const [rule, code] of [['families=report', 'family_not_allowed'], ['senders=shop.example', 'sender_not_allowed']]) {
+      await show({ PRODUCER_TOKENS: `shop:${sha256(producerToken)}`, PRODUCER_RULES: `shop: ${rule}` }, again(fact), ({ status, body }) => assert.deepEqual([status, body.code, body.errors[0].code], [403, 'not_allowed', code]));
+    }
     const hashOf = { path: '/v1/suppressions/look-up', method: 'POST', headers: { ...json, ...asOperator.headers }, body: JSON.stringify({ address: 'ada@example.org' }) };
     const { recipientHash } = (await operator('/v1/suppressions/look-up', { address: 'ada@example.org' })).body;
     await show({}, hashOf, (answer) => assert.equal(answer.body.recipientHash, recipientHash));
