@@ -39,7 +39,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
       // The path that fires the schedule.
       unsafeTriggerHandlers: true,
       unsafeDevRegistryPath: join(home, 'registry'),
-      resourcePersistencePath: join(home, 'state'),
+      resourcePersistencePath: join(home, 'state', name),
       handleStructuredLogs: ({ message }) => appendFileSync(join(logs, `${name}.log`), `${message}\n`),
       workers: [
         {
