@@ -95,9 +95,15 @@ fn the_list_of_accepted_mails_has_the_agreed_shape() {
             "id": "id-1",
             "idempotencyKey": "k",
             "bodySha256": "00",
+            "from": "a@b.cc",
             "to": ["c@d.ee"],
+            "cc": [],
+            "bcc": [],
+            "replyTo": [],
             "subject": "",
             "headers": {},
+            "tags": [],
+            "scheduledAt": null,
             "acceptedAt": "1970-01-01T00:00:01.500Z",
         }])
     );
