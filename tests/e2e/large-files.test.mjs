@@ -1,0 +1,91 @@
+// The largest uploads in workerd: what they take of the isolate's memory, and what becomes of those that are too large or break off.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { request } from 'node:http';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { heapBytesMax } from '../../benches/profiler.ts';
+import { buildDir, root } from '../../npm/lib/paths.mjs';
+import { workerVariables } from '../../npm/lib/settings.mjs';
+import { STEADY, settled } from './checks.mjs';
+import { startStack } from './harness.mjs';
+import { freePort } from './ports.mjs';
+import { startRuntime } from './runtime.mjs';
+
+const MIB = 2 ** 20;
+const FILE_BYTES_MAX = 20 * MIB;
+
+/** The files of one largest mail, and the program's own. A second copy of them, or a second mail, does not fit. */
+const WASM_BYTES_MAX = 32 * MIB;
+
+const stack = await startStack({ vars: STEADY });
+after(() => stack.stop());
+
+const inspectorPort = await freePort();
+await stack.killWorker();
+stack.worker = await startRuntime({
+  home: stack.home,
+  name: 'sealpost',
+  config: join(root, 'wrangler.toml'),
+  main: join(buildDir, 'index.js'),
+  front: join(import.meta.dirname, 'memory-front.mjs'),
+  port: stack.settings.workerPort,
+  variables: { ...workerVariables(stack.settings, stack.secrets), ...STEADY },
+  consumer: { maxBatchTimeout: 0.1 },
+  inspectorPort,
+});
+
+const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
+const mailWith = (file) => {
+  const attachments = [{ filename: 'invoice.pdf', content: file.toString('base64') }];
+  return JSON.stringify({ from: 'shop@acme.test', to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', attachments });
+};
+const post = (body) => stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body });
+
+/** Sends the files at once, and fails unless each arrives whole and once. */
+async function deliver(files) {
+  await stack.provider.reset();
+  const answers = await Promise.all(files.map(mailWith).map(post));
+  for (const { status, body } of answers) assert.equal(status, 200, JSON.stringify(body));
+  const ids = answers.map(({ body }) => body.id);
+  await settled(stack, ids, { timeoutMs: 120_000 });
+  assert.deepEqual((await stack.accepted()).map(({ attachments }) => attachments[0].sha256).sort(), files.map(sha256).sort());
+}
+
+async function assertWasmIsSmall() {
+  const { body: bytes } = await stack.fetch('/__test/memory');
+  assert.ok(bytes > 0 && bytes < WASM_BYTES_MAX, `${bytes} bytes of Wasm memory`);
+  return bytes;
+}
+
+test('three mails of 20 MiB at once arrive whole, and take the memory of one', async (context) => {
+  const files = Array.from({ length: 3 }, () => randomBytes(FILE_BYTES_MAX));
+  const heap = await heapBytesMax(`http://127.0.0.1:${inspectorPort}`, 'sealpost', () => deliver(files));
+  const wasm = await assertWasmIsSmall();
+  // The heap is mostly garbage, so its peak depends on when V8 collects.
+  context.diagnostic(`${Math.round(wasm / 1e6)} MB in Wasm, up to ${Math.round(heap / 1e6)} MB in JavaScript`);
+});
+
+test('an upload that breaks off blocks nobody and keeps no memory', async () => {
+  const body = Buffer.from(mailWith(randomBytes(FILE_BYTES_MAX)));
+  const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json', 'content-length': body.length };
+  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on('error', () => {});
+  // Far more than the system's buffers take, so the Worker has read most of it.
+  await new Promise((resolve) => upload.write(body.subarray(0, -MIB), resolve));
+  upload.destroy();
+  await deliver([randomBytes(FILE_BYTES_MAX)]);
+  await assertWasmIsSmall();
+});
+
+test('one byte too many is refused with the limit, and without R2 with the binding', async () => {
+  const refusal = async (bytes) => {
+    const { status, body } = await post(mailWith(Buffer.alloc(bytes)));
+    return `${status} ${body.name} ${body.message}`;
+  };
+  assert.match(await refusal(FILE_BYTES_MAX + 1), /^422 invalid_attachment .*20 MiB/);
+  await assertWasmIsSmall();
+  await stack.killWorker();
+  await stack.startWorker(STEADY, { files: false });
+  assert.match(await refusal(2 * MIB + 1), /^422 invalid_attachment .*2 MiB.*binding FILES/);
+  await deliver([randomBytes(2 * MIB)]);
+});
