@@ -1,0 +1,21 @@
+import { Resend } from 'resend';
+
+/** Resend's SDK over a service binding: `new BoundResend(env.SEALPOST_TOKEN, env.SEALPOST)`. */
+export class BoundResend extends Resend {
+  readonly #binding: { fetch: typeof fetch };
+
+  constructor(token: string, binding: { fetch: typeof fetch }) {
+    super(token, { baseUrl: 'https://sealpost.invalid' });
+    this.#binding = binding;
+  }
+
+  override async fetchRequest(path: string, options = {}) {
+    try {
+      const response = await this.#binding.fetch(`${this.baseUrl}${path}`, options);
+      const [body, headers] = [JSON.parse(await response.text()), Object.fromEntries(response.headers)];
+      return response.ok ? { data: body, error: null, headers } : { data: null, error: body, headers };
+    } catch (cause) {
+      return { data: null, error: { name: 'application_error' as const, statusCode: null, message: String(cause) }, headers: null };
+    }
+  }
+}

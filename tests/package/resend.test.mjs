@@ -1,0 +1,45 @@
+// An app that moves from Resend: its official SDKs, unchanged, and the recipes, against one project from the package.
+import { after, before, suite, test } from 'node:test';
+import { Unavailable } from '../clients/sqld-server.mjs';
+import { CALLS } from './resend/calls.mjs';
+import { startProject } from './resend/project.mjs';
+import { RECIPES } from './resend/recipes.mjs';
+import { newest, old, python, startApp } from './resend/sdks.mjs';
+
+suite("Resend's SDKs", () => {
+  let project;
+  let app;
+
+  before(async () => {
+    project = await startProject();
+    app = await startApp(project.home);
+  });
+
+  after(async () => {
+    await app?.stop();
+    await project?.stop();
+  });
+
+  async function makeCalls(context, connect, baseUrl = project.workerUrl) {
+    const direct = await connect(project.providerUrl, project.providerKey);
+    const through = await connect(baseUrl, project.producerToken);
+    const stranger = await connect(baseUrl, project.providerKey);
+    for (const [title, calls] of Object.entries(CALLS)) await context.test(title, () => calls({ project, direct, through, stranger }));
+  }
+
+  test('Node, the newest', (context) => makeCalls(context, newest));
+  test('Node, 6.6', (context) => makeCalls(context, old));
+  test('in a Worker, by URL', (context) => makeCalls(context, app.connect));
+  test('in a Worker, by a service binding', (context) => makeCalls(context, app.connect, ''));
+
+  test("Resend's SDK for Python", async (context) => {
+    try {
+      await makeCalls(context, await python(context));
+    } catch (error) {
+      if (!(error instanceof Unavailable)) throw error;
+      context.skip(error.message);
+    }
+  });
+
+  for (const [title, follow] of Object.entries(RECIPES)) test(title, () => follow(project));
+});

@@ -1,0 +1,208 @@
+// What each SDK is asked. `direct` talks to the provider model, `through` to Sealpost, and `stranger` to Sealpost with a wrong key.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes, randomUUID } from 'node:crypto';
+import { until } from '../../e2e/harness.mjs';
+import { withId } from './project.mjs';
+
+const PLAIN = { from: 'shop@acme.test', to: 'ada@example.org', subject: 'Hello', text: 'Good news.' };
+
+/** Large enough for R2. */
+const PDF = randomBytes(100_000);
+const LOGO = randomBytes(300);
+
+const MAILS = [
+  PLAIN,
+  { ...PLAIN, to: ['ada@example.org'], cc: '', bcc: [], html: '<p>Good news.</p>', attachments: [], tags: [] },
+  {
+    from: 'Acme Billing <billing@acme.test>',
+    to: ['Ada Lovelace <ada@example.org>', 'grace@example.net'],
+    cc: 'copy@example.org',
+    bcc: ['books@acme.test', 'audit@acme.test'],
+    replyTo: ['Help <help@acme.test>', 'sales@acme.test'],
+    subject: 'Grüße, 你好 🎉',
+    html: '<img src="cid:logo"><p title="a\\b">Größe\u2028</p>',
+    headers: {
+      'X-Entity-Ref-ID': 'a1',
+      'Message-ID': '<2@acme.test>',
+      'List-Unsubscribe': '<https://acme.test/out?u=1>',
+      'In-Reply-To': '<1@acme.test>',
+      References: '<1@acme.test>',
+    },
+    tags: [
+      { name: 'long', value: 'x'.repeat(256) },
+      { name: 'invoice', value: 'V1--x_Z' },
+    ],
+    attachments: [
+      { filename: 'logo.png', content: LOGO.toString('base64'), contentType: 'image/png', contentId: 'logo' },
+      { filename: 'Übersicht.pdf', content: { bytes: [...PDF] } },
+      { filename: 'terms.pdf', path: 'https://acme.test/terms.pdf' },
+    ],
+  },
+];
+
+/** The data of a call that must succeed. */
+async function ok(answer) {
+  const { data, error } = await answer;
+  assert.equal(error, null);
+  return data;
+}
+
+/** Status and name of a call that must fail. */
+async function refusal(answer) {
+  const { data, error } = await answer;
+  assert.equal(data, null);
+  assert.match(error.message, /\S/);
+  return [error.statusCode, error.name];
+}
+
+/**
+ * What the provider got, without what it adds and without our labels: two tags, and a Message-ID that has the mail's id. Tags have
+ * no order, and a name means the same in quotation marks (RFC 5322, section 3.2.4).
+ */
+function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail }) {
+  const unquoted = (mailbox) => mailbox.replace(/^"([\w ]+)" </, '$1 <');
+  return {
+    ...mail,
+    from: unquoted(from),
+    to: to.map(unquoted),
+    replyTo: replyTo.map(unquoted),
+    headers: Object.entries(headers).filter(([name, value]) => !(name === 'Message-ID' && value.startsWith('<em_'))),
+    tags: byName(tags.filter(({ name }) => name !== 'sealpost_id' && name !== 'sealpost_env')),
+  };
+}
+
+const byName = (tags) => tags.toSorted((one, other) => one.name.localeCompare(other.name));
+
+/** What an SDK reads of a mail, without what names or dates it. */
+function read({ id, message_id, created_at, last_event, sealpost, tags = [], ...mail }) {
+  assert.ok(Date.parse(created_at) > 0, created_at);
+  return { ...mail, tags: byName(tags) };
+}
+
+/** Fails unless the provider gets the same under both ids; resolves with that. */
+async function assertSame(project, directId, ourId) {
+  const wanted = await project.arrived(withId(directId));
+  const got = await project.arrived(withId(ourId));
+  assert.deepEqual(message(got), message(wanted));
+  return got;
+}
+
+const lastEvent = async (sdk, id) => (await ok(sdk('emails.get', id))).last_event;
+
+export const CALLS = {
+  async 'send and get: the provider gets the same message, and the app reads the same'({ project, direct, through }) {
+    const ids = [];
+    for (const mail of MAILS) ids.push([(await ok(direct('emails.send', mail))).id, (await ok(through('emails.send', mail))).id]);
+    let got;
+    for (const [theirs, ours] of ids) {
+      got = await assertSame(project, theirs, ours);
+      assert.deepEqual(read(await ok(through('emails.get', ours))), read(await ok(direct('emails.get', theirs))));
+      await until(async () => (await lastEvent(through, ours)) === 'sent', { what: 'the mail is sent' });
+    }
+    const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
+    assert.deepEqual(
+      got.attachments.map((file) => file.sha256),
+      [sha256(LOGO), sha256(PDF), null],
+    );
+  },
+
+  async 'a batch of 100 keeps its order, and is one call to the provider'({ project, direct, through }) {
+    // A domain each, or they would wait for its pace.
+    const mails = Array.from({ length: 100 }, (_, index) => ({ ...PLAIN, to: `reader@d${index}.example`, cc: index % 2 ? [] : [`copy@d${index}.example`] }));
+    const idempotencyKey = randomUUID();
+    const theirs = (await ok(direct('batch.send', mails))).data;
+    const ours = (await ok(through('batch.send', mails, { idempotencyKey }))).data;
+    assert.deepEqual((await ok(through('batch.send', mails, { idempotencyKey }))).data, ours);
+    await assertSame(project, theirs[99].id, ours[99].id);
+    const accepted = await project.provider.accepted();
+    const [wanted, got] = [theirs, ours].map((list) => list.map(({ id }) => accepted.find(withId(id))));
+    assert.deepEqual(got.map(message), wanted.map(message));
+    const keys = new Set(got.map((mail) => mail.idempotencyKey));
+    const calls = (await project.provider.requests()).filter((call) => keys.has(call.idempotencyKey));
+    assert.deepEqual(
+      calls.map(({ path }) => path),
+      ['/emails/batch'],
+    );
+  },
+
+  async 'one bad mail refuses a strict batch, and is left out of a permissive one'({ project, direct, through }) {
+    const subject = randomUUID();
+    const mails = ['ada@example.org', 'nobody', 'grace@example.net'].map((to) => ({ ...PLAIN, subject, to }));
+    assert.deepEqual(await refusal(through('batch.send', mails)), await refusal(direct('batch.send', mails)));
+    assert.notEqual((await ok(through('emails.list', { limit: 1 }))).data[0].subject, subject);
+    const [theirs, ours] = await Promise.all([direct, through].map((sdk) => ok(sdk('batch.send', mails, { batchValidation: 'permissive' }))));
+    assert.deepEqual([ours.data.length, ours.errors.map(({ index }) => index)], [2, [1]]);
+    assert.match(ours.errors[0].message, /^`to/);
+    for (const index of [0, 1]) await assertSame(project, theirs.data[index].id, ours.data[index].id);
+  },
+
+  async 'a key makes a repeated call the same mail, and list pages through the mails'({ direct, through }) {
+    for (const sdk of [direct, through]) {
+      const options = { idempotencyKey: `welcome/${randomUUID()}` };
+      // Scheduled, so that Sealpost adds nothing to the model's list meanwhile.
+      const mail = { ...PLAIN, scheduledAt: 'in 3 days' };
+      const ids = [];
+      for (const more of [[options], [options], [], []]) ids.push((await ok(sdk('emails.send', mail, ...more))).id);
+      const [first, again, second, third] = ids;
+      assert.equal(again, first);
+      assert.deepEqual(await refusal(sdk('emails.send', { ...mail, subject: 'Other' }, options)), [409, 'invalid_idempotent_request']);
+      const page = async (query) => {
+        const { object, has_more, data } = await ok(sdk('emails.list', query));
+        return [object, has_more, ...data.map(({ id }) => id)];
+      };
+      assert.deepEqual(await page({ limit: 2 }), ['list', true, third, second]);
+      assert.deepEqual(await page({ limit: 1, after: second }), ['list', true, first]);
+      assert.deepEqual(await page({ limit: 5, before: first }), ['list', false, third, second]);
+    }
+  },
+
+  // The model keeps no schedule and no templates, and neither reaches it: Sealpost waits and renders by itself.
+  async 'a scheduled mail is moved or canceled, and template.id names a family'({ project, direct, through }) {
+    const inDays = (days) => new Date(Date.now() + days * 86_400_000).toISOString();
+    const [tomorrow, later] = [inDays(1), inDays(2)];
+    const moved = await ok(through('emails.send', { ...PLAIN, scheduledAt: tomorrow }));
+    const canceled = await ok(through('emails.send', { ...PLAIN, scheduledAt: 'in 1 hour' }));
+    const standing = async ({ id }) => {
+      const mail = await ok(through('emails.get', id));
+      return [mail.last_event, mail.scheduled_at];
+    };
+    assert.deepEqual(await standing(moved), ['scheduled', tomorrow]);
+    assert.deepEqual(await ok(through('emails.update', { ...moved, scheduledAt: later })), { object: 'email', ...moved });
+    assert.deepEqual(await standing(moved), ['scheduled', later]);
+    assert.deepEqual(await ok(through('emails.cancel', canceled.id)), { object: 'email', ...canceled });
+    assert.deepEqual(await refusal(through('emails.update', { ...canceled, scheduledAt: inDays(-1) })), [422, 'validation_error']);
+    await ok(through('emails.update', { ...moved, scheduledAt: inDays(-1) }));
+
+    const variables = { name: 'Ada', company: 'Acme', startUrl: 'https://acme.test/start' };
+    const { id } = await ok(through('emails.send', { to: PLAIN.to, template: { id: 'welcome', variables } }));
+    const welcome = await project.arrived(withId(id));
+    assert.deepEqual([welcome.subject, welcome.html.includes(variables.startUrl)], ['Welcome to Acme, Ada', true]);
+
+    await assertSame(project, (await ok(direct('emails.send', PLAIN))).id, moved.id);
+    await until(async () => (await lastEvent(through, moved.id)) === 'sent', { what: 'the moved mail is sent' });
+    assert.deepEqual(await refusal(through('emails.cancel', moved.id)), [422, 'validation_error']);
+    assert.deepEqual([await lastEvent(through, canceled.id), (await project.provider.accepted()).some(withId(canceled.id))], ['canceled', false]);
+  },
+
+  async "errors have Resend's status and name"({ direct, through, stranger }) {
+    for (const call of [
+      ['emails.send', { ...PLAIN, subject: undefined }],
+      ['emails.send', { ...PLAIN, text: undefined }],
+      ['emails.send', { ...PLAIN, to: undefined }],
+      ['emails.send', { ...PLAIN, to: 'nobody' }],
+      ['emails.send', { ...PLAIN, to: Array.from({ length: 51 }, (_, index) => `reader${index}@example.org`) }],
+      ['emails.send', { ...PLAIN, from: 'Acme' }],
+      ['emails.send', { ...PLAIN, tags: [{ name: 'long', value: 'x'.repeat(257) }] }],
+      ['emails.send', { ...PLAIN, attachments: [{ filename: 'empty.pdf' }] }],
+      ['emails.send', { ...PLAIN, attachments: [{ filename: 'setup.exe', content: 'AAAA' }] }],
+      ['emails.send', { to: PLAIN.to, template: { id: 'unknown' } }],
+      ['emails.send', PLAIN, { idempotencyKey: 'k'.repeat(257) }],
+      ['emails.get', randomUUID()],
+      ['emails.list', { limit: 101 }],
+    ]) {
+      assert.deepEqual(await refusal(through(...call)), await refusal(direct(...call)), JSON.stringify(call));
+    }
+    assert.deepEqual(await refusal(stranger('emails.send', PLAIN)), [403, 'invalid_api_key']);
+    assert.deepEqual(await refusal(through('domains.list')), [404, 'not_found']);
+  },
+};

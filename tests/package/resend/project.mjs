@@ -1,0 +1,64 @@
+// A new project beside the installed package, with the families of the recipes, under `sealpost dev`.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, mkdtempSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Resend } from 'resend';
+import { mustRun } from '../../../npm/lib/run.mjs';
+import { loadSecrets } from '../../../npm/lib/secrets.mjs';
+import { connectWebhook } from '../../../npm/lib/stack.mjs';
+import { providerControl, request } from '../../e2e/control.mjs';
+import { until } from '../../e2e/harness.mjs';
+import { freePort } from '../../e2e/ports.mjs';
+import { command, env, folder } from '../installed.mjs';
+
+/** Longer than the tests take: no mail here may need the relay. */
+const TICK_MS = 600_000;
+
+/** Resolves with its `dev.json`, and with what reads the provider model. */
+export async function startProject() {
+  const cwd = mkdtempSync(join(folder, 'project-'));
+  const home = join(cwd, '.sealpost');
+  await mustRun('sealpost init', command, ['init'], { cwd, env });
+  appendFileSync(join(cwd, 'families.toml'), readFileSync(join(folder, 'node_modules', 'sealpost', 'examples', 'recipes', 'families.toml')));
+  const settings = { SEALPOST_PORT: await freePort(), SEALPOST_DB_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort(), SEALPOST_TICK_MS: TICK_MS };
+  const child = spawn(command, ['dev'], { cwd, env: { ...process.env, ...env, ...settings }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const ended = once(child, 'exit');
+  process.once('exit', () => child.kill('SIGINT'));
+  let said = '';
+  child.stdout.on('data', (text) => {
+    said += text;
+  });
+  await until(() => said.includes('sealpost ready') || child.exitCode !== null, { what: 'sealpost dev is up' });
+  assert.equal(child.exitCode, null, said);
+
+  const stack = JSON.parse(readFileSync(join(home, 'dev.json'), 'utf8'));
+  const { webhookSecret, providerKey } = loadSecrets(home);
+  const provider = providerControl(stack.providerUrl);
+  // The tests call the model directly, too, and send the events that they need.
+  await request(`${stack.providerUrl}/_/rate`, { method: 'POST', body: { perSecond: 0 } });
+  await connectWebhook(stack.providerUrl, { url: `${stack.workerUrl}/v1/receipts/resend`, secret: webhookSecret, auto: false });
+
+  return {
+    ...stack,
+    home,
+    provider,
+    providerKey,
+
+    /** Waits for the first mail that the provider has accepted and that `matches`; resolves with it, and its HTML and text. */
+    async arrived(matches) {
+      const mail = await until(async () => (await provider.accepted()).find(matches), { what: `a mail arrives: ${matches}` });
+      const { data } = await new Resend(providerKey, { baseUrl: stack.providerUrl }).emails.get(mail.id);
+      return { ...mail, html: data.html, text: data.text };
+    },
+
+    async stop() {
+      child.kill('SIGINT');
+      await ended;
+    },
+  };
+}
+
+/** Matches the mail that has this id, at the provider or in Sealpost. */
+export const withId = (id) => (mail) => mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
