@@ -8,7 +8,7 @@ import { heapBytesMax } from '../../benches/profiler.ts';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { workerVariables } from '../../npm/lib/settings.mjs';
 import { STEADY, settled } from './checks.mjs';
-import { startStack } from './harness.mjs';
+import { startStack, until } from './harness.mjs';
 import { freePort } from './ports.mjs';
 import { startRuntime } from './runtime.mjs';
 
@@ -52,11 +52,25 @@ async function deliver(files) {
   assert.deepEqual((await stack.accepted()).map(({ attachments }) => attachments[0].sha256).sort(), files.map(sha256).sort());
 }
 
+const wasmBytes = async () => (await stack.fetch('/__test/memory')).body;
+
 async function assertWasmIsSmall() {
-  const { body: bytes } = await stack.fetch('/__test/memory');
+  const bytes = await wasmBytes();
   assert.ok(bytes > 0 && bytes < WASM_BYTES_MAX, `${bytes} bytes of Wasm memory`);
   return bytes;
 }
+
+// It comes first, while the size of the memory still shows how far the Worker has read.
+test('an upload that breaks off blocks nobody and keeps no memory', async () => {
+  const body = Buffer.from(mailWith(randomBytes(FILE_BYTES_MAX)));
+  const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json', 'content-length': body.length };
+  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on('error', () => {});
+  upload.write(body.subarray(0, -MIB));
+  await until(async () => (await wasmBytes()) > FILE_BYTES_MAX - 2 * MIB, { what: 'the Worker holds most of the file' });
+  upload.destroy();
+  await deliver([randomBytes(FILE_BYTES_MAX)]);
+  await assertWasmIsSmall();
+});
 
 test('three mails of 20 MiB at once arrive whole, and take the memory of one', async (context) => {
   const files = Array.from({ length: 3 }, () => randomBytes(FILE_BYTES_MAX));
@@ -64,17 +78,6 @@ test('three mails of 20 MiB at once arrive whole, and take the memory of one', a
   const wasm = await assertWasmIsSmall();
   // The heap is mostly garbage, so its peak depends on when V8 collects.
   context.diagnostic(`${Math.round(wasm / 1e6)} MB in Wasm, up to ${Math.round(heap / 1e6)} MB in JavaScript`);
-});
-
-test('an upload that breaks off blocks nobody and keeps no memory', async () => {
-  const body = Buffer.from(mailWith(randomBytes(FILE_BYTES_MAX)));
-  const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json', 'content-length': body.length };
-  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on('error', () => {});
-  // Far more than the system's buffers take, so the Worker has read most of it.
-  await new Promise((resolve) => upload.write(body.subarray(0, -MIB), resolve));
-  upload.destroy();
-  await deliver([randomBytes(FILE_BYTES_MAX)]);
-  await assertWasmIsSmall();
 });
 
 test('one byte too many is refused with the limit, and without R2 with the binding', async () => {
