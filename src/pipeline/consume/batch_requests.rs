@@ -9,7 +9,7 @@ use crate::ports::World;
 use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 
 /// Merges the new requests that may be batched, into batches as large as the provider and the database allow. A request
-/// that is left over goes out by itself.
+/// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first mail.
 ///
 /// A batch is repeated only while none of its recipients has quiet hours. So mails are batched only if their UTC
 /// offsets agree for as long as a repetition may be needed. The world has about forty offsets.
@@ -26,6 +26,8 @@ pub(super) fn merge_into_batches(
     let may_be_batched = |claimed: &ClaimedMail| {
         claimed.shares_with().is_some() && config.providers.takes_batches_of(&claimed.mail.family)
     };
+    let first_mail = |request: &ProviderRequest| request.mails.first().map(|claimed| claimed.mail.seq);
+    let order: Vec<_> = requests.iter().map(first_mail).collect();
     let (batchable, mut requests): (Vec<ProviderRequest>, Vec<ProviderRequest>) = requests
         .into_iter()
         .partition(|request| matches!(request.body, RequestBody::New(_)) && request.mails.iter().all(may_be_batched));
@@ -61,6 +63,7 @@ pub(super) fn merge_into_batches(
         group.push(request);
     }
     requests.extend(merge(group, world));
+    requests.sort_by_key(|request| order.iter().position(|first| *first == first_mail(request)));
     requests
 }
 
