@@ -264,7 +264,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
                     accepted
                 })
         }
-        None => record_intents(worker, &config, body.as_bytes()).await,
+        None => record_intents(worker, &config, body.as_bytes(), &[]).await,
         Some(design) => design(worker, &config, body.as_bytes()).await,
     };
     let accepted = match recorded {
@@ -272,8 +272,8 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
         Err(error) => {
             told.replace(Some(match error {
                 IntakeError::Request(problem) if problem.code.status() == 409 => Answer::OtherMeaning,
-                IntakeError::Request(problem) => Answer::Refused(problem.code.status()),
-                IntakeError::Database(_) => Answer::Failed,
+                IntakeError::Request(problem) if problem.code.status() < 500 => Answer::Refused(problem.code.status()),
+                IntakeError::Request(_) | IntakeError::Database(_) => Answer::Failed,
             }));
             return;
         }

@@ -37,6 +37,8 @@ pub enum Subject {
     Pace,
     /// What apps put into the letterbox.
     Letters,
+    /// Several recipients, large files and their store, Resend's API.
+    Whole,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -55,10 +57,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "ledger",
     "pace",
     "letters",
+    "whole",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 14;
+pub const SUBJECTS: usize = 15;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

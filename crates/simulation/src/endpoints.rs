@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use sealpost::api::answer;
+use sealpost::api::{BodyReader, answer};
 use sealpost::http::Request;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::publish::publish_after_intake;
@@ -35,6 +35,7 @@ pub struct Ask {
     pub path: String,
     pub body: String,
     pub authorization: Option<&'static str>,
+    pub idempotency_key: Option<&'static str>,
     /// Id, timestamp and signature of an event.
     pub signature: Option<[String; 3]>,
 }
@@ -102,6 +103,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
     let headers: Vec<(&str, &str)> = ["svix-id", "svix-timestamp", "svix-signature"]
         .into_iter()
         .zip(signature)
+        .chain(what.idempotency_key.map(|key| ("idempotency-key", key)))
         .collect();
     let request = Request {
         method: what.method,
@@ -109,8 +111,15 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         authorization: what.authorization,
         content_type: Some("application/json"),
         headers: &headers,
-        body: Some(what.body.as_bytes()),
         ..Request::default()
+    };
+    let mut reader = BodyReader::new(&config, &request);
+    reader.push(what.body.as_bytes());
+    let body = reader.finish();
+    let request = Request {
+        body: body.text.as_deref(),
+        uploads: &body.uploads,
+        ..request
     };
     let answer = answer(worker, &config, &request).await;
     let invocation = worker.who.invocation;

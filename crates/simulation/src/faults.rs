@@ -120,6 +120,9 @@ pub const WEBHOOKS: [&str; 9] = [
     "webhook: input that nobody understands",
 ];
 
+/// What the file store does to one request.
+pub const FILE_STORE: [&str; 2] = ["file store: refused", "file store: done, and the answer lost"];
+
 /// Every fault's name.
 pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::new(|| {
     let mut all: Vec<&'static str> = DATABASE.iter().map(|fault| fault.name()).collect();
@@ -127,6 +130,7 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all.extend(QUEUE);
     all.extend(OTHERS);
     all.extend(WEBHOOKS);
+    all.extend(FILE_STORE);
     all
 });
 

@@ -132,7 +132,7 @@ pub async fn take(
         (worker.sim.planted.replayed)(batch, intent);
     }
     let body = json!({ "batch": batch, "intents": intents }).to_string();
-    let (_, _, answered) = replay(worker, config, body.as_bytes()).await?;
+    let (_, _, answered) = replay(worker, config, body.as_bytes(), &[]).await?;
     let Answered::Done(done) = answered else {
         unreachable!("nobody asked for a dry run");
     };
@@ -169,7 +169,7 @@ async fn backfill(sim: &Rc<Sim>, fact: &Fact) {
     let body = json!({ "batch": "legacy", "mode": "backfill", "intents": [fact.intent] }).to_string();
     sim.note(|| format!("{} is said to have been sent by another system", fact.name));
     // Whatever it is answered, even nothing: the oracle looks at the rows.
-    if let Ok((_, _, Answered::Done(done))) = replay(&worker, &config, body.as_bytes()).await {
+    if let Ok((_, _, Answered::Done(done))) = replay(&worker, &config, body.as_bytes(), &[]).await {
         for item in done.items {
             let made = item.outcome == Outcome::New;
             sim.oracle

@@ -49,6 +49,7 @@ mod times;
 mod together;
 mod trace;
 mod webhooks;
+mod whole;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

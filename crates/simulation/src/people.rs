@@ -116,6 +116,7 @@ async fn act(sim: &Rc<Sim>) {
         }
         4 => {
             if let Some(row) = any(sim) {
+                sim.oracle.suppressed_by_hand(&row.recipient_hash);
                 let order = json!({ "recipientHash": row.recipient_hash, "family": "*" });
                 give(sim, "operator: suppresses", "/v1/suppressions".to_owned(), &order, &[]).await;
             }
@@ -242,7 +243,16 @@ async fn give_as(
 
 /// The recipient of a row follows the link in its mail, whether or not they can have one yet.
 pub async fn click(sim: &Rc<Sim>, row: &OutboxRow) {
+    // A mail with several recipients never has a link.
+    if sim
+        .store
+        .one_number("SELECT count(*) FROM recipients WHERE outbox_id = ?1", &row.id)
+        > 0
+    {
+        return;
+    }
     sim.oracle.report().event("recipient: unsubscribes");
+    sim.oracle.suppressed_by_hand(&row.recipient_hash);
     let secret = &sim.config(Program::First).recipient_secret;
     let what = Ask {
         method: "POST",

@@ -10,7 +10,6 @@ use sealpost_provider_model::fault::{Fault, FaultKind};
 
 use super::choices::Subject;
 use super::faults::PROVIDER;
-use super::oracle::Truth;
 use super::paced::Pace;
 use super::report::Invariant;
 use super::run::run_until;
@@ -170,14 +169,7 @@ fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {
         .map(|number| fact_of(number, "notice", (None, None), true))
         .collect();
     for fact in &facts {
-        let truth = Truth {
-            to: fact.to.clone(),
-            shadow: false,
-            times: fact.times.clone(),
-            name: None,
-            files: Vec::new(),
-        };
-        sim.oracle.fact(&fact.name, truth);
+        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
     }
     callers::state(sim, facts.clone());
     facts

@@ -103,6 +103,12 @@ pub const BOUND: &[&str] = &[
     "letter: woken",
     "letter: adopted",
     "letter: refused",
+    "recipients: one was left out",
+    "requested: sent in spite of a complaint",
+    "emails: a mail was accepted",
+    "emails: a batch was accepted",
+    "file store: get",
+    "file store: delete",
 ];
 
 /// Counts of one run or of many.

@@ -22,6 +22,7 @@ use super::sim::Sim;
 use super::store::OutboxRow;
 use super::store::Store;
 use super::together;
+use super::whole;
 
 /// Says that a run did not end by itself.
 pub const NEVER_ENDS: &str = "the run never ends";
@@ -59,6 +60,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     schedule::start(&sim);
     people::start(&sim);
     pausing::start(&sim);
+    whole::start(&sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(&sim, end);
     settle(&sim);
@@ -72,6 +74,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     if sim.setting.after_life {
         after_life(&sim);
     }
+    whole::end(&sim);
     let outcome = finish(&sim);
     sim.kernel.end();
     outcome

@@ -55,8 +55,7 @@ pub fn start(sim: &Rc<Sim>) {
         let world = Rc::clone(sim);
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(at).await;
-            let fact = world.setting.facts[which as usize].clone();
-            world.suppress(&fact);
+            world.suppress(&world.setting.facts[which as usize].to);
         });
     }
     for _ in 0..sim.setting.pauses {

@@ -16,6 +16,7 @@ use super::ledger::Ledger;
 use super::paced::{self, Pace};
 use super::store::SOON_GONE;
 use super::times::{self, Start, Times};
+use super::whole::{REQUESTED_FAMILY, Whole};
 
 /// 2026-01-01T00:00:00Z, when every run begins.
 pub const START_MS: i64 = 1_767_225_600_000;
@@ -185,6 +186,7 @@ impl Program {
         let mut kinds = Policy::built_in_kinds();
         for kind in &mut kinds {
             times::change(&mut kind.family);
+            kind.family.requested = kind.family.name == REQUESTED_FAMILY;
             let last = matches!(self, Self::Last | Self::LastOtherAccount);
             match kind.family.name {
                 HELD_FAMILY if !last => kind.family.mode = Mode::Hold,
@@ -274,6 +276,8 @@ pub struct Setting {
     pub ledger: Ledger,
     /// The pace that is set beside the profile's.
     pub pace: Pace,
+    /// The file store, Resend's API and the allow list.
+    pub whole: Whole,
 }
 
 /// A row that kills whoever touches it, for as long as there is one.
@@ -338,23 +342,15 @@ impl Setting {
             },
             pauses: if choices.chance(about, 200) { 1 } else { 0 },
             pace: Pace::default(),
+            whole: Whole::default(),
         }
         .perhaps_together(choices)
         .perhaps_paced(choices)
+        .perhaps_whole(choices)
     }
 
     pub fn version(&self, program: Program) -> &'static Version {
         version(self.profile, self.pace, program)
-    }
-}
-
-impl Fact {
-    /// The contents of its attachments.
-    pub fn files(&self) -> Vec<String> {
-        let files = self.intent["attachments"].as_array().into_iter().flatten();
-        files
-            .map(|file| file["content"].as_str().expect("base64").to_owned())
-            .collect()
     }
 }
 

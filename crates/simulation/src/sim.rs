@@ -10,13 +10,14 @@ use sealpost_provider_model::model::{Model, Settings};
 use super::choices::{Choices, Subject, mix};
 use super::faults::Mix;
 use super::kernel::Kernel;
-use super::oracle::{Limits, Oracle, Truth, Who};
+use super::oracle::{Limits, Oracle, Who};
 use super::people::People;
 use super::planted::Planted;
+use super::ports::Objects;
 use super::queue::Queue;
 use super::recovery::Recovery;
 use super::script::Script;
-use super::setting::{Fact, Program, Setting, hash_of};
+use super::setting::{Program, Setting, hash_of};
 use super::store::Store;
 use super::trace::Trace;
 use super::webhooks::Webhooks;
@@ -44,6 +45,8 @@ pub struct Sim {
     /// One provider for each account.
     pub providers: RefCell<BTreeMap<String, Model>>,
     pub mails: Cell<u64>,
+    /// What the file store has.
+    pub objects: RefCell<Objects>,
     /// What the provider says afterwards.
     pub webhooks: Webhooks,
     /// What people do about it.
@@ -84,18 +87,12 @@ impl Sim {
                 .collect(),
             skew_ms: ms(timing.skew),
             call_ms: ms(timing.provider_timeout),
+            is_restricted: setting.whole.is_restricted.contains(&true),
         });
         oracle.paced_by(super::paced::Intervals::of(&setting));
         let crowd = super::setting::crowd(setting.crowd);
-        for fact in setting.facts.iter().chain(&crowd) {
-            let truth = Truth {
-                to: fact.to.clone(),
-                shadow: fact.family == super::setting::SHADOW_FAMILY,
-                times: fact.times.clone(),
-                name: fact.intent["id"].as_str().map(|id| format!("{} {id}", fact.family)),
-                files: fact.files(),
-            };
-            oracle.fact(&fact.name, truth);
+        for fact in setting.facts.iter().chain(&crowd).chain(&setting.whole.emails) {
+            oracle.fact(&fact.name, fact.truth(config));
         }
         let instances = (0..setting.instances)
             .map(|number| Instance {
@@ -119,6 +116,7 @@ impl Sim {
             script: Script::default(),
             providers: RefCell::default(),
             mails: Cell::new(0),
+            objects: RefCell::default(),
             instances: RefCell::new(instances),
             paused_at: Default::default(),
             letters: Default::default(),
@@ -222,10 +220,11 @@ impl Sim {
         self.oracle.committed(who, self.now(), &self.store);
     }
 
-    /// Suppresses the recipient of a fact from now on.
-    pub fn suppress(&self, fact: &Fact) {
-        let hash = hash_of(self.config(Program::First), &fact.to);
-        self.note(|| format!("operator suppresses the recipient of {}", fact.name));
+    /// Suppresses an address from now on.
+    pub fn suppress(&self, to: &str) {
+        let hash = hash_of(self.config(Program::First), to);
+        self.oracle.suppressed_by_hand(&hash);
+        self.note(|| format!("operator suppresses {to}"));
         self.oracle.report().event("operator: recipient suppressed");
         self.operator(
             "INSERT INTO suppressions (recipient_hash, family, reason, created_at) VALUES (?1, '*', 'complained', ?2)

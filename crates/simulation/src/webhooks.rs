@@ -109,7 +109,8 @@ pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
     if !sim.webhooks.active {
         return;
     }
-    let hash = to.first().map(|to| hash_of(sim.config(Program::First), to));
+    // The story is about one of its recipients.
+    let to = &to[sim.choices.below(Subject::Whole, u32::try_from(to.len()).expect("few")) as usize];
     let mut after = 0;
     for item in story(sim) {
         after += match sim.choices.below(Subject::EventKind, 4) {
@@ -118,10 +119,10 @@ pub fn follow(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &[String]) {
             1 => i64::from(sim.choices.below(Subject::EventKind, 1_000)),
             _ => i64::from(sim.choices.below(Subject::EventKind, 120_000)),
         };
-        let (world, scope, id, hash) = (Rc::clone(sim), scope.to_owned(), message_id.to_owned(), hash.clone());
+        let (world, scope, id, to) = (Rc::clone(sim), scope.to_owned(), message_id.to_owned(), to.clone());
         sim.kernel.spawn(0, async move {
             world.kernel.sleep(after).await;
-            happens(&world, &scope, &id, item, hash).await;
+            happens(&world, &scope, &id, item, &to).await;
         });
     }
 }
@@ -133,8 +134,7 @@ pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, news: &'stat
     } else {
         item(news)
     };
-    let hash = hash_of(sim.config(Program::First), to);
-    let Some((body, told)) = event(sim, scope, message_id, &item, Some(hash), tagged) else {
+    let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
         panic!("the provider knows {message_id}");
     };
     let (world, event_id) = (Rc::clone(sim), sim.webhooks.fresh_id());
@@ -144,14 +144,7 @@ pub fn tell(sim: &Rc<Sim>, scope: &str, message_id: &str, to: &str, news: &'stat
 }
 
 /// The event of something that happens now; nothing where the provider has forgotten the mail.
-fn event(
-    sim: &Sim,
-    scope: &str,
-    message_id: &str,
-    item: &Item,
-    hash: Option<String>,
-    tagged: bool,
-) -> Option<(String, Told)> {
+fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged: bool) -> Option<(String, Told)> {
     let mut extra: Map<String, Json> = item.extra.as_object().cloned().unwrap_or_default();
     if !tagged {
         extra.insert("tags".to_owned(), Json::Null);
@@ -161,19 +154,24 @@ fn event(
     let kind = format!("email.{}", item.news);
     let (body, is_binding) = sim.with_provider(scope, |model| {
         let is_binding = model.ledger().find(message_id).is_some_and(|sent| sent.is_binding);
-        (model.event(Millis::new(at), message_id, &kind, extra).ok(), is_binding)
+        (
+            model.event_about(Millis::new(at), message_id, &kind, to, extra).ok(),
+            is_binding,
+        )
     });
     let (body, tagged) = if is_binding {
         (event_of(&body?, &format!("{message_id}-{}-{at}", item.news))?, false)
     } else {
         (body?, tagged)
     };
+    // Resend does not say which of several recipients it means.
+    let suppresses = item.suppresses && (is_binding || !sim.oracle.is_one_of_several(to));
     let told = Told {
         message_id: message_id.to_owned(),
         news: item.news,
         at,
         tagged,
-        suppresses: hash.filter(|_| item.suppresses),
+        suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
         heard_at: 0,
         // Cloudflare calls every bounce soft that is not permanent.
         is_transient: item.extra["bounce"]["type"] == "Transient" || body.contains(r#""type":"soft""#),
@@ -183,9 +181,9 @@ fn event(
 }
 
 /// Something happens to a mail, and the provider says so.
-async fn happens(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, hash: Option<String>) {
+async fn happens(sim: &Rc<Sim>, scope: &str, message_id: &str, item: Item, to: &str) {
     let tagged = !meets(sim, 5, 200);
-    let Some((body, told)) = event(sim, scope, message_id, &item, hash, tagged) else {
+    let Some((body, told)) = event(sim, scope, message_id, &item, to, tagged) else {
         return;
     };
     sim.oracle.report().event(match item.news {

@@ -165,7 +165,7 @@ pub const ALL: &[Path] = &[
         prepare: |stage| {
             stage.called(&[0, 1, 2], LOST_ANSWER);
             let fact = stage.fact(2);
-            stage.sim.suppress(&fact);
+            stage.sim.suppress(&fact.to);
         },
         go: |stage| {
             stage.consumer(&[0, 1], &[]);
@@ -276,7 +276,7 @@ pub const ALL: &[Path] = &[
             stage.enqueued(&[0, 1, 2, 3]);
             stage.wait(61_000);
             let fact = stage.fact(3);
-            stage.sim.suppress(&fact);
+            stage.sim.suppress(&fact.to);
         },
         go: |stage| {
             stage.consumer(&[0, 1, 2, 3], &[]);

@@ -127,7 +127,7 @@ pub const ALL: &[Pair] = &[
         prepare: |stage| {
             overdue(stage);
             let fact = stage.fact(0);
-            stage.sim.suppress(&fact);
+            stage.sim.suppress(&fact.to);
         },
         go: consumer_and_tick,
         calls: false,

@@ -62,10 +62,11 @@ impl State {
         let facts: Vec<String> = self
             .facts
             .iter()
-            .filter(|(_, truth)| body.contains(&truth.to))
+            .filter(|(_, truth)| truth.is_in(body))
             .map(|(name, _)| name.clone())
             .collect();
         for fact in facts {
+            self.carried(&fact, body);
             let of_a_resend = self
                 .row_under(key, &fact)
                 .and_then(|id| self.rows.get(&id))

@@ -4,7 +4,9 @@ use sha2::{Digest as _, Sha256};
 
 use super::{Call, Learned, Oracle, State, Who};
 use crate::report::Invariant;
+use crate::setting::SHADOW_FAMILY;
 use crate::times::is_quiet;
+use crate::whole::REQUESTED_FAMILY;
 use sealpost::config::policy::Policy;
 use sealpost::mail::family::Mode;
 use sealpost::ports::MailAnswer;
@@ -62,7 +64,7 @@ impl Oracle {
         let fact = state
             .facts
             .iter()
-            .find(|(_, truth)| to.iter().any(|one| one.contains(&truth.to)))
+            .find(|(_, truth)| to.iter().any(|one| truth.is_in(one)))
             .map(|(name, _)| name.clone());
         state.report.checked(Invariant::I2);
         let Some(fact) = fact else {
@@ -81,7 +83,11 @@ impl Oracle {
             let what = format!("{owed} was accepted {} times", ids.len());
             state.broken(Invariant::I2, what);
         }
-        if state.facts.get(&fact).is_some_and(|truth| truth.shadow) {
+        if state
+            .facts
+            .get(&fact)
+            .is_some_and(|truth| truth.family == SHADOW_FAMILY)
+        {
             state.broken(
                 Invariant::I2,
                 format!("{fact} was sent, and its family only runs in shadow"),
@@ -113,18 +119,6 @@ impl State {
             Some(_) => {}
             None => {
                 self.bodies.insert(of_provider, body.to_owned());
-            }
-        }
-        let fact = self
-            .facts
-            .iter()
-            .find(|(_, truth)| body.contains(&truth.to))
-            .map(|(name, _)| name.clone())
-            .unwrap_or_default();
-        if let Some(truth) = self.facts.get(&fact).filter(|truth| !truth.files.is_empty()) {
-            self.report.checked(Invariant::I1);
-            if !truth.files.iter().all(|file| body.contains(file.as_str())) {
-                self.broken(Invariant::I1, format!("{fact} goes out without all of its attachments"));
             }
         }
         self.under_one_key(key, body);
@@ -180,7 +174,8 @@ impl State {
             .iter()
             .map(|byte| format!("{byte:02x}"))
             .collect();
-        if row.sha256.as_deref() != Some(sha256.as_str()) {
+        let assembled = row.sha256.as_ref().and_then(|seal| self.assembled.get(seal));
+        if assembled.map_or(row.sha256 != Some(sha256), |assembled| assembled != body) {
             self.broken(
                 Invariant::I5,
                 format!("{} is called with bytes that were not sealed", row.id),
@@ -217,11 +212,7 @@ impl State {
         for what in wrong {
             self.broken(Invariant::I6, format!("a call for {} {what}", row.id));
         }
-        let since = ["*", row.family.as_str()].into_iter().filter_map(|family| {
-            let of = (row.recipient_hash.clone(), family.to_owned());
-            self.suppressed.get(&of).copied()
-        });
-        if let Some(since) = since.min() {
+        if let Some(since) = self.stopped_since(row, body) {
             self.report.checked(Invariant::I7);
             if own.is_some_and(|(_, claimed)| since < claimed) {
                 self.broken(
@@ -229,6 +220,15 @@ impl State {
                     format!("a call for {} whose recipient was suppressed", row.id),
                 );
             }
+        } else if self
+            .suppressed
+            .contains_key(&(row.recipient_hash.clone(), "*".to_owned()))
+            && row.family == REQUESTED_FAMILY
+            && self
+                .truth_of(row)
+                .is_some_and(|truth| body.contains(&truth.recipients[0].address))
+        {
+            self.report.event("requested: sent in spite of a complaint");
         }
     }
 }

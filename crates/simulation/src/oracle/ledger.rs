@@ -7,7 +7,6 @@ use std::rc::Rc;
 use super::{Oracle, State};
 use crate::ledger::SECRET_FAMILY;
 use crate::report::Invariant;
-use crate::setting::{Profile, Program, hash_of, version};
 use crate::store::{OutboxRow, Store};
 
 /// Where the link of a letter begins.
@@ -53,16 +52,16 @@ impl State {
         if row.status != "external" {
             return None;
         }
-        let config = &version(Profile::Usual, crate::paced::Pace::AsTheProfile, Program::First).config;
         // Two revisions may go to one person.
         let revision = |name: &str| {
             name.split_once(" revision ")
                 .map_or(0, |(_, number)| number.parse().unwrap_or(0))
         };
-        let found = self
-            .facts
-            .iter()
-            .find(|(name, truth)| revision(name) == row.revision && hash_of(config, &truth.to) == row.recipient_hash);
+        let found = self.facts.iter().find(|(name, truth)| {
+            revision(name) == row.revision
+                && truth.family == row.family
+                && truth.recipients[0].hash == row.recipient_hash
+        });
         found.map(|(name, _)| name.clone())
     }
 

@@ -14,6 +14,7 @@ mod pace;
 mod pauses;
 mod rows;
 mod verdicts;
+mod whole;
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,6 +22,7 @@ use std::rc::Rc;
 
 pub use calls::CallId;
 pub use news::Told;
+pub use whole::Recipient;
 
 use super::report::{Invariant, Report};
 use super::store::{AttemptRow, OutboxRow};
@@ -60,9 +62,9 @@ pub struct Who {
 /// One business fact, as its producers know it.
 #[derive(Clone, Debug)]
 pub struct Truth {
-    pub to: String,
-    /// The family sends mails at all.
-    pub shadow: bool,
+    /// The first is in `to`.
+    pub recipients: Vec<Recipient>,
+    pub family: &'static str,
     /// What its times mean.
     pub times: Times,
     /// The name of its sends, within the family.
@@ -121,6 +123,11 @@ struct State {
     claim_ends: BTreeMap<String, i64>,
     /// Who must not be written to, by hash and family, and since how many transactions.
     suppressed: BTreeMap<(String, String), u64>,
+    ever_suppressed: BTreeSet<(String, String)>,
+    /// Whom an operator or they themselves wanted suppressed, by hash.
+    by_hand: BTreeSet<String>,
+    /// The frozen bodies that refer to stored files, with the files in their places, by their seals.
+    assembled: BTreeMap<String, String>,
     /// The row of each mail that the provider accepted, by its message id.
     mail_of: BTreeMap<String, String>,
     /// What the program was told about each mail, and took.
@@ -151,6 +158,7 @@ struct State {
     windows_ms: BTreeMap<&'static str, i64>,
     skew_ms: i64,
     call_ms: i64,
+    is_restricted: bool,
     pace: pace::Account,
     order: order::Account,
     pauses: pauses::Account,
@@ -165,6 +173,8 @@ pub struct Limits {
     pub skew_ms: i64,
     /// The time limit of a call.
     pub call_ms: i64,
+    /// Whether any version has `ALLOWED_RECIPIENTS`.
+    pub is_restricted: bool,
 }
 
 impl Oracle {
@@ -175,6 +185,7 @@ impl Oracle {
             state.windows_ms = limits.windows_ms;
             state.skew_ms = limits.skew_ms;
             state.call_ms = limits.call_ms;
+            state.is_restricted = limits.is_restricted;
         }
         oracle
     }

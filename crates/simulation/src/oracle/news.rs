@@ -3,6 +3,7 @@
 use super::{Oracle, State};
 use crate::report::Invariant;
 use crate::store::{EventRow, Store};
+use crate::whole::REQUESTED_FAMILY;
 
 /// An event that the program took.
 #[derive(Clone, Debug)]
@@ -86,7 +87,8 @@ impl Oracle {
                     "SELECT coalesce(max(lifted_at), 0) FROM suppressions WHERE recipient_hash = ?1 AND family = '*'",
                     hash,
                 );
-                let stands = state.suppressed.contains_key(&(hash.clone(), "*".to_owned()));
+                let stops = |family: &str| state.suppressed.contains_key(&(hash.clone(), family.to_owned()));
+                let stands = stops("*") && (stops(REQUESTED_FAMILY) || !state.spares_nothing(&told));
                 // What somebody lifted after the fact stays lifted; the clocks of the two may differ.
                 if !stands && lifted + state.skew_ms < told.at {
                     let what = format!("{} said {}, and may be written to", row.id, told.news);
@@ -136,6 +138,10 @@ impl State {
                 let what = "a recipient is suppressed of whom nobody said anything, or nothing new".to_owned();
                 self.broken(Invariant::I7, what);
             }
+            if by_news > 0 && of.1 == REQUESTED_FAMILY {
+                self.stops_requested(&of.0);
+            }
+            self.ever_suppressed.insert(of.clone());
             self.suppressed.insert(of.clone(), now);
         }
     }
@@ -203,6 +209,10 @@ impl State {
             // An event without our id waits for its mail, and not for ever.
             let waited = |told: &Told| row.updated_at - told.heard_at > RETENTION_MS;
             let known = told.iter().filter(|told| told.tagged || !waited(told));
+            let mut suppressed = known.clone().filter_map(|told| told.suppresses.clone());
+            if suppressed.any(|hash| !self.ever_suppressed.contains(&(hash, "*".to_owned()))) {
+                broken.push((Invariant::I7, format!("the news of {} suppressed nobody", row.id)));
+            }
             let is_delivery = |told: &Told| word(told.news) == "delivered";
             let has_arrived = known.clone().any(is_delivery);
             let counts = |told: &&Told| !(told.is_transient && has_arrived);
@@ -216,14 +226,17 @@ impl State {
                 .filter(|told| told.message_id == *message_id && counts(told))
                 .filter(|told| weight(told) >= weight(last) || (last.is_transient && is_delivery(told)));
             if !possible.any(|told| row.delivery.as_deref() == Some(word(told.news))) {
-                broken.push(format!(
-                    "{} is {:?} at its recipient, and the provider said {}",
-                    row.id, row.delivery, last.news
+                broken.push((
+                    Invariant::I1,
+                    format!(
+                        "{} is {:?} at its recipient, and the provider said {}",
+                        row.id, row.delivery, last.news
+                    ),
                 ));
             }
         }
-        for what in broken {
-            self.broken(Invariant::I1, what);
+        for (invariant, what) in broken {
+            self.broken(invariant, what);
         }
     }
 }

@@ -11,7 +11,7 @@
 //!
 //! Calls of one worker keep the interval of the provider's bucket among each other, however late they are.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Oracle, State, Who};
 use crate::paced::Intervals;
@@ -85,13 +85,11 @@ impl State {
         &self.pace.intervals
     }
 
-    /// The domain of the row's recipient, as its fact says it.
-    fn domain_of(&self, row: &OutboxRow) -> String {
-        let truth = self.fact_of.get(&row.id).and_then(|fact| self.facts.get(fact));
-        truth
-            .and_then(|truth| truth.to.rsplit_once('@'))
-            .map(|(_, domain)| domain.to_owned())
-            .unwrap_or_default()
+    /// The domains of the row's recipients, as its fact says them.
+    fn domains_of(&self, row: &OutboxRow) -> BTreeSet<String> {
+        let recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+        let domains = recipients.filter_map(|one| one.address.rsplit('@').next());
+        domains.map(str::to_owned).collect()
     }
 
     /// A call takes its slots.
@@ -107,7 +105,9 @@ impl State {
         let (mut families, mut domains): (BTreeMap<String, i64>, BTreeMap<String, i64>) = Default::default();
         for row in &rows {
             *families.entry(row.family.clone()).or_default() += 1;
-            *domains.entry(self.domain_of(row)).or_default() += 1;
+            for domain in self.domains_of(row) {
+                *domains.entry(domain).or_default() += 1;
+            }
         }
         for (family, mails) in families {
             let every = intervals.families.get(&family).copied().unwrap_or(0);

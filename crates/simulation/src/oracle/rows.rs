@@ -35,6 +35,7 @@ impl Oracle {
         }
         let attempts_before = std::mem::replace(&mut state.attempts, attempts);
         state.report.checked(Invariant::I10);
+        state.suppressions_changed(store);
         let is_written = !Rc::ptr_eq(&before, &after);
         if is_written {
             state.rows_changed(who, now, (&before, &after), store);
@@ -44,7 +45,6 @@ impl Oracle {
         }
         state.admitted(who, now, &before, &after);
         state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
-        state.suppressions_changed(store);
         let events = store.events(state.last_event);
         if is_written || !events.is_empty() {
             state.replay(events, &after);
@@ -98,6 +98,12 @@ impl State {
                 Some(old) => {
                     self.moved(who, now, old, row);
                     self.put_aside(old, row, store);
+                    if old.sha256 != row.sha256 {
+                        self.frozen(row, store);
+                    }
+                    if row.status == "suppressed" && old.status != row.status {
+                        self.rightly_suppressed(row);
+                    }
                 }
                 None => self.recorded(row, store),
             }
@@ -116,7 +122,7 @@ impl State {
         let fact = self
             .facts
             .iter()
-            .find(|(_, truth)| letter.contains(&truth.to))
+            .find(|(_, truth)| truth.is_in(&letter))
             .map(|(name, _)| name.clone())
             .or_else(|| self.fact_without_letter(row));
         self.report.checked(Invariant::I2);

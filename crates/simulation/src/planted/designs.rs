@@ -51,7 +51,7 @@ type Taking<'a> = Pin<Box<dyn Future<Output = Result<Accepted, IntakeError>> + '
 
 fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> Taking<'a> {
     Box::pin(async move {
-        let mut accepted = record_intents(worker, config, body).await?;
+        let mut accepted = record_intents(worker, config, body, &[]).await?;
         // All that was new and that the program would have left to the relay.
         for receipt in &accepted.receipts {
             let known = accepted.to_publish.iter().any(|row| row.id == receipt.id);
@@ -71,7 +71,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
 
 fn publish_then_save<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8]) -> Taking<'a> {
     Box::pin(async move {
-        let mut accepted = record_intents(worker, config, body).await?;
+        let mut accepted = record_intents(worker, config, body, &[]).await?;
         accepted.to_publish.clear();
         Ok(accepted)
     })

@@ -16,6 +16,7 @@ mod ports;
 mod publish;
 mod records;
 mod times;
+mod whole;
 
 use sealpost::config::Config;
 use sealpost::mail::time::Millis;
@@ -126,6 +127,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(ledger::ALL);
     all.extend(letters::ALL);
     all.extend(pace::ALL);
+    all.extend(&whole::ALL);
     all
 }
 

@@ -27,6 +27,8 @@ pub struct SimMailer {
     pub(super) scope: String,
     /// What this version knows of the families.
     pub(super) policy: &'static Policy,
+    /// Whether this version has `ALLOWED_RECIPIENTS`.
+    pub(super) is_restricted: bool,
     pub(super) timeout: i64,
 }
 
@@ -53,7 +55,12 @@ impl Working {
             let taken: Vec<_> = sent
                 .iter()
                 .skip(before)
-                .map(|sent| (sent.mail.to.clone(), sent.id.clone()))
+                .map(|sent| {
+                    (
+                        sent.mail.recipients().map(str::to_owned).collect::<Vec<_>>(),
+                        sent.id.clone(),
+                    )
+                })
                 .collect();
             (outcome, taken)
         });
@@ -112,6 +119,9 @@ impl SimMailer {
     async fn call(&self, key: &str, body: &str, request: &MailRequest<'_>) -> MailAnswer {
         let sim = &self.sim;
         sim.oracle.sends_its_families(self.policy, key);
+        if self.is_restricted {
+            sim.oracle.names_the_allowed(body);
+        }
         let call = sim
             .oracle
             .call_begins(self.who, sim.now(), key, body, (request.provider, &self.scope));
@@ -237,7 +247,7 @@ impl IntoRetryAfter for u64 {
 impl Mailer for SimMailer {
     async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
         let sim = &self.sim;
-        let (key, body) = (sim.planted.request)(request.idempotency_key, request.body, self.who.invocation);
+        let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
         let poison = sim.setting.poison.as_ref();
         if poison.is_some_and(|poison| poison.by_call && body.contains(&poison.to)) {
             sim.die_of_it(self.who).await;

@@ -1,31 +1,38 @@
-//! What an invocation of the program gets from this world: database, provider, queue, clock, randomness and log, all
-//! of which can fail, stall and lie, and any of whose awaits can be the last.
+//! What an invocation of the program gets from this world: database, provider, queue, file store, clock, randomness and
+//! log, all of which can fail, stall and lie, and any of whose awaits can be the last.
 
 mod broker;
 mod database;
+mod file_store;
 mod mailer;
 
 use std::cell::Cell;
 use std::rc::Rc;
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use sealpost::config::Config;
 use sealpost::db::hrana::Repeating;
 use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
+use sealpost::ports::file_store::FileStore;
 use sealpost::ports::{Clock, Field, Level, Log, Random, World, Zones};
 use sealpost_testkit::BundledZones;
 use sealpost_testkit::OpenGate;
 
 pub use broker::SimBroker;
 use database::SimDatabase;
+pub use file_store::Objects;
+use file_store::SimFileStore;
 use mailer::SimMailer;
 
 use super::choices::SplitMix;
 use super::oracle::{Role, Who};
 use super::script::Io;
 use super::setting::Program;
+use super::settings::config_with;
 use super::sim::{Instance, Sim};
+use super::whole::ALLOWED;
 
 /// One run of one handler.
 pub struct Worker {
@@ -34,6 +41,7 @@ pub struct Worker {
     pub program: Program,
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
+    file_store: Option<SimFileStore>,
     clock: SimClock,
     random: SimRandom,
     log: SimLog,
@@ -71,8 +79,13 @@ impl Worker {
                 who,
                 scope: config.provider_scope.clone(),
                 policy: config.policy,
+                is_restricted: sim.setting.whole.restricts(instance.program),
                 timeout: ms(config.timing.provider_timeout),
             },
+            file_store: sim.setting.whole.has_store.then(|| SimFileStore {
+                sim: Rc::clone(sim),
+                who,
+            }),
             random: SimRandom(Cell::new(
                 sim.planted.randomness.unwrap_or_else(|| sim.fresh_randomness()),
             )),
@@ -99,7 +112,11 @@ impl Worker {
 
 /// The configuration as the program has it, with what a planted bug does to it.
 fn told(sim: &Sim, program: Program) -> Config {
+    static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
+    if sim.setting.whole.restricts(program) {
+        config.allowed.clone_from(&RESTRICTED.allowed);
+    }
     (sim.planted.config)(&mut config);
     config
 }
@@ -137,6 +154,9 @@ impl World for Worker {
     }
     fn gate(&self) -> &Self::Gate {
         &OpenGate
+    }
+    fn file_store(&self) -> Option<&impl FileStore> {
+        self.file_store.as_ref()
     }
 }
 

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use rusqlite::types::ValueRef;
 
 use super::{AttemptRow, EventRow, OutboxRow, PauseRow, Store};
+use crate::whole::REQUESTED_FAMILY;
 
 impl Store {
     /// The rows of the outbox, by id; the very same map as long as none of them was written.
@@ -61,7 +62,8 @@ impl Store {
             .collect()
     }
 
-    /// Who must not be written to now, by hash and family.
+    /// Who must not be written to now, by hash and family. A suppression of everything is also listed for the requested family,
+    /// unless it spares it.
     pub fn suppressed(&self) -> Rc<BTreeSet<(String, String)>> {
         self.cache.suppressions.or_read(|| self.read_suppressed())
     }
@@ -69,10 +71,13 @@ impl Store {
     fn read_suppressed(&self) -> BTreeSet<(String, String)> {
         let mut statement = self
             .connection
-            .prepare_cached("SELECT recipient_hash, family FROM suppressions WHERE lifted_at IS NULL AND until IS NULL")
+            .prepare_cached(
+                "SELECT recipient_hash, family FROM suppressions WHERE lifted_at IS NULL AND until IS NULL
+                 UNION ALL SELECT recipient_hash, ?1 FROM suppressions WHERE lifted_at IS NULL AND until IS NULL AND family = '*'
+                   AND (spares_from IS NULL OR instr(',' || complained_about || ',', ',' || ?1 || ',') > 0)")
             .expect("the schema is as the oracle knows it");
         let rows = statement
-            .query_map([], |row| Ok((row.get(0)?, row.get(1)?)))
+            .query_map([REQUESTED_FAMILY], |row| Ok((row.get(0)?, row.get(1)?)))
             .expect("the suppressions");
         rows.map(|row| row.expect("a suppression")).collect()
     }

@@ -1,0 +1,156 @@
+//! Whole messages: a call names each recipient in their own field or not at all, leaves nobody out without a reason, and has each
+//! file's own bytes.
+
+use serde_json::Value as Json;
+
+use super::{Oracle, State, Truth};
+use crate::report::Invariant;
+use crate::store::{OutboxRow, Store};
+use crate::whole::{ALLOWED, REQUESTED_FAMILY};
+
+/// What a frozen body has in the place of a stored file, up to the next quotation mark.
+const REFERENCE: &str = r"\u0000file ";
+/// A file that is longer than this in base64 is one for the store.
+const SMALL_BYTES_MAX: usize = 64 * 1024;
+
+/// One recipient of a fact.
+#[derive(Clone, Debug)]
+pub struct Recipient {
+    /// `to`, `cc` or `bcc`.
+    pub field: &'static str,
+    pub address: String,
+    pub hash: String,
+}
+
+impl Truth {
+    /// Whether a text names any of its recipients.
+    pub(super) fn is_in(&self, text: &str) -> bool {
+        self.recipients.iter().any(|one| text.contains(&one.address))
+    }
+}
+
+impl Oracle {
+    /// A version that has `ALLOWED_RECIPIENTS` is about to call.
+    pub fn names_the_allowed(&self, body: &str) {
+        let mut state = self.inner.borrow_mut();
+        state.report.checked(Invariant::I7);
+        let mut all = state.facts.values().flat_map(|truth| &truth.recipients);
+        if all.any(|one| !one.address.ends_with(ALLOWED) && body.contains(&one.address)) {
+            state.broken(Invariant::I7, "a call names somebody who is not allowed".to_owned());
+        }
+    }
+
+    /// An operator, or the recipient, is about to have this recipient suppressed.
+    pub fn suppressed_by_hand(&self, hash: &str) {
+        self.inner.borrow_mut().by_hand.insert(hash.to_owned());
+    }
+
+    /// Whether the fact of the mail to this address has several recipients.
+    pub fn is_one_of_several(&self, address: &str) -> bool {
+        let state = self.inner.borrow();
+        let mut facts = state.facts.values();
+        facts.any(|truth| truth.recipients.len() > 1 && truth.is_in(address))
+    }
+}
+
+/// The suppressions that stop a mail of this family. [`Store::suppressed`] lists one of everything for the requested family, too,
+/// unless it spares it.
+fn stopping(hash: &str, family: &str) -> impl Iterator<Item = (String, String)> {
+    let scopes = [family].into_iter().chain((family != REQUESTED_FAMILY).then_some("*"));
+    scopes.map(move |scope| (hash.to_owned(), scope.to_owned()))
+}
+
+impl State {
+    pub(super) fn truth_of(&self, row: &OutboxRow) -> Option<&Truth> {
+        self.facts.get(self.fact_of.get(&row.id)?)
+    }
+
+    /// Since how many transactions somebody whom a call names for this row must not get it.
+    pub(super) fn stopped_since(&self, row: &OutboxRow, body: &str) -> Option<u64> {
+        let named = self.truth_of(row)?.recipients.iter();
+        let named = named.filter(|one| body.contains(&one.address));
+        let stops = named.flat_map(|one| stopping(&one.hash, &row.family));
+        stops.filter_map(|of| self.suppressed.get(&of).copied()).min()
+    }
+
+    fn may_be_left_out(&self, one: &Recipient, family: &str) -> bool {
+        (self.is_restricted && !one.address.ends_with(ALLOWED))
+            || stopping(&one.hash, family).any(|of| self.ever_suppressed.contains(&of))
+    }
+
+    /// What a call carries of this fact.
+    pub(super) fn carried(&mut self, fact: &str, body: &str) {
+        let truth = self.facts[fact].clone();
+        if truth.recipients.len() == 1 && truth.files.is_empty() {
+            return;
+        }
+        let request: Json = serde_json::from_str(body).unwrap_or_default();
+        let mails = request.as_array().cloned().unwrap_or_else(|| vec![request]);
+        let is_its_own = |mail: &Json| truth.is_in(&mail["to"].to_string());
+        let mut mail = mails.into_iter().find(is_its_own).unwrap_or_default();
+        self.report.checked(Invariant::I1);
+        let files = mail["attachments"].take();
+        let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
+        if !files.eq(&truth.files) {
+            self.broken(Invariant::I1, format!("{fact} goes out without its own attachments"));
+        }
+        for one in &truth.recipients {
+            let is_named = mail[one.field].to_string().contains(&one.address);
+            if one.field == "bcc" && body.matches(&one.address).count() > usize::from(is_named) {
+                self.broken(Invariant::I8, format!("{fact} shows a bcc recipient to the others"));
+            }
+            if !is_named && self.may_be_left_out(one, truth.family) {
+                self.report.event("recipients: one was left out");
+            } else if !is_named {
+                self.broken(
+                    Invariant::I1,
+                    format!("{fact} goes out without somebody in {}", one.field),
+                );
+            }
+        }
+    }
+
+    /// A mail is suppressed only where nobody in `to` may get it.
+    pub(super) fn rightly_suppressed(&mut self, row: &OutboxRow) {
+        let mut recipients = self.truth_of(row).into_iter().flat_map(|truth| &truth.recipients);
+        if recipients.any(|one| one.field == "to" && !self.may_be_left_out(one, &row.family)) {
+            let what = format!("{} is suppressed, and somebody in to may get it", row.id);
+            self.broken(Invariant::I7, what);
+        }
+    }
+
+    /// A suppression stops the requested family. That takes more than a complaint about another family.
+    pub(super) fn stops_requested(&mut self, hash: &str) {
+        let mut said = self
+            .happened
+            .iter()
+            .filter(|told| told.suppresses.as_deref() == Some(hash));
+        if !self.by_hand.contains(hash) && !said.any(|told| self.spares_nothing(told)) {
+            let what = "requested mail is stopped, and nobody said anything against it".to_owned();
+            self.broken(Invariant::I7, what);
+        }
+    }
+
+    /// Whether an event that suppresses stops the requested family, too.
+    pub(super) fn spares_nothing(&self, told: &super::Told) -> bool {
+        let row = self.mail_of.get(&told.message_id).and_then(|id| self.rows.get(id));
+        told.news == "bounced" || row.is_some_and(|row| row.family == REQUESTED_FAMILY)
+    }
+
+    /// A row was frozen. Where its body refers to stored files, this is what a call must send for it.
+    pub(super) fn frozen(&mut self, row: &OutboxRow, store: &Store) {
+        const BODY: &str =
+            "SELECT r.body FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.id = ?1";
+        let (Some(truth), Some(seal)) = (self.truth_of(row).cloned(), &row.sha256) else {
+            return;
+        };
+        let large = truth.files.iter().filter(|file| file.len() > SMALL_BYTES_MAX);
+        let mut body = store.one_text(BODY, &row.id).unwrap_or_default();
+        for file in large {
+            let Some(from) = body.find(REFERENCE) else { return };
+            let length = body[from..].find('"').unwrap_or_default();
+            body.replace_range(from..from + length, file);
+            self.assembled.insert(seal.clone(), body.clone());
+        }
+    }
+}
