@@ -9,6 +9,7 @@
 
 pub mod database;
 pub mod file_store;
+pub mod webhook;
 
 use core::time::Duration;
 
@@ -19,6 +20,7 @@ pub use crate::mail::id::Random;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
+use webhook::{NoSender, WebhookSender};
 
 /// The wall clock and the only way to wait.
 pub trait Clock {
@@ -276,6 +278,11 @@ pub trait World {
     /// Where alarms are posted.
     fn alarm_sink(&self) -> &impl AlarmSink {
         &NoAlarmSink
+    }
+
+    /// The way to the app's endpoints for events.
+    fn webhook_sender(&self) -> &impl WebhookSender {
+        &NoSender
     }
 
     /// The store for large files, if there is one.

@@ -124,6 +124,7 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         | Endpoint::RecordReplay
         | Endpoint::Resubscribe
         | Endpoint::Statuses
+        | Endpoint::Events
         | Endpoint::Wake => 0,
     }
 }

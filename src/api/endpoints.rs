@@ -18,6 +18,7 @@ pub(super) enum Endpoint<'a> {
     /// With the segments of the path after `/dashboard`.
     Dashboard(Vec<&'a str>),
     Emails(Emails<'a>),
+    Events,
     Flow(Flow<'a>),
     Health,
     Mcp,
@@ -104,6 +105,9 @@ pub const ROUTES: &[Route] = &[
         "Resend's API: gives a scheduled mail another time."),
     route(Post, "/emails/{id}/cancel", Producer, 200, |id| Some(Endpoint::Emails(Emails::Cancel(id))),
         "Resend's API: cancels a mail."),
+    route(Get, "/v1/events", Producer, 200, |_| Some(Endpoint::Events),
+        "Lists what became of the app's mails, without gaps.")
+        .with_query(&[("after", false), ("limit", false)]),
     route(Post, "/v1/replays", Producer, 202, |_| Some(Endpoint::RecordReplay),
         "Brings a backlog once more, or counts first what is new."),
     route(Post, "/v1/wake", Producer, 200, |_| Some(Endpoint::Wake),

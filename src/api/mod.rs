@@ -5,6 +5,7 @@ pub(crate) mod confirm;
 pub(crate) mod dashboard;
 mod emails;
 mod endpoints;
+mod events;
 pub(crate) mod flows;
 pub(crate) mod form_pages;
 pub(crate) mod form_users;

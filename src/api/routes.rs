@@ -3,7 +3,7 @@
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::health::health;
 use super::operations::{for_producer, operate};
-use super::{dashboard, emails, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
+use super::{dashboard, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, SettingError};
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
@@ -82,6 +82,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Operation(operation, value) => operate(world, config, request, &operator()?, operation, value).await,
         Endpoint::Dashboard(rest) => dashboard::answer(world, config, request, &rest).await,
         Endpoint::Emails(endpoint) => emails::answer(world, of_app, request, endpoint).await?,
+        Endpoint::Events => events::answer(world, of_app, request).await?,
         Endpoint::Flow(flow) => flows::answer(world, of_app, request, flow).await,
         Endpoint::Health => health(world, config, request).await,
         Endpoint::Mcp => mcp::answer(world, config, request, &operator()?).await,

@@ -3,13 +3,15 @@
 use core::time::Duration;
 
 use futures_util::StreamExt as _;
+use wasm_bindgen::{JsCast as _, JsValue};
+use worker::worker_sys::Context as JsContext;
 use worker::{Context, Env, Headers, Response as HttpResponse};
 
 use super::broker::QueueBroker;
 use super::charset::in_utf8;
 use super::memory::{self, Share};
-use super::settings;
 use super::world::EdgeWorld;
+use super::{settings, webhook};
 use crate::api::{Body, BodyReader, answer, busy, not_configured};
 use crate::config::Config;
 use crate::http::{Request, Response};
@@ -57,6 +59,11 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
         Ok(config) => config,
         Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
     };
+    let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
+    if let Some(runs_before) = webhook::runs_before(&url) {
+        context.wait_until(async move { webhook::run(&config, &env, &own, runs_before).await });
+        return Ok(HttpResponse::empty()?.with_status(202));
+    }
     let length = plain.header("content-length").and_then(|length| length.parse().ok());
     let Some((Body { text, uploads }, _share)) = read(&mut request, BodyReader::new(&config, &plain), length).await
     else {
@@ -72,10 +79,16 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
     let mut answer = answer(&world, &config, &plain).await;
     let to_publish = core::mem::take(&mut answer.to_publish);
     let sweeps = answer.sweeps;
-    if sweeps || !to_publish.is_empty() {
+    // Where mails are published, their consumer starts the webhook.
+    let has_events =
+        !config.app_endpoints.is_empty() && method == "POST" && answer.status < 400 && to_publish.is_empty();
+    if sweeps || has_events || !to_publish.is_empty() {
         context.wait_until(async move {
             let broker = QueueBroker::of(&env);
             publish_after_intake(&world, &broker, &config, &to_publish).await;
+            if has_events {
+                webhook::start(&config, &env, &own).await;
+            }
             if sweeps {
                 sweep(&world, &broker, &config).await;
             }

@@ -15,10 +15,12 @@ mod project;
 mod queue;
 mod settings;
 mod stream;
+mod webhook;
 mod world;
 mod zones;
 
-use worker::{Context, Env, ScheduleContext, ScheduledEvent, event};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use worker::{Context, Env, event};
 
 use crate::config::Config;
 use crate::mail::codes::LogCode;
@@ -40,12 +42,15 @@ async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::
 }
 
 /// The platform ignores the handler's result, so errors go into the log and the health record.
-#[event(scheduled)]
-async fn scheduled(_event: ScheduledEvent, env: Env, _context: ScheduleContext) {
+/// It is exported by hand, because the crate's macro hides the context's `exports`.
+#[wasm_bindgen]
+#[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
+pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::Context) {
     match Config::read(&settings::of(&env)) {
         Ok(config) => {
             let broker = broker::QueueBroker::of(&env);
             relay::tick(&world::EdgeWorld::new(&config, &env), &broker, &config).await;
+            webhook::start(&config, &env, &context).await;
         }
         Err(error) => {
             log::EdgeLog.write(

@@ -145,7 +145,6 @@ pub(super) async fn post(
     fetch(url, "POST", headers, Some(body.into()), signal).await
 }
 
-/// Redirects are not followed: a body with personal data and a token goes to one address only.
 async fn fetch(
     url: &str,
     method: &str,
@@ -153,6 +152,18 @@ async fn fetch(
     body: Option<JsValue>,
     signal: &AbortSignal,
 ) -> worker::Result<Response> {
+    let request = request(url, method, headers, body, None)?;
+    Fetch::Request(request.into()).send_with_signal(signal).await
+}
+
+/// Redirects are not followed: a body with personal data and a token goes to one address only.
+pub(super) fn request(
+    url: &str,
+    method: &str,
+    headers: Headers,
+    body: Option<JsValue>,
+    signal: Option<&AbortSignal>,
+) -> worker::Result<web_sys::Request> {
     // The platform's own types: those of the library carry its caching and image options along.
     let init = RequestInit::new();
     init.set_method(method);
@@ -161,8 +172,8 @@ async fn fetch(
         init.set_body(&body);
     }
     init.set_redirect(RequestRedirect::Manual);
-    let request = web_sys::Request::new_with_str_and_init(url, &init)?;
-    Fetch::Request(request.into()).send_with_signal(signal).await
+    init.set_signal(signal.map(|signal| &**signal));
+    Ok(web_sys::Request::new_with_str_and_init(url, &init)?)
 }
 
 /// The whole body, or nothing: a body that stalls, breaks off or grows too long has not arrived.

@@ -7,8 +7,8 @@ use worker::Env;
 use worker::worker_sys::{Context, Message, MessageBatch};
 
 use super::log::EdgeLog;
-use super::settings;
 use super::world::EdgeWorld;
+use super::{settings, webhook};
 use crate::config::Config;
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::NOT_TEXT_MARK;
@@ -22,7 +22,7 @@ use crate::provider::cloudflare::Cloudflare;
 /// batch that has no readable list of messages is rejected, since an answer without decisions would acknowledge them all.
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
-pub async fn queue(batch: MessageBatch, env: Env, _context: Context) -> Result<JsValue, JsValue> {
+pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<JsValue, JsValue> {
     let messages: Vec<Message> = batch
         .messages()?
         .iter()
@@ -30,14 +30,14 @@ pub async fn queue(batch: MessageBatch, env: Env, _context: Context) -> Result<J
         .collect();
     let received: Vec<ReceivedMessage> = messages.iter().map(read_message).collect();
     let name = batch.queue().map(String::from).unwrap_or_default();
-    let decisions = route_batch(&name, &env, &received).await;
+    let decisions = route_batch(&name, &env, &context, &received).await;
     for (message, decision) in messages.iter().zip(decisions) {
         ack_or_retry(message, decision);
     }
     Ok(JsValue::UNDEFINED)
 }
 
-async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
+async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
     let config = match Config::read(&settings::of(env)) {
         Ok(config) => config,
         Err(error) => {
@@ -56,7 +56,7 @@ async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec
         }
     };
     let world = EdgeWorld::new(&config, env);
-    if name == config.queue_name {
+    let decisions = if name == config.queue_name {
         consume(&world, &config, received).await
     } else if name == config.dead_letter_queue_name {
         consume_dead_letters(&world, &config, received).await
@@ -66,7 +66,9 @@ async fn route_batch(name: &str, env: &Env, received: &[ReceivedMessage]) -> Vec
         // The Worker consumes a queue that no setting names, so it must not guess what the messages are.
         EdgeLog.write(Level::Alarm, LogCode::QueueUnknown, &[]);
         retry_all(received)
-    }
+    };
+    webhook::start(&config, env, context).await;
+    decisions
 }
 
 fn retry_all(received: &[ReceivedMessage]) -> Vec<AckOrRetry> {

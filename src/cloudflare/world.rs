@@ -8,10 +8,12 @@ use super::files::EdgeFileStore;
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
 use super::net::{DatabaseTransport, ProviderMailer};
+use super::webhook::EdgeWebhookSender;
 use super::zones::EdgeZones;
 use crate::config::Config;
 use crate::db::hrana::Hrana;
 use crate::ports::file_store::FileStore;
+use crate::ports::webhook::WebhookSender;
 use crate::ports::{AlarmSink, World};
 
 /// Everything that a path asks of the Worker.
@@ -21,6 +23,7 @@ pub(super) struct EdgeWorld {
     zones: EdgeZones,
     gate: EdgeGate,
     file_store: Option<EdgeFileStore>,
+    webhook_sender: EdgeWebhookSender,
 }
 
 impl EdgeWorld {
@@ -49,6 +52,7 @@ impl EdgeWorld {
             zones: EdgeZones::default(),
             gate: EdgeGate::default(),
             file_store: EdgeFileStore::of(env),
+            webhook_sender: EdgeWebhookSender(env.clone()),
         }
     }
 }
@@ -92,6 +96,10 @@ impl World for EdgeWorld {
 
     fn file_store(&self) -> Option<&impl FileStore> {
         self.file_store.as_ref()
+    }
+
+    fn webhook_sender(&self) -> &impl WebhookSender {
+        &self.webhook_sender
     }
 
     fn alarm_sink(&self) -> &impl AlarmSink {

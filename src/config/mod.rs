@@ -1,6 +1,7 @@
 //! Configuration: read from the environment's variables and secrets, and checked as a whole before any work is done.
 
 mod allowed;
+mod app_endpoints;
 mod apps;
 mod forms;
 pub mod policy;
@@ -9,6 +10,7 @@ mod read;
 pub mod timing;
 mod tokens;
 
+pub use app_endpoints::AppEndpoint;
 pub use apps::App;
 pub use forms::Forms;
 pub use read::{Lookup, SettingError, TimingError};
@@ -54,6 +56,8 @@ pub struct Config {
     pub producers: TokenList,
     /// The apps that have rules.
     pub apps: Vec<App>,
+    /// Where the apps get their events.
+    pub app_endpoints: Vec<AppEndpoint>,
     /// The app for which this request is answered; see [`Config::for_app`].
     pub caller: Option<App>,
     /// The only people who may be mailed; `None` for everybody.
@@ -154,6 +158,7 @@ impl Config {
             recipient_secret: Secret::parse(&format!("recipient:{}", read::required(lookup, "RECIPIENT_SECRET")?))
                 .map_err(|_| SettingError::invalid("RECIPIENT_SECRET", "must be base64 of at least 16 bytes"))?,
             apps: apps::read(lookup, &producers, policy)?,
+            app_endpoints: app_endpoints::read(lookup, &producers)?,
             caller: None,
             allowed: allowed::read(lookup)?,
             producers,
@@ -185,6 +190,11 @@ impl Config {
     /// The caller's name, if it reaches only its own mails.
     pub fn owner(&self) -> Option<&str> {
         self.caller.as_ref()?.owner()
+    }
+
+    /// The names of the apps that reach only their own mails. No other app hears of those mails.
+    pub fn apps_kept_apart(&self) -> Vec<&str> {
+        self.apps.iter().filter_map(App::owner).collect()
     }
 
     /// The name under which the caller's keys of a family, or its programmes, are unique. Apps share them unless they are kept

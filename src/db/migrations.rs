@@ -80,6 +80,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0008_whole_messages.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 9,
+        name: "0009_events_for_apps",
+        script: include_str!("../../migrations/0009_events_for_apps.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

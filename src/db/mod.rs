@@ -8,6 +8,7 @@ mod query;
 
 pub use query::statement_text;
 
+pub mod app_events;
 pub mod consume;
 pub mod emails;
 pub mod extras;

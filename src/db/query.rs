@@ -26,10 +26,13 @@ macro_rules! fragments {
 /// Every fragment: its name and its file.
 const FRAGMENTS: &[(&str, &str)] = fragments![
     "accounts",
+    "app_event",
     "call_off",
     "cancel",
     "email",
     "event_is_about_one",
+    "failing_deliveries",
+    "is_for_app",
     "mail_and_resends",
     "mail_of_event",
     "mails_to_forget",

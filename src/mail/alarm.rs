@@ -39,11 +39,13 @@ pub enum Alarm {
     MailsDropped,
     /// Fewer rows exist than were recorded.
     RowsMissing,
+    /// The app's endpoint has not accepted these events for too long.
+    WebhookFails,
 }
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -55,6 +57,7 @@ impl Alarm {
         Self::DeadLetters,
         Self::MailsDropped,
         Self::RowsMissing,
+        Self::WebhookFails,
     ];
 
     /// The alarm of this name.
@@ -76,6 +79,7 @@ impl Alarm {
             Self::DeadLetters => "dead_letters",
             Self::MailsDropped => "mails_dropped",
             Self::RowsMissing => "rows_missing",
+            Self::WebhookFails => "webhook_fails",
         }
     }
 
@@ -114,6 +118,9 @@ impl Alarm {
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."
+            }
+            Self::WebhookFails => {
+                "The app's endpoint does not accept events. Mail is not affected. Run sealpost undelivered-events to see why, and retry-events when it works again."
             }
         }
     }

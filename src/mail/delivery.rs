@@ -1,5 +1,9 @@
 //! What an event of a provider says: which mail it is about, what happened, when, and to whom.
 
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
 use super::time::Millis;
 use crate::mail::message::address::Address;
 
@@ -157,6 +161,25 @@ pub struct DeliveryEvent {
     pub subject: Option<String>,
     /// The event's own id, where it stands in the body.
     pub event_id: Option<String>,
+}
+
+/// Personal data: what a provider says of an event beyond its type, under the names that the app's event has for it.
+pub type Details = BTreeMap<String, String>;
+
+/// Characters of one detail that are kept: a link of any usual length fits.
+const DETAIL_CHARS_MAX: usize = 4_096;
+
+/// Reads details from an event's body: for each name the text at its JSON pointer, if there is one.
+pub fn details_in(body: &[u8], pointers: &[(&str, &str)]) -> Details {
+    if pointers.is_empty() {
+        return Details::new();
+    }
+    let event: Value = serde_json::from_slice(body).unwrap_or_default();
+    let found = pointers.iter().filter_map(|(name, pointer)| {
+        let text = event.pointer(pointer)?.as_str()?;
+        Some(((*name).to_owned(), text.chars().take(DETAIL_CHARS_MAX).collect()))
+    });
+    found.collect()
 }
 
 /// What an event's body turned out to be.

@@ -1,6 +1,7 @@
 //! The domain: mails, their states, and the rules that change them. It holds pure functions over values and does no IO.
 
 pub mod alarm;
+pub mod app_event;
 pub mod attempt;
 pub mod codes;
 pub(crate) mod constants;

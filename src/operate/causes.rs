@@ -27,6 +27,8 @@ enum Class {
     Ours,
     /// Nobody knows whether they went out.
     Unknown,
+    /// The app's endpoint does not accept the events about them.
+    App,
     /// What made them fail is over; they wait for their next try.
     Recovering,
     /// They wait on purpose.
@@ -127,6 +129,12 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
             "Nobody knows whether these mails went out",
             "Nothing sends them again by itself. Look each up at the provider, and decide.",
             &[May::LookUp, May::Resolve],
+        ),
+        "webhook" => means(
+            Class::App,
+            "The app does not accept events",
+            "The mails are not affected, but the app has not heard what became of them. Each event is tried for a day, with growing waits. Look at the undelivered events for the reason, and retry them when the endpoint works again.",
+            &[May::RetryEvents],
         ),
         "pipeline" => unsendable(cause),
         "recipient" => means(

@@ -22,3 +22,4 @@ pub(crate) mod try_now;
 pub(crate) mod unknown;
 pub(crate) mod unreadable;
 pub(crate) mod watch;
+pub(crate) mod webhook;

@@ -1,5 +1,5 @@
 //! The pipeline of a mail: `intake` records it, `publish` puts it into the queue, `consume` sends it, and `receipts`
-//! records the provider's events. `relay` runs each minute and picks up whatever was left.
+//! records the provider's events. `app_events` tells the app. `relay` runs each minute and picks up whatever was left.
 //!
 //! `docs/glossary.md` explains the released words that the names here use. A *subrequest* is one outgoing request of an
 //! invocation, to the database, the queue or a provider; the platform limits their number.
@@ -21,6 +21,7 @@
 
 pub(crate) mod admission;
 pub mod alarms;
+pub mod app_events;
 pub mod consume;
 pub mod dead_letter;
 pub(crate) mod files;

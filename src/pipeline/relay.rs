@@ -252,6 +252,7 @@ async fn finish_tick<W: World>(
             several_providers: config.providers.are_several(),
             stuck: stuck.map_or(0, |backlog| backlog.messages),
         },
+        has_webhook: !config.app_endpoints.is_empty(),
     };
     let recorded: Result<TickSeen, DatabaseError> = record_tick(world.database(), now, &record).await;
     let more_to_prune = recorded.as_ref().is_ok_and(|seen| seen.more_to_prune);

@@ -22,7 +22,7 @@ use self::look_up::{LookUpAnswer, Page, ProviderRecord};
 use self::outline::Outline;
 use self::summary::MailSummary;
 use self::webhook::{Verified, Webhook, WebhookRefusal};
-use crate::mail::delivery::Reading;
+use crate::mail::delivery::{Details, EventKind, Reading};
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
@@ -104,6 +104,11 @@ pub trait Provider: Debug + Sync {
     /// What an event says. `environment` is the one that this program sends for.
     fn event(&self, _body: &[u8], _environment: &str) -> Reading {
         Reading::NotAboutAMail
+    }
+
+    /// What an event of this type says beyond that, for the app.
+    fn event_details(&self, _body: &[u8], _event_type: EventKind) -> Details {
+        Details::new()
     }
 
     /// The call that reads mails back; `None` where it cannot be asked.

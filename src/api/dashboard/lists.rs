@@ -14,7 +14,13 @@ use crate::ports::World;
 type Prefill = &'static [(&'static str, &'static str)];
 
 /// The actions on one entry: the list, the operation, its arguments, and the label.
-const EACH: [(&str, &str, Prefill, &str); 13] = [
+const EACH: [(&str, &str, Prefill, &str); 14] = [
+    (
+        "undelivered_events",
+        "retry_events",
+        &[("event", "event")],
+        "Send again",
+    ),
     ("mails", "cancel", &[("id", "id")], "Cancel"),
     ("reconciliation", "differences", &[("day", "day")], "What differs"),
     (
@@ -61,7 +67,8 @@ const EACH: [(&str, &str, Prefill, &str); 13] = [
 ];
 
 /// The actions on all matching entries: the list, the operation, a query to add to the filter, and the label.
-const ALL: [(&str, &str, &str, &str); 10] = [
+const ALL: [(&str, &str, &str, &str); 11] = [
+    ("undelivered_events", "retry_events", "", "Send all again"),
     ("mails", "try_now", "", "Try now what waits for its next try"),
     ("mails", "purge", "scope=pending", "Cancel many that wait"),
     ("mails", "recipient", "", "Look for a person's mails"),

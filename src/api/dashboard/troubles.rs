@@ -17,23 +17,25 @@ use crate::ports::{Clock as _, World};
 /// The class of causes that are no trouble.
 const ON_PURPOSE: &str = "on_purpose";
 /// The classes of causes, each with its label.
-const CLASSES: [(&str, &str); 7] = [
+const CLASSES: [(&str, &str); 8] = [
     ("provider", "Provider"),
     ("paused", "Paused"),
     ("queue", "Queue"),
     ("ours", "To mend"),
     ("unknown", "Unknown"),
+    ("app", "App"),
     ("recovering", "Provider"),
     (ON_PURPOSE, "On purpose"),
 ];
 
 /// Alarms and troubles of `/health` that are hidden while a cause of one of these classes explains them better.
-const EXPLAINED_BY: [(&str, &[&str]); 5] = [
+const EXPLAINED_BY: [(&str, &[&str]); 6] = [
     ("provider_fails", &["provider", "recovering"]),
     ("sending_paused", &["paused"]),
     ("rows_late", &["provider", "recovering", "queue", "ours"]),
     ("dead_letters", &["ours"]),
     ("outcomes_unknown", &["unknown"]),
+    ("webhook_fails", &["app"]),
 ];
 
 /// The prefix of the relay's trouble codes.
@@ -220,6 +222,7 @@ fn mails_of(cause: &Value) -> String {
     );
     match member_text(cause, "class").as_str() {
         "unknown" => address("unknown", &[]),
+        "app" => address("undelivered_events", &[]),
         _ if !dead.is_empty() => address("dead_letters", &[("class", &dead)]),
         _ if scope == "*" => address("mails", &[("cause", &name)]),
         _ => address("mails", &[("cause", &name), ("family", &scope)]),
@@ -314,6 +317,7 @@ fn other(code: &str, html: &mut Html) {
         Alarm::DeadLetters => Some("dead_letters"),
         Alarm::MailsDropped => Some("mails?which=unreached"),
         Alarm::RowsMissing => Some("reconciliation"),
+        Alarm::WebhookFails => Some("undelivered_events"),
         Alarm::LettersLate => None,
     });
     let links: Vec<_> = page

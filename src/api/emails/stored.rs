@@ -12,9 +12,10 @@ use crate::db::intake::origin::{Origin, origin};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::invalid;
+use crate::mail::message::address::{Address, without_needless_quotes};
+use crate::mail::message::fields;
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::Role;
-use crate::mail::message::{address::Address, fields};
 use crate::mail::problem::Pointer;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -155,15 +156,24 @@ fn shown(email: &Email, config: &Config, now: Millis, whole: bool) -> Option<Val
     };
     let (from, reply_to) = senders(config.policy.family(&email.family), &letter.head);
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
-    let mailboxes = |role| or_null(letter.recipients.of(role).map(Address::mailbox).map(plain).collect());
+    let mailboxes = |role| {
+        or_null(
+            letter
+                .recipients
+                .of(role)
+                .map(Address::mailbox)
+                .map(without_needless_quotes)
+                .collect(),
+        )
+    };
     let mut shown = json!({
         "id": email.id,
         "message_id": null,
-        "from": plain(from.unwrap_or_else(|| config.sender.from.clone())),
+        "from": without_needless_quotes(from.unwrap_or_else(|| config.sender.from.clone())),
         "to": mailboxes(Role::To),
         "cc": mailboxes(Role::Cc),
         "bcc": mailboxes(Role::Bcc),
-        "reply_to": or_null(reply_to.into_iter().map(plain).collect()),
+        "reply_to": or_null(reply_to.into_iter().map(without_needless_quotes).collect()),
         "subject": subject,
         "created_at": time(email.created_at),
         "scheduled_at": email.not_before.map(time),
@@ -185,15 +195,6 @@ fn shown(email: &Email, config: &Config, now: Millis, whole: bool) -> Option<Val
         members.extend(more.map(|(name, value)| (name.to_owned(), value)));
     }
     Some(shown)
-}
-
-/// A mailbox as apps write it: without quotation marks around a name that needs none.
-fn plain(mailbox: String) -> String {
-    let parts = mailbox.strip_prefix('"').and_then(|rest| rest.rsplit_once("\" <"));
-    match parts.filter(|(name, _)| !name.contains(|character| "\"(),:;<>@[\\]".contains(character))) {
-        Some((name, rest)) => format!("{name} <{rest}"),
-        None => mailbox,
-    }
 }
 
 /// Resend's word for where a mail stands. It has none for a mail of which nobody knows whether it went out, and `sent` or `failed`

@@ -9,9 +9,10 @@ use std::sync::OnceLock;
 
 use libsql::Value;
 
+use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
-use crate::mail::delivery::{BounceKind, EventKind};
+use crate::mail::delivery::{BounceKind, Details, EventKind};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -45,6 +46,8 @@ pub struct NewReceipt<'a> {
     pub about: About<'a>,
     /// Whether that also holds for a mail with several recipients.
     pub is_exact: bool,
+    /// What else the provider says, for the app.
+    pub details: &'a Details,
 }
 
 /// Whom an event is about.
@@ -118,6 +121,13 @@ pub async fn store_event(
         is_exact = receipt.is_exact
     ));
     transaction.add_all(effects(now));
+    if !receipt.details.is_empty() {
+        transaction.add(query!(
+            "receipts/keep_details",
+            event_id = receipt.event_id,
+            details = json(receipt.details)
+        ));
+    }
     let result = transaction.fetch(query!("receipts/event_result", event_id = receipt.event_id, now = now));
     transaction.run(database).await?.one(&result)
 }

@@ -6,6 +6,7 @@
 //! time.
 
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -13,6 +14,8 @@ use crate::ports::database::{Database, DatabaseError};
 const ROWS_MAX: i64 = 100;
 /// Receipts that one transaction prunes at most: a mail has several.
 const RECEIPTS_MAX: i64 = 1_000;
+/// Rows of `events` that one transaction takes out of the feed at most: far more than the mails that it prunes have.
+const FEED_ROWS_MAX: i64 = 5_000;
 /// The most closed parking entries that one transaction prunes: as many as ten operations can discard.
 const CLOSED_ENTRIES_MAX: i64 = 1_000;
 /// Unreadable events that lose their bodies in one transaction at most: a body has up to 64 KiB.
@@ -52,6 +55,17 @@ impl Pruned {
 ///
 /// Repeatable: a second run prunes the next rows.
 pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_until: Millis) -> Pruned {
+    transaction.add(query!(
+        "relay/move_feed",
+        settled_until = settled_until,
+        rows_max = FEED_ROWS_MAX
+    ));
+    transaction.add(query!("relay/prune_news", rows_max = FEED_ROWS_MAX));
+    transaction.add(query!(
+        "relay/prune_deliveries",
+        tried_until = now.minus(FAILING_FOR),
+        rows_max = RECEIPTS_MAX
+    ));
     transaction.add(query!(
         "relay/prune_letters",
         settled_until = settled_until,

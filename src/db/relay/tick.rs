@@ -27,6 +27,8 @@ pub struct TickRecord<'a> {
     pub sender: Sender<'a>,
     /// What alarms need to know.
     pub watch: Watch,
+    /// Whether the app has an endpoint for events.
+    pub has_webhook: bool,
 }
 
 /// What a tick's end found.
@@ -72,6 +74,9 @@ pub async fn record_tick(
         rows_max = BUCKETS_MAX
     ));
     transaction.add_all(events::joined_late(now));
+    if !tick.has_webhook {
+        transaction.add(query!("app_events/stop_webhook"));
+    }
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
     transaction.add(pauses::wake(None, now));
     transaction.add(kept_back::released(&tick.sender, now));

@@ -5,6 +5,7 @@ use crate::db::query::json;
 use crate::db::row::{row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX};
+use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -110,6 +111,7 @@ impl AlarmCheck {
             "watch/raise_alarms",
             now = now,
             late_since = now.get().saturating_sub(late),
+            failing_since = now.minus(FAILING_FOR),
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,
             no_queue = BrokerError::NotConfigured.code(),

@@ -5,6 +5,7 @@ use core::time::Duration;
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::read_all;
+use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider::code::OUTAGE_CODES;
@@ -17,7 +18,7 @@ const LATE: Duration = Duration::from_secs(120);
 /// Mails that one cause keeps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
-    /// `failing`, `late`, `paused`, `held`, `unknown`, or the class of a dead letter.
+    /// `failing`, `late`, `paused`, `held`, `unknown`, `webhook`, or the class of a dead letter.
     pub standing: String,
     /// The word in the mails' column `cause`, or `last_error` where they met an error of the provider.
     pub cause: String,
@@ -61,6 +62,7 @@ pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<Kept>, 
         "watch/causes",
         now = now,
         late_since = now.minus(LATE),
+        failing_since = now.minus(FAILING_FOR),
         provider_errors = json(&OUTAGE_CODES),
         rows_max = CAUSE_ROWS_MAX
     );

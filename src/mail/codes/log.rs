@@ -78,6 +78,10 @@ codes! {
             RowsWithoutSlot = "rows_without_slot",
             RowsOutsideHours = "rows_outside_hours",
             ProviderRateLimited = "provider_rate_limited";
+        /// The app's endpoint did not accept an event about the mail `outboxId`, and `error` says why. It is tried again.
+        "warn" => EventNotDelivered = "event_not_delivered";
+        /// The same after a day of tries. Only `sealpost retry-events` sends it again.
+        "alarm" => EventGivenUp = "event_given_up";
         /// `result`, after `pages` with `candidates`.
         "info" => LookedUp = "looked_up";
     }

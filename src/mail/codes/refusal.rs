@@ -70,6 +70,8 @@ codes! {
             BodyGone = "body_gone",
             EntryClosed = "entry_closed",
             NothingMissing = "nothing_missing";
+        /// Events after this cursor are gone. Ask without `after`.
+        410 => CursorExpired = "cursor_expired";
         /// Send fewer or smaller mails.
         413 => BodyTooLarge = "body_too_large";
         /// Send `content-type: application/json`, or a form as browsers do.

@@ -31,6 +31,8 @@ pub enum May {
     Resolve,
     /// Let mails to this recipient go out again.
     LiftSuppression,
+    /// Send the events again that the app has not accepted.
+    RetryEvents,
 }
 
 /// The whole explanation.

@@ -17,7 +17,7 @@ use crate::http::message::Response;
 use crate::operate::handler::{Context, Failure};
 use crate::operate::{
     cancel, explain, forget, mails, pauses, purge, queues, replays, reveal, story, suppressions, try_now, unknown,
-    unreadable, watch,
+    unreadable, watch, webhook,
 };
 use crate::ports::World;
 
@@ -171,6 +171,12 @@ operations! {
             optional("hours", ArgumentType::Number(1, 168), "Taken so many hours ago or longer; 24 where it is left out"),
             LIMIT, AFTER,
         ]),
+    shows("undelivered_events", "/v1/webhook/undelivered", webhook::undelivered,
+        "Lists the events that the app's endpoint has not accepted, oldest first.",
+        [LIMIT, AFTER]),
+    changes("retry_events", "/v1/webhook/retry", webhook::retry,
+        "Sends events again that the app's endpoint has not accepted, up to 10000, and tries them for another day.",
+        [optional("event", ArgumentType::Text, "The one with this id"), NOTE]),
     shows("reconciliation", "/v1/reconciliation", watch::reconciliation,
         "Tells of each day whether everything added up: recorded and there, sent and heard of.",
         [LIMIT]),

@@ -119,7 +119,9 @@ pub async fn record_event<W: World>(
             MailMatch::Undecidable => {}
         }
     }
+    let details = provider.event_details(body, receipt.event_type);
     let new = NewReceipt {
+        details: &details,
         event_id: receipt.event_id.as_deref().unwrap_or(event_id),
         event_type: receipt.event_type,
         bounce: receipt.bounce,

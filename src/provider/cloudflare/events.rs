@@ -60,3 +60,22 @@ pub(super) fn read(body: &[u8]) -> Reading {
         event_id: text("/payload/eventId").and_then(id_of),
     })
 }
+
+/// Where an event of this type has its details. A failure's reason stands in one of two places.
+pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
+    match event_type {
+        EventKind::Bounced => &[("message", "/payload/bounce/reason")],
+        EventKind::Failed => &[
+            ("reason", "/payload/failure/reason"),
+            ("reason", "/payload/rejection/reason"),
+        ],
+        EventKind::Suppressed => &[("message", "/payload/rejection/detail")],
+        EventKind::Scheduled
+        | EventKind::Sent
+        | EventKind::Delayed
+        | EventKind::Delivered
+        | EventKind::Opened
+        | EventKind::Clicked
+        | EventKind::Complained => &[],
+    }
+}

@@ -19,7 +19,7 @@ use super::outline::Outline;
 use super::summary::{MailSummary, leading_members, one_or_list, recipients};
 use super::webhook::{Verified, Webhook, WebhookRefusal};
 use super::{Access, Call, Provider, Settings, resend};
-use crate::mail::delivery::Reading;
+use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
 use crate::mail::message::recipients::Role;
@@ -243,6 +243,10 @@ impl Provider for Cloudflare {
 
     fn event(&self, body: &[u8], _environment: &str) -> Reading {
         events::read(body)
+    }
+
+    fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
+        details_in(body, events::detail_pointers(event_type))
     }
 }
 

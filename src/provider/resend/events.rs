@@ -109,6 +109,30 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
+/// Where an event of this type has its details.
+pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
+    match event_type {
+        EventKind::Bounced => &[("subType", "/data/bounce/subType"), ("message", "/data/bounce/message")],
+        EventKind::Clicked => &[
+            ("link", "/data/click/link"),
+            ("timestamp", "/data/click/timestamp"),
+            ("ipAddress", "/data/click/ipAddress"),
+            ("userAgent", "/data/click/userAgent"),
+        ],
+        EventKind::Failed => &[("reason", "/data/failed/reason")],
+        EventKind::Suppressed => &[
+            ("type", "/data/suppressed/type"),
+            ("message", "/data/suppressed/message"),
+        ],
+        EventKind::Scheduled
+        | EventKind::Sent
+        | EventKind::Delayed
+        | EventKind::Delivered
+        | EventKind::Opened
+        | EventKind::Complained => &[],
+    }
+}
+
 /// The event type for the provider's word.
 fn event_type_of(word: &str) -> Option<EventKind> {
     Some(match word {

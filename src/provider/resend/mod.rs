@@ -21,7 +21,7 @@ use super::look_up::{LookUpAnswer, Page, ProviderRecord};
 use super::summary::{MailSummary, leading_members, one_or_list, recipients};
 use super::webhook::{Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider, Settings};
-use crate::mail::delivery::Reading;
+use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
 use crate::mail::message::recipients::Role;
 use crate::mail::time::Millis;
@@ -195,6 +195,10 @@ impl Provider for Resend {
 
     fn event(&self, body: &[u8], environment: &str) -> Reading {
         events::read(body, environment)
+    }
+
+    fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
+        details_in(body, events::detail_pointers(event_type))
     }
 
     fn looking_up(&self, access: &Access, query: &LookUp<'_>) -> Option<Call> {

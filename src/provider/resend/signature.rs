@@ -7,7 +7,8 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use hmac::Mac as _;
+use hmac::{Hmac, Mac as _};
+use sha2::Sha256;
 use subtle::{Choice, ConstantTimeEq as _};
 
 use crate::mail::codes::RefusalCode;
@@ -160,11 +161,7 @@ pub fn verify<'a>(
     // Every key and every signature, whichever fits: how long it takes says nothing about them.
     let mut found = Choice::from(0);
     for key in keys {
-        let mut mac = key.clone();
-        for part in [id.as_bytes(), b".", timestamp.as_bytes(), b".", body] {
-            mac.update(part);
-        }
-        let expected = STANDARD.encode(mac.finalize().into_bytes());
+        let expected = signature_by(key, id, timestamp, body);
         for given in &signatures {
             found |= expected.as_bytes().ct_eq(given.as_bytes());
         }
@@ -199,6 +196,27 @@ fn is_event_id(id: &str) -> bool {
 fn unix_seconds(text: &str) -> Option<i64> {
     let legal = (1..=TIMESTAMP_DIGITS_MAX).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
     if legal { text.parse().ok() } else { None }
+}
+
+/// Signs an event for the app with each key, as Resend signs its own. Returns the three headers.
+pub fn sign(keys: &SigningKeys, id: &str, body: &str, now: Millis) -> [(&'static str, String); 3] {
+    let timestamp = now.get().div_euclid(1_000).to_string();
+    let signed = |key| format!("{VERSION},{}", signature_by(key, id, &timestamp, body.as_bytes()));
+    let signatures = keys.0.iter().map(signed).collect::<Vec<_>>().join(" ");
+    let [[id_name, timestamp_name, signature_name], _] = HEADER_NAMES;
+    [
+        (id_name, id.to_owned()),
+        (timestamp_name, timestamp),
+        (signature_name, signatures),
+    ]
+}
+
+fn signature_by(key: &Hmac<Sha256>, id: &str, timestamp: &str, body: &[u8]) -> String {
+    let mut mac = key.clone();
+    for part in [id.as_bytes(), b".", timestamp.as_bytes(), b".", body] {
+        mac.update(part);
+    }
+    STANDARD.encode(mac.finalize().into_bytes())
 }
 
 #[cfg(test)]

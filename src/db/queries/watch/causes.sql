@@ -18,7 +18,10 @@ WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) 
   UNION ALL SELECT dead_class, cause, NULL, NULL, NULL, family, id, updated_at, NULL
   FROM (SELECT * FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
   UNION ALL SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
-  FROM (SELECT * FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 ORDER BY seq LIMIT :rows_max))
+  FROM (SELECT * FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 ORDER BY seq LIMIT :rows_max)
+  UNION ALL SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
+  FROM ({failing_deliveries} LIMIT :rows_max) AS failing CROSS JOIN events e ON e.seq = failing.event_seq
+  GROUP BY e.outbox_id)
 SELECT standing, cause, scope, reason, until, count(id) AS mails, min(since) AS since, min(id) AS example,
   iif(min(family) = max(family), min(family), NULL) AS family,
   max(failed_at) < (SELECT at FROM events INDEXED BY events_settled

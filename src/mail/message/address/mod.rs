@@ -260,5 +260,14 @@ pub(crate) fn breaks_a_header(character: char) -> bool {
     character.is_control() || matches!(character, '\u{2028}' | '\u{2029}')
 }
 
+/// A mailbox as apps write it: without quotation marks around a name that needs none.
+pub fn without_needless_quotes(mailbox: String) -> String {
+    let parts = mailbox.strip_prefix('"').and_then(|rest| rest.rsplit_once("\" <"));
+    match parts.filter(|(name, _)| !name.contains(|character| "\"(),:;<>@[\\]".contains(character))) {
+        Some((name, rest)) => format!("{name} <{rest}"),
+        None => mailbox,
+    }
+}
+
 #[cfg(test)]
 mod tests;

@@ -1,0 +1,55 @@
+//! `GET /v1/events`: the feed of events, for apps without an endpoint.
+
+use serde::Serialize;
+
+use crate::config::Config;
+use crate::db::app_events::feed::{self, Feed, FeedRequest};
+use crate::http::lists::{Page, query_invalid};
+use crate::http::message::{Request, Response};
+use crate::mail::app_event::AppEvent;
+use crate::mail::codes::RefusalCode;
+use crate::operate::handler::Failure;
+use crate::pipeline::app_events::app_event;
+use crate::ports::{Clock as _, World};
+
+/// A page of the feed.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct EventPage {
+    /// The events in the order in which they were recorded.
+    items: Vec<AppEvent>,
+    /// The cursor for the next request, also at the end of the feed.
+    next: String,
+    /// Whether that request should follow at once. It may be true for a page without items.
+    has_more: bool,
+}
+
+pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {
+    let page = Page::of(request)?;
+    let after = page
+        .after
+        .as_ref()
+        .map(|cursor| cursor.parse().ok().filter(|seq| *seq >= 0).ok_or_else(query_invalid));
+    let request = FeedRequest {
+        after: after.transpose()?,
+        limit: page.limit,
+        owner: config.owner(),
+        kept_apart: &config.apps_kept_apart(),
+        kept_since: world.clock().now().minus(config.timing.retention),
+    };
+    Ok(match feed::read(world.database(), &request).await? {
+        Feed::Page { events, next, has_more } => {
+            let page = EventPage {
+                items: events.iter().filter_map(|row| app_event(row, config)).collect(),
+                next: next.to_string(),
+                has_more,
+            };
+            Response::json(200, page).with_header("cache-control", "no-store")
+        }
+        Feed::Expired => Response::problem(
+            RefusalCode::CursorExpired,
+            "Events after this cursor are past their retention. Ask without after to go on with the oldest that is kept.",
+        ),
+        Feed::UnknownCursor => query_invalid(),
+    })
+}

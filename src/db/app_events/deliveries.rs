@@ -1,0 +1,210 @@
+//! The webhook's deliveries: the events that an endpoint has not accepted yet.
+
+use serde::Serialize;
+
+use super::{EventRow, WINDOW_ROWS, start_feed};
+use crate::db::operate::operator_log::Attribution;
+use crate::db::query::json;
+use crate::db::row::{FromRow, Row, row};
+use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// The most deliveries that one operation retries.
+pub const RETRY_ROWS_MAX: u32 = 10_000;
+
+/// What a run of the webhook leases.
+#[derive(Clone, Copy, Debug)]
+pub struct LeaseRequest<'a> {
+    /// The names of all endpoints.
+    pub endpoints: &'a [&'a str],
+    /// The apps whose events go to no endpoint but their own.
+    pub kept_apart: &'a [&'a str],
+    /// The most deliveries of each endpoint.
+    pub rows_max: usize,
+    /// Tells this lease from all others.
+    pub token: &'a str,
+    /// The time now.
+    pub now: Millis,
+    /// When the lease ends.
+    pub until: Millis,
+    /// If this is the webhook's first run: the time of the first events that it takes.
+    pub first_since: Millis,
+    /// Where retention begins.
+    pub kept_since: Millis,
+}
+
+/// A leased delivery.
+pub struct Delivery {
+    /// Its event.
+    pub event: EventRow,
+    /// Tries that have failed.
+    pub tries: u32,
+    /// When they began.
+    pub since: Millis,
+}
+
+impl FromRow for Delivery {
+    fn from_row(row: Row<'_>) -> Result<Self, DatabaseError> {
+        Ok(Self {
+            event: EventRow::from_row(row)?,
+            tries: row.get("tries")?,
+            since: Millis::new(row.get("since")?),
+        })
+    }
+}
+
+struct Taken {
+    has_more: bool,
+}
+
+row!(Taken { has_more });
+
+/// Turns new events into deliveries, and leases those that are due. Returns them for each endpoint, and whether more new events
+/// follow.
+///
+/// Not repeatable: after a lost answer the lease runs out.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn lease(
+    database: &impl Database,
+    request: &LeaseRequest<'_>,
+) -> Result<(Vec<Vec<Delivery>>, bool), DatabaseError> {
+    let LeaseRequest { token, now, until, .. } = *request;
+    let mut transaction = TransactionBuilder::write();
+    start_feed(&mut transaction, request.kept_since);
+    transaction.add(query!("app_events/start_webhook", since = request.first_since));
+    transaction.add(query!(
+        "app_events/take",
+        now = now,
+        window = WINDOW_ROWS,
+        endpoints = json(&request.endpoints),
+        kept_apart = json(&request.kept_apart)
+    ));
+    let taken = transaction.fetch(query!("app_events/mark_taken", window = WINDOW_ROWS));
+    let mut handles = Vec::new();
+    for endpoint in request.endpoints.iter().copied() {
+        transaction.add(query!(
+            "app_events/lease",
+            endpoint = endpoint,
+            now = now,
+            until = until,
+            token = token,
+            rows_max = request.rows_max
+        ));
+        handles.push(transaction.fetch(query!(
+            "app_events/leased",
+            endpoint = endpoint,
+            until = until,
+            token = token
+        )));
+    }
+    let results = transaction.run(database).await?;
+    let leased: Result<_, _> = handles.iter().map(|handle| results.all(handle)).collect();
+    Ok((
+        leased?,
+        results.first(&taken)?.is_some_and(|Taken { has_more }| has_more),
+    ))
+}
+
+/// A delivery that failed, or that was not tried.
+#[derive(Clone, Debug, Serialize)]
+pub struct PutOff {
+    /// Its event.
+    pub seq: i64,
+    /// When it is due (Unix ms); `None` to give it up.
+    pub next_try_at: Option<i64>,
+    /// Why it failed; `None` if it was not tried.
+    pub error: Option<String>,
+}
+
+/// Deletes the deliveries that were accepted, and gives back the others.
+///
+/// Repeatable: the first run ends the lease.
+///
+/// # Errors
+/// [`DatabaseError`]; the lease runs out, and the events are posted again.
+pub async fn settle(
+    database: &impl Database,
+    token: &str,
+    delivered: &[i64],
+    put_off: &[PutOff],
+) -> Result<(), DatabaseError> {
+    let mut transaction = TransactionBuilder::repeatable_write();
+    transaction.add(query!("app_events/delivered", seqs = json(&delivered)));
+    if !put_off.is_empty() {
+        transaction.add(query!("app_events/put_off", deliveries = json(&put_off), token = token));
+    }
+    transaction.run(database).await.map(drop)
+}
+
+/// A delivery that has failed.
+#[derive(Clone, Debug)]
+#[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
+pub struct Undelivered {
+    pub seq: i64,
+    pub outbox_id: String,
+    pub word: String,
+    pub is_news: bool,
+    pub at: i64,
+    pub endpoint: String,
+    pub tries: u32,
+    pub last_error: String,
+    pub next_try_at: Option<i64>,
+}
+
+row!(Undelivered {
+    seq,
+    outbox_id,
+    word,
+    is_news,
+    at,
+    endpoint,
+    tries,
+    last_error,
+    next_try_at
+});
+
+/// Lists the deliveries that have failed.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn undelivered(
+    database: &impl Database,
+    after_seq: i64,
+    rows_max: i64,
+) -> Result<Vec<Undelivered>, DatabaseError> {
+    let statement = query!("app_events/undelivered", after_seq = after_seq, rows_max = rows_max);
+    read_all(database, statement).await
+}
+
+/// Makes failed deliveries due, with all their tries: that of one event, given by its mail and row, or the next
+/// [`RETRY_ROWS_MAX`]. Returns how many.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn retry(
+    database: &impl Database,
+    event: Option<(&str, i64)>,
+    by: &Attribution<'_>,
+) -> Result<u64, DatabaseError> {
+    let (outbox_id, seq) = event.unzip();
+    let mut transaction = TransactionBuilder::write();
+    let retried = transaction.fetch(query!(
+        "app_events/retry",
+        now = by.now,
+        first = seq.unwrap_or(0),
+        last = seq.unwrap_or(i64::MAX),
+        outbox_id = outbox_id,
+        rows_max = RETRY_ROWS_MAX
+    ));
+    transaction.add(query!(
+        "app_events/retry_line",
+        now = by.now,
+        operator = by.operator,
+        subject = outbox_id.unwrap_or("*"),
+        note = by.note
+    ));
+    transaction.run(database).await?.affected(&retried)
+}

@@ -1,0 +1,5 @@
+-- Moves the webhook past the rows that take has looked at. It says whether more rows follow.
+UPDATE outbox_feed
+SET webhook_after = min(webhook_after + :window, (SELECT max(seq) FROM events))
+WHERE id = 1 AND webhook_after < (SELECT max(seq) FROM events)
+RETURNING webhook_after < (SELECT max(seq) FROM events) AS has_more

@@ -1,0 +1,6 @@
+-- Starts the feed with the newest rows of `events` that are within their retention.
+INSERT INTO outbox_feed (id, kept_after)
+SELECT 1, coalesce((SELECT seq - 1 FROM events WHERE seq > newest.seq - :rows_max AND at > :kept_since
+  ORDER BY seq LIMIT 1), newest.seq)
+FROM (SELECT coalesce(max(seq), 0) AS seq FROM events) AS newest
+WHERE NOT EXISTS (SELECT 1 FROM outbox_feed)

@@ -1,0 +1,193 @@
+//! An event for the app, in the shape of Resend's, and the rule by which the webhook tries it again.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::codes::codes;
+use super::delivery::EventKind;
+use super::id::is_outbox_id;
+use super::status::Status;
+use super::time::Millis;
+use super::time::backoff::backoff;
+
+/// The longest wait after the first failure. It doubles up to an hour.
+const FIRST_WAIT: Duration = Duration::from_secs(10);
+/// How long an event is tried: a whole day, with room for the last wait.
+pub const TRIED_FOR: Duration = Duration::from_secs(26 * 3_600);
+/// How long an event that fails counts for the alarm: while it is tried, and for a day after that.
+pub const FAILING_FOR: Duration = TRIED_FOR.saturating_add(Duration::from_secs(24 * 3_600));
+
+codes! {
+    /// What became of a mail. The types that begin with `email.` are Resend's.
+    pub enum AppEventType {
+        /// The provider has accepted the mail.
+        Sent = "email.sent";
+        /// The receiving server has accepted it.
+        Delivered = "email.delivered";
+        /// The receiving server asked to wait. The provider goes on trying.
+        DeliveryDelayed = "email.delivery_delayed";
+        /// The receiving server sent it back. `data.bounce` says why.
+        Bounced = "email.bounced";
+        /// The recipient marked it as spam.
+        Complained = "email.complained";
+        /// It did not go out, and never will. `data.failed` says why.
+        Failed = "email.failed";
+        /// Sealpost or the provider kept it from a suppressed recipient. `data.suppressed` says who did.
+        Suppressed = "email.suppressed";
+        /// It was opened, if the provider tracks that.
+        Opened = "email.opened";
+        /// A link in it was followed, if the provider tracks that. `data.click` has the link.
+        Clicked = "email.clicked";
+        /// Nobody knows whether it went out. `email.sent` or `email.failed` may follow.
+        Unknown = "sealpost.unknown";
+        /// It has not gone out, and waits for an operator.
+        DeadLetter = "sealpost.dead_letter";
+        /// Its time ran out before it could be sent.
+        Expired = "sealpost.expired";
+        /// It was canceled before it was sent.
+        Canceled = "sealpost.canceled";
+        /// The recipient used its link to unsubscribe from `data.sealpost.family`.
+        Unsubscribed = "sealpost.unsubscribed";
+    }
+}
+
+impl AppEventType {
+    /// The type for a row of `events`: `word` is its `news` if it has one, and otherwise the mail's new state.
+    pub fn of(word: &str, is_news: bool) -> Option<Self> {
+        if !is_news {
+            return Self::of_status(Status::of(word)?);
+        }
+        Some(match EventKind::of(word) {
+            None if word == "unsubscribed" => Self::Unsubscribed,
+            // The app has heard of these from the mail's state.
+            None | Some(EventKind::Scheduled | EventKind::Sent) => return None,
+            Some(EventKind::Delayed) => Self::DeliveryDelayed,
+            Some(EventKind::Delivered) => Self::Delivered,
+            Some(EventKind::Opened) => Self::Opened,
+            Some(EventKind::Clicked) => Self::Clicked,
+            Some(EventKind::Failed) => Self::Failed,
+            Some(EventKind::Suppressed) => Self::Suppressed,
+            Some(EventKind::Bounced) => Self::Bounced,
+            Some(EventKind::Complained) => Self::Complained,
+        })
+    }
+
+    const fn of_status(status: Status) -> Option<Self> {
+        Some(match status {
+            Status::Sent => Self::Sent,
+            Status::Failed => Self::Failed,
+            Status::Suppressed => Self::Suppressed,
+            Status::Unknown => Self::Unknown,
+            Status::DeadLetter => Self::DeadLetter,
+            Status::Expired => Self::Expired,
+            Status::Canceled => Self::Canceled,
+            Status::Pending
+            | Status::Enqueued
+            | Status::Processing
+            | Status::Retry
+            | Status::External
+            | Status::Shadowed => return None,
+        })
+    }
+}
+
+/// An event as the webhook and the feed give it. It has no `Debug`, because it is personal data.
+#[derive(Clone, Serialize)]
+pub struct AppEvent {
+    /// The same for every repetition, and in the feed.
+    pub id: String,
+    /// What became of the mail.
+    #[serde(rename = "type")]
+    pub event_type: AppEventType,
+    /// When that happened.
+    pub created_at: String,
+    /// The mail.
+    pub data: EventData,
+}
+
+/// The mail that an event is about. `from`, `to`, `subject` and `tags` are empty once its letter is gone.
+#[derive(Clone, Default, Serialize)]
+pub struct EventData {
+    /// The id that Sealpost answered.
+    pub email_id: String,
+    /// When the mail was recorded.
+    pub created_at: String,
+    /// The sender.
+    pub from: String,
+    /// The one recipient that the provider names, or else everybody in `to`.
+    pub to: Vec<String>,
+    /// The subject, without the values of `secret`.
+    pub subject: String,
+    /// The app's own tags.
+    pub tags: BTreeMap<String, String>,
+    /// What only Sealpost knows.
+    pub sealpost: OwnData,
+    /// The member that this type of event adds, if any.
+    #[serde(flatten)]
+    pub detail: Option<Detail>,
+}
+
+/// The members of an event that Resend does not have.
+#[derive(Clone, Default, Serialize)]
+pub struct OwnData {
+    /// The mail's family.
+    pub family: String,
+    /// The cause of the mail's new state, or the word of the provider's event.
+    pub cause: String,
+}
+
+/// What some types of event add to `data`. A text that the provider did not give is empty.
+#[derive(Clone, Serialize)]
+#[serde(rename_all = "snake_case", rename_all_fields = "camelCase")]
+pub enum Detail {
+    /// Of `email.bounced`.
+    Bounce {
+        /// `Permanent`, `Transient` or `Undetermined`.
+        r#type: &'static str,
+        /// The provider's finer class, such as `General` or `MailboxFull`.
+        sub_type: String,
+        /// The provider's text.
+        message: String,
+    },
+    /// Of `email.clicked`.
+    Click {
+        /// The link.
+        link: String,
+        /// When it was followed.
+        timestamp: String,
+        /// From where.
+        ip_address: String,
+        /// With which program.
+        user_agent: String,
+    },
+    /// Of `email.failed`.
+    Failed {
+        /// The provider's reason, or the mail's cause.
+        reason: String,
+    },
+    /// Of `email.suppressed`.
+    Suppressed {
+        /// `OnSealpostSuppressionList`, or the provider's word.
+        r#type: String,
+        /// The same for a person.
+        message: String,
+    },
+}
+
+/// The id of the event in this row of `events`. It names the mail, so a restored database cannot give an old id to another event.
+pub fn event_id(outbox_id: &str, seq: i64) -> String {
+    format!("evt_{outbox_id}_{seq}")
+}
+
+/// The mail and the row that an event's id names.
+pub fn parse_event_id(id: &str) -> Option<(&str, i64)> {
+    let (outbox_id, seq) = id.strip_prefix("evt_")?.rsplit_once('_')?;
+    is_outbox_id(outbox_id).then_some((outbox_id, seq.parse().ok()?))
+}
+
+/// When an event is tried again after its `tries`-th failure; `None` if it is given up.
+pub fn next_try(since: Millis, tries: u32, now: Millis, random: u64) -> Option<Millis> {
+    (now.since(since) < TRIED_FOR).then(|| now.plus(backoff(FIRST_WAIT, tries, random)))
+}

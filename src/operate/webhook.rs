@@ -1,0 +1,65 @@
+//! Lists the events that the app's endpoint has not accepted, and sends them again.
+
+use serde::Deserialize;
+use serde_json::json;
+
+use super::handler::{Context, Failure};
+use super::story::time;
+use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
+use crate::http::lists::{Page, note, query_invalid};
+use crate::http::message::Response;
+use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
+use crate::mail::codes::RefusalCode;
+use crate::ports::{Clock as _, World};
+
+/// `GET /v1/webhook/undelivered`
+pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let page = Page::of(context.request)?;
+    let after = page.after_seq().ok_or_else(query_invalid)?;
+    let rows = deliveries::undelivered(context.world.database(), after, page.rows_max()).await?;
+    Ok(page.answer(
+        &rows,
+        |row| row.seq.to_string(),
+        |row| {
+            json!({
+                "event": event_id(&row.outbox_id, row.seq),
+                "type": AppEventType::of(&row.word, row.is_news),
+                "id": row.outbox_id,
+                "at": time(row.at),
+                "app": Some(&row.endpoint).filter(|name| !name.is_empty()),
+                "tries": row.tries,
+                "lastError": row.last_error,
+                "nextTryAt": row.next_try_at.map(time),
+            })
+        },
+    ))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct RetryArguments {
+    event: Option<String>,
+    note: Option<String>,
+}
+
+/// `POST /v1/webhook/retry`
+pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let arguments: RetryArguments = context.request.json_body()?;
+    let wrong = || {
+        Response::problem(
+            RefusalCode::SelectionInvalid,
+            "Send the id of an event, which begins with evt_, or none for all events.",
+        )
+    };
+    let event = arguments
+        .event
+        .as_deref()
+        .map(|id| parse_event_id(id).ok_or_else(wrong));
+    let note = note(arguments.note.clone())?;
+    let attribution = context
+        .operator
+        .attribution(note.as_deref(), context.world.clock().now());
+    let retried = deliveries::retry(context.world.database(), event.transpose()?, &attribution).await?;
+    let has_more = retried >= u64::from(RETRY_ROWS_MAX);
+    Ok(Response::json(200, json!({ "retried": retried, "hasMore": has_more })))
+}

@@ -1,0 +1,53 @@
+//! The port to the app's endpoint for events.
+
+use core::time::Duration;
+
+/// One post of an event.
+#[derive(Clone, Copy)]
+pub struct Post<'a> {
+    /// Where it goes.
+    pub url: &'a str,
+    /// The service binding that carries it instead of the internet.
+    pub binding: Option<&'a str>,
+    /// The headers of the signature.
+    pub headers: &'a [(&'static str, String)],
+    /// The event as JSON.
+    pub body: &'a str,
+    /// How long the endpoint may take.
+    pub timeout: Duration,
+}
+
+/// Why an event was not delivered. Its text is the code that operators see.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum PostError {
+    /// The endpoint did not answer in time.
+    #[error("timed_out")]
+    TimedOut,
+    /// There was no connection, or it broke.
+    #[error("unreachable")]
+    Unreachable,
+    /// The endpoint answered with this status, which is no success.
+    #[error("http_{0}")]
+    Status(u16),
+    /// A newer version has recorded the event, and this one does not know its type.
+    #[error("type_unknown")]
+    TypeUnknown,
+}
+
+/// The way to the app.
+pub trait WebhookSender {
+    /// Makes exactly one request, follows no redirect, and returns the status of the answer.
+    ///
+    /// # Errors
+    /// [`PostError::TimedOut`] or [`PostError::Unreachable`]; the app may have got the event all the same.
+    async fn post(&self, post: Post<'_>) -> Result<u16, PostError>;
+}
+
+/// The sender of a world that reaches no app.
+pub(super) struct NoSender;
+
+impl WebhookSender for NoSender {
+    async fn post(&self, _post: Post<'_>) -> Result<u16, PostError> {
+        Err(PostError::Unreachable)
+    }
+}
