@@ -292,6 +292,10 @@ CREATE TABLE letters (
   body TEXT NOT NULL
 ) STRICT;
 
+CREATE TRIGGER outbox_details_go_with_the_letter AFTER DELETE ON letters BEGIN
+  UPDATE receipts SET details = NULL WHERE outbox_id = OLD.outbox_id AND details IS NOT NULL;
+END;
+
 CREATE TABLE attempts (
   id TEXT NOT NULL PRIMARY KEY,
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
@@ -344,7 +348,9 @@ CREATE TABLE events (
   to_status TEXT NOT NULL,
   cause TEXT NOT NULL,
   at INTEGER NOT NULL
-, replay_batch TEXT) STRICT;
+,
+  replay_batch TEXT,
+  news TEXT, receipt_id TEXT) STRICT;
 
 CREATE INDEX events_of_row ON events (outbox_id, seq);
 
@@ -460,10 +466,19 @@ CREATE TABLE receipts (
   outbox_id TEXT REFERENCES outbox (id),
   -- When its effects were written: in the same transaction as this.
   processed_at INTEGER,
-  is_exact INTEGER NOT NULL DEFAULT 0,
+  is_exact INTEGER NOT NULL DEFAULT 0, details TEXT,
   CONSTRAINT receipts_name_a_mail CHECK (message_id IS NOT NULL OR tagged_id IS NOT NULL),
   CONSTRAINT only_matched_receipts_are_processed CHECK (processed_at IS NULL OR outbox_id IS NOT NULL)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TRIGGER outbox_feed_receipt AFTER UPDATE OF processed_at ON receipts
+WHEN OLD.processed_at IS NULL AND NEW.processed_at IS NOT NULL AND NEW.news NOT IN ('scheduled', 'sent')
+  AND EXISTS (SELECT 1 FROM outbox_feed)
+BEGIN
+  INSERT INTO events (outbox_id, from_status, to_status, cause, at, news, receipt_id)
+  SELECT id, status, status, coalesce(NEW.detail, NEW.news), NEW.processed_at, NEW.news, NEW.event_id
+  FROM outbox WHERE id = NEW.outbox_id;
+END;
 
 CREATE INDEX receipts_of_row ON receipts (outbox_id, at) WHERE outbox_id IS NOT NULL;
 
@@ -485,6 +500,13 @@ CREATE TABLE suppression_history (
   outbox_id TEXT,
   at INTEGER NOT NULL
 ) STRICT;
+
+CREATE TRIGGER outbox_feed_unsubscribe AFTER INSERT ON suppression_history
+WHEN NEW.change = 'suppressed' AND NEW.reason = 'unsubscribed' AND EXISTS (SELECT 1 FROM outbox_feed)
+BEGIN
+  INSERT INTO events (outbox_id, from_status, to_status, cause, at, news)
+  SELECT id, status, status, NEW.reason, NEW.at, NEW.reason FROM outbox WHERE id = NEW.outbox_id;
+END;
 
 CREATE INDEX suppression_history_of ON suppression_history (recipient_hash, seq);
 
@@ -764,7 +786,7 @@ CREATE VIEW possible_attempts AS SELECT * FROM attempts
 CREATE VIEW unreached_mails AS SELECT * FROM outbox
   WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced'));
 
-CREATE TABLE recipients (
+CREATE TABLE outbox_recipients (
   -- Only a mail with several recipients has rows here: one for each, the first included.
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
   -- From 0, through to, cc and bcc.
@@ -775,10 +797,39 @@ CREATE TABLE recipients (
   PRIMARY KEY (outbox_id, position)
 ) STRICT, WITHOUT ROWID;
 
-CREATE INDEX recipients_by_hash ON recipients (recipient_hash);
+CREATE INDEX outbox_recipients_by_hash ON outbox_recipients (recipient_hash);
 
-CREATE TABLE file_sweep (
+CREATE TABLE outbox_file_sweep (
   id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
   -- The key in R2 after which the next tick looks for objects that no row names.
   after_key TEXT NOT NULL
 ) STRICT;
+
+CREATE TABLE outbox_feed (
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  -- All events for the app with a higher seq are kept.
+  kept_after INTEGER NOT NULL,
+  -- The webhook has taken the events up to this seq. NULL without a webhook.
+  webhook_after INTEGER,
+  -- The webhook leaves out events from before this time.
+  webhook_since INTEGER
+) STRICT;
+
+CREATE TABLE outbox_deliveries (
+  event_seq INTEGER NOT NULL PRIMARY KEY,
+  -- The name of the app whose endpoint gets it; empty for the common endpoint.
+  endpoint TEXT NOT NULL,
+  -- When the tries began.
+  since INTEGER NOT NULL,
+  -- Tries that failed.
+  tries INTEGER NOT NULL DEFAULT 0,
+  -- 0 before the first try, the end of the lease during a try, NULL once it is given up.
+  next_try_at INTEGER,
+  lease_token TEXT,
+  -- A code, never a text from outside.
+  last_error TEXT
+) STRICT;
+
+CREATE INDEX outbox_deliveries_due ON outbox_deliveries (endpoint, next_try_at);
+
+CREATE INDEX outbox_deliveries_failing ON outbox_deliveries (since) WHERE last_error IS NOT NULL;

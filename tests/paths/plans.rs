@@ -17,8 +17,9 @@ use sealpost_testkit::{
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
 /// rows for each family.
-const SMALL_TABLES: [&str; 9] = [
+const SMALL_TABLES: [&str; 10] = [
     "alarms",
+    "outbox_feed",
     "parking",
     "pauses",
     "pauses_behind",
@@ -127,6 +128,17 @@ impl Tour {
         self.world.config = config_with(&[("PRODUCER_RULES", "d1990f97: mails=own")]);
         self.produce("/v1/intents", json!({ "intents": [notice_with_key("own")] }), 202)
             .await;
+    }
+
+    /// The feed, and a webhook whose endpoint refuses.
+    async fn events(&mut self) {
+        assert_eq!(self.world.get("/v1/events", PRODUCER).await.status, 200);
+        self.world.config = crate::webhook::config();
+        self.world.app.answers(|_| Ok(500));
+        self.tick_and_deliver().await;
+        assert!(!self.world.run_webhook().await.is_empty());
+        self.look("/v1/webhook/undelivered").await;
+        self.order("/v1/webhook/retry", json!({})).await;
     }
 
     /// Mails that are sent, paused, in a batch, asleep, not understood and called off.
@@ -428,6 +440,7 @@ async fn no_statement_walks_a_table_that_grows() {
     tour.world.notes.refuses.set(false);
     tour.operators().await;
     tour.whole_messages().await;
+    tour.events().await;
     for (sql, variables) in &tour.seen {
         let walks = walks(&tour.world, sql, *variables).await;
         assert!(walks.is_empty(), "{walks:?}\nin {sql}");

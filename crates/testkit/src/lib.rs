@@ -13,6 +13,7 @@
     reason = "only tests use this crate, and a test stops where something is not as expected"
 )]
 
+mod app;
 mod broker;
 mod by_hand;
 mod clock;
@@ -38,6 +39,7 @@ mod transport;
 mod world;
 mod zones;
 
+pub use app::Posted;
 pub use clock::HandClock;
 pub use copies::copy_rows;
 pub use death::die_when;

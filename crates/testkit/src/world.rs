@@ -17,6 +17,7 @@ use sealpost::ports::World;
 use sealpost::ports::database::{Database as _, Statement, Transaction};
 use serde_json::json;
 
+use super::app::TestApp;
 use super::broker::TestBroker;
 use super::clock::HandClock;
 use super::file_store::TestFileStore;
@@ -38,6 +39,7 @@ pub struct TestWorld {
     pub broker: TestBroker,
     pub config: Config,
     pub gate: TestGate,
+    pub app: TestApp,
     /// None, unless [`TestWorld::with_file_store`] gave it one.
     pub files: Option<TestFileStore>,
 }
@@ -75,6 +77,9 @@ impl World for TestWorld {
     fn file_store(&self) -> Option<&impl sealpost::ports::file_store::FileStore> {
         self.files.as_ref()
     }
+    fn webhook_sender(&self) -> &impl sealpost::ports::webhook::WebhookSender {
+        &self.app
+    }
     fn alarm_sink(&self) -> &impl sealpost::ports::AlarmSink {
         &self.notes
     }
@@ -93,6 +98,7 @@ impl TestWorld {
             database: Hrana::new(transport.clone(), clock.clone()),
             transport,
             mailer: ModelMailer::new(clock.clone()),
+            app: TestApp::new(clock.clone()),
             clock,
             random: Seeded::new(7),
             notes: Notes::default(),

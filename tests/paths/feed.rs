@@ -1,0 +1,224 @@
+//! The feed of events, and what an event says.
+
+use std::time::Duration;
+
+use sealpost_testkit::{
+    PRODUCER, TestWorld, click, config_with, hear, hear_from_queue, message_ids, notice_with_key, one_sent, order,
+    refusal, tokens_of, unknown_row, unreadable,
+};
+use serde_json::{Value as Json, json};
+
+const DAY: Duration = Duration::from_secs(86_400);
+
+/// Reads the feed to its end. Returns the events and the last cursor.
+async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {
+    let (mut events, mut after) = (Vec::new(), after.to_owned());
+    loop {
+        let answer = world
+            .get(&format!("/v1/events?limit={limit}&after={after}"), token)
+            .await;
+        let items = answer.body["items"]
+            .as_array()
+            .unwrap_or_else(|| panic!("{}", answer.body));
+        assert!(items.len() <= limit);
+        events.extend(items.iter().cloned());
+        answer.body["next"].as_str().unwrap().clone_into(&mut after);
+        if answer.body["hasMore"] == false {
+            return (events, after);
+        }
+    }
+}
+
+async fn all(world: &TestWorld) -> Vec<Json> {
+    read(world, PRODUCER, "", 100).await.0
+}
+
+fn types(events: &[Json]) -> Vec<&str> {
+    events.iter().map(|event| event["type"].as_str().unwrap()).collect()
+}
+
+#[tokio::test]
+async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
+    let world = TestWorld::new().await;
+    assert!(all(&world).await.is_empty());
+    let mut mail = crate::emails::email("ada");
+    mail["tags"] = json!([{ "name": "order", "value": "7" }]);
+    let recorded_at = world.clock.now().to_string();
+    let answer = world.post("/emails", PRODUCER, &mail).await;
+    world.finish(&answer).await;
+    world.deliver().await;
+    let (id, message_id) = (answer.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
+    let click =
+        json!({ "link": "https://shop.example/7", "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
+    let bounce = json!({ "type": "Transient", "subType": "MailboxFull", "message": "Full." });
+    let suppressed = json!({ "type": "OnAccountSuppressionList", "message": "Listed." });
+    let news = [
+        ("email.sent", json!({})),
+        ("email.delivery_delayed", json!({})),
+        ("email.delivered", json!({})),
+        ("email.opened", json!({})),
+        ("email.opened", json!({})),
+        ("email.clicked", json!({ "click": click })),
+        ("email.bounced", json!({ "bounce": bounce })),
+        ("email.failed", json!({ "failed": { "reason": "reached_daily_quota" } })),
+        ("email.suppressed", json!({ "suppressed": suppressed })),
+        ("email.complained", json!({})),
+    ];
+    for (number, (kind, extra)) in news.iter().enumerate() {
+        // The provider repeats each.
+        for _ in 0..2 {
+            hear(&world, &format!("e{number}"), &message_id, kind, extra.clone()).await;
+        }
+    }
+    let events = all(&world).await;
+    assert_eq!(types(&events), news.iter().map(|(kind, _)| *kind).collect::<Vec<_>>());
+    for (event, (_, extra)) in events.iter().zip(news) {
+        let mut data = json!({
+            "email_id": id, "created_at": recorded_at, "from": "Shop <shop@example.com>",
+            "to": ["ada@example.com"], "subject": "Hello", "tags": { "order": "7" },
+            "sealpost": { "family": "emails", "cause": event["data"]["sealpost"]["cause"] },
+        });
+        data.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());
+        assert_eq!(event["data"], data);
+    }
+    let story = world.intent(id).await.to_string();
+    assert!(!story.contains(r#""cause":"opened""#), "{story}");
+
+    order(
+        &world,
+        "/v1/recipients/forget",
+        &json!({ "address": "ada@example.com" }),
+    )
+    .await;
+    let left = format!("{:?} {:?}", all(&world).await, world.everything().await);
+    for personal in ["ada@", "192.0.2.1", "Full.", "Hello"] {
+        assert!(!left.contains(personal), "{personal}");
+    }
+    assert_eq!(all(&world).await[6]["data"]["bounce"]["type"], "Transient");
+}
+
+#[tokio::test]
+async fn cloudflares_events_have_the_same_shape_and_name_their_recipient() {
+    let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
+    let mut intent = notice_with_key("ada");
+    intent["to"] = json!(["ada@example.com", "eve@example.com"]);
+    world.record(&[intent]).await;
+    world.deliver().await;
+    hear_from_queue(&world, &message_ids(&world)[0], "email.bounced").await;
+    let events = all(&world).await;
+    assert_eq!(types(&events), ["email.sent", "email.bounced"]);
+    assert_eq!(events[0]["data"]["to"], json!(["ada@example.com", "eve@example.com"]));
+    assert_eq!(events[1]["data"]["to"], json!(["ada@example.com"]));
+    assert_eq!(events[1]["data"]["bounce"]["type"], "Permanent");
+}
+
+#[tokio::test]
+async fn what_only_sealpost_knows_has_types_of_its_own() {
+    let mut world = TestWorld::new().await;
+    unreadable(&mut world, 1).await;
+    let mut late = notice_with_key("late");
+    late["notAfter"] = json!(world.clock.now().plus(Duration::from_secs(60)).to_string());
+    let ids = world
+        .record(&[notice_with_key("off"), notice_with_key("eve"), late])
+        .await;
+    world.cancel(&ids[0]).await;
+    world.suppress("eve@example.com").await;
+    world.clock.advance(Duration::from_secs(61));
+    world.deliver().await;
+    let (events, end) = read(&world, PRODUCER, "", 100).await;
+    let mut found = types(&events);
+    found.sort_unstable();
+    assert_eq!(
+        found,
+        [
+            "email.suppressed",
+            "sealpost.canceled",
+            "sealpost.dead_letter",
+            "sealpost.expired"
+        ]
+    );
+    click(&world, &ids[0]).await;
+    assert_eq!(
+        types(&read(&world, PRODUCER, &end, 100).await.0),
+        ["sealpost.unsubscribed"]
+    );
+}
+
+#[tokio::test]
+async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
+    let world = TestWorld::new().await;
+    let id = unknown_row(&world).await;
+    let verdict = json!({ "verdict": "send_again", "note": "asked for" });
+    world
+        .finish(&order(&world, &format!("/v1/unknown/{id}/resolve"), &verdict).await)
+        .await;
+    world.deliver().await;
+    let events = all(&world).await;
+    assert_eq!(types(&events), ["sealpost.unknown", "email.sent"]);
+    assert!(events.iter().all(|event| event["data"]["email_id"] == id));
+}
+
+#[tokio::test]
+async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_before() {
+    let (world, id, message_id) = one_sent().await;
+    hear(&world, "e1", &message_id, "email.bounced", json!({})).await;
+    click(&world, &id).await;
+    world.tick().await;
+    let rows = "SELECT 1 FROM outbox_feed UNION ALL SELECT 1 FROM events WHERE news IS NOT NULL
+        UNION ALL SELECT 1 FROM receipts WHERE details IS NOT NULL";
+    assert!(world.sql(rows, vec![]).await.is_empty());
+    let events = all(&world).await;
+    assert_eq!(types(&events), ["email.sent", "email.bounced", "sealpost.unsubscribed"]);
+    assert_eq!(all(&world).await, events);
+}
+
+#[tokio::test]
+async fn pages_leave_no_gap_and_a_cursor_from_before_the_retention_is_refused() {
+    let world = TestWorld::new().await;
+    let (_, first) = read(&world, PRODUCER, "", 1).await;
+    let ids = world.notices(5).await;
+    world.deliver().await;
+    hear(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    let (events, end) = read(&world, PRODUCER, &first, 2).await;
+    assert_eq!((events.len(), &events), (6, &all(&world).await));
+    assert!(
+        ids.iter()
+            .all(|id| events.iter().any(|event| event["data"]["email_id"] == *id))
+    );
+    world.clock.advance(6 * DAY);
+    hear(&world, "e2", &message_ids(&world)[0], "email.opened", json!({})).await;
+    world.clock.advance(2 * DAY);
+    world.tick().await;
+    let ask = async |after: &str| world.get(&format!("/v1/events?after={after}"), PRODUCER).await;
+    assert_eq!(refusal(&ask(&first).await), (410, "cursor_expired"));
+    for wrong in ["x", "-1", "99999"] {
+        assert_eq!(refusal(&ask(wrong).await), (422, "query_invalid"), "{wrong}");
+    }
+    assert_eq!(types(&read(&world, PRODUCER, &end, 2).await.0), ["email.opened"]);
+    assert_eq!(types(&all(&world).await), ["email.opened"]);
+    world.clock.advance(7 * DAY);
+    world.tick().await;
+    assert_eq!(world.sql("SELECT seq FROM events", vec![]).await.len(), ids.len());
+}
+
+#[tokio::test]
+async fn an_app_that_is_kept_apart_hears_of_its_own_mails_and_nobody_else_does() {
+    let tokens = tokens_of(&["shop", "blog"]);
+    let settings = [
+        ("PRODUCER_TOKENS", tokens.as_str()),
+        ("PRODUCER_RULES", "shop: mails=own"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    for app in ["shop", "blog"] {
+        let answer = world
+            .post("/emails", format!("Bearer {app}").as_str(), &crate::emails::email(app))
+            .await;
+        world.finish(&answer).await;
+    }
+    world.deliver().await;
+    for app in ["shop", "blog"] {
+        let (events, _) = read(&world, &format!("Bearer {app}"), "", 1).await;
+        let to: Vec<&Json> = events.iter().map(|event| &event["data"]["to"][0]).collect();
+        assert_eq!(to, [&json!(format!("{app}@example.com"))]);
+    }
+}

@@ -1,0 +1,178 @@
+//! The webhook that tells the app: its endpoints, its tries, and what operators see of it.
+
+use std::time::Duration;
+
+use sealpost::config::Config;
+use sealpost::ports::webhook::PostError;
+use sealpost_provider_model::webhook::sign;
+use sealpost_testkit::{PRODUCER, Posted, TestWorld, config_with, look, order, refusal, tokens_of};
+use serde_json::{Value as Json, json};
+
+const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
+const OTHER: &str = "whsec_YW5vdGhlciBzZWNyZXQgb2YgdGhlIHRlc3Rz";
+const MINUTE: Duration = Duration::from_secs(60);
+
+pub fn config() -> Config {
+    config_with(&[
+        ("APP_WEBHOOK_URL", "https://app.example/hook/"),
+        ("APP_WEBHOOK_SECRETS", &format!("{SECRET}, {OTHER}")),
+    ])
+}
+
+async fn sent(count: usize) -> (TestWorld, Vec<String>) {
+    let world = TestWorld::with(config()).await;
+    let ids = world.notices(count).await;
+    world.deliver().await;
+    (world, ids)
+}
+
+fn mails(posted: &[Posted]) -> Vec<&str> {
+    posted
+        .iter()
+        .map(|post| post.event["data"]["email_id"].as_str().unwrap())
+        .collect()
+}
+
+async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
+    look(world, path).await.body["items"].as_array().unwrap().clone()
+}
+
+#[tokio::test]
+async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secret() {
+    let (world, ids) = sent(70).await;
+    let posted = world.run_webhook().await;
+    assert_eq!(posted.len(), ids.len());
+    let feed = world.get("/v1/events?limit=100", PRODUCER).await.body;
+    let now_s = world.clock.now().get() / 1_000;
+    for (post, event) in posted.iter().zip(feed["items"].as_array().unwrap()) {
+        assert_eq!((post.url.as_str(), &post.event), ("https://app.example/hook/", event));
+        let id = event["id"].as_str().unwrap();
+        let signatures = [SECRET, OTHER].map(|secret| sign(secret, id, now_s, &post.body).unwrap());
+        let headers = [
+            ("svix-id", id.to_owned()),
+            ("svix-timestamp", now_s.to_string()),
+            ("svix-signature", signatures.join(" ")),
+        ];
+        assert_eq!(post.headers, headers);
+    }
+    world.clock.advance(60 * MINUTE);
+    assert!(world.run_webhook().await.is_empty());
+}
+
+#[tokio::test]
+async fn a_refused_event_holds_no_other_back_raises_an_alarm_and_is_sent_again_after_its_day() {
+    let (world, ids) = sent(3).await;
+    let refused = ids[0].clone();
+    world.app.answers(move |post| {
+        Ok(if post.event["data"]["email_id"] == refused {
+            500
+        } else {
+            204
+        })
+    });
+    assert_eq!(world.run_webhook().await.len(), 3);
+    let (began, mut tried_at) = (world.clock.now(), Vec::new());
+    for _ in 0..28 * 6 {
+        world.clock.advance(10 * MINUTE);
+        let posted = world.run_webhook().await;
+        assert!(mails(&posted).iter().all(|id| *id == ids[0]));
+        tried_at.extend(posted.first().map(|_| world.clock.now().since(began).as_secs() / 3_600));
+    }
+    assert!(
+        (26..=60).contains(&tried_at.len()) && tried_at.last() >= Some(&26),
+        "{tried_at:?}"
+    );
+    world.tick().await;
+    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "webhook_fails");
+    let cause = items(&world, "/v1/causes").await.remove(0);
+    assert_eq!(
+        json!([cause["cause"], cause["example"], cause["may"]]),
+        json!(["webhook_fails", ids[0], ["retry_events"]])
+    );
+    let listed = items(&world, "/v1/webhook/undelivered").await;
+    let shown = ["id", "type", "lastError", "nextTryAt"].map(|member| &listed[0][member]);
+    assert_eq!(
+        json!([listed.len(), shown]),
+        json!([1, [ids[0], "email.sent", "http_500", null]])
+    );
+
+    world.app.answers(|_| Ok(200));
+    let retry = async |event: &Json| order(&world, "/v1/webhook/retry", &json!({ "event": event })).await;
+    assert_eq!(refusal(&retry(&json!(ids[0])).await), (422, "selection_invalid"));
+    assert_eq!(retry(&listed[0]["event"]).await.body["retried"], 1);
+    assert_eq!(world.run_webhook().await[0].event["id"], listed[0]["event"]);
+    world.clock.advance(MINUTE);
+    world.tick().await;
+    for path in ["/v1/alarms", "/v1/causes", "/v1/webhook/undelivered"] {
+        assert!(items(&world, path).await.is_empty(), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
+    let apps = ["shop", "blog", "crm", "wiki"];
+    let world = TestWorld::with(config_with(&[
+        ("PRODUCER_TOKENS", &tokens_of(&apps)),
+        ("PRODUCER_RULES", "shop: mails=own; crm: mails=own"),
+        (
+            "APP_WEBHOOK_URL",
+            "shop:https://shop.example/a?b=c, blog: https://blog.example",
+        ),
+        ("APP_WEBHOOK", "a binding"),
+        ("APP_WEBHOOK_BLOG", "a binding"),
+        ("APP_WEBHOOK_SECRETS", &format!("{SECRET},shop:{OTHER},blog:{OTHER}")),
+    ]))
+    .await;
+    for (app, count) in apps.into_iter().zip([40, 1, 1, 1]) {
+        let batch = json!(vec![crate::emails::email(app); count]);
+        world
+            .finish(
+                &world
+                    .post("/emails/batch", format!("Bearer {app}").as_str(), &batch)
+                    .await,
+            )
+            .await;
+        world.deliver().await;
+    }
+    world.app.answers(|post| {
+        if post.url.contains("shop") {
+            Err(PostError::TimedOut)
+        } else {
+            Ok(200)
+        }
+    });
+    let posted = world.run_webhook().await;
+    let mut routes: Vec<Json> = posted
+        .iter()
+        .map(|post| json!([post.event["data"]["to"][0], post.url, post.binding]))
+        .collect();
+    routes.sort_by_key(Json::to_string);
+    routes.dedup();
+    let wanted = json!([
+        ["blog@example.com", "https://blog.example", "APP_WEBHOOK_BLOG"],
+        ["shop@example.com", "https://shop.example/a?b=c", null],
+        ["wiki@example.com", "https://app.internal/", "APP_WEBHOOK"],
+    ]);
+    assert_eq!(json!(routes), wanted);
+    world.app.answers(|_| Ok(200));
+    world.clock.advance(MINUTE);
+    assert_eq!(world.run_webhook().await.len(), 40);
+}
+
+#[tokio::test]
+async fn retention_takes_no_event_from_the_webhook_and_a_new_webhook_gets_no_old_ones() {
+    let (mut world, ids) = sent(1).await;
+    world.clock.advance(6 * MINUTE);
+    assert!(world.run_webhook().await.is_empty());
+    let later = world.notices(2).await.remove(1);
+    assert_ne!(later, ids[0]);
+    world.deliver().await;
+    world.config.timing.retention = 60 * MINUTE;
+    world.app.answers(|_| Err(PostError::Unreachable));
+    // First before the webhook has taken the event, then while it waits for its next try.
+    for _ in 0..2 {
+        world.clock.advance(120 * MINUTE);
+        world.tick().await;
+        assert_eq!(mails(&world.run_webhook().await), [&later]);
+    }
+}
