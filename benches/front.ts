@@ -1,13 +1,16 @@
 // A module before a Worker that takes the queue's place: the bench brings a queue of its own (queue.ts). It runs inside the Worker.
 
-/** Where the bench brings the messages, and where it asks how large the memory of the Worker's Wasm has become. */
+/** Where the bench brings the messages, and where it sets the clock and asks for the state. */
 const DELIVERY_PATH = '/__bench/queue';
-const MEMORY_PATH = '/__bench/memory';
+const STATE_PATH = '/__bench/state';
 
 /** As much of `WebAssembly` as is needed: Node's types have less. */
 declare const WebAssembly: { Instance: new (module: unknown, imports: unknown) => { exports: { memory: { buffer: ArrayBuffer } } } };
 
 let memory: { buffer: ArrayBuffer } | undefined;
+/** Work that goes on after its answer. */
+let unfinished = 0;
+const RealDate = Date;
 
 WebAssembly.Instance = class extends WebAssembly.Instance {
   constructor(module: unknown, imports: unknown) {
@@ -18,8 +21,20 @@ WebAssembly.Instance = class extends WebAssembly.Instance {
 
 const { default: Worker } = await import('./index.js');
 
+function setClockAhead(ms: number): void {
+  const now = (): number => RealDate.now() + ms;
+  globalThis.Date = new Proxy(RealDate, {
+    construct: (target, given) => Reflect.construct(target, given.length > 0 ? given : [now()]),
+    get: (target, key) => (key === 'now' ? now : Reflect.get(target, key)),
+  });
+}
+
 interface Env {
   QUEUE_URL: string;
+}
+
+interface Context {
+  waitUntil(work: Promise<unknown>): void;
 }
 
 /** It has the class name by which Sealpost knows its binding. */
@@ -37,13 +52,24 @@ class WorkerQueue {
 }
 
 export default class extends Worker {
-  constructor(context: unknown, env: Env) {
+  constructor(context: Context, env: Env) {
+    const waitUntil = context.waitUntil.bind(context);
+    context.waitUntil = (work) => {
+      unfinished += 1;
+      waitUntil(work.finally(() => (unfinished -= 1)));
+    };
     super(context, { ...env, OUTBOX_QUEUE: new WorkerQueue(env.QUEUE_URL) });
   }
 
   override async fetch(request: Request): Promise<Response> {
     const { pathname } = new URL(request.url);
-    if (pathname === MEMORY_PATH) return Response.json(memory?.buffer.byteLength ?? 0);
+    if (pathname === STATE_PATH) {
+      const { aheadMs, visit } = (await request.json()) as { aheadMs: number; visit?: string };
+      if (aheadMs > 0) setClockAhead(aheadMs);
+      // The local runtime loads a formatter with the first line that it prints.
+      if (visit) console.log((await fetch(visit)).status);
+      return Response.json({ unfinished, memoryBytes: memory?.buffer.byteLength ?? 0 });
+    }
     if (pathname !== DELIVERY_PATH) return super.fetch(request);
     const { queue, messages } = (await request.json()) as { queue: string; messages: { id: string; body: unknown; attempts: number }[] };
     const again: { id: string; delaySeconds: number }[] = [];

@@ -1,5 +1,5 @@
 //! What a mail costs with a thousand, a hundred thousand and a million mails in the database, and in a backlog:
-//! `npm run bench -- growth`. Fails where the rows that it reads grow by more than a tenth.
+//! `npm run bench -- --only growth`. Fails where the rows that it reads grow by more than a tenth.
 
 #![allow(
     dead_code,

@@ -4,6 +4,7 @@ declare module 'cloudflare:workers' {
   export class WorkerEntrypoint<Env> {
     constructor(context: unknown, env: Env);
     protected readonly env: Env;
+    protected readonly ctx: { waitUntil(work: Promise<unknown>): void };
   }
 }
 

@@ -1,170 +1,206 @@
-// One of the outboxes that the bench compares, on this machine: its Worker in workerd, a database and a queue of its own.
-import { readFileSync, readdirSync } from 'node:fs';
+// One of the outboxes that the bench compares, on this machine: its Worker in workerd, and a queue of its own.
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createClient } from '@libsql/client';
 import { build } from 'esbuild';
-import { buildDir, root } from '../npm/lib/paths.mjs';
 import { loadSecrets } from '../npm/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../npm/lib/settings.mjs';
-import { fireSchedule, migrate, startDatabase } from '../npm/lib/stack.mjs';
-import { databaseControl, request } from '../tests/e2e/control.mjs';
+import { fireSchedule } from '../npm/lib/stack.mjs';
+import type { Running } from '../npm/local/serve.ts';
+import { request } from '../tests/e2e/control.mjs';
 import { freePort } from '../tests/e2e/ports.mjs';
 import { startRuntime } from '../tests/e2e/runtime.mjs';
-import { heapBytesMax, ownCpuMs } from './profiler.ts';
-import { Queue, type Consumer } from './queue.ts';
+import { heapBytesMax, profile } from './profiler.ts';
+import { type Mail, until } from './provider.ts';
+import { type Consumer, type Deliver, Queue } from './queue.ts';
 
-/** As wrangler.toml has it. */
-const CONSUMER: Consumer = { max_batch_size: 100, max_batch_timeout: 1, max_concurrency: 2 };
-
-/** What /proc counts in (ms). */
-const CLOCK_TICK_MS = 10;
-
-export interface Mail {
-  family: string;
-  idempotencyKey: string;
-  to: string;
-  timeZone: string;
-  content: { subject: string; text: string };
-}
+/** How often the schedule fires, and the longest that one run of it may take (ms). */
+export const TICK_MS = 60_000;
+const TICK_MS_MAX = 15 * 60_000;
+/** Mails of one request where many are sent at once. */
+export const REQUEST_MAILS = 100;
 
 export interface Options {
   name: string;
   /** A folder that is there; it takes everything that is written. */
   home: string;
+  /** The Worker's first module, and its wrangler.toml. */
+  main: string;
+  config: string;
+  databaseUrl: string;
   providerUrl: string;
-  /** The folder of a Worker in TypeScript; without it, Sealpost. */
-  peer?: string;
   /** Laid over the Worker's variables. */
   variables: Record<string, string>;
-  /** Laid over the queue's consumer. */
-  consumer?: Partial<Consumer>;
+  consumer: Consumer;
+  /** Whether V8's inspector can be reached. */
+  isInspected: boolean;
 }
 
 export class Outbox {
   readonly name: string;
   readonly queue: Queue;
-  readonly database: ReturnType<typeof databaseControl>;
-  readonly #url: string;
-  readonly #token: string;
-  readonly #inspectorUrl: string;
-  readonly #pid: string | undefined;
-  readonly #stop: () => Promise<void>;
+  readonly #options: Options;
+  readonly #secrets: { producerToken: string; webhookSecret: string };
+  #port = 0;
+  #inspectorPort = 0;
+  #queueServer: Running | undefined;
+  #worker: { stop(): Promise<void> } | undefined;
+  #pid: string | undefined;
+  #ticker: NodeJS.Timeout | undefined;
 
-  private constructor(made: { name: string; queue: Queue; database: Outbox['database']; url: string; token: string; inspectorUrl: string; pid: string | undefined; stop: () => Promise<void> }) {
-    this.name = made.name;
-    this.queue = made.queue;
-    this.database = made.database;
-    this.#url = made.url;
-    this.#token = made.token;
-    this.#inspectorUrl = made.inspectorUrl;
-    this.#pid = made.pid;
-    this.#stop = made.stop;
+  private constructor(options: Options) {
+    this.name = options.name;
+    this.queue = new Queue(options.consumer, this.#deliver);
+    this.#options = options;
+    this.#secrets = loadSecrets(options.home);
   }
 
-  static async start({ name, home, providerUrl, peer, variables, consumer }: Options): Promise<Outbox> {
-    const secrets = loadSecrets(home);
-    const database = await startDatabase({ home });
-    if (peer) await createClient({ url: database.url }).executeMultiple(readFileSync(join(peer, 'schema.sql'), 'utf8'));
-    else await migrate(database.url);
-    const settings = { ...readSettings({ SEALPOST_PORT: String(await freePort()) }), databaseUrl: database.url, providerUrl };
-    const queue = new Queue({ ...CONSUMER, ...consumer }, async (messages) => {
-      const body = { queue: 'sealpost-outbox', messages };
-      const answer = await request(`${settings.workerUrl}/__bench/queue`, { method: 'POST', body });
-      if (answer.status !== 200) throw new Error(`${name}: the queue's consumer answered ${answer.status}: ${JSON.stringify(answer.body)}`);
-      return answer.body;
+  static async start(options: Options): Promise<Outbox> {
+    const outbox = new Outbox(options);
+    [outbox.#port, outbox.#inspectorPort] = [await freePort(), await freePort()];
+    outbox.#queueServer = await outbox.queue.listen();
+    await bundled(join(import.meta.dirname, 'front.ts'), join(options.home, 'front.mjs'));
+    await outbox.restart().catch(async (error) => {
+      await outbox.stop();
+      throw error;
     });
-    const queueServer = await queue.listen();
-    const inspectorPort = await freePort();
-    const own = peer ? { PRODUCER_TOKEN: secrets.producerToken } : {};
+    return outbox;
+  }
+
+  get #url(): string {
+    return `http://127.0.0.1:${this.#port}`;
+  }
+
+  /** Where the provider's events go. */
+  get webhook(): { url: string; secret: string } {
+    return { url: `${this.#url}/v1/receipts/resend`, secret: this.#secrets.webhookSecret };
+  }
+
+  /** Kills the Worker, if it runs, and starts a new isolate. */
+  async restart(): Promise<void> {
+    await this.#kill();
+    const { name, home, main, config, databaseUrl, providerUrl, variables, isInspected } = this.#options;
+    const settings = { ...readSettings({}), workerUrl: this.#url, databaseUrl, providerUrl };
     const before = new Set(runtimes());
-    const main = peer ? await bundled(join(peer, 'index.ts'), join(home, 'worker', 'index.js')) : join(buildDir, 'index.js');
-    const worker = await startRuntime({
-      home,
-      name,
-      config: join(peer ?? root, 'wrangler.toml'),
-      main,
-      front: await bundled(join(import.meta.dirname, 'front.ts'), join(home, 'front.mjs')),
-      port: settings.workerPort,
-      variables: { ...workerVariables(settings, secrets), ...own, QUEUE_URL: queueServer.url, ...variables },
-      consumer: {},
-      inspectorPort,
+    this.#worker = await startRuntime({
+      ...{ home, name, config, main, port: this.#port, consumer: {} },
+      front: join(home, 'front.mjs'),
+      variables: { ...workerVariables(settings, this.#secrets), PRODUCER_TOKEN: this.#secrets.producerToken, QUEUE_URL: this.#queueServer?.url, ...variables },
+      inspectorPort: isInspected ? this.#inspectorPort : undefined,
     });
-    return new Outbox({
-      name,
-      queue,
-      database: databaseControl(database.url),
-      url: settings.workerUrl,
-      token: secrets.producerToken,
-      inspectorUrl: `http://127.0.0.1:${inspectorPort}`,
-      pid: runtimes().find((pid) => !before.has(pid)),
-      stop: async () => {
-        await queue.hold(true);
-        await worker.stop();
-        await queueServer.close();
-        await database.stop();
-      },
-    });
+    this.#pid = runtimes().find((pid) => !before.has(pid));
   }
 
-  /** Asks for mails; fails unless the answer is 202. */
-  async post(intents: Mail[]): Promise<void> {
-    const headers = { authorization: `Bearer ${this.#token}` };
-    const { status, body } = await request(`${this.#url}/v1/intents`, { method: 'POST', headers, body: { intents } });
-    if (status !== 202) throw new Error(`${this.name} answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
+  readonly #deliver: Deliver = async (messages) => {
+    const worker = this.#worker;
+    try {
+      const { status, body } = await request(`${this.#url}/__bench/queue`, { method: 'POST', body: { queue: 'sealpost-outbox', messages } });
+      if (status !== 200) throw new Error(`${this.name}: the queue's consumer answered ${status}: ${JSON.stringify(body)}`);
+      return body;
+    } catch (error) {
+      if (worker && worker === this.#worker) throw error;
+      // It was killed: the platform brings the whole batch again.
+      return messages.map(({ id }) => ({ id, delaySeconds: this.#options.consumer.retry_delay }));
+    }
+  };
+
+  /** Asks for mails, in as few requests as may be; fails unless each answer is 202. */
+  async post(mails: Mail[]): Promise<void> {
+    const headers = { authorization: `Bearer ${this.#secrets.producerToken}` };
+    for (let at = 0; at < mails.length; at += REQUEST_MAILS) {
+      const { status, body } = await request(`${this.#url}/v1/intents`, { method: 'POST', headers, body: { intents: mails.slice(at, at + REQUEST_MAILS) } });
+      if (status !== 202) throw new Error(`${this.name} answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
+    }
   }
 
   /** Runs the schedule once. */
   async tick(): Promise<void> {
-    const { ok, detail } = await fireSchedule(this.#url);
-    if (!ok) throw new Error(`the schedule failed: ${detail}`);
+    const worker = this.#worker;
+    const { ok, detail } = await fireSchedule(this.#url, TICK_MS_MAX);
+    if (!ok && worker === this.#worker) throw new Error(`the schedule failed: ${detail}`);
   }
 
-  /** CPU time of the Worker's runtime so far (ms); not a number where the system does not say it. */
+  /** Runs the schedule at this interval from now on. */
+  schedule(intervalMs = TICK_MS): void {
+    this.#ticker = setInterval(() => this.tick(), intervalMs);
+  }
+
+  /** Puts the clocks of Worker and queue ahead, and delivers what that makes due. */
+  async skip(ms: number): Promise<void> {
+    await this.state({ aheadMs: this.queue.aheadMs + ms });
+    await this.queue.skip(ms);
+  }
+
+  /** Asks the module in front of the Worker (front.ts), which may first set the clock or fetch an address. The Worker does not run. */
+  async state(order: { aheadMs?: number; visit?: string } = {}): Promise<{ unfinished: number; memoryBytes: number }> {
+    return (await request(`${this.#url}/__bench/state`, { method: 'POST', body: order })).body;
+  }
+
+  /** Waits until no work goes on after an answer. */
+  async untilFinished(): Promise<void> {
+    await until(`${this.name} finishes its work`, async () => (await this.state()).unfinished === 0);
+  }
+
+  /** Waits until the queue is empty, too. A batch that is not full does not wait for more. */
+  async untilIdle(): Promise<void> {
+    await this.untilFinished();
+    await until(`${this.name} empties its queue`, async () => {
+      if (!this.queue.isEmpty) await this.queue.flush();
+      return this.queue.isEmpty;
+    });
+    await this.untilFinished();
+  }
+
+  /** CPU time so far of the runtime's thread that runs the Worker (ms); not a number except on Linux. */
   cpuMs(): number {
-    if (!this.#pid) return Number.NaN;
-    const fields = readFileSync(`/proc/${this.#pid}/stat`, 'utf8').replace(/^.*\) /s, '').split(' ');
-    return (Number(fields[11]) + Number(fields[12])) * CLOCK_TICK_MS;
+    return this.#pid ? Number.parseInt(readFileSync(`/proc/${this.#pid}/schedstat`, 'utf8'), 10) / 1_000_000 : Number.NaN;
   }
 
-  /** Runs something and returns how long the Worker's own code ran meanwhile (ms). */
-  async ownCpuMs(run: () => Promise<void>): Promise<number> {
-    return ownCpuMs(this.#inspectorUrl, this.name, run);
+  profile(name: string, run: () => Promise<unknown>): Promise<string[]> {
+    return profile(`http://127.0.0.1:${this.#inspectorPort}`, this.name, name, run);
   }
 
-  /** Runs something and returns the most memory that the Worker's JavaScript had meanwhile (bytes). */
-  async heapBytesMax(run: () => Promise<void>): Promise<number> {
-    return heapBytesMax(this.#inspectorUrl, this.name, run);
-  }
-
-  /** The memory of the Worker's Wasm, which never shrinks (bytes). */
-  async memoryBytes(): Promise<number> {
-    return (await request(`${this.#url}/__bench/memory`)).body;
+  heapBytesMax(run: () => Promise<void>): Promise<number> {
+    return heapBytesMax(`http://127.0.0.1:${this.#inspectorPort}`, this.name, run);
   }
 
   async stop(): Promise<void> {
-    await this.#stop();
+    clearInterval(this.#ticker);
+    await Promise.all([this.queue.hold(true), this.#kill()]);
+    await this.#queueServer?.close();
+  }
+
+  async #kill(): Promise<void> {
+    const worker = this.#worker;
+    this.#worker = undefined;
+    await worker?.stop();
   }
 }
 
-/** The processes of the Workers' runtime. */
+/** The processes of the Workers' runtime that this one has started. */
 function runtimes(): string[] {
   if (process.platform !== 'linux') return [];
+  const isOurs = new RegExp(`\\(workerd\\) \\S ${process.pid} `);
   return readdirSync('/proc').filter((pid) => {
     try {
-      return /^\d+$/.test(pid) && readFileSync(`/proc/${pid}/stat`, 'utf8').includes('(workerd) ') && parentOf(pid) === process.pid;
+      return /^\d+$/.test(pid) && isOurs.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
     } catch {
       return false;
     }
   });
 }
 
-function parentOf(pid: string): number {
-  return Number(readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /s, '').split(' ')[1]);
-}
-
 /** A module in TypeScript with its packages, for the runtime. */
-async function bundled(entry: string, outfile: string): Promise<string> {
+export async function bundled(entry: string, outfile: string): Promise<string> {
   const external = ['./index.js', 'cloudflare:workers'];
-  await build({ entryPoints: [entry], outfile, bundle: true, format: 'esm', target: 'es2024', conditions: ['workerd', 'worker'], external, logLevel: 'warning' });
+  await build({
+    entryPoints: [entry],
+    outfile,
+    bundle: true,
+    format: 'esm',
+    target: 'es2024',
+    conditions: ['workerd', 'worker'],
+    external,
+    logLevel: 'warning',
+  });
   return outfile;
 }

@@ -1,31 +1,51 @@
-// What a Worker's own code takes, as V8's inspector sees it. The runtime's process does more, such as to carry requests, which no
-// platform counts.
+// What V8's inspector sees of a Worker: where its code spends the time, and its heap.
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { stackHome } from '../npm/lib/paths.mjs';
 
-/** The time from one sample to the next (µs), and the longest that still counts as work in between (ms). */
+/** The time from one sample to the next (µs). */
 const INTERVAL_US = 100;
-const SAMPLE_MS_MAX = 1;
 /** The time from one look at the heap to the next (ms). */
 const HEAP_INTERVAL_MS = 20;
+/** Functions in each list of a profile, and characters of a name. */
+const LISTED_MAX = 25;
+const NAME_CHARS_MAX = 130;
 
 interface Profile {
-  nodes: { id: number; callFrame: { functionName: string } }[];
+  nodes: { id: number; callFrame: { functionName: string }; children?: number[] }[];
   samples: number[];
-  /** From the sample before (µs). */
-  timeDeltas: number[];
 }
 
-/** Runs something and returns how long the Worker's code ran meanwhile (ms). `inspectorUrl` is the runtime's. */
-export async function ownCpuMs(inspectorUrl: string, worker: string, run: () => Promise<void>): Promise<number> {
+/** Runs something, saves its profile for Chrome's DevTools, and returns lines with the functions that took the most samples. */
+export async function profile(inspectorUrl: string, worker: string, name: string, run: () => Promise<unknown>): Promise<string[]> {
   const { ask, close } = await connect(inspectorUrl, worker);
   await ask('Profiler.enable');
   await ask('Profiler.setSamplingInterval', { interval: INTERVAL_US });
   await ask('Profiler.start');
   await run();
-  const { profile } = await ask<{ profile: Profile }>('Profiler.stop');
+  const { profile: taken } = await ask<{ profile: Profile }>('Profiler.stop');
   close();
-  const resting = new Set(profile.nodes.filter(({ callFrame }) => /^\((idle|program|root)\)$/.test(callFrame.functionName)).map(({ id }) => id));
-  const times = profile.samples.map((node, place) => (resting.has(node) ? 0 : (profile.timeDeltas[place + 1] ?? 0) / 1_000));
-  return times.filter((ms) => ms < SAMPLE_MS_MAX).reduce((sum, ms) => sum + ms, 0);
+  const path = join(stackHome, 'profiles', `${name}.cpuprofile`);
+  mkdirSync(join(path, '..'), { recursive: true });
+  writeFileSync(path, JSON.stringify(taken));
+
+  const names = new Map(
+    taken.nodes.map(({ id, callFrame }) => [id, callFrame.functionName.replace(/::h[0-9a-f]{16}$|\[[0-9a-f]{8,}\]/g, '') || '(anonymous)']),
+  );
+  const parents = new Map(taken.nodes.flatMap(({ id, children = [] }) => children.map((child) => [child, id])));
+  const stackOf = (id: number | undefined): string[] => (id === undefined ? [] : [names.get(id) ?? '', ...stackOf(parents.get(id))]);
+  const stacks = taken.samples.map(stackOf).filter(([top = '']) => !/^\((idle|program|root)\)$/.test(top));
+  const most = (functions: string[]): string[] =>
+    [...Map.groupBy(functions, (each) => each)]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .slice(0, LISTED_MAX)
+      .map(([each, { length }]) => `${((100 * length) / stacks.length).toFixed(1).padStart(7)} %  ${each.slice(0, NAME_CHARS_MAX)}`);
+  return [
+    `${path}: ${stacks.length} samples. In the function itself:`,
+    ...most(stacks.flatMap((stack) => stack.slice(0, 1))),
+    "In Sealpost's functions, with what they call:",
+    ...most(stacks.flatMap((stack) => [...new Set(stack)].filter((each) => /^<?sealpost::/.test(each)))),
+  ];
 }
 
 /** Runs something and returns the most that JavaScript's objects and buffers took meanwhile, with garbage not yet collected (bytes). */

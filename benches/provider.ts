@@ -1,77 +1,95 @@
-// The provider that all outboxes of the bench share, and the mails that it is to get.
+// The provider that all outboxes of a measure share, and the mails that it is to get.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { startProvider } from '../npm/lib/stack.mjs';
-import { providerControl } from '../tests/e2e/control.mjs';
-import type { Mail } from './outbox.ts';
+import { providerControl, request } from '../tests/e2e/control.mjs';
 
-/** How often it is asked how far it is (ms). */
+/** The time between two looks at something that the bench waits for (ms). No figure depends on it: the provider notes its own times. */
 const POLL_MS = 50;
-/** How long nothing may come before the bench gives up (ms). */
+/** How long the bench waits for the next step before it gives up (ms). */
 const SILENCE_MAX_MS = 90_000;
-/** Where it is noon now: some families keep quiet at night. The signs of these names are reversed. */
-const HOURS_TO_NOON = 12 - new Date().getUTCHours();
-const ZONE_AT_NOON = `Etc/GMT${HOURS_TO_NOON > 0 ? '-' : '+'}${Math.abs(HOURS_TO_NOON)}`;
+
+/** Those of families.toml. */
+export type Family = 'sign_in' | 'ordinary' | 'single' | 'campaign';
+
+export interface Mail {
+  family: Family;
+  idempotencyKey: string;
+  to: string;
+  content: { subject: string; text: string };
+}
 
 export class Provider {
   readonly url: string;
-  readonly #control: ReturnType<typeof providerControl>;
-  readonly #stop: () => Promise<void>;
+  readonly control: ReturnType<typeof providerControl>;
+  readonly stop: () => Promise<void>;
   #asked = 0;
 
   private constructor(url: string, stop: () => Promise<void>) {
     this.url = url;
-    this.#control = providerControl(url);
-    this.#stop = stop;
+    this.control = providerControl(url);
+    this.stop = stop;
   }
 
   /** Starts it; with 0 it takes any number of requests a second. */
   static async start(home: string, ratePerSecond: number, latencyMs: number): Promise<Provider> {
     const server = await startProvider({ home, ratePerSecond });
     const provider = new Provider(server.url, () => server.stop());
-    await provider.#control.latency(latencyMs);
+    await provider.control.latency(latencyMs);
     return provider;
   }
 
-  /** So many new mails, each to a person of its own. */
-  mails(count: number, family = 'notice', textBytes = 600): Mail[] {
+  /** So many new mails, each to a person of its own, at a hundred domains. */
+  mails(count: number, family: Family, textBytes = 600): Mail[] {
     return Array.from({ length: count }, () => {
-      const number = (this.#asked += 1);
+      this.#asked += 1;
+      const number = this.#asked;
       const content = { subject: `Notice ${number}`, text: 'It says what notices say. '.repeat(textBytes / 26) };
-      return { family, idempotencyKey: `bench-${number}`, to: `person${number}@shop${number % 100}.example`, timeZone: ZONE_AT_NOON, content };
+      return { family, idempotencyKey: `bench-${number}`, to: `person${number}@shop${number % 100}.example`, content };
     });
   }
 
-  /** Waits until it has accepted all of them; fails where one comes twice, or none comes any more. */
+  /** The direct call: an app sends its mails itself, with no outbox. */
+  async post(mails: Mail[]): Promise<void> {
+    for (const { idempotencyKey, to, content } of mails) {
+      const headers = { authorization: 'Bearer re_bench', 'idempotency-key': idempotencyKey, 'user-agent': 'bench' };
+      const { status } = await request(`${this.url}/emails`, { method: 'POST', headers, body: { from: 'mail@sealpost.example', to: [to], ...content } });
+      if (status !== 200) throw new Error(`the provider answered ${status}`);
+    }
+  }
+
+  /** How many of the mails it has not accepted yet; fails where one came twice. */
+  async missing(): Promise<number> {
+    const { accepted } = (await request(`${this.url}/_/state`)).body.counts;
+    if (accepted > this.#asked) throw new Error(`${accepted} mails went out instead of ${this.#asked}`);
+    return this.#asked - accepted;
+  }
+
+  /** Waits until it has accepted all of them, for as long as some still come. */
   async untilAll(): Promise<void> {
-    let seen = -1;
-    let since = performance.now();
-    for (;;) {
-      const { accepted } = await this.counts();
-      if (accepted > this.#asked) throw new Error(`${accepted} mails went out instead of ${this.#asked}`);
-      if (accepted === this.#asked) return;
-      if (accepted !== seen) [seen, since] = [accepted, performance.now()];
-      if (performance.now() - since > SILENCE_MAX_MS) throw new Error(`${this.#asked - accepted} of ${this.#asked} mails did not go out`);
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    for (let missing = await this.missing(); missing > 0; missing = await this.missing()) {
+      await until(`one of ${missing} mails goes out`, async () => (await this.missing()) < missing);
     }
   }
 
-  /** Requests seen and mails accepted so far. */
-  async counts(): Promise<{ requests: number; accepted: number }> {
-    const { counts } = (await (await fetch(`${this.url}/_/state`)).json()) as { counts: { requests: number; accepted: number } };
-    return counts;
+  /** The id of each of these mails and when it was accepted (Unix ms); `Infinity` for one that was not. */
+  async accepted(mails: Mail[]): Promise<{ id: string; at: number }[]> {
+    const all = (await this.control.accepted()) as { id: string; to: string[]; acceptedAt: string }[];
+    const byRecipient = new Map(all.map(({ id, to, acceptedAt }) => [to[0], { id, at: Date.parse(acceptedAt) }]));
+    return mails.map(({ to }) => byRecipient.get(to) ?? { id: '', at: Infinity });
   }
 
-  /** When each of these mails was accepted (Unix ms), earliest first. */
-  async acceptedAt(mails: Mail[]): Promise<number[]> {
-    const wanted = new Map(mails.map(({ to }, place) => [to, place]));
-    const times: number[] = [];
-    for (const { to, acceptedAt } of (await this.#control.accepted()) as { to: string[]; acceptedAt: string }[]) {
-      const place = wanted.get(to[0] ?? '');
-      if (place !== undefined) times[place] = Date.parse(acceptedAt);
-    }
-    return times;
+  /** When the last of these mails was accepted (Unix ms), once all are. */
+  async lastAt(mails: Mail[]): Promise<number> {
+    await this.untilAll();
+    return (await this.accepted(mails)).reduce((last, { at }) => Math.max(last, at), 0);
   }
+}
 
-  async stop(): Promise<void> {
-    await this.#stop();
+/** Waits until something holds. */
+export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
+  const deadline = performance.now() + SILENCE_MAX_MS;
+  while (!(await holds())) {
+    if (performance.now() > deadline) throw new Error(`the bench waited in vain until ${what}`);
+    await sleep(POLL_MS);
   }
 }

@@ -8,13 +8,15 @@ export interface Consumer {
   /** Seconds. */
   max_batch_timeout: number;
   max_concurrency: number;
+  /** Seconds. */
+  retry_delay: number;
 }
 
 interface Message {
   id: string;
   body: unknown;
   attempts: number;
-  /** When it came (ms). */
+  /** From when it may be delivered (ms). */
   at: number;
 }
 
@@ -22,12 +24,13 @@ interface Message {
 export type Deliver = (messages: Message[]) => Promise<{ id: string; delaySeconds: number }[]>;
 
 export class Queue {
-  /** Batches that were delivered. */
-  batches = 0;
+  /** How far `skip` has put its clock ahead (ms). */
+  aheadMs = 0;
   readonly #consumer: Consumer;
   readonly #deliver: Deliver;
   #isHeld = false;
-  #waiting: Message[] = [];
+  /** The earliest first. */
+  readonly #waiting: Message[] = [];
   readonly #running = new Set<Promise<void>>();
   #last = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -42,6 +45,7 @@ export class Queue {
     return serve('127.0.0.1:0', async (request, response) => {
       const messages = JSON.parse((await bodyOf(request)).toString()) as { body: unknown; delaySeconds?: number }[];
       for (const { body, delaySeconds = 0 } of messages) this.#add({ id: String((this.#last += 1)), body, attempts: 1, at: 0 }, delaySeconds);
+      this.#next();
       response.end();
     });
   }
@@ -53,28 +57,48 @@ export class Queue {
     if (isHeld) await Promise.all(this.#running);
   }
 
-  #add(message: Message, delaySeconds: number): void {
-    if (delaySeconds > 0) {
-      setTimeout(() => this.#add(message, 0), delaySeconds * 1_000).unref();
-      return;
-    }
-    this.#waiting.push({ ...message, at: performance.now() });
+  /** Whether nothing waits and nothing is being delivered. */
+  get isEmpty(): boolean {
+    return this.#waiting.length === 0 && this.#running.size === 0;
+  }
+
+  /** Puts its clock ahead; resolves when what that made due is delivered. */
+  async skip(ms: number): Promise<void> {
+    this.aheadMs += ms;
     this.#next();
+    while (this.#running.size > 0) await Promise.all(this.#running);
+  }
+
+  /** Delivers what is due without waiting for a batch to fill; resolves when that is done. */
+  async flush(): Promise<void> {
+    this.#next(0);
+    await Promise.all(this.#running);
+  }
+
+  #now(): number {
+    return performance.now() + this.aheadMs;
+  }
+
+  #add(message: Message, delaySeconds: number): void {
+    const at = this.#now() + delaySeconds * 1_000;
+    this.#waiting.splice(this.#waiting.findLastIndex((other) => other.at <= at) + 1, 0, { ...message, at });
   }
 
   /** Delivers full batches at once, and others when their first message has waited long enough. */
-  #next(): void {
-    const { max_batch_size: size, max_batch_timeout: timeout, max_concurrency: consumers } = this.#consumer;
+  #next(timeout = this.#consumer.max_batch_timeout): void {
+    const { max_batch_size: size, max_concurrency: consumers } = this.#consumer;
     clearTimeout(this.#timer);
     while (!this.#isHeld && this.#running.size < consumers) {
       const [first] = this.#waiting;
       if (!first) return;
-      const wait = this.#waiting.length >= size ? 0 : first.at + timeout * 1_000 - performance.now();
+      const now = this.#now();
+      const wait = Math.min(first.at + timeout * 1_000, this.#waiting[size - 1]?.at ?? Infinity) - now;
       if (wait > 0) {
         this.#timer = setTimeout(() => this.#next(), wait);
         return;
       }
-      const delivery = this.#run(this.#waiting.splice(0, size)).finally(() => {
+      const due = this.#waiting.slice(0, size).filter(({ at }) => at <= now).length;
+      const delivery = this.#run(this.#waiting.splice(0, due)).finally(() => {
         this.#running.delete(delivery);
         this.#next();
       });
@@ -83,7 +107,6 @@ export class Queue {
   }
 
   async #run(batch: Message[]): Promise<void> {
-    this.batches += 1;
     const again = await this.#deliver(batch);
     for (const { id, delaySeconds } of again) {
       const message = batch.find((other) => other.id === id);

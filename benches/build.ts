@@ -1,0 +1,71 @@
+// The build of Sealpost that is measured. It is a whole checkout, because schema, settings and statements belong to it.
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { experimental_readRawConfig as readRawConfig } from 'wrangler';
+import { Failure, sayPart } from '../npm/lib/say.mjs';
+import type { Consumer } from './queue.ts';
+
+const WORKER_FILES = ['index.js', 'worker.js', 'index_bg.wasm'];
+
+export interface Build {
+  /** The Worker's first module, beside the bench's families. */
+  main: string;
+  config: string;
+  consumer: Consumer;
+  migrate(databaseUrl: string): Promise<unknown>;
+  /** The file that has a statement, or else its first words. */
+  nameOf(sql: string): string;
+}
+
+/** Copies the Worker of a checkout into `home`. */
+export async function loadBuild(checkout: string, home: string): Promise<Build> {
+  const missing = [...WORKER_FILES.map((file) => join('build', file)), join('npm', 'wasm')].find((path) => !existsSync(join(checkout, path)));
+  if (missing) throw new Failure(`${checkout} has no ${missing}: --build takes a checkout of Sealpost in which \`npm run build\` has run.`);
+  const library = (name: string) => import(pathToFileURL(join(checkout, 'npm', 'lib', name)).href);
+  const { compileProject, writeProject } = await library('project.mjs');
+  const folder = join(home, 'build');
+  mkdirSync(folder);
+  for (const file of WORKER_FILES) cpSync(join(checkout, 'build', file), join(folder, file));
+
+  const compile = (families: string): unknown => {
+    writeFileSync(join(folder, 'families.toml'), families);
+    return compileProject(folder);
+  };
+  const lines = readFileSync(join(import.meta.dirname, 'families.toml'), 'utf8').split('\n');
+  const isOptional = (line: string): boolean => line.endsWith('# optional');
+  const isTaken = (line: string): boolean => {
+    try {
+      compile(lines.filter((other) => other === line || !isOptional(other)).join('\n'));
+      return true;
+    } catch (error) {
+      sayPart('bench', `measured without \`${line.replace(/ *#.*/, '')}\`: ${(error as Error).message.split('\n')[0]?.slice(0, 100)}`);
+      return false;
+    }
+  };
+  writeProject(compile(lines.filter((line) => !isOptional(line) || isTaken(line)).join('\n')), folder);
+
+  const config = join(checkout, 'wrangler.toml');
+  const names = statementNames(join(checkout, 'src', 'db'));
+  return {
+    main: join(folder, 'index.js'),
+    config,
+    consumer: readRawConfig({ config }).rawConfig.queues?.consumers?.[0] as Consumer,
+    migrate: (await library('stack.mjs')).migrate,
+    nameOf: (sql) => names.get(squeezed(sql)) ?? squeezed(sql).slice(0, 40),
+  };
+}
+
+/** The name of each statement by its text, with the fragments spliced in as `src/db/query.rs` does. */
+function statementNames(folder: string): Map<string, string> {
+  const text = (path: string): string =>
+    readFileSync(join(folder, path), 'utf8')
+      .replace(/^(--.*\n)*/, '')
+      .replace(/\{(\w+)\}/g, (_, name) => text(`fragments/${name}.sql`).trimEnd());
+  const files = readdirSync(join(folder, 'queries'), { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.sql'));
+  return new Map(files.map((file) => [squeezed(text(`queries/${file}`)), file.replace(/\.sql$/, '')]));
+}
+
+function squeezed(sql: string): string {
+  return sql.replace(/--.*/g, '').replace(/\s+/g, ' ').trim();
+}

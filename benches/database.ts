@@ -1,0 +1,134 @@
+// What mails cost the database, by the counters of a real sqld: the server that Turso runs, and the counts that it bills.
+import { createClient } from '@libsql/client';
+import { say } from '../npm/lib/say.mjs';
+import { connectWebhook } from '../npm/lib/stack.mjs';
+import type { Family } from './provider.ts';
+import { pipeline, type Recorded, type Statement, startRecorder, statementsOf } from './recorder.ts';
+import { type Stack, UNPACED } from './stack.ts';
+import type { Line } from './table.ts';
+
+const EVENTS = ['email.sent', 'email.delivered'];
+/** Longer than the default retention (ms). */
+const PAST_RETENTION_MS = 8 * 86_400_000;
+/** Mails whose requests are played back: where each comes alone and has its events, and where they come in hundreds. */
+const LONE_MAILS = 300;
+const LISTED_MAILS = 3_000;
+
+const sum = (statements: Statement[], count: 'written' | 'read'): number => statements.reduce((total, each) => total + each[count], 0);
+const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);
+const isBracket = ({ stmt }: Statement): boolean => /^(BEGIN|COMMIT|ROLLBACK)/.test(stmt.sql);
+
+/** Sealpost on a real sqld. `during` returns the requests that something causes; `send` takes mails through to their events. */
+async function recording(stack: Stack, variables: Record<string, string>) {
+  const provider = await stack.provider(0);
+  const recorder = await stack.ending(startRecorder(await stack.sqld()));
+  const outbox = await stack.sealpost(provider, { databaseUrl: recorder.url, variables });
+  await connectWebhook(provider.url, outbox.webhook);
+  const during = async (run: () => Promise<unknown>): Promise<Recorded[]> => {
+    const from = recorder.requests.length;
+    await run();
+    await outbox.untilIdle();
+    return recorder.requests.slice(from);
+  };
+  const send = (family: Family, count: number): Promise<Recorded[]> =>
+    during(async () => {
+      const mails = provider.mails(count, family);
+      for (const mail of mails) await outbox.post([mail]);
+      await outbox.untilIdle();
+      await provider.untilAll();
+      for (const { id } of await provider.accepted(mails)) {
+        for (const type of EVENTS) {
+          const { status } = await provider.control.deliver({ id, type });
+          if (status >= 300) throw new Error(`the Worker answered an event with ${status}`);
+        }
+      }
+    });
+  return { provider, outbox, during, send };
+}
+
+export async function rows(stack: Stack): Promise<Line[]> {
+  const { outbox, during, send } = await recording(stack, {});
+  const twin = await stack.sqld();
+  const lines: Line[] = [];
+  // The first mail of a family also writes the rows that later ones update.
+  const earlier = [await send('ordinary', 1), await send('sign_in', 1)];
+  await playBack(twin, earlier.flat());
+  for (const [family, what] of [
+    ['ordinary', 'one mail'],
+    ['sign_in', 'a sign-in code'],
+  ] as const) {
+    const requests = await send(family, 1);
+    say(`\nRows written and read for ${what} with two events, by transaction, statement and index:`);
+    sayStatements(stack, requests, await indexEntries(twin, requests));
+    await playBack(twin, requests);
+    earlier.push(requests);
+    lines.push({ what: `Rows written for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'written') });
+    if (family === 'ordinary') lines.push({ what: `Rows read for ${what} with two events`, unit: '', sealpost: sum(flat(requests), 'read') });
+  }
+  const tickAfter = async (ms: number): Promise<number> => {
+    await outbox.skip(ms);
+    return sum(flat(await during(() => outbox.tick())), 'written');
+  };
+  await tickAfter(0);
+  const [pruning, nothingToPrune] = [await tickAfter(PAST_RETENTION_MS), await tickAfter(PAST_RETENTION_MS)];
+  return [...lines, { what: 'Rows written for one mail when its retention ends', unit: '', sealpost: (pruning - nothingToPrune) / earlier.length }];
+}
+
+function sayStatements({ run }: Stack, requests: Recorded[], entries: Map<Statement, string[]>): void {
+  const counts = (statements: Statement[]): string => `${String(sum(statements, 'written')).padStart(5)}${String(sum(statements, 'read')).padStart(6)}`;
+  for (const [place, { body, statements: all }] of requests.entries()) {
+    const statements = all.filter((each) => !isBracket(each));
+    say(`${counts(statements)}  transaction ${place + 1}: ${statements.length} statements, ${body.length} bytes`);
+    for (const each of statements) say(`${counts([each])}    ${run.build.nameOf(each.stmt.sql)}  ${entries.get(each)?.join(', ') ?? ''}`.trimEnd());
+  }
+}
+
+/**
+ * The indexes that each statement writes to. sqld counts only the sum, so the statements run again with a copy of one index, in a
+ * transaction that is rolled back: what they write more is that index's part. The database must be as it was before them.
+ */
+async function indexEntries(sqldUrl: string, requests: Recorded[]): Promise<Map<Statement, string[]>> {
+  const statements = flat(requests).filter((each) => each.written > 0);
+  const { rows: indexes } = await createClient({ url: sqldUrl }).execute(`SELECT name, coalesce(
+    substr(sql, instr(sql, name) + length(name)),
+    ' ON ' || tbl_name || ' (' || (SELECT group_concat(i.name) FROM pragma_index_info(s.name) i) || ')') AS definition
+    FROM sqlite_schema s WHERE type = 'index'`);
+  const entries = new Map(statements.map((each): [Statement, string[]] => [each, []]));
+  for (const { name, definition } of indexes) {
+    const stmts = [{ sql: 'BEGIN' }, { sql: `CREATE INDEX copy ${definition}` }, ...statements.map(({ stmt }) => stmt), { sql: 'ROLLBACK' }];
+    const body = JSON.stringify({ requests: [...stmts.map((stmt) => ({ type: 'execute', stmt })), { type: 'close' }] });
+    const again = statementsOf(body, await pipeline(sqldUrl, body)).slice(2);
+    for (const [place, each] of statements.entries()) {
+      const more = (again[place]?.written ?? 0) - each.written;
+      if (more !== 0) entries.get(each)?.push(more === 1 ? `${name}` : `${name} (${more})`);
+    }
+  }
+  return entries;
+}
+
+/** Sends recorded requests again, one after the other, and returns how long that took (ms). Fails unless they write as much as before. */
+async function playBack(sqldUrl: string, requests: Recorded[]): Promise<number> {
+  const answers: string[] = [];
+  const began = performance.now();
+  for (const { body } of requests) answers.push(await pipeline(sqldUrl, body));
+  const ms = performance.now() - began;
+  const again = requests.flatMap(({ body }, place) => statementsOf(body, answers[place] ?? ''));
+  if (sum(again, 'written') !== sum(flat(requests), 'written')) throw new Error('the requests wrote other rows when they were played back');
+  return ms;
+}
+
+/** A database has one writer at a time, so it ends where it is never idle. Played back, the requests have the machine to themselves. */
+export async function databaseEnd(stack: Stack): Promise<Line[]> {
+  const { provider, outbox, during, send } = await recording(stack, UNPACED);
+  const lone = await send('ordinary', LONE_MAILS);
+  const listed = await during(() => outbox.post(provider.mails(LISTED_MAILS, 'ordinary')));
+  await provider.untilAll();
+  await stack.stop();
+  const sqldUrl = await stack.sqld();
+  const line = async (how: string, mails: number, requests: Recorded[]): Promise<Line> => ({
+    what: `Mails a second at which one database ends: ${how}`,
+    unit: '',
+    sealpost: (mails * 1_000) / (await playBack(sqldUrl, requests)),
+  });
+  return [await line('one in a request, with two events', LONE_MAILS, lone), await line('100 in a request, no events', LISTED_MAILS, listed)];
+}

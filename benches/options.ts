@@ -1,0 +1,53 @@
+// The arguments of `npm run bench`.
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { Failure } from '../npm/lib/say.mjs';
+
+/** The measures in the order of the table, with the time that each takes on two cores (s). */
+export const ABOUT_SECONDS = {
+  code: 30,
+  backlog: 45,
+  'backlog-shared': 45,
+  burst: 10,
+  death: 10,
+  answers: 30,
+  sending: 40,
+  first: 30,
+  rows: 10,
+  database: 25,
+  memory: 25,
+  growth: 240,
+};
+
+export type MeasureName = keyof typeof ABOUT_SECONDS;
+
+const NAMES = Object.keys(ABOUT_SECONDS) as MeasureName[];
+const OPTIONS = {
+  only: { type: 'string', multiple: true },
+  build: { type: 'string' },
+  set: { type: 'string', multiple: true },
+  profile: { type: 'boolean' },
+} as const;
+const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--set VARIABLE=VALUE] [--profile]\nThe measures are: ${NAMES.join(', ')}.`;
+
+export function readOptions() {
+  const { only, build, set = [], profile = false } = parsed();
+  const measures = (only?.flatMap((names) => names.split(',')) ?? NAMES.filter((name) => name !== 'growth')) as MeasureName[];
+  const wrong = measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
+  if (wrong !== undefined) throw new Failure(`The bench cannot use "${wrong}". Run it as\n  ${USAGE}`);
+  return {
+    measures,
+    // npm runs a script in the project's root, and says where it was called.
+    checkout: build && resolve(process.env.INIT_CWD ?? '', build),
+    variables: Object.fromEntries(set.map((setting) => setting.split(/=(.*)/s, 2))) as Record<string, string>,
+    isProfiled: profile,
+  };
+}
+
+function parsed() {
+  try {
+    return parseArgs({ options: OPTIONS }).values;
+  } catch (error) {
+    throw new Failure(`${(error as Error).message}. Run the bench as\n  ${USAGE}`);
+  }
+}

@@ -1,0 +1,60 @@
+// Stands between a Worker and a real sqld, and keeps each request with the rows that sqld counted for it.
+import { bodyOf, serve } from '../npm/local/serve.ts';
+
+export interface Statement {
+  /** As it was sent, with its arguments. */
+  stmt: { sql: string };
+  written: number;
+  read: number;
+}
+
+export interface Recorded {
+  body: string;
+  /** Those that ran. */
+  statements: Statement[];
+}
+
+export interface Recorder {
+  url: string;
+  /** In the order in which the database ran them: it gets one at a time. */
+  requests: Recorded[];
+  stop(): Promise<void>;
+}
+
+type Counts = { rows_written: number; rows_read: number } | null | undefined;
+type Request = { stmt?: Statement['stmt']; batch?: { steps: { stmt: Statement['stmt'] }[] } };
+type Result = { error?: { message: string }; response?: { result?: NonNullable<Counts> & { step_results?: Counts[] } } };
+
+export async function startRecorder(sqldUrl: string): Promise<Recorder> {
+  const requests: Recorded[] = [];
+  let turn: Promise<unknown> = Promise.resolve();
+  const { url, close } = await serve('127.0.0.1:0', async (request, response) => {
+    const body = (await bodyOf(request)).toString();
+    const answered = turn.then(() => pipeline(sqldUrl, body));
+    turn = answered.catch(() => {});
+    const answer = await answered;
+    requests.push({ body, statements: statementsOf(body, answer) });
+    response.writeHead(200, { 'content-type': 'application/json' }).end(answer);
+  });
+  return { url, requests, stop: close };
+}
+
+/** Sends one request of Turso's protocol, and returns the answer. */
+export async function pipeline(sqldUrl: string, body: string): Promise<string> {
+  const response = await fetch(`${sqldUrl}/v3/pipeline`, { method: 'POST', body });
+  if (!response.ok) throw new Error(`sqld answered ${response.status}: ${await response.text()}`);
+  return response.text();
+}
+
+export function statementsOf(body: string, answer: string): Statement[] {
+  const { results } = JSON.parse(answer) as { results: Result[] };
+  return (JSON.parse(body) as { requests: Request[] }).requests.flatMap(({ stmt, batch }, place) => {
+    const { error, response } = results[place] ?? {};
+    if (error) throw new Error(`sqld refused a statement: ${error.message}`);
+    const counts = response?.result?.step_results ?? [response?.result];
+    return (batch?.steps ?? (stmt ? [{ stmt }] : [])).flatMap((step, at) => {
+      const counted = counts[at];
+      return counted ? [{ stmt: step.stmt, written: counted.rows_written, read: counted.rows_read }] : [];
+    });
+  });
+}

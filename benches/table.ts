@@ -1,0 +1,54 @@
+// The figures of a run, as the table in docs/performance.md.
+
+/** One line. A figure is `Infinity` where the bench gave up waiting, and not a number where the system cannot measure it. */
+export interface Line {
+  what: string;
+  unit: 'ms' | 's' | 'MB' | '';
+  sealpost: number;
+  peer?: number;
+  direct?: number;
+  /** Whether more is better. */
+  isRate?: boolean;
+}
+
+export function table(lines: Line[]): string {
+  return ['| | Sealpost | Tuned peer | Direct call | Ratio to the better |', '|---|---|---|---|---|', ...lines.map(tableLine)].join('\n');
+}
+
+export function tableLine({ what, unit, sealpost, peer, direct, isRate }: Line): string {
+  const others = [peer, direct].filter((figure) => figure !== undefined);
+  const ratio = sealpost / (isRate ? Math.max(...others) : Math.min(...others));
+  const cell = (figure?: number): string => {
+    if (figure === undefined || Number.isNaN(figure)) return '';
+    return figure === Infinity ? 'not sent in time' : `${rounded(figure)} ${unit}`.trim();
+  };
+  const cells = [what, cell(sealpost), cell(peer), cell(direct), others.length > 0 && Number.isFinite(ratio) ? ratio.toFixed(2) : ''];
+  return `|${cells.map((each) => (each ? ` ${each} ` : ' ')).join('|')}|`;
+}
+
+/** With three digits, or as a whole number. */
+export function rounded(figure: number): string {
+  return figure.toLocaleString('en', figure < 100 ? { maximumSignificantDigits: 3 } : { maximumFractionDigits: 0 });
+}
+
+/** The lowest figure that at least this part of them does not exceed. */
+export function quantile(figures: number[], part: number): number {
+  return figures.toSorted((a, b) => a - b)[Math.ceil(part * figures.length) - 1] ?? Number.NaN;
+}
+
+export function median(figures: number[]): number {
+  return quantile(figures, 0.5);
+}
+
+/** The figures of each contender over so many rounds. They take turns, so a slow moment of the machine hits all. */
+export async function inTurns<Contender, Figure>(
+  rounds: number,
+  contenders: Contender[],
+  measure: (contender: Contender) => Promise<Figure>,
+): Promise<Figure[][]> {
+  const figures: Figure[][] = contenders.map(() => []);
+  for (let round = 0; round < rounds; round += 1) {
+    for (const [place, contender] of contenders.entries()) figures[place]?.push(await measure(contender));
+  }
+  return figures;
+}
