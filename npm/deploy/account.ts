@@ -6,6 +6,7 @@ import { run } from '../lib/run.mjs';
 import { Failure } from '../lib/say.mjs';
 import { projectConfig, readRawConfig, wranglerProgram } from '../lib/wrangler.mjs';
 import type { Bucket, Environment } from './environment.ts';
+import { addedPlacement } from './placement.ts';
 
 /** How much of wrangler's output a failure shows, from its end. */
 const SHOWN_CHARS = 2_000;
@@ -100,10 +101,11 @@ export class Account {
     // Beside wrangler.toml, because its paths count from there. That file keeps the binding for a later deployment.
     const otherConfig = join(project, `.wrangler-${basename(folder)}.json`);
     try {
-      if (without) writeFileSync(otherConfig, JSON.stringify(this.#configWithout(without)));
+      const changed = this.#changedConfig(without);
+      if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
-      const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, without && otherConfig);
+      const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, changed && otherConfig);
       this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
       const targets = entries.flatMap((line) => (JSON.parse(line) as { targets?: string[] }).targets ?? []);
@@ -115,10 +117,15 @@ export class Account {
     }
   }
 
-  #configWithout({ binding }: Bucket): object {
+  /** The configuration without a bucket and with a placement; nothing where wrangler.toml will do. */
+  #changedConfig(without: Bucket | undefined): object | undefined {
+    const placement = addedPlacement(this.#environment);
+    if (!without && !placement) return undefined;
     const { name, config } = this.#environment;
     const raw = readRawConfig();
-    (name ? raw.env[name] : raw).r2_buckets = config.r2_buckets.filter((each) => each.binding !== binding);
+    const own = name ? raw.env[name] : raw;
+    if (without) own.r2_buckets = config.r2_buckets.filter((each) => each.binding !== without.binding);
+    if (placement) own.placement = placement;
     return raw;
   }
 

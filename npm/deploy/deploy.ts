@@ -7,6 +7,7 @@ import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
+import { sayPlacement } from './placement.ts';
 import { ensureQueues } from './queues.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
@@ -36,6 +37,7 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
   secrets.save();
 
   await ensureQueues(account, environment);
+  sayPlacement(environment);
   const upload = secrets.toUpload();
   const hosts = await uploadWithBucket(account, environment, upload, hasFiles);
   const url = settings.publicUrl ?? `https://${hosts[0]}`;

@@ -17,6 +17,7 @@ export interface Config {
   r2_buckets: Bucket[];
   send_email: { name: string }[];
   triggers: { crons?: string[] };
+  placement?: object;
 }
 
 export class Environment {

@@ -1,0 +1,62 @@
+// The placement that the real wrangler uploads to the mock of Cloudflare's API. Only the upload runs: a whole `deploy` would ask
+// the database, whose address must be Turso's here.
+import assert from 'node:assert/strict';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { suite, test } from 'node:test';
+import { addedPlacement } from '../../npm/deploy/placement.ts';
+import { pinnedNode, root } from '../../npm/lib/paths.mjs';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
+import { API_TOKEN, startAccount } from './cloudflare-api.mjs';
+
+const config = (placement) => `name = "mail"
+main = "worker.js"
+compatibility_date = "2026-11-01"
+${placement}
+[vars]
+DATABASE_URL = "libsql://mail-acme.aws-eu-west-1.turso.io"
+[env.staging.vars]
+DATABASE_URL = "https://staging-acme.aws-ap-northeast-1.turso.io/"
+`;
+
+/** Uploads one environment of a project with this wrangler.toml, and returns the placement that the API got. */
+async function uploaded(context, text, environment) {
+  const [home, account] = [mkdtempSync(join(tmpdir(), 'sealpost-placement-')), await startAccount()];
+  context.after(() => {
+    account.stop();
+    rmSync(home, { recursive: true, force: true });
+  });
+  // Outside a checkout, the project is the current folder.
+  for (const part of ['deploy', 'lib']) cpSync(join(root, 'npm', part), join(home, 'npm', part), { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(home, 'node_modules'));
+  mkdirSync(join(home, '.sealpost'));
+  writeFileSync(join(home, 'wrangler.toml'), text);
+  writeFileSync(join(home, 'worker.js'), 'export default { fetch: () => new Response() };');
+  const script = `import { Account } from './npm/deploy/account.ts';
+    import { Environment } from './npm/deploy/environment.ts';
+    await new Account(new Environment('${environment}')).upload({});`;
+  const cloudflare = { XDG_CONFIG_HOME: home, CLOUDFLARE_API_BASE_URL: account.url, CLOUDFLARE_API_TOKEN: API_TOKEN, CLOUDFLARE_ACCOUNT_ID: '1'.repeat(32) };
+  const env = { ...wranglerEnv(home), ...cloudflare, CLOUDFLARE_API_KEY: undefined, SEALPOST_HOME: undefined };
+  await mustRun('the upload', pinnedNode, ['--input-type=module', '--eval', script], { cwd: home, env });
+  assert.equal(readFileSync(join(home, 'wrangler.toml'), 'utf8'), text);
+  return account.workers[environment ? `mail-${environment}` : 'mail'].metadata.placement;
+}
+
+suite('the placement', { concurrency: 2 }, () => {
+  test("is the region of the environment's own database", async (context) => {
+    assert.deepEqual(await uploaded(context, config(''), ''), { mode: 'targeted', region: 'aws:eu-west-1' });
+    assert.deepEqual(await uploaded(context, config(''), 'staging'), { mode: 'targeted', region: 'aws:ap-northeast-1' });
+  });
+
+  test('stays as wrangler.toml has it, even where that is inherited and off', async (context) => {
+    assert.equal(await uploaded(context, config('[placement]\nmode = "off"'), 'staging'), undefined);
+  });
+
+  test('is not guessed from an address that names no region', () => {
+    for (const url of ['libsql://mail-acme.turso.io', 'libsql://aws-eu-west-1.turso.io', 'https://db.aws-eu-west-1.turso.io.example', 'nonsense', undefined]) {
+      assert.equal(addedPlacement({ config: {}, variable: () => url }), undefined, url);
+    }
+  });
+});
