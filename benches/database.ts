@@ -11,8 +11,8 @@ const EVENTS = ['email.sent', 'email.delivered'];
 /** Longer than the default retention (ms). */
 const PAST_RETENTION_MS = 8 * 86_400_000;
 /** Mails whose requests are played back: where each comes alone and has its events, and where they come in hundreds. */
-const LONE_MAILS = 300;
-const LISTED_MAILS = 3_000;
+const LONE_MAILS = 100;
+const LISTED_MAILS = 2_000;
 
 const sum = (statements: Statement[], count: 'written' | 'read'): number => statements.reduce((total, each) => total + each[count], 0);
 const flat = (requests: Recorded[]): Statement[] => requests.flatMap(({ statements }) => statements);

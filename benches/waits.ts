@@ -90,15 +90,16 @@ export async function burst(stack: Stack): Promise<Line[]> {
 
 /** Kills a consumer during its call. The wait that follows is skipped on the clocks of Worker and queue. */
 export async function death(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
-  const times = await inTurns(1, [await stack.sealpost(provider), await stack.peer(provider)], async (outbox) => {
+  const goesOnAfter = async (kind: 'sealpost' | 'peer'): Promise<number> => {
+    // Each has its own: the provider goes on counting a stalled call after its caller's death.
+    const provider = await stack.provider(0);
+    const outbox = await stack[kind](provider);
     await provider.control.faults({ kind: 'stall', count: -1 });
     await outbox.post(provider.mails(ORPHANED_MAILS, 'ordinary'));
     await until('a call is under way', async () => (await provider.control.faultsNow()).stalled > 0);
     const died = performance.now();
     await outbox.restart();
     await provider.control.clearFaults();
-    await provider.control.release();
     const passedMs = (): number => performance.now() - died + outbox.queue.aheadMs;
     // A death comes half a minute before the next tick, on average.
     let nextTickMs = TICK_MS / 2;
@@ -106,7 +107,7 @@ export async function death(stack: Stack): Promise<Line[]> {
     for (let missing = ORPHANED_MAILS; missing > 0; ) {
       if (passedMs() > ORPHANED_MS_MAX) throw new Error(`${missing} mails of a killed consumer did not go out`);
       await outbox.skip(SKIP_MS);
-      if (outbox.name === 'sealpost' && passedMs() >= nextTickMs) {
+      if (kind === 'sealpost' && passedMs() >= nextTickMs) {
         nextTickMs += TICK_MS;
         await outbox.tick();
       }
@@ -115,9 +116,8 @@ export async function death(stack: Stack): Promise<Line[]> {
     }
     sayPart('', `${outbox.name}: the last of ${ORPHANED_MAILS} mails went out after ${rounded(passedMs() / 1_000)} s`);
     return (firstMs ?? Number.NaN) / 1_000;
-  });
-  const [sealpost = Number.NaN, peer] = times.flat();
-  return [{ what: 'Mails of a killed consumer go on after', unit: 's', sealpost, peer }];
+  };
+  return [{ what: 'Mails of a killed consumer go on after', unit: 's', sealpost: await goesOnAfter('sealpost'), peer: await goesOnAfter('peer') }];
 }
 
 /** Nothing is sent meanwhile: on one machine, the consumers of one outbox would delay the answers of the other. */
