@@ -31,8 +31,10 @@ const OPTIONS = {
 const USAGE = `npm run bench -- [--only MEASURE,…] [--build CHECKOUT] [--set VARIABLE=VALUE] [--profile]\nThe measures are: ${NAMES.join(', ')}.`;
 
 export function readOptions() {
-  const { only, build, set = [], profile = false } = parsed();
-  const measures = (only?.flatMap((names) => names.split(',')) ?? NAMES.filter((name) => name !== 'growth')) as MeasureName[];
+  const { values, positionals } = parsed();
+  const { only = [], build, set = [], profile = false } = values;
+  const asked = [...only, ...positionals].flatMap((names) => names.split(','));
+  const measures = (asked.length > 0 ? asked : NAMES.filter((name) => name !== 'growth')) as MeasureName[];
   const wrong = measures.find((name) => !NAMES.includes(name)) ?? set.find((setting) => !setting.includes('='));
   if (wrong !== undefined) throw new Failure(`The bench cannot use "${wrong}". Run it as\n  ${USAGE}`);
   return {
@@ -46,7 +48,7 @@ export function readOptions() {
 
 function parsed() {
   try {
-    return parseArgs({ options: OPTIONS }).values;
+    return parseArgs({ options: OPTIONS, allowPositionals: true });
   } catch (error) {
     throw new Failure(`${(error as Error).message}. Run the bench as\n  ${USAGE}`);
   }
