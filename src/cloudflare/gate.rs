@@ -50,8 +50,8 @@ impl Gate for EdgeGate {
             "idempotency_key": proof.key,
         });
         let signal = time_limit(CHECK_TIME_MAX);
-        let mut response = post(proof.url, headers, body.to_string(), &signal).await.ok()?;
-        let answer = read(&mut response, CHECK_BYTES_MAX).await?;
+        let response = post(proof.url, headers, body.to_string(), &signal).await.ok()?;
+        let answer = read(response, CHECK_BYTES_MAX).await?;
         let answer: serde_json::Value = serde_json::from_slice(&answer).ok()?;
         let passed = answer.get("success")?.as_bool()?;
         let codes = answer.get("error-codes").and_then(serde_json::Value::as_array);

@@ -2,7 +2,6 @@
 
 use core::time::Duration;
 
-use futures_util::StreamExt as _;
 use wasm_bindgen::{JsCast as _, JsValue};
 use worker::worker_sys::Context as JsContext;
 use worker::{Context, Env, Headers, Response as HttpResponse};
@@ -10,10 +9,11 @@ use worker::{Context, Env, Headers, Response as HttpResponse};
 use super::broker::QueueBroker;
 use super::charset::in_utf8;
 use super::memory::{self, Share};
+use super::stream::Chunks;
 use super::world::EdgeWorld;
 use super::{settings, webhook};
 use crate::api::{Body, BodyReader, answer, busy, not_configured};
-use crate::config::Config;
+use crate::db::publish::Haste;
 use crate::http::{Request, Response};
 use crate::pipeline::publish::publish_after_intake;
 use crate::pipeline::relay::sweep;
@@ -26,7 +26,7 @@ const SHARE_FACTOR: usize = 5;
 const SHARE_PATIENCE: Duration = Duration::from_secs(60);
 
 /// Answers, and publishes after the answer.
-pub(super) async fn handle(mut request: worker::Request, env: Env, context: Context) -> worker::Result<HttpResponse> {
+pub(super) async fn handle(request: worker::Request, env: Env, context: Context) -> worker::Result<HttpResponse> {
     // The platform gives the names in lower case.
     let headers: Vec<(String, String)> = request.headers().entries().collect();
     let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (&**name, &**value)).collect();
@@ -55,7 +55,7 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
         cookie: plain.header("cookie"),
         ..plain
     };
-    let config = match Config::read(&settings::of(&env)) {
+    let config = match settings::config(&env) {
         Ok(config) => config,
         Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
     };
@@ -65,8 +65,7 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
         return Ok(HttpResponse::empty()?.with_status(202));
     }
     let length = plain.header("content-length").and_then(|length| length.parse().ok());
-    let Some((Body { text, uploads }, _share)) = read(&mut request, BodyReader::new(&config, &plain), length).await
-    else {
+    let Some((Body { text, uploads }, _share)) = read(&request, BodyReader::new(&config, &plain), length).await else {
         return respond(&busy(&plain));
     };
     let body = text.map(|body| in_utf8(plain.content_type, body));
@@ -79,9 +78,9 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
     let mut answer = answer(&world, &config, &plain).await;
     let to_publish = core::mem::take(&mut answer.to_publish);
     let sweeps = answer.sweeps;
-    // Where mails are published, their consumer starts the webhook.
-    let has_events =
-        !config.app_endpoints.is_empty() && method == "POST" && answer.status < 400 && to_publish.is_empty();
+    // Where all mails go through the queue, their consumer starts the webhook.
+    let all_wait = !to_publish.is_empty() && to_publish.iter().all(|mail| mail.haste == Haste::None);
+    let has_events = !config.app_endpoints.is_empty() && method == "POST" && answer.status < 400 && !all_wait;
     if sweeps || has_events || !to_publish.is_empty() {
         context.wait_until(async move {
             let broker = QueueBroker::of(&env);
@@ -100,15 +99,15 @@ pub(super) async fn handle(mut request: worker::Request, env: Env, context: Cont
 /// Reads the body. A large one waits for its share of the memory, which the caller keeps until it has answered; `None` if it gets
 /// none in time.
 async fn read(
-    request: &mut worker::Request,
+    request: &worker::Request,
     mut reader: BodyReader,
     length: Option<usize>,
 ) -> Option<(Body, Option<Share>)> {
-    let Ok(mut stream) = request.stream() else {
+    let Some(mut chunks) = request.inner().body().map(|body| Chunks::of(&body)) else {
         return Some((reader.finish(), None));
     };
     let (mut seen, mut share) = (0usize, None);
-    while let Some(part) = stream.next().await {
+    while let Some(part) = chunks.next().await.transpose() {
         let Ok(part) = part else {
             return Some((Body::default(), None));
         };

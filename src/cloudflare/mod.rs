@@ -22,7 +22,6 @@ mod zones;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use worker::{Context, Env, event};
 
-use crate::config::Config;
 use crate::mail::codes::LogCode;
 use crate::pipeline::relay;
 use crate::ports::{Field, Level, Log as _};
@@ -46,7 +45,7 @@ async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
 pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::Context) {
-    match Config::read(&settings::of(&env)) {
+    match settings::config(&env) {
         Ok(config) => {
             let broker = broker::QueueBroker::of(&env);
             relay::tick(&world::EdgeWorld::new(&config, &env), &broker, &config).await;

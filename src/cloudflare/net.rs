@@ -3,13 +3,13 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use futures_util::StreamExt as _;
-use wasm_bindgen::JsValue;
-use web_sys::{RequestInit, RequestRedirect};
-use worker::{AbortSignal, Env, Fetch, Headers, Response};
+use wasm_bindgen::prelude::{JsCast as _, JsValue, wasm_bindgen};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{RequestInit, RequestRedirect, Response};
+use worker::{AbortSignal, Env, Headers};
 
 use super::binding;
-use super::stream::with_stream;
+use super::stream::{Chunks, with_stream};
 use crate::db::hrana::{Reply, Transport, TransportError};
 use crate::mail::proof::frozen::Assembled;
 use crate::ports::{LookUp, MailAnswer, MailRequest, Mailer};
@@ -50,9 +50,9 @@ impl Transport for DatabaseTransport {
         }
         set.map_err(|_| TransportError::Disconnected)?;
         let signal = time_limit(self.timeout);
-        let mut response = post(&url, headers, body, &signal).await.map_err(|_| failure(&signal))?;
-        let status = response.status_code();
-        match read(&mut response, DATABASE_ANSWER_BYTES_MAX).await {
+        let response = post(&url, headers, body, &signal).await.map_err(|_| failure(&signal))?;
+        let status = response.status();
+        match read(response, DATABASE_ANSWER_BYTES_MAX).await {
             Some(body) => Ok(Reply { status, body }),
             None => Err(failure(&signal)),
         }
@@ -111,10 +111,10 @@ impl ProviderMailer {
 /// What came back of one call to the provider.
 async fn mail_answer(response: worker::Result<Response>, signal: &AbortSignal, bytes_max: usize) -> MailAnswer {
     match response {
-        Ok(mut response) => MailAnswer::Response {
-            status: response.status_code(),
+        Ok(response) => MailAnswer::Response {
+            status: response.status(),
             retry_after: response.headers().get("retry-after").ok().flatten(),
-            body: read(&mut response, bytes_max).await,
+            body: read(response, bytes_max).await,
         },
         Err(_) if signal.aborted() => MailAnswer::TimedOut,
         Err(_) => MailAnswer::Disconnected,
@@ -152,18 +152,24 @@ async fn fetch(
     body: Option<JsValue>,
     signal: &AbortSignal,
 ) -> worker::Result<Response> {
-    let request = request(url, method, headers, body, None)?;
-    Fetch::Request(request.into()).send_with_signal(signal).await
+    let response = JsFuture::from(global_fetch(url, &options(method, headers, body, Some(signal)))?).await?;
+    Ok(response.unchecked_into())
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// With an address and options: the library's own makes a request and then copies it.
+    #[wasm_bindgen(catch, js_name = fetch)]
+    fn global_fetch(url: &str, options: &RequestInit) -> Result<js_sys::Promise, JsValue>;
 }
 
 /// Redirects are not followed: a body with personal data and a token goes to one address only.
-pub(super) fn request(
-    url: &str,
+pub(super) fn options(
     method: &str,
     headers: Headers,
     body: Option<JsValue>,
     signal: Option<&AbortSignal>,
-) -> worker::Result<web_sys::Request> {
+) -> RequestInit {
     // The platform's own types: those of the library carry its caching and image options along.
     let init = RequestInit::new();
     init.set_method(method);
@@ -173,18 +179,17 @@ pub(super) fn request(
     }
     init.set_redirect(RequestRedirect::Manual);
     init.set_signal(signal.map(|signal| &**signal));
-    Ok(web_sys::Request::new_with_str_and_init(url, &init)?)
+    init
 }
 
 /// The whole body, or nothing: a body that stalls, breaks off or grows too long has not arrived.
-pub(super) async fn read(response: &mut Response, bytes_max: usize) -> Option<Vec<u8>> {
-    let Ok(mut stream) = response.stream() else {
-        // No body at all.
+pub(super) async fn read(response: Response, bytes_max: usize) -> Option<Vec<u8>> {
+    let Some(stream) = response.body() else {
         return Some(Vec::new());
     };
+    let mut chunks = Chunks::of(&stream);
     let mut body = Vec::new();
-    while let Some(chunk) = stream.next().await {
-        let chunk = chunk.ok()?;
+    while let Some(chunk) = chunks.next().await.ok()? {
         if body.len().saturating_add(chunk.len()) > bytes_max {
             return None;
         }

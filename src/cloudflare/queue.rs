@@ -9,7 +9,6 @@ use worker::worker_sys::{Context, Message, MessageBatch};
 use super::log::EdgeLog;
 use super::world::EdgeWorld;
 use super::{settings, webhook};
-use crate::config::Config;
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::NOT_TEXT_MARK;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, consume, redelivery_delay};
@@ -38,7 +37,7 @@ pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<Js
 }
 
 async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
-    let config = match Config::read(&settings::of(env)) {
+    let config = match settings::config(env) {
         Ok(config) => config,
         Err(error) => {
             EdgeLog.write(

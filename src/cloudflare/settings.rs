@@ -1,9 +1,27 @@
 //! The Worker's variables and secrets as settings.
 
+use core::cell::RefCell;
+use std::rc::Rc;
+
 use js_sys::{Object, Reflect};
 use worker::Env;
 
-use crate::config::Lookup;
+use crate::config::{Config, Lookup, SettingError};
+
+thread_local! {
+    /// The configuration, and the bindings that it was read from.
+    static KEPT: RefCell<Option<(Env, Rc<Config>)>> = const { RefCell::new(None) };
+}
+
+/// The configuration of these bindings, read once. The platform passes the same object until a binding changes.
+pub(super) fn config(env: &Env) -> Result<Rc<Config>, SettingError> {
+    if let Some((_, config)) = KEPT.with_borrow(Clone::clone).filter(|(kept, _)| Object::is(kept, env)) {
+        return Ok(config);
+    }
+    let config = Rc::new(Config::read(&of(env))?);
+    KEPT.set(Some((env.clone(), Rc::clone(&config))));
+    Ok(config)
+}
 
 /// Reads variables and secrets alike: both are plain bindings to the program.
 ///

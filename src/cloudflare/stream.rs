@@ -35,3 +35,53 @@ pub(super) async fn with_stream<T>(
         select(pin!(reader(stream.readable())), pin!(write)).await;
     Some(result)
 }
+
+#[wasm_bindgen]
+extern "C" {
+    type Reader;
+    #[wasm_bindgen(method, catch)]
+    fn read(this: &Reader) -> Result<js_sys::Promise, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn cancel(this: &Reader) -> Result<js_sys::Promise, JsValue>;
+
+    type ReadResult;
+    #[wasm_bindgen(method, getter)]
+    fn value(this: &ReadResult) -> Option<js_sys::Uint8Array>;
+}
+
+/// Reads a body chunk by chunk. Unlike the library's stream it never releases its lock, for which the platform makes an error with a
+/// stack trace: that was a fourteenth of a mail's CPU time.
+pub(super) struct Chunks {
+    reader: Reader,
+    has_ended: bool,
+}
+
+impl Chunks {
+    pub(super) fn of(stream: &web_sys::ReadableStream) -> Self {
+        Self {
+            reader: stream.get_reader().unchecked_into(),
+            has_ended: false,
+        }
+    }
+
+    /// The next chunk; `None` at the end.
+    pub(super) async fn next(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
+        self.has_ended = true;
+        let read: ReadResult = JsFuture::from(self.reader.read()?).await?.unchecked_into();
+        let chunk = read.value().map(|bytes| bytes.to_vec());
+        self.has_ended = chunk.is_none();
+        Ok(chunk)
+    }
+}
+
+impl Drop for Chunks {
+    /// A body that is not read to its end would hold its connection.
+    fn drop(&mut self) {
+        if !self.has_ended
+            && let Ok(canceled) = self.reader.cancel()
+        {
+            // It takes a rejection, which would otherwise be logged as uncaught.
+            drop(JsFuture::from(canceled));
+        }
+    }
+}

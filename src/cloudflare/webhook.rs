@@ -6,7 +6,7 @@ use wasm_bindgen_futures::JsFuture;
 use worker::worker_sys::{Context, Fetcher};
 use worker::{Env, Headers};
 
-use super::net::{post, request, time_limit};
+use super::net::{options, post, time_limit};
 use super::world::EdgeWorld;
 use crate::config::Config;
 use crate::pipeline::app_events::webhook::deliver_events;
@@ -31,10 +31,10 @@ impl WebhookSender for EdgeWebhookSender {
                 headers.set(name, value)?;
             }
             let Some(binding) = event.binding else {
-                return Ok(released(post(event.url, headers, event.body, &signal).await?.into()));
+                return Ok(released(post(event.url, headers, event.body, &signal).await?));
             };
-            let request = request(event.url, "POST", headers, Some(event.body.into()), Some(&signal))?;
-            call(&Reflect::get(&self.0, &binding.into())?, &request).await
+            let options = options("POST", headers, Some(event.body.into()), Some(&signal));
+            call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
         };
         status.await.map_err(|_: worker::Error| {
             if signal.aborted() {
@@ -47,7 +47,8 @@ impl WebhookSender for EdgeWebhookSender {
 }
 
 /// Calls another Worker, or this one, and returns the status.
-async fn call(worker: &JsValue, request: &web_sys::Request) -> worker::Result<u16> {
+async fn call(worker: &JsValue, url: &str, options: &web_sys::RequestInit) -> worker::Result<u16> {
+    let request = &web_sys::Request::new_with_str_and_init(url, options)?;
     let response = JsFuture::from(worker.unchecked_ref::<Fetcher>().fetch(request)?).await?;
     Ok(released(response.unchecked_into()))
 }
@@ -91,8 +92,12 @@ pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
 async fn start_invocation(context: &Context, runs_before: u32) -> bool {
     let called = async {
         let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;
-        let request = request(&format!("{RUN_URL}{runs_before}"), "POST", Headers::new(), None, None)?;
-        call(&worker, &request).await
+        call(
+            &worker,
+            &format!("{RUN_URL}{runs_before}"),
+            &options("POST", Headers::new(), None, None),
+        )
+        .await
     };
     called.await.is_ok()
 }

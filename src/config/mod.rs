@@ -140,7 +140,7 @@ impl Config {
             environment,
             message_id: read::switch(lookup, "MESSAGE_ID_HEADER", true)?,
         };
-        let timing = Timing::read(lookup)?;
+        let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;
         let producers = TokenList::parse("PRODUCER_TOKENS", read::list(lookup, "PRODUCER_TOKENS"))?;
         Ok(Self {

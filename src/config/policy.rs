@@ -86,6 +86,11 @@ impl Policy {
             .any(|family| family.unsubscribe && family.mode != Mode::Shadow)
     }
 
+    /// Whether a family that is sent is urgent.
+    pub fn has_urgent_mails(&self) -> bool {
+        self.families().any(|family| family.urgent && family.mode == Mode::Live)
+    }
+
     /// The version of this template.
     pub fn version_of(&self, template: &str) -> Option<&'static str> {
         self.kinds

@@ -2,7 +2,9 @@
 
 use core::time::Duration;
 
+use super::policy::Policy;
 use super::read::{Lookup, SettingError, TimingError, number};
+use crate::mail::time::pace::Lane;
 use crate::mail::time::window::ProviderWindow;
 
 /// Messages in one batch of the queue, rows in one claim, rows in one page of the relay: the platform's own limit.
@@ -23,6 +25,9 @@ const PACE_MARGIN_SHARE: i64 = 50;
 /// The lease's reserve for scheduling and rendering, beyond calls, pace and database.
 const LEASE_MARGIN_MS: u64 = 1_000;
 
+/// The calls that are kept for urgent mails are the pace divided by this: three of eight, so a code waits a third of a second.
+const URGENT_SHARE: u32 = 3;
+
 /// The margin of a shorter provider window is its length divided by this, like an hour of a day.
 const MARGIN_SHARE: u32 = 24;
 
@@ -37,11 +42,13 @@ pub struct Timing {
     pub calls_at_once: usize,
     /// `PACE_PER_SECOND`: provider calls a second over all consumers; 0 for no limit of ours.
     pub pace_per_second: u32,
+    /// How many of these are kept for urgent mails; see [`Timing::for_families`].
+    pub urgent_per_second: u32,
     /// `PACE_PER_DOMAIN_PER_MINUTE`: mails a minute to the recipients of one domain; 0 for no limit.
     pub pace_per_domain: u32,
     /// `PACE_WAIT_MS`: the longest a claimed row waits for its slot.
     pub pace_wait: Duration,
-    /// `LEASE_MS`: how long a claim lasts.
+    /// `LEASE_MS`: the longest that a claim may last; see [`Timing::claim_time`].
     pub lease: Duration,
     /// `CLOCK_SKEW_MS`: how far two clocks may differ.
     pub skew: Duration,
@@ -77,6 +84,7 @@ impl Timing {
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
             calls_at_once: usize::try_from(count("CALLS_AT_ONCE", 5, (1, 100))?).unwrap_or(1),
             pace_per_second: count("PACE_PER_SECOND", 8, (0, 10_000))?,
+            urgent_per_second: 0,
             pace_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
             pace_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
             lease: Duration::ZERO,
@@ -98,6 +106,36 @@ impl Timing {
         timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
         timing.check()?;
         Ok(timing)
+    }
+
+    /// Keeps a share of the pace for urgent mails, if there are such and the pace has two calls a second. Consumers take their slots
+    /// half a minute ahead in one round trip, so a slot that an urgent mail can get at once must be one that they cannot take.
+    #[must_use]
+    pub fn for_families(self, policy: &Policy) -> Self {
+        let share = self
+            .pace_per_second
+            .div_ceil(URGENT_SHARE)
+            .min(self.pace_per_second.saturating_sub(1));
+        Self {
+            urgent_per_second: if policy.has_urgent_mails() { share } else { 0 },
+            ..self
+        }
+    }
+
+    /// How long a claim lasts: until its last slot of the pace, one call and the settle. If the provider is so slow that calls are
+    /// left by then, their mails are released. The mails of a dead Worker wait this long.
+    pub fn claim_time(&self) -> Duration {
+        let parts = [
+            self.pace_wait.max(self.database_timeout),
+            self.provider_timeout,
+            self.database_timeout,
+            self.skew,
+            Duration::from_millis(LEASE_MARGIN_MS),
+        ];
+        parts
+            .into_iter()
+            .fold(Duration::ZERO, Duration::saturating_add)
+            .min(self.lease)
     }
 
     /// The rules between the numbers.
@@ -161,15 +199,27 @@ impl Timing {
         self.calls_per_invocation().min(BATCH_MAX)
     }
 
-    /// Time between the slots of two calls to the provider, in ms; 0 for no limit.
+    /// Time between the slots of two ordinary calls to the provider, in ms; 0 for no limit.
     pub fn pace_interval_ms(&self) -> i64 {
-        let distance = interval_ms(1_000, self.pace_per_second);
+        self.slot_interval_ms(Lane::Ordinary)
+    }
+
+    /// Time between two slots of a lane, in ms; 0 for no limit.
+    pub fn slot_interval_ms(&self, lane: Lane) -> i64 {
+        let distance = interval_ms(1_000, self.per_second(lane));
         distance.saturating_add(distance / PACE_MARGIN_SHARE)
     }
 
-    /// The least time between two calls that one worker makes.
-    pub fn call_distance(&self) -> Duration {
-        Duration::from_millis(interval_ms(1_000, self.pace_per_second).unsigned_abs())
+    /// The least time between two calls that one worker makes in a lane.
+    pub fn call_distance(&self, lane: Lane) -> Duration {
+        Duration::from_millis(interval_ms(1_000, self.per_second(lane)).unsigned_abs())
+    }
+
+    const fn per_second(&self, lane: Lane) -> u32 {
+        match lane {
+            Lane::Ordinary => self.pace_per_second.saturating_sub(self.urgent_per_second),
+            Lane::Urgent => self.urgent_per_second,
+        }
     }
 
     /// Time between two mails to one domain, in ms; 0 for no limit.

@@ -86,6 +86,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0009_events_for_apps.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 10,
+        name: "0010_fewer_writes",
+        script: include_str!("../../migrations/0010_fewer_writes.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

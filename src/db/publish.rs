@@ -23,6 +23,20 @@ pub struct Reservation {
     pub due_at: i64,
     /// True for a bulk mail that the pace admits now. Nothing is written for it before the queue has accepted it.
     pub admitted: bool,
+    /// Whether it goes out without waiting for its message.
+    #[serde(skip)]
+    pub haste: Haste,
+}
+
+/// Whether a new mail is sent by the invocation that recorded it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Haste {
+    /// No: it waits for its message.
+    None,
+    /// If the pace has a slot for it now. Otherwise it waits, and may share a call.
+    IfRoom,
+    /// Yes.
+    Urgent,
 }
 
 /// Marks mails that the queue has accepted: pending, retry -> enqueued, unless they have changed since they were read.
@@ -213,6 +227,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         claim_count: mail.claim_count,
         due_at: mail.due_at,
         admitted: false,
+        haste: Haste::None,
     });
     Ok(Page {
         reserved: reserved.collect(),

@@ -39,6 +39,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "mails_to_recipient",
     "other_fingerprint",
     "other_meaning",
+    "pace_has_room",
     "replaced_mails",
     "suppression_in_force",
     "suppression_stops_intent",

@@ -150,6 +150,14 @@ pub struct Surroundings<'a> {
 }
 
 impl Mail {
+    /// Whether it is in a shared call that the provider may have accepted. Only a repetition can tell, and stopping that would leave
+    /// the other mails unknown, and perhaps unsent. So it is too late to cancel or suppress this one. Bulk mails are stopped all the
+    /// same: there an unsubscribe counts for more.
+    pub fn must_be_repeated_for_others(&self) -> bool {
+        let is_shared = self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key);
+        is_shared && !self.bulk && self.may_have_been_accepted()
+    }
+
     /// Whether any attempt may have been accepted: then nothing may say that the mail did not go out.
     pub fn may_have_been_accepted(&self) -> bool {
         self.ambiguous_attempts > 0

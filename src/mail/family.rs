@@ -66,7 +66,7 @@ pub struct Family {
     pub window_hours: Option<(i32, i32)>,
     /// Mails a minute at most; 0 for no limit of the family's own.
     pub pace_per_minute: u32,
-    /// Whether up to a hundred mails may go out in one batch call.
+    /// Whether up to a hundred mails that wait together may go out in one batch call. A mail with files goes alone.
     pub batch: bool,
     /// Whether mails may carry attachments.
     pub attachments: bool,
@@ -79,6 +79,9 @@ pub struct Family {
     /// Whether people ask for its mails, as for a password reset. A complaint about another family does not stop them.
     #[serde(default)]
     pub requested: bool,
+    /// Whether its mails leave at once, in slots of the pace that no other mail takes.
+    #[serde(default)]
+    pub urgent: bool,
 }
 
 /// The family of mails that come through Resend's API and name none. A project may declare its own of this name.
@@ -97,11 +100,12 @@ pub const EMAILS: Family = Family {
     time_zone: "UTC",
     window_hours: None,
     pace_per_minute: 0,
-    batch: false,
+    batch: true,
     attachments: true,
     from: None,
     reply_to: &[],
     requested: false,
+    urgent: false,
 };
 
 /// One kind of mail with the version of the template that a program has for it.

@@ -149,13 +149,15 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
     // A frozen request is given up when the mail is due, and not before.
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !keeps_its_request(mail, program));
 
+    let can_be_kept_back = !mail.must_be_repeated_for_others();
+
     if program.repeated_until(mail).is_some_and(|end| end <= now) {
         Some(StopCause::ProviderWindowClosed)
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         Some(StopCause::FirstWasSent)
-    } else if mail.called_off_at.is_some() {
+    } else if can_be_kept_back && mail.called_off_at.is_some() {
         Some(StopCause::CanceledByProducer)
-    } else if around.suppression_of(mail, now).is_some() {
+    } else if can_be_kept_back && around.suppression_of(mail, now).is_some() {
         Some(StopCause::RecipientSuppressed)
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some(StopCause::WindowMissed)

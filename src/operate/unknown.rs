@@ -10,6 +10,7 @@ use super::story::{intent_id, no_such_intent};
 use crate::config::Config;
 use crate::config::timing::DATABASE_SUBREQUESTS;
 use crate::db::operate::operator_log::Attribution;
+use crate::db::publish::Haste;
 use crate::db::publish::Reservation;
 use crate::db::receipts::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
 use crate::http::lists::{Page, note, query_invalid};
@@ -203,6 +204,7 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) ->
                     claim_count: 0,
                     due_at: 0,
                     admitted: false,
+                    haste: Haste::None,
                 }]
             },
             ..Response::json(

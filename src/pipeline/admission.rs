@@ -4,6 +4,7 @@
 use core::time::Duration;
 
 use crate::config::{Config, Timing};
+use crate::db::publish::Haste;
 use crate::db::publish::{Page, Reservation, Waiting};
 use crate::mail::family::Mode;
 use crate::mail::time::Millis;
@@ -138,6 +139,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
             claim_count: mail.claim_count,
             due_at: comes_at.max(mail.due_at),
             admitted: true,
+            haste: Haste::None,
         }
     });
     Admission {

@@ -13,6 +13,9 @@
 
 use core::time::Duration;
 
+use futures_util::future::join;
+
+use super::consume::send_at_once;
 use crate::config::timing::BATCH_MAX;
 use crate::config::{Config, Timing};
 use crate::db::publish::{Reservation, mark_published};
@@ -37,14 +40,32 @@ pub struct Published {
     pub unmarked: Option<&'static str>,
 }
 
-/// Publishes what an intake has just recorded; runs after its answer.
+/// Publishes what an intake has just recorded, and meanwhile sends the mails that go at once. It runs after the answer.
 pub async fn publish_after_intake<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
     reservations: &[Reservation],
 ) -> Published {
-    publish(world, broker, &config.timing, reservations, INTAKE_TRIES).await
+    let publication = publish(world, broker, &config.timing, reservations, INTAKE_TRIES);
+    let (retried, published) = join(send_at_once(world, config, reservations), publication).await;
+    let again = retried
+        .into_iter()
+        .take(BATCH_MAX)
+        .map(|(id, delay_seconds)| QueueMessage {
+            body: Envelope::to_row(&id).to_body(),
+            delay_seconds,
+        });
+    let again: Vec<QueueMessage> = again.collect();
+    // Without these, the first message or the relay brings the mails a little later.
+    #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
+    if !again.is_empty()
+        && let Err(error) = broker.send_batch(again).await
+    {
+        let fields = [("error", Field::Code(error.code()))];
+        world.log().write(Level::Warn, LogCode::PublishRefused, &fields);
+    }
+    published
 }
 
 /// Publishes a page of the relay.
@@ -98,7 +119,7 @@ async fn send<W: World>(world: &W, broker: &impl Broker, chunk: &[Reservation], 
     let mut tried = 0u32;
     loop {
         tried = tried.saturating_add(1);
-        #[allow(clippy::disallowed_methods, reason = "this is the one place that publishes")]
+        #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
         match broker.send_batch(messages(chunk, world.clock().now())).await {
             Ok(()) => return Ok(()),
             Err(BrokerError::NotConfigured) => return Err(BrokerError::NotConfigured),

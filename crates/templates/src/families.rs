@@ -91,6 +91,9 @@ pub struct FileFamily {
     /// People ask for its mails, so a complaint about another family does not stop them.
     #[serde(default)]
     pub requested: bool,
+    /// Its mails leave at once and ahead of all others, whatever `priority` says.
+    #[serde(default)]
+    pub urgent: bool,
 }
 
 const fn default_retry_limit() -> u32 {
@@ -273,12 +276,12 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
     if family.requested && family.unsubscribe {
         return Err("requested and unsubscribe exclude each other: people ask for each of these mails".to_owned());
     }
-    if family.batch && !family.bulk {
-        return Err("batch needs bulk: what is admitted as the pace drains is what can be collected".to_owned());
+    if family.urgent && family.bulk {
+        return Err("urgent and bulk exclude each other: bulk mails wait until the relay admits them".to_owned());
     }
-    if family.batch && family.attachments {
+    if family.batch && family.bulk && family.attachments {
         return Err(
-            "batch and attachments exclude each other: the provider's batch endpoint takes no attachments".to_owned(),
+            "batch and attachments exclude each other in a bulk family: the provider's batch endpoint takes no attachments".to_owned(),
         );
     }
     Ok(())

@@ -75,7 +75,7 @@ fn family((name, family): &(String, FileFamily)) -> Json {
         "template": family.template,
         "key_fields": family.key,
         "retry_limit": family.retry_limit,
-        "priority": family.priority,
+        "priority": if family.urgent { 0 } else { family.priority },
         "bulk": family.bulk,
         "mode": match family.mode {
             FileMode::Live => "live",
@@ -92,6 +92,7 @@ fn family((name, family): &(String, FileFamily)) -> Json {
         "from": family.from,
         "reply_to": family.reply_to.as_slice(),
         "requested": family.requested,
+        "urgent": family.urgent,
     })
 }
 

@@ -16,6 +16,7 @@ impl TestWorld {
     pub async fn claim(&self, ids: &[&str], token: &str) -> Vec<String> {
         let now = self.clock.now();
         let request = ClaimRequest {
+            room_by: None,
             ids,
             token,
             now,

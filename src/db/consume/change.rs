@@ -6,6 +6,7 @@ use super::standing::{self, MailState};
 use crate::db::query::json;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Outcome;
+use crate::mail::codes::Cause;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
@@ -78,6 +79,7 @@ pub(in crate::db) fn add(
     token: &str,
     now: Millis,
     changes: &[Change],
+    is_probing: bool,
 ) -> Option<Handle<MailState>> {
     let those = |is_meant: fn(&Change) -> bool| {
         let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
@@ -85,9 +87,12 @@ pub(in crate::db) fn add(
     };
     let all = those(|_| true)?;
     let accepted = those(|change| change.outcome == Some(Outcome::Accepted));
-    transaction.add(query!("consume/close_attempts", changes = &all, now = now));
+    // First: closing an attempt rewrites its mail, and a mail that is still open has more indexes to write.
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
+    }
+    transaction.add(query!("consume/close_attempts", changes = &all, now = now));
+    if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
         transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
@@ -102,7 +107,9 @@ pub(in crate::db) fn add(
     if let Some(accepted) = &accepted {
         transaction.add_all(crate::db::receipts::events::joined_by(accepted, now));
     }
-    transaction.add(query!("consume/lift_pauses", changes = all, token = token));
+    if is_probing {
+        transaction.add(query!("consume/lift_pauses", changes = all, token = token));
+    }
     Some(states)
 }
 
@@ -112,6 +119,11 @@ pub(in crate::db) fn read(
     states: Option<&Handle<MailState>>,
 ) -> Result<Vec<MailState>, DatabaseError> {
     states.map_or(Ok(Vec::new()), |states| results.all(states))
+}
+
+/// Whether these changes of a claim need [`update_pauses`]: only if it probes a pause, or puts a mail aside for one.
+pub(in crate::db) fn concern_pauses(changes: &[Change], is_probing: bool) -> bool {
+    is_probing || changes.iter().any(|change| Cause::Paused == change.cause)
 }
 
 /// Gives back the claim's unused probes, and wakes the mails that no pause holds any more. Returns the handle of their ids. This

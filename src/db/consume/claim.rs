@@ -10,11 +10,15 @@ use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
 use crate::mail::time::Millis;
+use crate::mail::time::pace::Lane;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The most mails that one claim takes, unless its first request alone has more. They are all settled in one
 /// transaction.
 const MAILS_MAX: i64 = 500;
+
+/// With this many mails claimed, the pace counts as having no room: they are about to take its next slots.
+const CLAIMED_MAILS_MAX: i64 = 4;
 
 /// What a claim asks for.
 #[derive(Clone, Debug)]
@@ -41,6 +45,8 @@ pub struct ClaimRequest<'a> {
     pub alone: bool,
     /// JSON array of the families whose mails go out in batch calls.
     pub batch_families: &'a str,
+    /// If set, nothing is claimed unless the pace has a slot by then and few other mails are claimed.
+    pub room_by: Option<Millis>,
 }
 
 /// The stored letter of a claimed mail.
@@ -126,6 +132,8 @@ pub async fn claim<'a>(
     }
     row!(Bucket { name, next_free_at });
     let token = request.token;
+    let of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
+    let lanes: Vec<String> = program.providers.open().flat_map(of_provider).collect();
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!(
         "consume/claim",
@@ -139,7 +147,10 @@ pub async fn claim<'a>(
         calls_max = request.calls_max,
         calls_beside_poison = request.calls_beside_poison,
         bytes_max = request.bytes_max,
-        mails_max = MAILS_MAX
+        mails_max = MAILS_MAX,
+        room_by = request.room_by,
+        lanes = json(&lanes),
+        claimed_max = CLAIMED_MAILS_MAX
     ));
     let letters = transaction.fetch(query!(
         "consume/letters",
@@ -151,11 +162,7 @@ pub async fn claim<'a>(
         token = token,
         isolated_crashes_max = program.isolated_crashes_max
     ));
-    let buckets = transaction.fetch::<Bucket>(query!(
-        "consume/pace",
-        providers = json(&program.providers.open().collect::<Vec<_>>()),
-        token = token
-    ));
+    let buckets = transaction.fetch::<Bucket>(query!("consume/pace", lanes = json(&lanes), token = token));
     let standings = transaction.fetch(standing::of(request.ids, token, request.now));
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;

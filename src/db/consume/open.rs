@@ -184,7 +184,8 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let changed = request.changes.iter().map(|change| change.id.as_str());
     let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let changed = change::add(&mut transaction, token, now, request.changes);
+    let is_probing = !request.probed_pauses.is_empty();
+    let changed = change::add(&mut transaction, token, now, request.changes, is_probing);
     transaction.add(query!(
         "consume/freeze",
         mails = &mails,
@@ -201,7 +202,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             now = now
         ));
     }
-    if !request.probed_pauses.is_empty() {
+    if is_probing {
         let scopes = json(&request.probed_pauses);
         transaction.add(query!(
             "consume/start_probe",
@@ -219,10 +220,14 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
         now = now,
         latest = request.latest
     ));
-    transaction.add(query!("consume/take_slots", takes = takes));
+    if request.openings.iter().any(|opening| !opening.takes.is_empty()) {
+        transaction.add(query!("consume/take_slots", takes = takes));
+    }
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
     let standings = transaction.fetch(standing::of(&opened, token, now));
-    change::update_pauses(&mut transaction, &all, token, now);
+    if change::concern_pauses(request.changes, is_probing) {
+        change::update_pauses(&mut transaction, &all, token, now);
+    }
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,

@@ -72,9 +72,10 @@ pub async fn settle(
     now: Millis,
     changes: &[Change],
     pause: Option<&NewPause>,
+    is_probing: bool,
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let states = change::add(&mut transaction, token, now, changes);
+    let states = change::add(&mut transaction, token, now, changes, is_probing);
     let pause = pause.map(|pause| {
         transaction.add(query!(
             "consume/pause",
@@ -107,7 +108,8 @@ pub async fn settle(
         ));
     }
     // All answers are evaluated, so a probe that this claim still holds has proved nothing.
-    let woken = change::update_pauses(&mut transaction, &[], token, now);
+    let concerns_pauses = pause.is_some() || change::concern_pauses(changes, is_probing);
+    let woken = concerns_pauses.then(|| change::update_pauses(&mut transaction, &[], token, now));
     let results = transaction.run(database).await?;
     let pause = match pause {
         None => None,
@@ -115,7 +117,7 @@ pub async fn settle(
         Some((reason, _)) => Some(PauseNow::Known { reason }),
     };
     // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
-    let woken = results.all(&woken)?;
+    let woken = woken.map_or(Ok(Vec::new()), |woken| results.all(&woken))?;
     let mut standings = change::read(&results, states.as_ref())?;
     for mail in standings.iter_mut().filter(|mail| woken.contains(&mail.id)) {
         mail.due_at = now.get();

@@ -90,7 +90,10 @@ row!(StoredEvent {
 /// Records an event in one transaction: the receipt, what it proves, the delivery, the suppression, and its mark as
 /// processed.
 ///
-/// Repeatable: the event's id is there once, and every effect is taken from receipts that are not processed yet.
+/// Nearly all events are *ordinary*: they suppress nobody, and are about a mail whose acceptance is recorded. A short transaction
+/// tries that first. If it finds no such mail it writes nothing, and the whole one follows.
+///
+/// Repeatable: the event's id is there once, and every effect follows from the stored receipts.
 ///
 /// # Errors
 /// [`DatabaseError`]; then nothing of the event was written, unless it is `Ambiguous`.
@@ -99,28 +102,50 @@ pub async fn store_event(
     receipt: &NewReceipt<'_>,
     now: Millis,
 ) -> Result<StoredEvent, DatabaseError> {
+    let event_id = receipt.event_id;
     let (recipient, of_the_row) = match receipt.about {
         About::Recipient(hash) => (Some(hash), false),
         About::TheRow => (None, true),
         About::Unclear => (None, false),
     };
+    macro_rules! record {
+        ($file:literal) => {
+            query!(
+                $file,
+                event_id = event_id,
+                news = receipt.event_type.as_str(),
+                detail = receipt.bounce.map(BounceKind::as_str),
+                at = receipt.at,
+                now = now,
+                provider = receipt.provider,
+                provider_scope = receipt.provider_scope,
+                message_id = receipt.message_id,
+                tagged_id = receipt.tagged_id,
+                recipient_hash = recipient,
+                of_the_row = of_the_row,
+                is_exact = receipt.is_exact
+            )
+        };
+    }
+    if !receipt.event_type.is_worse() {
+        let mut transaction = TransactionBuilder::repeatable_write();
+        transaction.add(record!("receipts/record_ordinary"));
+        transaction.add(delivery(now, Some(event_id)));
+        keep_details(&mut transaction, receipt);
+        let result = transaction.fetch(query!("receipts/ordinary_result", event_id = event_id, now = now));
+        if let Some(stored) = transaction.run(database).await?.first(&result)? {
+            return Ok(stored);
+        }
+    }
     let mut transaction = TransactionBuilder::repeatable_write();
-    transaction.add(query!(
-        "receipts/record_event",
-        event_id = receipt.event_id,
-        news = receipt.event_type.as_str(),
-        detail = receipt.bounce.map(BounceKind::as_str),
-        at = receipt.at,
-        now = now,
-        provider = receipt.provider,
-        provider_scope = receipt.provider_scope,
-        message_id = receipt.message_id,
-        tagged_id = receipt.tagged_id,
-        recipient_hash = recipient,
-        of_the_row = of_the_row,
-        is_exact = receipt.is_exact
-    ));
+    transaction.add(record!("receipts/record_event"));
     transaction.add_all(effects(now));
+    keep_details(&mut transaction, receipt);
+    let result = transaction.fetch(query!("receipts/event_result", event_id = event_id, now = now));
+    transaction.run(database).await?.one(&result)
+}
+
+fn keep_details(transaction: &mut TransactionBuilder, receipt: &NewReceipt<'_>) {
     if !receipt.details.is_empty() {
         transaction.add(query!(
             "receipts/keep_details",
@@ -128,8 +153,11 @@ pub async fn store_event(
             details = json(receipt.details)
         ));
     }
-    let result = transaction.fetch(query!("receipts/event_result", event_id = receipt.event_id, now = now));
-    transaction.run(database).await?.one(&result)
+}
+
+/// Updates the delivery of the mails with receipts that are not processed, and of the mail of this event.
+fn delivery(now: Millis, event_id: Option<&str>) -> Statement {
+    query!("receipts/delivery", now = now, ranks = ranks(), event_id = event_id)
 }
 
 /// The statements that link and process receipts which arrived before a settle wrote their mail's message id.
@@ -165,7 +193,7 @@ fn effects(now: Millis) -> Vec<Statement> {
 /// Updates delivery and suppressions for mails that are known to be sent, and marks their receipts as processed.
 fn consequences(now: Millis) -> [Statement; 3] {
     [
-        query!("receipts/delivery", now = now, ranks = ranks()),
+        delivery(now, None),
         query!("receipts/suppress", now = now),
         query!("receipts/processed", now = now),
     ]

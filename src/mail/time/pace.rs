@@ -2,6 +2,25 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+/// A part of a provider's pace, with a bucket of its own. No second has more calls than the lanes allow together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Lane {
+    /// For every call.
+    Ordinary,
+    /// For urgent mails alone.
+    Urgent,
+}
+
+impl Lane {
+    /// The name of its bucket for this provider.
+    pub fn bucket(self, provider: &str) -> String {
+        match self {
+            Self::Ordinary => provider.to_owned(),
+            Self::Urgent => format!("urgent:{provider}"),
+        }
+    }
+}
+
 /// Rate-limit buckets, each with the time at which it is free again.
 #[derive(Clone, Debug, Default)]
 pub struct Buckets {

@@ -12,7 +12,8 @@ use crate::provider::{self, BATCH_BYTES_MAX, Batching, MAILS_MAX};
 /// that is left over goes out by itself. The order stays, the most urgent first: a batch takes the place of its first mail.
 ///
 /// A batch is repeated only while none of its recipients has quiet hours. So mails are batched only if their UTC
-/// offsets agree for as long as a repetition may be needed. The world has about forty offsets.
+/// offsets agree for as long as a repetition may be needed. The world has about forty offsets. For the same reason a
+/// mail that expires within that time shares a call only with mails that expire with it, unless it is bulk.
 pub(super) fn merge_into_batches(
     requests: Vec<ProviderRequest>,
     world: &impl World,
@@ -22,6 +23,13 @@ pub(super) fn merge_into_batches(
     let offsets = |claimed: &ClaimedMail, provider: &str| {
         let between = (now, now.plus(config.providers.window(provider).usable()));
         Some(claimed.hours.as_ref()?.utc_offsets(world.zones(), between))
+    };
+    let near_end = |claimed: &ClaimedMail, provider: &str| {
+        let repeated_until = now.plus(config.providers.window(provider).length);
+        claimed
+            .mail
+            .not_after
+            .filter(|end| !claimed.mail.bulk && *end < repeated_until.get())
     };
     let may_be_batched = |claimed: &ClaimedMail| {
         claimed.shares_with().is_some() && config.providers.takes_batches_of(&claimed.mail.family)
@@ -40,6 +48,7 @@ pub(super) fn merge_into_batches(
                     claimed.mail.family.clone(),
                     claimed.shares_with().flatten().cloned(),
                     offsets(claimed, request.provider),
+                    near_end(claimed, request.provider),
                 )
             });
             (group_key, request)

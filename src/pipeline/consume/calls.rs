@@ -20,6 +20,7 @@ use crate::mail::codes::{Cause, LogCode};
 use crate::mail::message::address;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::status::Status;
+use crate::mail::time::pace::Lane;
 use crate::mail::time::window::Repetition;
 use crate::mail::time::{Millis, whole_ms};
 use crate::pipeline::quiet_hours::QuietHours;
@@ -42,6 +43,8 @@ pub(super) struct CallResults {
     /// The most calls that the round can have made.
     pub(super) calls: usize,
     pub(super) pause: Option<NewPause>,
+    /// Whether the claim probes a pause.
+    pub(super) is_probing: bool,
     /// The providers that must not be called again under this claim, and why.
     pub(super) stopped: BTreeMap<&'static str, NotCalled>,
 }
@@ -66,8 +69,8 @@ struct CallRound<'a, W> {
     /// The cooldown of each provider, by its name.
     cooldowns: RefCell<BTreeMap<&'static str, Cooldown>>,
     pause: RefCell<Option<NewPause>>,
-    /// The earliest time of each provider's next call. It keeps calls apart even if earlier ones were late.
-    next_call_at: RefCell<BTreeMap<&'static str, Millis>>,
+    /// The earliest time of each provider's next call in each lane. It keeps calls apart even if earlier ones were late.
+    next_call_at: RefCell<BTreeMap<(&'static str, Lane), Millis>>,
 }
 
 /// Makes the calls of a round, which must be sorted by slot. They start one after the other, and as many run
@@ -77,7 +80,7 @@ pub(super) async fn call_all<W: World>(
     config: &Config,
     claim_ends: Millis,
     probed_pauses: &[String],
-    round: Vec<(&ProviderRequest, Millis)>,
+    round: Vec<(&ProviderRequest, Millis, Lane)>,
 ) -> CallResults {
     let shared = CallRound {
         world,
@@ -91,12 +94,12 @@ pub(super) async fn call_all<W: World>(
     let calls = round.len();
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
-    for (request, planned_at) in round {
+    for (request, planned_at, lane) in round {
         while running.len() >= config.timing.connections() {
             changes.extend(running.next().await.unwrap_or_default());
         }
         // An answer that arrives during the wait may delay this call further.
-        while let Some(wait) = shared.wait_for_turn(request.provider, planned_at) {
+        while let Some(wait) = shared.wait_for_turn(request.provider, lane, planned_at) {
             let turn = pin!(world.clock().sleep(wait));
             if running.is_empty() {
                 turn.await;
@@ -104,7 +107,7 @@ pub(super) async fn call_all<W: World>(
                 changes.extend(ended.unwrap_or_default());
             }
         }
-        shared.take_turn(request.provider);
+        shared.take_turn(request.provider, lane);
         running.push(shared.call(request));
     }
     while let Some(ended) = running.next().await {
@@ -121,6 +124,7 @@ pub(super) async fn call_all<W: World>(
         changes,
         calls,
         pause: shared.pause.into_inner(),
+        is_probing: !probed_pauses.is_empty(),
         stopped: shared.cooldowns.into_inner().into_iter().filter_map(paused).collect(),
     }
 }
@@ -128,9 +132,9 @@ pub(super) async fn call_all<W: World>(
 impl<W: World> CallRound<'_, W> {
     /// How long the next call has to wait: for its slot, for the minimum distance to the previous call, and for the end
     /// of a short rate limit. `None` means that it may start.
-    fn wait_for_turn(&self, provider: &str, planned_at: Millis) -> Option<Duration> {
+    fn wait_for_turn(&self, provider: &'static str, lane: Lane, planned_at: Millis) -> Option<Duration> {
         let now = self.world.clock().now();
-        let next = self.next_call_at.borrow().get(provider).copied();
+        let next = self.next_call_at.borrow().get(&(provider, lane)).copied();
         let turn = planned_at.max(next.unwrap_or(planned_at));
         let turn = match self.cooldowns.borrow().get(provider) {
             // Waiting is useless: the mail will be released without a call.
@@ -142,9 +146,9 @@ impl<W: World> CallRound<'_, W> {
         (!wait.is_zero()).then_some(wait)
     }
 
-    fn take_turn(&self, provider: &'static str) {
-        let next = self.world.clock().now().plus(self.config.timing.call_distance());
-        self.next_call_at.borrow_mut().insert(provider, next);
+    fn take_turn(&self, provider: &'static str, lane: Lane) {
+        let next = self.world.clock().now().plus(self.config.timing.call_distance(lane));
+        self.next_call_at.borrow_mut().insert((provider, lane), next);
     }
 
     async fn call(&self, request: &ProviderRequest) -> Vec<Change> {

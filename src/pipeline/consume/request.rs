@@ -65,6 +65,8 @@ pub(super) struct ClaimedMail {
     /// Whether its letter names its own sender. Otherwise the sender is its family's or `MAIL_FROM`, as it was when
     /// the request was frozen.
     pub(super) own_sender: bool,
+    /// Whether it has attachments, if it has no frozen request yet.
+    pub(super) has_files: bool,
     /// The id of the attempt that step 2 will open.
     pub(super) attempt: String,
     /// Its position in the batch request, from 0.
@@ -102,6 +104,7 @@ pub(super) fn group_by_request(
             hours: family.and_then(|family| QuietHours::of(family, time_zone)),
             family,
             own_sender: letter.as_ref().is_some_and(|letter| letter.own_sender),
+            has_files: letter.as_ref().is_some_and(|letter| letter.attachments.is_some()),
             attempt: attempt_id(now, random),
             position: mail.request_position.unwrap_or(0),
             size: 0,
@@ -204,6 +207,14 @@ impl ProviderRequest {
         }
     }
 
+    /// Whether its family is urgent. All its mails have the same.
+    pub(super) fn is_urgent(&self) -> bool {
+        self.mails
+            .first()
+            .and_then(|claimed| claimed.family)
+            .is_some_and(|family| family.urgent)
+    }
+
     pub(super) fn is_frozen(&self) -> bool {
         self.mails.iter().any(|claimed| claimed.mail.request_sha256.is_some())
     }
@@ -292,7 +303,7 @@ impl ClaimedMail {
     /// came in, or with none.
     pub(super) fn shares_with(&self) -> Option<Option<&String>> {
         match (self.family?.batch, &self.mail.batch_of) {
-            _ if self.mail.goes_alone => None,
+            _ if self.mail.goes_alone || self.has_files => None,
             (true, _) => Some(None),
             (false, batch_of) => batch_of.as_ref().map(Some),
         }

@@ -57,7 +57,7 @@ impl<W: World> Run<'_, W> {
         outcomes.extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::Unfinished)));
         let timing = &self.config.timing;
         let calls_max = timing.calls_per_invocation();
-        let Some((claimed, claim)) = self.claim(ids, calls_max, false).await else {
+        let Some((claimed, claim)) = self.claim(ids, calls_max, false, None).await else {
             return outcomes;
         };
         let poison_ids = self.decide_unclaimed(ids, &claimed, &mut outcomes);
@@ -84,7 +84,7 @@ impl<W: World> Run<'_, W> {
             left = left.max(1);
         }
         for id in poison_ids.iter().take(left.min(POISON_MESSAGES_MAX)) {
-            if let Some((claimed, claim)) = self.claim(&[id], 1, true).await {
+            if let Some((claimed, claim)) = self.claim(&[id], 1, true, None).await {
                 self.decide_unclaimed(&[id], &claimed, &mut outcomes);
                 self.send(claimed, true, calls_max, &claim, &mut outcomes).await;
             }
@@ -93,12 +93,18 @@ impl<W: World> Run<'_, W> {
     }
 
     /// Step 1. `None` if the database failed.
-    async fn claim(&self, ids: &[&str], calls_max: usize, alone: bool) -> Option<(Claimed<'_>, Claim)> {
+    pub(super) async fn claim(
+        &self,
+        ids: &[&str],
+        calls_max: usize,
+        alone: bool,
+        room_by: Option<Millis>,
+    ) -> Option<(Claimed<'_>, Claim)> {
         let timing = &self.config.timing;
         let now = self.world.clock().now();
         let mut lease = Claim {
             token: claim_token(self.world.random()),
-            ends: now.plus(timing.lease),
+            ends: now.plus(timing.claim_time()),
             took: Duration::ZERO,
         };
         let calls_max = calls_max.clamp(1, BATCH_MAX);
@@ -115,6 +121,7 @@ impl<W: World> Run<'_, W> {
                 .clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
             alone,
+            room_by,
             batch_families: &self.config.batch_families(),
         };
         match claim(self.world.database(), &request, self.config.program()).await {
@@ -144,7 +151,7 @@ impl<W: World> Run<'_, W> {
         for mail in &claimed.standings {
             let decision = if mail.is_ours {
                 // Unless the settle decides otherwise, the message comes again after the claim's end.
-                ack_or_retry::retry_after(timing.lease.saturating_add(timing.skew))
+                ack_or_retry::retry_after(timing.claim_time().saturating_add(timing.skew))
             } else {
                 ack_or_retry::for_unclaimed_mail(mail, now, timing)
             };

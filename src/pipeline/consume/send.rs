@@ -18,6 +18,7 @@ use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, Take, open};
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
+use crate::mail::time::pace::Lane;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World, random_number};
 
@@ -65,6 +66,7 @@ impl<W: World> Run<'_, W> {
             probed_pauses: &selected.probed_pauses,
             pace: Pace(claimed.free_at),
             unwritten: CallResults {
+                is_probing: !selected.probed_pauses.is_empty(),
                 changes: selected.changes,
                 ..CallResults::default()
             },
@@ -92,6 +94,7 @@ struct Dispatch<'a, W> {
 struct PlannedCall<'a> {
     request: &'a ProviderRequest,
     at: Millis,
+    lane: Lane,
     /// What the call takes from each bucket of the pace.
     takes: Vec<Take>,
 }
@@ -149,7 +152,12 @@ impl<W: World> Dispatch<'_, W> {
         let mut planned = Vec::new();
         for (request, slot) in round.iter().zip(slots) {
             match slot {
-                Slot::At(at, takes) => planned.push(PlannedCall { request, at, takes }),
+                Slot::At(at, lane, takes) => planned.push(PlannedCall {
+                    request,
+                    at,
+                    lane,
+                    takes,
+                }),
                 Slot::Later(at) => {
                     let changes = self.release(request, NotCalled::Paced(at));
                     self.unwritten.changes.extend(changes);
@@ -185,9 +193,9 @@ impl<W: World> Dispatch<'_, W> {
     /// step 2 has written.
     async fn call_provider(&mut self, planned: &[PlannedCall<'_>], opened: &Opened, now: Millis) {
         let (mut calls, mut released) = (Vec::new(), Vec::new());
-        for &PlannedCall { request, .. } in planned {
+        for &PlannedCall { request, lane, .. } in planned {
             match granted_slot(opened, request) {
-                Some(at) => calls.push((request, at)),
+                Some(at) => calls.push((request, at, lane)),
                 // Another claim was faster and makes the probe.
                 None if is_probe(request, self.probed_pauses) => {
                     released.extend(self.release(request, behind_a_probe(now)));
@@ -197,7 +205,7 @@ impl<W: World> Dispatch<'_, W> {
             }
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
-        calls.sort_by_key(|(_, planned_at)| *planned_at);
+        calls.sort_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config } = *self.run;
         let results = call_all(world, config, self.claim.ends, self.probed_pauses, calls).await;
         self.unwritten.changes = results.changes.into_iter().chain(released).collect();

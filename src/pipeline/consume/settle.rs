@@ -43,7 +43,16 @@ impl<W: World> Run<'_, W> {
         while let Some((changes, pause, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
-            match settle(self.world.database(), &claim.token, now, &changes, pause.as_ref()).await {
+            match settle(
+                self.world.database(),
+                &claim.token,
+                now,
+                &changes,
+                pause.as_ref(),
+                called.is_probing,
+            )
+            .await
+            {
                 Ok(settled) => {
                     self.report_changes(&settled.standings, &changes, now, outcomes);
                     self.log_pause(settled.pause);

@@ -7,13 +7,17 @@ use super::request::ProviderRequest;
 use crate::config::Config;
 use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
-use crate::mail::time::pace::{Buckets, Takes};
+use crate::mail::time::pace::{Buckets, Lane, Takes};
+
+/// An urgent call takes an ordinary slot only if that is this near, in ms. So a flood of urgent mails cannot fill the ordinary lane
+/// as far ahead as other mails may wait.
+const BORROWED_SLOT_MS_MAX: i64 = 1_000;
 
 /// When a request may be called.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Slot {
-    /// At this time, and it takes this much from its buckets.
-    At(Millis, Vec<Take>),
+    /// At this time in this lane, and it takes this much from its buckets.
+    At(Millis, Lane, Vec<Take>),
     /// Not under this claim: its buckets only have room at this time.
     Later(Millis),
 }
@@ -36,10 +40,14 @@ impl Pace {
         let begins_at = |free_at: &BTreeMap<String, i64>, bucket: &str| {
             free_at.get(bucket).map_or(now.get(), |at| now.get().max(*at))
         };
+        let lanes = self.lanes(requests, config, now);
         let wants: Vec<Vec<Take>> = requests
             .iter()
-            .map(|request| {
-                let takes = bucket_costs(request, config).into_iter().filter(|(_, ms)| *ms > 0);
+            .zip(&lanes)
+            .map(|(request, lane)| {
+                let takes = bucket_costs(request, *lane, config)
+                    .into_iter()
+                    .filter(|(_, ms)| *ms > 0);
                 let takes = takes.map(|(bucket, ms)| Take {
                     begins_at: begins_at(&self.0, &bucket),
                     bucket,
@@ -56,7 +64,7 @@ impl Pace {
         });
         let calls: Vec<Takes> = calls.collect();
         let moments = buckets.moments(&calls);
-        let slots = wants.into_iter().zip(moments).map(|(takes, at)| {
+        let slots = wants.into_iter().zip(moments).zip(lanes).map(|((takes, at), lane)| {
             let at = Millis::new(at).max(now);
             if at > latest {
                 return Slot::Later(at);
@@ -65,15 +73,42 @@ impl Pace {
                 let free_at = self.0.entry(take.bucket.clone()).or_default();
                 *free_at = (*free_at).max(at.get().saturating_add(take.ms));
             }
-            Slot::At(at, takes)
+            Slot::At(at, lane, takes)
         });
         slots.collect()
     }
+
+    /// The lane of each request. An urgent one takes its own lane, unless an ordinary slot is near and comes sooner.
+    fn lanes(&self, requests: &[ProviderRequest], config: &Config, now: Millis) -> Vec<Lane> {
+        let timing = &config.timing;
+        let mut free_at = BTreeMap::new();
+        let lane_of = |request: &ProviderRequest| {
+            if timing.urgent_per_second == 0 || !request.is_urgent() {
+                return Lane::Ordinary;
+            }
+            let stored = |lane: Lane| {
+                self.0
+                    .get(&lane.bucket(request.provider))
+                    .map_or(now.get(), |at| now.get().max(*at))
+            };
+            let (ordinary, urgent) = free_at
+                .entry(request.provider)
+                .or_insert_with(|| (stored(Lane::Ordinary), stored(Lane::Urgent)));
+            let (lane, next) = if *ordinary < *urgent && *ordinary <= now.get().saturating_add(BORROWED_SLOT_MS_MAX) {
+                (Lane::Ordinary, ordinary)
+            } else {
+                (Lane::Urgent, urgent)
+            };
+            *next = next.saturating_add(timing.slot_interval_ms(lane));
+            lane
+        };
+        requests.iter().map(lane_of).collect()
+    }
 }
 
-/// For how many ms a request fills each of its buckets.
-fn bucket_costs(request: &ProviderRequest, config: &Config) -> BTreeMap<String, i64> {
-    let mut takes = BTreeMap::from([(request.provider.to_owned(), config.timing.pace_interval_ms())]);
+/// For how many ms a request fills each of its buckets. Urgent mails do not wait for their domain, which a backlog fills for minutes.
+fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTreeMap<String, i64> {
+    let mut takes = BTreeMap::from([(lane.bucket(request.provider), config.timing.slot_interval_ms(lane))]);
     let mut take = |bucket: String, ms: i64| {
         let taken = takes.entry(bucket).or_default();
         *taken = taken.saturating_add(ms);
@@ -83,7 +118,12 @@ fn bucket_costs(request: &ProviderRequest, config: &Config) -> BTreeMap<String, 
             format!("family:{}", claimed.mail.family),
             config.policy.interval_ms(&claimed.mail.family),
         );
-        for domain in claimed.mail.domain_hashes() {
+        for domain in claimed
+            .mail
+            .domain_hashes()
+            .into_iter()
+            .filter(|_| !request.is_urgent())
+        {
             take(format!("domain:{domain}"), config.timing.domain_interval_ms());
         }
     }

@@ -5,6 +5,7 @@ use std::pin::Pin;
 
 use libsql::Value;
 use sealpost::config::Config;
+use sealpost::db::publish::Haste;
 use sealpost::db::publish::Reservation;
 use sealpost::mail::envelope::Envelope;
 use sealpost::mail::status::Status;
@@ -62,6 +63,7 @@ fn save_then_publish<'a>(worker: &'a Worker, config: &'a Config, body: &'a [u8])
                     claim_count: 0,
                     due_at: 0,
                     admitted: false,
+                    haste: Haste::None,
                 });
             }
         }

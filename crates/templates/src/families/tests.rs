@@ -92,7 +92,7 @@ fn each_broken_rule_is_named_with_file_and_family() {
             "within 8784 hours",
         ),
         ("priority = 1", "priority = 1\npace_per_minute = 0", "1 to 60000"),
-        ("priority = 1", "priority = 1\nbatch = true", "batch needs bulk"),
+        ("priority = 1", "urgent = true\nbulk = true", "urgent and bulk"),
         (
             "priority = 1",
             "priority = 1\nreply_to = 7",

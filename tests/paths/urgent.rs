@@ -1,0 +1,122 @@
+//! Mails that leave in the invocation that recorded them: urgent ones, and single ones through Resend's API.
+
+use std::time::Duration;
+
+use sealpost_testkit::{AckOrRetry, Config, PRODUCER, TestWorld, config_with, die_when, notice_with_key, policy_with};
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+
+const PACED: &[(&str, &str)] = &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOMAIN_PER_MINUTE", "300")];
+
+async fn world() -> TestWorld {
+    let (config, policy) = (
+        config_with(PACED),
+        policy_with(|family| family.urgent = family.name == "notice"),
+    );
+    let timing = config.timing.for_families(policy);
+    TestWorld::with(Config {
+        policy,
+        timing,
+        ..config
+    })
+    .await
+}
+
+/// When the provider was called, in ms after `start`.
+fn calls(world: &TestWorld, start: i64) -> Vec<i64> {
+    let model = world.mailer.model.borrow();
+    model
+        .ledger()
+        .requests()
+        .iter()
+        .map(|seen| seen.at.get() - start)
+        .collect()
+}
+
+async fn send(world: &TestWorld, mail: &Json) -> String {
+    let answer = world.post("/emails", PRODUCER, mail).await;
+    world.finish(&answer).await;
+    answer.body["id"].as_str().unwrap().to_owned()
+}
+
+/// Other consumers have taken the ordinary slots, and those of the recipients' domain, for half a minute.
+async fn fill_the_pace(world: &TestWorld) {
+    let fill = "REPLACE INTO pace SELECT 'resend', ?1 UNION SELECT 'domain:' || domain_hash, ?1 FROM outbox";
+    world.sql(fill, vec![(world.clock.now().get() + 30_000).into()]).await;
+}
+
+#[tokio::test]
+async fn an_urgent_mail_is_sent_before_its_message_comes_and_a_scheduled_one_is_not() {
+    let world = world().await;
+    let mut later = notice_with_key("later");
+    later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(10)).to_string());
+    let ids = world.record(&[notice_with_key("code"), later]).await;
+    assert_eq!(world.statuses(&ids).await, ["sent", "enqueued"]);
+    assert_eq!(world.deliver().await[0], AckOrRetry::Acknowledge);
+    assert_eq!(calls(&world, 0).len(), 1);
+}
+
+#[tokio::test]
+async fn urgent_mails_pass_a_backlog_within_their_share_of_the_pace() {
+    let world = world().await;
+    world.record(&[notice_with_key("first")]).await;
+    world.clock.advance(Duration::from_secs(1));
+    fill_the_pace(&world).await;
+    let start = world.clock.now().get();
+    for number in 0..7 {
+        world.record(&[notice_with_key(&format!("code{number}"))]).await;
+    }
+    let times = calls(&world, start).split_off(1);
+    assert_eq!((times.len(), times[0]), (7, 0));
+    assert!(
+        times.windows(2).all(|pair| (334..=400).contains(&(pair[1] - pair[0]))),
+        "{times:?}"
+    );
+    // Three and five a second are the eight of the setting.
+    assert_eq!(world.config.timing.pace_interval_ms(), 204);
+}
+
+#[tokio::test]
+async fn after_a_death_or_a_failure_a_message_brings_the_mail() {
+    let world = world().await;
+    world.mailer.fault("rate_limit", 1);
+    let id = world.record(&[notice_with_key("refused")]).await.remove(0);
+    assert_eq!(world.status(&id).await, "retry");
+    let delays: Vec<u32> = world
+        .broker
+        .take()
+        .iter()
+        .map(|message| message.delay_seconds)
+        .collect();
+    assert!(matches!(delays[..], [0, 1..=60]), "{delays:?}");
+
+    world.clock.advance(Duration::from_secs(60));
+    world.deliver_ids(&[&id]).await;
+    let intents = [notice_with_key("cut")];
+    assert!(
+        die_when(|| calls(&world, 0).len() == 3, world.record(&intents))
+            .await
+            .is_none()
+    );
+    assert_eq!((world.count("processing").await, world.broker.len()), (1, 1));
+    world.clock.advance(Duration::from_secs(28));
+    world.deliver().await;
+    assert_eq!(world.count("sent").await, 2);
+    assert_eq!(world.mailer.model.borrow().ledger().sent().len(), 2);
+}
+
+#[tokio::test]
+async fn single_mails_of_resends_api_leave_at_once_or_else_share_a_call() {
+    let world = TestWorld::with(config_with(PACED)).await;
+    let alone = send(&world, &email("alone")).await;
+    assert_eq!(world.status(&alone).await, "sent");
+    fill_the_pace(&world).await;
+    for number in 0..5 {
+        let id = send(&world, &email(&format!("p{number}"))).await;
+        assert_eq!(world.state(&id).await, ("enqueued".into(), "published".into()));
+    }
+    world.clock.advance(Duration::from_secs(30));
+    world.deliver().await;
+    assert_eq!((world.count("sent").await, calls(&world, 0).len()), (6, 2));
+}
