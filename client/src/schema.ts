@@ -206,6 +206,7 @@ export type AnswerCode =
   | 'check_unavailable'
   | 'confirmation_invalid'
   | 'created_at_invalid'
+  | 'cursor_expired'
   | 'database_ambiguous'
   | 'database_busy'
   | 'database_constraint'
