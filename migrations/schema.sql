@@ -764,7 +764,7 @@ CREATE VIEW possible_attempts AS SELECT * FROM attempts
 CREATE VIEW unreached_mails AS SELECT * FROM outbox
   WHERE (status IN ('failed', 'suppressed', 'expired') OR delivery IN ('failed', 'suppressed', 'bounced'));
 
-CREATE TABLE recipients (
+CREATE TABLE outbox_recipients (
   -- Only a mail with several recipients has rows here: one for each, the first included.
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
   -- From 0, through to, cc and bcc.
@@ -775,9 +775,9 @@ CREATE TABLE recipients (
   PRIMARY KEY (outbox_id, position)
 ) STRICT, WITHOUT ROWID;
 
-CREATE INDEX recipients_by_hash ON recipients (recipient_hash);
+CREATE INDEX outbox_recipients_by_hash ON outbox_recipients (recipient_hash);
 
-CREATE TABLE file_sweep (
+CREATE TABLE outbox_file_sweep (
   id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
   -- The key in R2 after which the next tick looks for objects that no row names.
   after_key TEXT NOT NULL

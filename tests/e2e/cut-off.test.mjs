@@ -86,7 +86,7 @@ const WAYS = {
     const body = new ReadableStream();
     // biome-ignore lint/suspicious/noThenProperty: this stands for the promise of the stream's reader
     body.getReader = () => ({ read: () => ({ then: resolve }) });
-    new Worker({}, env).fetch(new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }));
+    new Worker({ waitUntil() {} }, env).fetch(new Request('http://127.0.0.1/v1/intents', { method: 'POST', body, duplex: 'half' }));
     const wake = await promise;
     const real = queueMicrotask;
     globalThis.queueMicrotask = terminate;
