@@ -96,7 +96,7 @@ fn the_stored_form_of_a_whole_message_is_fixed() {
     let recipients: Vec<_> = letter
         .recipients
         .iter()
-        .map(|(role, one)| (role, &one.email[..1]))
+        .map(|(role, one)| (role, one.email.get(..1).unwrap()))
         .collect();
     assert_eq!(
         recipients,
