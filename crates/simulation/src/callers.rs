@@ -8,6 +8,7 @@ use sealpost::pipeline::intake::{IntakeError, record_intents};
 use sealpost::pipeline::publish::publish_after_intake;
 use serde_json::{Value as Json, json};
 
+use super::apps;
 use super::choices::Subject;
 use super::faults::OTHERS;
 use super::ledger::{self, Replayed};
@@ -251,7 +252,7 @@ fn shown(answer: &Answer) -> String {
 
 /// The handler: records, answers, and publishes after the answer.
 async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCell<Option<Answer>>) {
-    let config = worker.config();
+    let config = apps::config_of_caller(worker);
     let body = json!({ "intents": intents }).to_string();
     let mut items = Vec::new();
     let recorded = match worker.sim.planted.intake {
@@ -285,4 +286,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
         Answer::Accepted(ids)
     }));
     publish_after_intake(worker, &worker.broker(), &config, &accepted.to_publish).await;
+    if accepted.to_publish.is_empty() {
+        apps::wake(&worker.sim);
+    }
 }

@@ -39,6 +39,8 @@ pub enum Subject {
     Letters,
     /// Several recipients, large files and their store, Resend's API.
     Whole,
+    /// Apps that hear of their mails, and all that the webhook and the feed meet.
+    Apps,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -58,10 +60,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "pace",
     "letters",
     "whole",
+    "apps",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 15;
+pub const SUBJECTS: usize = 16;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

@@ -12,6 +12,7 @@ use sealpost::pipeline::relay::sweep;
 use sealpost::provider::cloudflare::Cloudflare;
 use serde_json::Value as Json;
 
+use super::apps;
 use super::choices::Subject;
 use super::faults::OTHERS;
 use super::oracle::Role;
@@ -90,6 +91,7 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
             attempts: 1,
         };
         let decisions = consume_events(worker, &config, &Cloudflare, &[event]).await;
+        apps::wake(&worker.sim);
         let status = match decisions[..] {
             [AckOrRetry::Acknowledge] => 200,
             // A call runs whose answer may tell whose event it is.
@@ -133,6 +135,9 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
     worker.sim.oracle.public_text("an answer", &answer.body.to_string());
     told.replace(Some(Some((answer.status, answer.body))));
     publish_after_intake(worker, &worker.broker(), &config, &answer.to_publish).await;
+    if what.method == "POST" && answer.status < 400 && answer.to_publish.is_empty() {
+        apps::wake(&worker.sim);
+    }
     if answer.sweeps {
         // It does the relay's work, and is held to the relay's promises.
         let relay = Worker::new(&worker.sim, Role::Relay, instance);

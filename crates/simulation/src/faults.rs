@@ -123,6 +123,15 @@ pub const WEBHOOKS: [&str; 9] = [
 /// What the file store does to one request.
 pub const FILE_STORE: [&str; 2] = ["file store: refused", "file store: done, and the answer lost"];
 
+/// What an app's endpoint does to a post.
+pub const APP_ENDPOINT: [&str; 5] = [
+    "app: refused",
+    "app: never answered",
+    "app: accepted, and the answer lost",
+    "app: down",
+    "app: one event refused for good",
+];
+
 /// Every fault's name.
 pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::new(|| {
     let mut all: Vec<&'static str> = DATABASE.iter().map(|fault| fault.name()).collect();
@@ -131,6 +140,7 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all.extend(OTHERS);
     all.extend(WEBHOOKS);
     all.extend(FILE_STORE);
+    all.extend(APP_ENDPOINT);
     all
 });
 

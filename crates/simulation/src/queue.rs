@@ -8,6 +8,7 @@ use sealpost::pipeline::consume::consume;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
 
+use super::apps;
 use super::choices::Subject;
 use super::faults::{OTHERS, QUEUE};
 use super::kernel::TaskId;
@@ -310,6 +311,7 @@ async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     } else {
         consume(&worker, &config, &deliveries).await
     };
+    apps::wake(&sim);
     let decisions = (sim.planted.decisions)(decisions);
     sim.oracle.decisions(batch.len(), &decisions);
     for (message, decision) in batch.iter().zip(&decisions) {

@@ -37,9 +37,19 @@ pub enum Invariant {
     P3,
     /// Once a pause is lifted, its mails go out within seconds of the last fault, without a tick of the relay.
     P4,
+    /// Each event reaches its app's endpoint, or is tried for a day and can be sent again.
+    E1,
+    /// An event has happened, has one id and a right signature, and goes to no other app.
+    E2,
+    /// The feed has each event once, or says that the cursor is too old.
+    E3,
+    /// Where nothing is wrong, an event is posted within 2 s of a run's start, whatever is refused, and again only after its wait.
+    E4,
+    /// Without a webhook or a reader, no row is written for them.
+    E5,
 }
 
-pub const INVARIANTS: [Invariant; 16] = [
+pub const INVARIANTS: [Invariant; 21] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -56,6 +66,11 @@ pub const INVARIANTS: [Invariant; 16] = [
     Invariant::P2,
     Invariant::P3,
     Invariant::P4,
+    Invariant::E1,
+    Invariant::E2,
+    Invariant::E3,
+    Invariant::E4,
+    Invariant::E5,
 ];
 
 impl Invariant {
@@ -77,6 +92,11 @@ impl Invariant {
             Self::P2 => "the urgent first, bulk mails as the pace drains",
             Self::P3 => "a pause stops, probes once and wakes",
             Self::P4 => "mails move again soon after the last fault",
+            Self::E1 => "each event reaches the app",
+            Self::E2 => "events are true, signed and the app's own",
+            Self::E3 => "the feed has each event once",
+            Self::E4 => "events go out at once, and again after a wait",
+            Self::E5 => "no row for an app that does not listen",
         }
     }
 }
@@ -109,6 +129,11 @@ pub const BOUND: &[&str] = &[
     "emails: a batch was accepted",
     "file store: get",
     "file store: delete",
+    "app: a run of the webhook died",
+    "app: a run started the next",
+    "app: an event arrived twice",
+    "app: an operator sent an event again",
+    "app: a cursor expired",
 ];
 
 /// Counts of one run or of many.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use sealpost::mail::envelope::Envelope;
 
+use super::apps;
 use super::callers;
 use super::choices::{Choices, Tapes};
 use super::ledger;
@@ -61,6 +62,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     people::start(&sim);
     pausing::start(&sim);
     whole::start(&sim);
+    apps::start(&sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(&sim, end);
     settle(&sim);
@@ -75,6 +77,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
         after_life(&sim);
     }
     whole::end(&sim);
+    apps::end(&sim);
     let outcome = finish(&sim);
     sim.kernel.end();
     outcome

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use sealpost::pipeline::relay::tick;
 
+use super::apps;
 use super::choices::Subject;
 use super::faults::OTHERS;
 use super::kernel::TaskId;
@@ -106,6 +107,7 @@ pub fn fire(sim: &Rc<Sim>) -> TaskId {
         .spawn_mortal(instance.group, dies_in, Some(on_death), async move {
             let config = worker.config();
             tick(&worker, &worker.broker(), &config).await;
+            apps::wake(&worker.sim);
         })
 }
 

@@ -7,10 +7,11 @@ use std::rc::Rc;
 use sealpost::config::Config;
 use sealpost_provider_model::model::{Model, Settings};
 
+use super::apps::Apps;
 use super::choices::{Choices, Subject, mix};
 use super::faults::Mix;
 use super::kernel::Kernel;
-use super::oracle::{Limits, Oracle, Who};
+use super::oracle::{Limits, Oracle, Role, Who};
 use super::people::People;
 use super::planted::Planted;
 use super::ports::Objects;
@@ -21,6 +22,9 @@ use super::setting::{Program, Setting, hash_of};
 use super::store::Store;
 use super::trace::Trace;
 use super::webhooks::Webhooks;
+
+/// Invocations for apps are counted from here, so that the others keep their numbers.
+const FOR_APPS_FROM: u64 = 1_000_000;
 
 /// A place where the program runs. All it does dies with it.
 #[derive(Clone, Copy, Debug)]
@@ -51,6 +55,8 @@ pub struct Sim {
     pub webhooks: Webhooks,
     /// What people do about it.
     pub people: People,
+    /// Who hears what became of the mails.
+    pub apps: Apps,
     pub main: Queue,
     pub dead: Queue,
     pub instances: RefCell<Vec<Instance>>,
@@ -63,6 +69,7 @@ pub struct Sim {
     /// The faults of the scene that ends some runs.
     pub recovery: Recovery,
     invocations: Cell<u64>,
+    invocations_for_apps: Cell<u64>,
     randomness: Cell<u64>,
 }
 
@@ -108,6 +115,7 @@ impl Sim {
             kernel,
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
+            apps: Apps::draw(&choices),
             choices,
             store,
             setting,
@@ -123,6 +131,7 @@ impl Sim {
             quiet: Cell::new(false),
             recovery: Recovery::default(),
             invocations: Cell::new(0),
+            invocations_for_apps: Cell::new(FOR_APPS_FROM),
             randomness: Cell::new(0),
         })
     }
@@ -140,17 +149,30 @@ impl Sim {
         (!self.quiet.get()).then_some(&self.setting.mix)
     }
 
+    /// The same for one role: calm apps meet none.
+    pub fn mix_for(&self, role: Role) -> Option<&Mix> {
+        self.mix().filter(|_| !(role.is_for_apps() && self.apps.is_calm))
+    }
+
     pub fn counted(&self, fault: &'static str) {
         self.oracle.report().fault(fault);
     }
 
-    pub fn fresh_invocation(&self) -> u64 {
-        self.invocations.set(self.invocations.get() + 1);
-        self.invocations.get()
+    pub fn fresh_invocation(&self, role: Role) -> u64 {
+        let count = if role.is_for_apps() {
+            &self.invocations_for_apps
+        } else {
+            &self.invocations
+        };
+        count.set(count.get() + 1);
+        count.get()
     }
 
     /// A number that seeds an invocation's randomness.
-    pub fn fresh_randomness(&self) -> u64 {
+    pub fn fresh_randomness(&self, who: Who) -> u64 {
+        if who.role.is_for_apps() {
+            return mix(who.invocation);
+        }
         self.randomness.set(self.randomness.get() + 1);
         mix(self.randomness.get())
     }
@@ -164,11 +186,24 @@ impl Sim {
     }
 
     /// Some time, short as a rule, in ms.
+    pub fn latency_for(&self, role: Role) -> i64 {
+        if role.is_for_apps() {
+            self.latency_from(Subject::Apps, self.apps.is_calm)
+        } else {
+            self.latency()
+        }
+    }
+
+    /// The same for what moves mails.
     pub fn latency(&self) -> i64 {
-        let ms = 1 + i64::from(self.choices.below(Subject::Latency, 30));
-        if ms == 30 && !self.recovery.is_timed.get() {
+        self.latency_from(Subject::Latency, self.recovery.is_timed.get())
+    }
+
+    fn latency_from(&self, about: Subject, is_timed: bool) -> i64 {
+        let ms = 1 + i64::from(self.choices.below(about, 30));
+        if ms == 30 && !is_timed {
             // Once in a while something takes long.
-            ms + i64::from(self.choices.below(Subject::Latency, 3_000))
+            ms + i64::from(self.choices.below(about, 3_000))
         } else {
             ms
         }
@@ -213,7 +248,7 @@ impl Sim {
             .execute(&Transaction::write(vec![Statement::new(sql, args)]))
             .unwrap_or_else(|_| panic!("the operator's own statement runs: {sql}"));
         let who = Who {
-            role: super::oracle::Role::Operator,
+            role: Role::Operator,
             invocation: 0,
             skew: 0,
         };

@@ -6,6 +6,7 @@
 pub mod arrows;
 mod batches;
 mod calls;
+mod events;
 mod ledger;
 mod messages;
 mod news;
@@ -21,6 +22,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 pub use calls::CallId;
+pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
 pub use news::Told;
 pub use whole::Recipient;
 
@@ -47,6 +49,17 @@ pub enum Role {
     People,
     /// A person's hand, or the world's.
     Operator,
+    /// A run that posts events to the apps.
+    Webhook,
+    /// A request for a page of the feed.
+    Feed,
+}
+
+impl Role {
+    /// Whether it draws from the apps' tape.
+    pub const fn is_for_apps(self) -> bool {
+        matches!(self, Self::Webhook | Self::Feed)
+    }
 }
 
 /// Who did something.
@@ -162,6 +175,7 @@ struct State {
     pace: pace::Account,
     order: order::Account,
     pauses: pauses::Account,
+    events: events::Account,
 }
 
 /// What the oracle must know of the configuration.

@@ -46,6 +46,7 @@ impl Oracle {
         state.admitted(who, now, &before, &after);
         state.pauses_changed(who, now, (&before, &after), &attempts_before, store);
         let events = store.events(state.last_event);
+        state.events_owed(who, now, &events, store);
         if is_written || !events.is_empty() {
             state.replay(events, &after);
         }

@@ -6,6 +6,7 @@ mod batches;
 mod claims;
 mod designs;
 mod doubt;
+mod events;
 mod hunt;
 mod keys;
 mod ledger;
@@ -128,6 +129,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(letters::ALL);
     all.extend(pace::ALL);
     all.extend(&whole::ALL);
+    all.extend(&events::ALL);
     all
 }
 

@@ -4,7 +4,7 @@ use super::{BASE, Planted};
 use crate::report::Invariant::{self, I1, I2, I7, I8};
 use crate::store::Rewrites;
 
-const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted {
+pub const fn in_sql(name: &'static str, breaks: Invariant, sql: Rewrites) -> Planted {
     Planted {
         name,
         breaks,

@@ -22,8 +22,17 @@ pub struct SimDatabase {
 }
 
 impl SimDatabase {
+    /// The tape that its faults are drawn from.
+    const fn about(&self) -> Subject {
+        if self.who.role.is_for_apps() {
+            Subject::Apps
+        } else {
+            Subject::Database
+        }
+    }
+
     fn fault(&self) -> Option<DatabaseFault> {
-        let mix = self.sim.mix()?;
+        let mix = self.sim.mix_for(self.who.role)?;
         if mix
             .database_outage
             .is_some_and(|outage| outage.covers(self.sim.now() - self.sim.setting.start_ms))
@@ -31,10 +40,10 @@ impl SimDatabase {
             self.sim.counted(OTHERS[8]);
             return Some(DatabaseFault::Refused);
         }
-        if mix.database.is_empty() || !self.sim.choices.chance(Subject::Database, mix.database_permille) {
+        if mix.database.is_empty() || !self.sim.choices.chance(self.about(), mix.database_permille) {
             return None;
         }
-        let fault = self.sim.choices.one(Subject::Database, &mix.database);
+        let fault = self.sim.choices.one(self.about(), &mix.database);
         self.sim.counted(fault.name());
         Some(fault)
     }
@@ -42,9 +51,9 @@ impl SimDatabase {
     /// For how long the worker is not run, before its request or after the answer. A call to the provider is never
     /// stretched so: its time limit is the client's, and the claim is measured by it.
     fn frozen(&self) -> Option<(i64, bool)> {
-        let mix = self.sim.mix()?;
+        let mix = self.sim.mix_for(self.who.role)?;
         let choices = &self.sim.choices;
-        if mix.freeze_permille == 0 || !choices.chance(Subject::Database, mix.freeze_permille) {
+        if mix.freeze_permille == 0 || !choices.chance(self.about(), mix.freeze_permille) {
             return None;
         }
         self.sim.counted(OTHERS[11]);
@@ -52,11 +61,11 @@ impl SimDatabase {
         let lease = self.sim.setting.version(Program::First).config.timing.lease;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
-        let (least, most) = choices.one(Subject::Database, &lengths);
-        let ms = least + i64::from(choices.below(Subject::Database, most));
+        let (least, most) = choices.one(self.about(), &lengths);
+        let ms = least + i64::from(choices.below(self.about(), most));
         self.sim
             .note(|| format!("#{} is not run for {ms} ms", self.who.invocation));
-        Some((ms, choices.chance(Subject::Database, 500)))
+        Some((ms, choices.chance(self.about(), 500)))
     }
 
     fn execute(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
@@ -139,7 +148,7 @@ impl SimDatabase {
         let sim = &self.sim;
         let scripted = sim.script.next(self.who, Io::Database);
         let fault = scripted.database().or_else(|| self.fault());
-        let (mut there, mut back) = (sim.latency(), sim.latency());
+        let (mut there, mut back) = (sim.latency_for(self.who.role), sim.latency_for(self.who.role));
         match self.frozen() {
             Some((ms, true)) => there += ms,
             Some((ms, false)) => back += ms,
@@ -178,8 +187,8 @@ impl SimDatabase {
             Some(DatabaseFault::Late) => {
                 let (late, who, transaction) = (Rc::clone(sim), self.who, transaction.clone());
                 let drawn = || {
-                    let longest = sim.choices.one(Subject::Database, &[20_000, 200_000, 600_000]);
-                    i64::from(sim.choices.below(Subject::Database, longest))
+                    let longest = sim.choices.one(self.about(), &[20_000, 200_000, 600_000]);
+                    i64::from(sim.choices.below(self.about(), longest))
                 };
                 let wait = self.timeout + scripted.late_by().unwrap_or_else(drawn);
                 sim.kernel.spawn(0, async move {

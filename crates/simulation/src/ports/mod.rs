@@ -5,6 +5,7 @@ mod broker;
 mod database;
 mod file_store;
 mod mailer;
+mod webhook;
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,6 +17,7 @@ use sealpost::db::hrana::Repeating;
 use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::FileStore;
+use sealpost::ports::webhook::WebhookSender;
 use sealpost::ports::{Clock, Field, Level, Log, Random, World, Zones};
 use sealpost_testkit::BundledZones;
 use sealpost_testkit::OpenGate;
@@ -52,7 +54,7 @@ impl Worker {
     pub fn new(sim: &Rc<Sim>, role: Role, instance: Instance) -> Self {
         let who = Who {
             role,
-            invocation: sim.fresh_invocation(),
+            invocation: sim.fresh_invocation(role),
             skew: instance.skew,
         };
         let clock = SimClock {
@@ -87,7 +89,7 @@ impl Worker {
                 who,
             }),
             random: SimRandom(Cell::new(
-                sim.planted.randomness.unwrap_or_else(|| sim.fresh_randomness()),
+                sim.planted.randomness.unwrap_or_else(|| sim.fresh_randomness(who)),
             )),
             log: SimLog(Rc::clone(sim), who),
             zones: SimZones(Rc::clone(sim), who),
@@ -117,6 +119,7 @@ fn told(sim: &Sim, program: Program) -> Config {
     if sim.setting.whole.restricts(program) {
         config.allowed.clone_from(&RESTRICTED.allowed);
     }
+    sim.apps.configure(&mut config);
     (sim.planted.config)(&mut config);
     config
 }
@@ -154,6 +157,9 @@ impl World for Worker {
     }
     fn gate(&self) -> &Self::Gate {
         &OpenGate
+    }
+    fn webhook_sender(&self) -> &impl WebhookSender {
+        self
     }
     fn file_store(&self) -> Option<&impl FileStore> {
         self.file_store.as_ref()

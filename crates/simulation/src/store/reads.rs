@@ -129,12 +129,12 @@ impl Store {
         rows.map(|row| row.expect("an attempt")).collect()
     }
 
-    /// The events after a sequence number.
+    /// The events after a sequence number, without the rows that are only for apps.
     pub fn events(&self, after: i64) -> Vec<EventRow> {
         let mut statement = self
             .connection
             .prepare_cached(
-                "SELECT seq, outbox_id, from_status, to_status, cause, at FROM events WHERE seq > ?1 ORDER BY seq",
+                "SELECT seq, outbox_id, from_status, to_status, cause, at FROM events WHERE seq > ?1 AND news IS NULL ORDER BY seq",
             )
             .expect("the schema is as the oracle knows it");
         let rows = statement
@@ -150,6 +150,18 @@ impl Store {
             })
             .expect("the events");
         rows.map(|row| row.expect("an event")).collect()
+    }
+
+    /// The provider's events that have found their mail, and the unsubscriptions: a name, the mail, the word, when it happened and
+    /// when it was recorded.
+    pub fn news(&self) -> Vec<(String, String, String, i64, i64)> {
+        const NEWS: &str = "SELECT event_id || ' ' || received_at, outbox_id, news, at, processed_at FROM receipts
+            WHERE processed_at IS NOT NULL
+          UNION ALL SELECT outbox_id || ' ' || created_at, outbox_id, reason, created_at, created_at FROM suppressions
+            WHERE reason = 'unsubscribed' AND outbox_id IS NOT NULL";
+        let mut statement = self.connection.prepare_cached(NEWS).expect("the oracle's own question");
+        let rows = statement.query_map([], |row| row.try_into()).expect("the news");
+        rows.map(|row| row.expect("a piece of news")).collect()
     }
 
     /// One text, or none.

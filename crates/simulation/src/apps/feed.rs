@@ -1,0 +1,153 @@
+//! Apps that follow the feed with a cursor. They may start late, lose answers, and stay away from the quiet time until its end.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use sealpost::api::answer;
+use sealpost::http::Request;
+
+use super::{ABOUT, any_instance};
+use crate::oracle::{KEPT_MS, Role};
+use crate::ports::Worker;
+use crate::report::Invariant::E3;
+use crate::run::run_until;
+use crate::schedule::TICK_MS;
+use crate::sim::Sim;
+
+/// How often a reader comes while faults last, at most.
+const VISITS_MAX: u32 = 8;
+/// Pages of one visit: more than any run has events.
+const PAGES_MAX: u32 = 2_000;
+/// Ticks that the last visit may take, with a request before it that is frozen.
+const END_TICKS_MAX: u32 = 60;
+
+#[derive(Default)]
+pub struct Reader {
+    is_shop: bool,
+    limit: u32,
+    cursor: RefCell<String>,
+    /// The ids that it has read.
+    seen: RefCell<BTreeSet<String>>,
+    /// It must get every event that is recorded from this time on.
+    since: Cell<i64>,
+    /// When it last asked and was told that there is no more.
+    caught_up_at: Cell<i64>,
+    is_reading: Cell<bool>,
+}
+
+pub fn start(sim: &Rc<Sim>) {
+    let active = u32::try_from(sim.setting.active_ms).expect("hours");
+    for is_shop in [false, true] {
+        if !sim.choices.chance(ABOUT, 600) {
+            continue;
+        }
+        let reader = Rc::new(Reader {
+            is_shop,
+            limit: sim.choices.one(ABOUT, &[100, 3, 1]),
+            caught_up_at: Cell::new(sim.now()),
+            ..Reader::default()
+        });
+        for _ in 0..sim.choices.below(ABOUT, VISITS_MAX + 1) {
+            let at = sim.choices.below(ABOUT, sim.choices.one(ABOUT, &[active, 120_000]));
+            visit(sim, &reader, i64::from(at));
+        }
+        sim.apps.readers.borrow_mut().push(reader);
+    }
+}
+
+/// Every reader reads to the end.
+pub fn end(sim: &Rc<Sim>) {
+    let began = sim.now();
+    for reader in sim.apps.readers.take() {
+        for _ in 0..END_TICKS_MAX {
+            if reader.caught_up_at.get() < began {
+                visit(sim, &reader, 0);
+                run_until(sim, sim.now() + TICK_MS);
+            }
+        }
+        if reader.caught_up_at.get() < began {
+            sim.oracle.violation(E3, "the feed never comes to its end".to_owned());
+        }
+    }
+}
+
+fn visit(sim: &Rc<Sim>, reader: &Rc<Reader>, after_ms: i64) {
+    let (world, reader) = (Rc::clone(sim), Rc::clone(reader));
+    sim.kernel.spawn(0, async move {
+        world.kernel.sleep(after_ms).await;
+        if reader.is_reading.replace(true) {
+            return;
+        }
+        for _ in 0..PAGES_MAX {
+            if !page(&world, &reader).await {
+                break;
+            }
+        }
+        reader.is_reading.set(false);
+    });
+}
+
+/// Reads one page; whether the next should follow at once.
+async fn page(sim: &Rc<Sim>, reader: &Reader) -> bool {
+    let worker = Worker::new(sim, Role::Feed, any_instance(sim));
+    let (asked_at, has_faults) = (sim.now(), sim.mix_for(Role::Feed).is_some());
+    let cursor = reader.cursor.borrow().clone();
+    let query = format!("after={cursor}&limit={}", reader.limit);
+    let request = Request {
+        method: "GET",
+        path: "/v1/events",
+        query: Some(&query),
+        authorization: Some(if reader.is_shop {
+            "Bearer shop"
+        } else {
+            "Bearer producer"
+        }),
+        ..Request::default()
+    };
+    let answer = answer(&worker, &worker.config(), &request).await;
+    sim.note(|| {
+        format!(
+            "#{} answers {} to the feed's {query}",
+            worker.who.invocation, answer.status
+        )
+    });
+    if has_faults && sim.choices.chance(ABOUT, 100) {
+        // The answer is lost.
+        return true;
+    }
+    match answer.status {
+        200 => {}
+        410 if reader.caught_up_at.get() + KEPT_MS < sim.now() && !cursor.is_empty() => {
+            sim.oracle.report().event("app: a cursor expired");
+            reader.cursor.take();
+            return true;
+        }
+        500.. if has_faults => return false,
+        status => {
+            sim.oracle
+                .violation(E3, format!("the feed answers {status} to {query}"));
+            return false;
+        }
+    }
+    if cursor.is_empty() {
+        reader
+            .since
+            .set(sim.oracle.feed_begins(sim.setting.start_ms, sim.now()));
+    }
+    for event in answer.body["items"].as_array().expect("a page has items") {
+        let id = sim.oracle.read(reader.is_shop, event, sim.now());
+        if !reader.seen.borrow_mut().insert(id.to_owned()) {
+            sim.oracle.violation(E3, format!("the feed has {id} twice"));
+        }
+    }
+    let next = answer.body["next"].as_str().expect("a page has a cursor");
+    reader.cursor.replace(next.to_owned());
+    let has_more = answer.body["hasMore"] == true;
+    if !has_more {
+        reader.caught_up_at.set(asked_at);
+        let times = reader.since.get()..asked_at;
+        sim.oracle.caught_up(reader.is_shop, &reader.seen.borrow(), &times);
+    }
+    has_more
+}

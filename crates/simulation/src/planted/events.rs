@@ -1,0 +1,79 @@
+//! Bugs of the events for apps: the webhook, the feed, and what they keep.
+
+use super::whole::in_sql;
+use super::{BASE, Planted};
+use crate::report::Invariant::{E1, E2, E3, E4, E5, I8};
+
+const DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
+
+pub static ALL: [Planted; 10] = [
+    in_sql(
+        "apps: the lease of a dead run never ends",
+        E1,
+        &[(
+            DUE,
+            "endpoint = :endpoint AND next_try_at <= :now AND lease_token IS NULL",
+        )],
+    ),
+    in_sql(
+        "apps: an event is given up after 20 hours",
+        E1,
+        &[(
+            "SELECT seq, endpoint, :now, 0",
+            "SELECT seq, endpoint, :now - 21600000, 0",
+        )],
+    ),
+    in_sql(
+        "apps: the common endpoint hears of an app kept apart",
+        E2,
+        &[(
+            "OR o.app IN (SELECT value FROM json_each(:kept_apart))",
+            "OR :kept_apart IS NULL",
+        )],
+    ),
+    in_sql(
+        "apps: a mail that is sent again has an id of its own",
+        E2,
+        &[("iif(o.resend_of IS NULL, o.id,", "iif(true, o.id,")],
+    ),
+    in_sql(
+        "apps: news of a sent mail says sent once more",
+        E2,
+        &[("(e.from_status IS NOT e.to_status", "(true")],
+    ),
+    in_sql(
+        "apps: a new feed leaves out the provider's events",
+        E3,
+        &[("FROM outbox_feed WHERE changes() > 0", "FROM outbox_feed WHERE false")],
+    ),
+    // Both the feed's beginning and the guard that keeps its events.
+    in_sql(
+        "apps: retention leaves a gap, and the feed is silent",
+        E3,
+        &[
+            ("AND moved.seq > kept_after", "AND false"),
+            ("(e.seq > feed.kept_after OR", "(false OR"),
+        ],
+    ),
+    in_sql(
+        "apps: events wait behind one that is refused",
+        E4,
+        &[(
+            DUE,
+            "endpoint = :endpoint AND next_try_at <= :now AND event_seq <= coalesce(
+               (SELECT min(event_seq) FROM outbox_deliveries WHERE last_error = 'http_400'), event_seq)",
+        )],
+    ),
+    Planted {
+        name: "apps: rows are written although nobody listens",
+        breaks: E5,
+        schema: &[("  AND EXISTS (SELECT 1 FROM outbox_feed)\nBEGIN", "BEGIN")],
+        ..BASE
+    },
+    Planted {
+        name: "apps: forget leaves an event's details",
+        breaks: I8,
+        schema: &[("AND details IS NOT NULL;", "AND false;")],
+        ..BASE
+    },
+];

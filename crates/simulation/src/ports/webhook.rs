@@ -1,0 +1,81 @@
+//! The apps' endpoints: they check the signature, and accept, refuse, hang, lose their answer or are down.
+
+use sealpost::ports::webhook::{Post, PostError, WebhookSender};
+use sealpost_provider_model::webhook::sign;
+use serde_json::Value as Json;
+
+use super::{Worker, ms};
+use crate::apps::{ABOUT, ENDPOINTS};
+use crate::faults::APP_ENDPOINT;
+use crate::report::Invariant;
+use crate::sim::Sim;
+
+/// How far a signature's time may be from the true one, in seconds: the clock's skew, and rounding.
+const SIGNED_WITHIN_S: i64 = 2;
+
+impl WebhookSender for Worker {
+    async fn post(&self, post: Post<'_>) -> Result<u16, PostError> {
+        let sim = &self.sim;
+        let endpoint = ENDPOINTS.iter().position(|(url, _)| *url == post.url);
+        let endpoint = endpoint.expect("a post goes to an endpoint");
+        let event: Json = serde_json::from_str(post.body).expect("an event is JSON");
+        let id = event["id"].as_str().unwrap_or_default();
+        if !is_signed(&post, ENDPOINTS[endpoint].1, id, sim.now()) {
+            sim.oracle.violation(Invariant::E2, format!("{id} is signed wrongly"));
+        }
+        sim.kernel.sleep(sim.latency_for(self.who.role)).await;
+        let number = sim.oracle.posted(endpoint, &event, sim.now(), sim.apps.is_calm);
+        let fault = fault(sim, endpoint, number);
+        let (is_taken, result) = match fault {
+            None => (true, Ok(sim.choices.one(ABOUT, &[200, 204]))),
+            Some(0) => (false, Ok(sim.choices.one(ABOUT, &[500, 429, 404, 302]))),
+            Some(1) => (false, Err(PostError::TimedOut)),
+            Some(2) => (true, Err(PostError::TimedOut)),
+            Some(3) if !sim.apps.is_calm && sim.choices.chance(ABOUT, 500) => (false, Err(PostError::TimedOut)),
+            Some(3) => (false, Err(PostError::Unreachable)),
+            Some(_) => (false, Ok(400)),
+        };
+        if let Some(fault) = fault {
+            sim.counted(APP_ENDPOINT[fault]);
+        }
+        if is_taken {
+            sim.oracle.taken(id);
+        }
+        let invocation = self.who.invocation;
+        sim.note(|| format!("#{invocation} posts {id} {} to {}: {result:?}", event["type"], post.url));
+        let back = if result == Err(PostError::TimedOut) {
+            ms(post.timeout)
+        } else {
+            sim.latency_for(self.who.role)
+        };
+        sim.kernel.sleep(back).await;
+        result
+    }
+}
+
+/// What the post of the n-th event meets, by its place in [`APP_ENDPOINT`].
+fn fault(sim: &Sim, endpoint: usize, number: usize) -> Option<usize> {
+    let (apps, since_start) = (&sim.apps, sim.now() - sim.setting.start_ms);
+    if apps
+        .outage
+        .is_some_and(|(of, outage)| of == endpoint && outage.covers(since_start))
+    {
+        return Some(3);
+    }
+    if apps.refuses.get() == Some(number) {
+        return Some(4);
+    }
+    (!sim.quiet.get() && sim.choices.chance(ABOUT, apps.fault_permille)).then(|| sim.choices.one(ABOUT, &[0, 1, 2]))
+}
+
+/// Whether each of the endpoint's secrets has signed it just now, and no other.
+fn is_signed(post: &Post<'_>, secrets: &[&str], id: &str, now: i64) -> bool {
+    let header = |name: &str| {
+        let found = post.headers.iter().find(|(other, _)| *other == name);
+        found.map_or("", |(_, value)| value.as_str())
+    };
+    let at: i64 = header("svix-timestamp").parse().unwrap_or_default();
+    let expected = secrets.iter().map(|secret| sign(secret, id, at, post.body).ok());
+    let given = header("svix-signature").split(' ').map(|one| Some(one.to_owned()));
+    header("svix-id") == id && (at - now / 1_000).abs() <= SIGNED_WITHIN_S && given.eq(expected)
+}
