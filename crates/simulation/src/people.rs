@@ -246,7 +246,7 @@ pub async fn click(sim: &Rc<Sim>, row: &OutboxRow) {
     // A mail with several recipients never has a link.
     if sim
         .store
-        .one_number("SELECT count(*) FROM recipients WHERE outbox_id = ?1", &row.id)
+        .one_number("SELECT count(*) FROM outbox_recipients WHERE outbox_id = ?1", &row.id)
         > 0
     {
         return;
