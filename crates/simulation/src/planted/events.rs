@@ -71,7 +71,7 @@ pub static ALL: [Planted; 10] = [
         ..BASE
     },
     Planted {
-        name: "apps: forget leaves an event's details",
+        name: "apps: an event's details outlive the letter",
         breaks: I8,
         schema: &[("AND details IS NOT NULL;", "AND false;")],
         ..BASE

@@ -152,7 +152,7 @@ static EVENTS_PRUNED: Planted = Planted {
     name: "retention deletes the last event",
     breaks: Invariant::I10,
     sql: &[(
-        "AND seq < (SELECT max(later.seq) FROM events later WHERE later.outbox_id = events.outbox_id)",
+        "AND seq < (SELECT max(later.seq) FROM events later WHERE later.outbox_id = events.outbox_id AND later.news IS NULL)",
         "",
     )],
     ..BASE
