@@ -1,4 +1,5 @@
 import type { Application, Canceled, Decided, Forecast, FormReceipt, Invitation, Invited, Page, Receipt, Replayed, Resubscribed, Standing, Story } from './answers.js';
+import { feed, type Feed } from './events.js';
 import { exchange, type Fetcher, type Holds, type Limits, type Options, type Request } from './exchange.js';
 import { fieldsOf, type ApplicationForm, type DecisionOrder, type DemoRequestForm, type Fields, type InvitationOrder, type PledgeForm, type RenewalNotice } from './forms.js';
 import type { FamilyName, Intent, Replay } from './intent.js';
@@ -124,6 +125,9 @@ export function createClient(settings: Settings, world: World = platform) {
 
     /** Everything that happened to one intent. */
     intent: (id: string, options?: Options) => ask<Story>(`/v1/intents/${encodeURIComponent(id)}`, FORM, {}, options),
+
+    /** The feed, for `for await`. Where events after the cursor are gone, the loop throws a `SealpostError` with `cursor_expired`. */
+    events: (part: Part = {}, options?: Options): Feed => feed(part.after ?? undefined, (after) => ask('/v1/events', PART, { ...part, after }, options)),
 
     /** Calls a mail off, unless it is too late. */
     cancel: (id: string, options?: Options) => order<Canceled>(`/v1/intents/${encodeURIComponent(id)}/cancel`, { value: 'canceled' }, {}, options),

@@ -1,0 +1,81 @@
+// Events in the client: the check of a webhook's request, against Svix's own signer, and the loop over the feed.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { test } from 'node:test';
+import { Webhook } from 'svix';
+import { against, answer, client, problem } from './hand.mjs';
+
+const NOW_MS = Date.parse('2026-12-17T09:00:00Z');
+const EVENT = { id: 'evt_1', type: 'email.sent', data: { email_id: 'ntc_1', subject: 'Grüße 💌' } };
+const [SECRET, OTHER] = [32, 25].map((bytes) => `whsec_${randomBytes(bytes).toString('base64')}`);
+
+function signed({ secrets = [SECRET], ageS = 0, body = JSON.stringify(EVENT), sent = body, headers } = {}) {
+  const at = new Date(NOW_MS - ageS * 1_000);
+  const signature = secrets.map((secret) => new Webhook(secret).sign('evt_1', at, body)).join(' ');
+  const usual = { 'svix-id': 'evt_1', 'svix-timestamp': String(at / 1_000), 'svix-signature': signature };
+  return new Request('http://127.0.0.1/', { method: 'POST', headers: { ...usual, ...headers }, body: sent });
+}
+
+test('an event is taken if one of its signatures fits one of the secrets, within five minutes', async (context) => {
+  context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
+  for (const [how, secret] of [
+    [{}, SECRET],
+    [{ secrets: [OTHER, SECRET] }, SECRET],
+    [{}, [OTHER, SECRET]],
+    [{ secrets: [OTHER] }, `${SECRET}, ${OTHER}\n`],
+    [{ ageS: 300 }, SECRET],
+    [{ ageS: -300 }, SECRET],
+  ]) {
+    assert.deepEqual(await client.verifyEvent(signed(how), secret), EVENT);
+  }
+});
+
+test('any other request is refused with its reason', async (context) => {
+  context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
+  const right = signed().headers.get('svix-signature');
+  const withSignature = (signature) => ({ headers: { 'svix-signature': signature } });
+  const refused = {
+    headers_missing: ['id', 'timestamp', 'signature'].map((name) => ({ headers: { [`svix-${name}`]: '' } })),
+    signature_invalid: [
+      { secrets: [OTHER] },
+      { sent: `${JSON.stringify(EVENT)} ` },
+      { headers: { 'svix-id': 'evt_2' } },
+      { ageS: 600, headers: { 'svix-timestamp': String(NOW_MS / 1_000) } },
+      ...['v1,', right.slice(0, -1), `${right}A`, right.replace('v1', 'v2')].map(withSignature),
+    ],
+    timestamp_invalid: [{ ageS: 301 }, { ageS: -301 }],
+    body_invalid: ['', 'null', '{"type":"contact.created","data":{}}'].map((body) => ({ body })),
+  };
+  for (const [code, ways] of Object.entries(refused)) {
+    for (const how of ways) await assert.rejects(client.verifyEvent(signed(how), SECRET), { name: 'EventError', code }, JSON.stringify(how));
+  }
+});
+
+test("the app's own mistakes are no refusal of the request, and repeat no secret", async () => {
+  for (const secret of [undefined, '', [], 'whsec_', `shop:${SECRET}`, `${SECRET}!`]) {
+    await assert.rejects(client.verifyEvent(signed(), secret), { name: 'TypeError', message: /^verifyEvent needs the secret [^=]*$/ });
+  }
+  const read = signed();
+  await read.text();
+  await assert.rejects(client.verifyEvent(read, SECRET), { name: 'TypeError', message: /body is unread/ });
+});
+
+const page = (ids, next, hasMore) => answer(200, { items: ids.map((id) => ({ id })), next, hasMore });
+
+test('the feed goes on past an empty page, its cursor never passes an event that was not handled, and it says when it has expired', async () => {
+  const first = page(['a', 'b'], '2', true);
+  const { sealpost, seen } = against([first, first, page([], '7', true), page(['c'], '9', false), problem(410, 'cursor_expired')]);
+  const feed = sealpost.events({ after: '0', limit: 2 });
+  for await (const { id } of feed) if (id === 'b') break;
+  assert.equal(feed.cursor, '0');
+
+  const handled = [];
+  for await (const { id } of feed) handled.push(`${id} after ${feed.cursor}`);
+  assert.deepEqual([handled, feed.cursor], [['a after 0', 'b after 0', 'c after 7'], '9']);
+
+  await assert.rejects(Array.fromAsync(feed), { name: 'SealpostError', status: 410, code: 'cursor_expired' });
+  assert.deepEqual(
+    seen.map(({ url }) => url),
+    ['0', '0', '2', '7', '9'].map((after) => `https://mail.example.com/v1/events?after=${after}&limit=2`),
+  );
+});
