@@ -6,7 +6,7 @@ import { Account } from './account.ts';
 import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';
-import { cloudflareSteps, resendSteps } from './events.ts';
+import { appSteps, cloudflareSteps, resendSteps } from './events.ts';
 import { ensureQueues } from './queues.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
@@ -39,6 +39,7 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
   const upload = secrets.toUpload();
   const hosts = await uploadWithBucket(account, environment, upload, hasFiles);
   const url = settings.publicUrl ?? `https://${hosts[0]}`;
+  secrets.uploaded();
   secrets.kept.workerUrl = url;
   secrets.kept.filesAt = environment.filesAt;
   secrets.save();
@@ -55,6 +56,7 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
   if (who) sayPart('recipients', who);
   const key = secrets.kept.producerToken ? `producerToken of ${keptPath(environment)}` : "the app's token";
   say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
+  for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.kept)}`);
   for (const steps of await stepsLeft(environment, account, secrets, settings, url)) say(`\nLeft to do, so that you hear what became of each mail. ${steps}`);
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
 }

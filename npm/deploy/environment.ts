@@ -1,5 +1,6 @@
 // One environment of wrangler.toml.
 import { Failure } from '../lib/say.mjs';
+import { endpointsOf } from '../lib/webhook.mjs';
 import { readConfig, readRawConfig } from '../lib/wrangler.mjs';
 
 /** A binding of an R2 bucket. Without a name, wrangler makes one up. */
@@ -16,7 +17,14 @@ export interface Config {
   queues: { producers: { binding: string; queue: string }[]; consumers: { queue: string; max_batch_size?: number }[] };
   r2_buckets: Bucket[];
   send_email: { name: string }[];
+  services?: { binding: string; service: string }[];
   triggers: { crons?: string[] };
+}
+
+/** Where an app takes events. The common one has the name '', and no `url` where only its service binding is set. */
+export interface Endpoint {
+  name: string;
+  url?: string;
 }
 
 export class Environment {
@@ -44,6 +52,10 @@ export class Environment {
     if (!this.bucket) return undefined;
     const { bucket_name: name = `${this.config.name}-files`, jurisdiction } = this.bucket;
     return `${jurisdiction ? `${jurisdiction}:` : ''}${name}/${this.variable('ENVIRONMENT')?.trim()}/`;
+  }
+
+  get endpoints(): Endpoint[] {
+    return endpointsOf(this.config);
   }
 
   /** A variable as the Worker reads it. */

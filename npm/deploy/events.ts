@@ -1,5 +1,6 @@
-// What a person must do at the provider so that the Worker hears what became of each mail.
-import type { Environment } from './environment.ts';
+// What a person must do so that the Worker, and then the app, hear what became of each mail.
+import type { Endpoint, Environment } from './environment.ts';
+import { type Kept, keptPath } from './secrets.ts';
 
 /** The events of Cloudflare Email Service. */
 const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map((kind) => `message.${kind}`);
@@ -21,4 +22,10 @@ export function cloudflareSteps(environment: Environment, from: string): string 
   npx wrangler email sending enable ${domain} ${config}
 and have its events brought to the Worker. The zone's id stands in Cloudflare's dashboard, on the domain's overview:
   npx wrangler queues subscription create ${queue} --source email.sending --domain ${domain} --zone-id ZONE_ID --events ${EVENTS.join(',')} ${config}`;
+}
+
+export function appSteps(environment: Environment, { name, url }: Endpoint, kept: Kept): string {
+  const part = name ? `after "${name}:"` : 'without a name';
+  const place = kept.APP_WEBHOOK_SECRETS ? `is in ${keptPath(environment)}: in APP_WEBHOOK_SECRETS, the whsec_… ${part}` : 'is with whoever deployed it first';
+  return `Events go to ${url ?? 'the service binding APP_WEBHOOK'}. The secret with which that app verifies them ${place}.`;
 }

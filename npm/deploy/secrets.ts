@@ -7,9 +7,10 @@ import { Writable } from 'node:stream';
 import { stackHome } from '../lib/paths.mjs';
 import { Failure, say } from '../lib/say.mjs';
 import { producerTokens } from '../lib/settings.mjs';
+import { withSecrets } from '../lib/webhook.mjs';
 import type { Environment } from './environment.ts';
 
-/** What this machine keeps of a deployment: its secrets, `workerUrl`, `databaseCreatedAt` and `filesAt`. */
+/** What this machine keeps of a deployment: its secrets, `workerUrl`, `databaseCreatedAt`, `filesAt` and `appWebhookSha256`. */
 export type Kept = Record<string, string | undefined>;
 
 interface Made {
@@ -24,6 +25,9 @@ interface Made {
 
 /** Bytes of every secret that is made. */
 const SECRET_BYTES = 32;
+
+/** The secrets of the apps' endpoints, as one list. */
+const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -72,7 +76,11 @@ export class Secrets {
 
   /** Takes what a person brings from the environment's variables, or asks for it. */
   async bring(): Promise<void> {
-    for (const name of this.#brought) this.kept[name] = process.env[name]?.trim() || this.kept[name];
+    for (const name of [...this.#brought, APP_WEBHOOK]) this.kept[name] = process.env[name]?.trim() || this.kept[name];
+    // A list that only Cloudflare has cannot be read, and a new one would lock out the apps that have their secrets.
+    if (this.kept[APP_WEBHOOK] || !this.#deployed.includes(APP_WEBHOOK)) {
+      this.kept[APP_WEBHOOK] = withSecrets(this.#environment.endpoints, this.kept[APP_WEBHOOK]) || undefined;
+    }
     // An app that sends through Sealpost has a variable of the same name.
     if (this.kept.RESEND_API_KEY?.startsWith('producer_'))
       throw new Failure(
@@ -112,7 +120,16 @@ If it is the database of another environment, take a new one. Otherwise write th
       const value = this.kept[name];
       if (value && (process.env[name] || !this.#deployed.includes(name))) upload[name] = value;
     }
+    const list = this.kept[APP_WEBHOOK];
+    // An unchanged list must not undo a rotation by `wrangler secret put`.
+    if (list && (process.env[APP_WEBHOOK] || !this.#deployed.includes(APP_WEBHOOK) || sha256(list) !== this.kept.appWebhookSha256)) upload[APP_WEBHOOK] = list;
     return upload;
+  }
+
+  /** Notes that the Worker has what `toUpload` gave. */
+  uploaded(): void {
+    const list = this.kept[APP_WEBHOOK];
+    this.kept.appWebhookSha256 = list && sha256(list);
   }
 
   /** Asks for a secret without showing it. */

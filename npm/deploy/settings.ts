@@ -5,6 +5,7 @@ import { programDir } from '../lib/paths.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
 import { NOBODYS_HASH, PLACEHOLDER, producerTokens } from '../lib/settings.mjs';
+import { withSecrets } from '../lib/webhook.mjs';
 import type { Environment } from './environment.ts';
 
 /** The settings as the Worker understands them. */
@@ -56,13 +57,19 @@ export function checkPlaceholders(environment: Environment): void {
  */
 export function readSettings(environment: Environment, secrets: Record<string, string> = {}, deployed?: string[]): Settings {
   const mayBeDeployed = (name: string): boolean => deployed?.includes(name) ?? true;
+  const apps = environment.endpoints.map(({ name }) => name);
   const standIns = {
     ...STAND_INS,
     ...(mayBeDeployed('MAIL_FROM') && { MAIL_FROM: UNKNOWN_SENDER }),
-    PRODUCER_TOKENS: producerTokens(NOBODYS_HASH, mayBeDeployed('PRODUCER_TOKENS') ? environment.variable('PRODUCER_RULES') : ''),
+    PRODUCER_TOKENS: mayBeDeployed('PRODUCER_TOKENS')
+      ? producerTokens(NOBODYS_HASH, environment.variable('PRODUCER_RULES'), apps)
+      : producerTokens(NOBODYS_HASH),
+    APP_WEBHOOK_SECRETS: withSecrets(environment.endpoints),
   } as typeof STAND_INS;
   const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
-  const binding = (name: string): string | undefined => environment.config.send_email.find((each) => each.name === name)?.name;
+  const { send_email: senders, services = [] } = environment.config;
+  const bindings = [...senders.map(({ name }) => name), ...services.map(({ binding }) => binding)];
+  const binding = (name: string): string | undefined => bindings.find((each) => each === name);
   const get = (name: string): string | undefined => secrets[name] ?? environment.variable(name) ?? binding(name) ?? standIns[name];
   try {
     return JSON.parse(program.readSettings(JSON.stringify(compileProject().families), get)) as Settings;

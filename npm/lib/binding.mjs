@@ -23,6 +23,15 @@ export function onThisMachine(Worker) {
   };
 }
 
+/** A service binding would lead nowhere here, or to the deployed app. Without it, events go to the address on this machine. */
+export function withoutWebhookBindings(Worker) {
+  return class extends Worker {
+    constructor(context, env) {
+      super(context, Object.fromEntries(Object.entries(env).filter(([name, value]) => !(name.startsWith('APP_WEBHOOK') && value?.fetch))));
+    }
+  };
+}
+
 /** As on an RPC stub, `send` can be called but has no `call`, `apply` or `bind`. */
 function binding(providerUrl) {
   return { send: Object.setPrototypeOf((message) => send(providerUrl, message), null) };

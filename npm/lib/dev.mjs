@@ -11,6 +11,7 @@ import { projectVariables, readSettings } from './settings.mjs';
 import { connectWebhook, migrate, startDatabase, startProvider, startWorker } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
+import { localEndpoints, webhookVariables } from './webhook.mjs';
 import { printWelcome } from './welcome.mjs';
 import { readConfig } from './wrangler.mjs';
 
@@ -47,7 +48,10 @@ export async function runStack({ build, example }) {
     await build();
     const withoutApp = await example?.prepareApp(settings.appPort);
     const secrets = loadSecrets(stackHome);
-    const variables = { ...projectVariables(settings, secrets, readConfig('').vars), ENQUEUED_PATIENCE_MS };
+    const config = readConfig('');
+    const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
+    const endpoints = localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl);
+    const variables = { ...projectVariables(settings, secrets, config.vars), ...webhookVariables(endpoints, secrets.appWebhookSecret), ENQUEUED_PATIENCE_MS };
     const home = stackHome;
     await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
     sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
@@ -65,14 +69,14 @@ export async function runStack({ build, example }) {
     unwatch = await watchProject();
 
     // The app is an example beside the stack. Nobody waits for it, and the others outlive it.
-    const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort, workerUrl: settings.workerUrl, producerToken: secrets.producerToken });
+    const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort, workerUrl: settings.workerUrl, secrets });
     const others = [...parts];
     if (app) parts.push(app);
     else if (example) sayPart('app', `not started. ${withoutApp}`);
 
     const appUrl = app && settings.appUrl;
     recordStack(home, { ...settings, appUrl }, secrets, parts);
-    printWelcome({ ...settings, appUrl }, secrets);
+    printWelcome({ ...settings, appUrl }, secrets, endpoints);
     say(`up in ${seconds(Date.now() - started)}; Ctrl-C ends it`);
     say('sealpost ready');
     if (app) tellOf(app, example, settings, stop);

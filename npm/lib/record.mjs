@@ -19,6 +19,7 @@ export function recordStack(home, settings, secrets, parts) {
     producerToken: secrets.producerToken,
     operatorToken: secrets.operatorToken,
     webhookSecret: secrets.webhookSecret,
+    appWebhookSecret: secrets.appWebhookSecret,
     // Each part leads a process group of its own: a negative pid reaches it with everything it started.
     pids: { supervisor: process.pid, ...Object.fromEntries(parts.map((part) => [part.name, part.pid])) },
   };

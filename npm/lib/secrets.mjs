@@ -10,25 +10,36 @@ const SECRET_BYTES = 32;
 /** Reads the secrets of a stack's home, and makes them where there are none. */
 export function loadSecrets(home) {
   const path = join(home, 'secrets.json');
-  if (existsSync(path)) {
-    try {
-      return JSON.parse(readFileSync(path, 'utf8'));
-    } catch {
-      throw new Failure(`${path} is not JSON: repair it, or delete it together with outbox.db in the same folder.`);
-    }
+  let known = {};
+  try {
+    if (existsSync(path)) known = JSON.parse(readFileSync(path, 'utf8'));
+  } catch {
+    throw new Failure(`${path} is not JSON: repair it, or delete it together with outbox.db in the same folder.`);
   }
-  const secrets = {
+  const secrets = { ...newSecrets(), ...known };
+  if (Object.keys(secrets).every((name) => name in known)) return secrets;
+  writeFileSync(path, `${JSON.stringify(secrets, null, 2)}\n`, { mode: 0o600 });
+  chmodSync(path, 0o600);
+  return secrets;
+}
+
+/** A secret that signs the requests of a webhook. */
+export function newSigningSecret() {
+  return `whsec_${randomBytes(SECRET_BYTES).toString('base64')}`;
+}
+
+/** All secrets of a stack, made anew. */
+export function newSecrets() {
+  return {
     producerToken: `producer_${randomBytes(SECRET_BYTES).toString('base64url')}`,
     operatorToken: `operator_${randomBytes(SECRET_BYTES).toString('base64url')}`,
-    webhookSecret: `whsec_${randomBytes(SECRET_BYTES).toString('base64')}`,
+    webhookSecret: newSigningSecret(),
+    appWebhookSecret: newSigningSecret(),
     keySecret: randomBytes(SECRET_BYTES).toString('base64'),
     recipientSecret: randomBytes(SECRET_BYTES).toString('base64'),
     databaseToken: `database_${randomBytes(SECRET_BYTES).toString('base64url')}`,
     providerKey: `re_${randomBytes(SECRET_BYTES).toString('hex')}`,
   };
-  writeFileSync(path, `${JSON.stringify(secrets, null, 2)}\n`, { mode: 0o600 });
-  chmodSync(path, 0o600);
-  return secrets;
 }
 
 /** The Worker's secret bindings, as `wrangler secret put` would set them. */

@@ -1,6 +1,7 @@
 // The settings of the local stack: environment variables with defaults, checked before anything starts.
 import { Failure } from './say.mjs';
 import { secretBindings } from './secrets.mjs';
+import { isOnThisMachine } from './webhook.mjs';
 
 /** Production's schedule fires every minute. Locally a person waits for the relay, so it is felt sooner. */
 const TICK_MS_DEFAULT = 5_000;
@@ -39,6 +40,7 @@ export function readSettings(env = process.env) {
     appUrl: `http://127.0.0.1:${appPort}/`,
     // Pages of a server on the example app's port may send forms by themselves.
     formOrigins: env.SEALPOST_FORM_ORIGINS || `http://127.0.0.1:${appPort},http://localhost:${appPort}`,
+    webhookUrl: env.SEALPOST_WEBHOOK_URL,
   };
 }
 
@@ -73,15 +75,13 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
 
 /**
  * `PRODUCER_TOKENS` with this hash under the name `app`: mails belong to the name, and stay the app's when its token is replaced.
- * The Worker refuses `rules` about an app without a token, so the other apps in them get one that nobody has.
+ * The Worker refuses `rules` about an app without a token, so the other apps in them get one that nobody has; so do those in `names`.
+ * @param {string} hash @param {unknown} [rules] @param {string[]} [names]
  */
-export function producerTokens(hash, rules = '') {
-  const others = [...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]+)\s*:/g)].map(([, name]) => name).filter((name) => name !== 'app');
+export function producerTokens(hash, rules = '', names = []) {
+  const ruled = [...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]+)\s*:/g)].map(([, name]) => name);
+  const others = [...new Set([...ruled, ...names])].filter((name) => name && name !== 'app');
   return [`app:${hash}`, ...others.map((name) => `${name}:${NOBODYS_HASH}`)].join(',');
-}
-
-function isOnThisMachine(url) {
-  return URL.canParse(url) && ['127.0.0.1', 'localhost', '[::1]'].includes(new URL(url).hostname);
 }
 
 function number(env, name, standard, least, most) {

@@ -3,7 +3,7 @@ import { installed } from './paths.mjs';
 import { say } from './say.mjs';
 
 /** Prints the addresses and a command that sends the first mail. */
-export function printWelcome(settings, secrets) {
+export function printWelcome(settings, secrets, endpoints) {
   const intent = {
     intents: [
       {
@@ -31,5 +31,10 @@ export function printWelcome(settings, secrets) {
   say('');
   say(`RESEND_BASE_URL=${settings.workerUrl}`);
   say(`RESEND_API_KEY=${secrets.producerToken}`);
+  say('');
+  if (endpoints.length === 0) return;
+  say(`Events go to ${[...new Set(endpoints.map(({ url }) => url))].join(' and ')} (SEALPOST_WEBHOOK_URL changes that). The app verifies them with:`);
+  say('');
+  say(`SEALPOST_WEBHOOK_SECRET=${secrets.appWebhookSecret}`);
   say('');
 }

@@ -73,7 +73,7 @@ export function wranglerDevArguments({ configPath, envPath, home, port }) {
 export function writeLocalConfig(path) {
   const main = join(dirname(path), 'worker.mjs');
   const [worker, binding] = [join(buildDir, 'index.js'), join(import.meta.dirname, 'binding.mjs')].map((file) => JSON.stringify(file));
-  writeFileSync(main, `import Worker from ${worker};\nimport { onThisMachine } from ${binding};\nexport default onThisMachine(Worker);\n`);
+  writeFileSync(main, `import Worker from ${worker};\nimport { onThisMachine, withoutWebhookBindings } from ${binding};\nexport default withoutWebhookBindings(onThisMachine(Worker));\n`);
   writeFileSync(path, localConfig(readFileSync(projectConfig, 'utf8'), main));
 }
 

@@ -14,6 +14,9 @@ import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 /** Vite listens after 2 to 4 s on a quiet machine of 2 cores, and after several times that while something compiles. */
 const APP_READY_MS = 90_000;
 
+/** Where the app takes events, below its address. */
+export const WEBHOOK_PATH = 'webhooks/sealpost';
+
 const reactRouter = join(exampleApp, 'node_modules', '@react-router', 'dev', 'bin.cjs');
 
 /** What the build depends on. A path that does not exist counts as empty. */
@@ -35,18 +38,18 @@ export async function prepareApp(port) {
   }
 }
 
-/** What the app is told on this machine: where the Worker is, its token, and that there is no sign-in. */
-function appVariables({ workerUrl, producerToken }) {
-  return { SEALPOST_URL: workerUrl, SEALPOST_TOKEN: producerToken, OPEN_MANAGERS_PAGES: 'yes' };
+/** What the app is told on this machine: where the Worker is, its secrets, and that there is no sign-in. */
+function appVariables(workerUrl, { producerToken, appWebhookSecret }) {
+  return { SEALPOST_URL: workerUrl, SEALPOST_TOKEN: producerToken, SEALPOST_WEBHOOK_SECRET: appWebhookSecret, OPEN_MANAGERS_PAGES: 'yes' };
 }
 
 /** Starts the app from its sources: what is changed there shows at once. It is there when `untilAppListens` returns. */
-export function startApp({ home, port, workerUrl, producerToken }) {
+export function startApp({ home, port, workerUrl, secrets }) {
   return new Part({
     name: 'app',
     program: pinnedNode,
     args: [reactRouter, 'dev', exampleApp, '--host', '127.0.0.1', '--port', String(port), '--strictPort'],
-    env: { ...wranglerEnv(home), ...appVariables({ workerUrl, producerToken }) },
+    env: { ...wranglerEnv(home), ...appVariables(workerUrl, secrets) },
     logPath: join(home, 'logs', 'app.log'),
   });
 }

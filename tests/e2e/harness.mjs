@@ -8,6 +8,7 @@ import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { loadSecrets } from '../../npm/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../../npm/lib/settings.mjs';
 import { connectWebhook, fireSchedule, migrate, startDatabase, startProvider } from '../../npm/lib/stack.mjs';
+import { endpointsOf, webhookVariables } from '../../npm/lib/webhook.mjs';
 import { databaseControl, fromHrana, providerControl, request, toHrana } from './control.mjs';
 import { freePort } from './ports.mjs';
 import { startRuntime } from './runtime.mjs';
@@ -47,7 +48,8 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, what = check.
  * Starts a stack, to be stopped in the test's `after`. The provider takes any pace. `vars` are laid over the Worker's
  * variables; a value of undefined takes one away. `consumer` is laid over both queue consumers (`{ maxRetries: 2 }`).
  * `databaseUrl` is an empty database that runs already: it has no faults. `build` is the folder of another build.
- * With `files: false` the Worker has no R2 binding.
+ * With `files: false` the Worker has no R2 binding. `webhookUrl` is its `APP_WEBHOOK_URL`, signed with `secrets.appWebhookSecret`;
+ * `services` are its service bindings, each a function from a request to a response.
  */
 export async function startStack(options = {}) {
   const stack = new Stack(mkdtempSync(join(tmpdir(), 'sealpost-e2e-')));
@@ -73,7 +75,7 @@ class Stack {
   }
 
   /** Starts everything; `startStack` calls it. */
-  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true }) {
+  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services }) {
     this.secrets = loadSecrets(this.home);
     const { home } = this;
     if (!databaseUrl) this.parts.unshift(await startDatabase({ home }));
@@ -86,7 +88,9 @@ class Stack {
     this.provider = providerControl(providerUrl);
     /** The faults of both servers, as their `/_/faults` takes them. */
     this.faults = { database: this.database.faults, provider: this.provider.faults };
-    this.profile = { vars, consumer, build, files };
+    const endpoints = endpointsOf({ vars: { APP_WEBHOOK_URL: webhookUrl }, services: Object.keys(services ?? {}).map((binding) => ({ binding })) });
+    const webhook = endpoints.length > 0 && webhookVariables(endpoints, this.secrets.appWebhookSecret);
+    this.profile = { vars, consumer, build, files, webhook, services };
     await this.startWorker();
   }
 
@@ -104,7 +108,8 @@ class Stack {
       main: join(build, 'index.js'),
       front: join(import.meta.dirname, 'front.mjs'),
       port: this.settings.workerPort,
-      variables: { ...workerVariables(this.settings, this.secrets), ...vars },
+      variables: { ...workerVariables(this.settings, this.secrets), ...this.profile.webhook, ...vars },
+      services: this.profile.services,
       consumer: { maxBatchTimeout: BATCH_TIMEOUT_S, ...this.profile.consumer },
       files,
     });

@@ -15,9 +15,9 @@ process.env.WRANGLER_LOG ??= 'error';
  * workerd as a power cut would. `main` is its first module, beside the others; `front` is the file of one that takes its
  * place there. `variables` are laid over those of the file, `consumer` over every queue consumer. Workers with the same
  * `home` find each other by their names. At `inspectorPort`, if there is one, V8's inspector can be reached. R2 objects stay
- * in `home`, and `bucket()` is the binding `FILES`; with `files: false` the Worker has no bucket.
+ * in `home`, and `bucket()` is the binding `FILES`; with `files: false` the Worker has no bucket. `services` are further service bindings.
  */
-export async function startRuntime({ home, name, config, main, front, port, variables, consumer, inspectorPort, files: hasFiles = true }) {
+export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services, inspectorPort, files: hasFiles = true }) {
   // The types of modules are given with each of them, below.
   const { modulesRules, queueConsumers, ...options } = readOptions(config, '').workerOptions;
   const folder = dirname(main);
@@ -46,6 +46,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
           ...options,
           ...(!hasFiles && { r2Buckets: {} }),
           name,
+          serviceBindings: { ...options.serviceBindings, ...services },
           modules,
           modulesRoot: folder,
           bindings: Object.fromEntries(Object.entries({ ...options.bindings, ...variables }).filter(([, value]) => value !== undefined)),

@@ -5,8 +5,10 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
+import { Webhook } from 'svix';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
 import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
+import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { providerControl, request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { startNewEngine } from './new-engine.mjs';
@@ -194,6 +196,10 @@ suite('a deployment', { concurrency: 2 }, () => {
     project.edit('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
     await refuses(`${BROUGHT} npx sealpost deploy`, /PRODUCER_RULES names an app that has no token/);
     project.set({ PRODUCER_RULES: 'app: mails=own' });
+    project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "app.invalid/hook"');
+    await refuses('npx sealpost deploy', /APP_WEBHOOK_URL must be/);
+    project.set({ APP_WEBHOOK_URL: 'http://127.0.0.1:9/hook' });
+    await refuses(`${BROUGHT} APP_WEBHOOK_SECRETS=secret npx sealpost deploy`, /APP_WEBHOOK_SECRETS must have/);
     await refuses(`${BROUGHT} RESEND_API_KEY=producer_a npx sealpost deploy`, /RESEND_API_KEY is an app's token/);
     await refuses(`${BROUGHT} WEBHOOK_SECRETS=secret npx sealpost deploy`, /WEBHOOK_SECRETS must be/);
     await refuses(`${BROUGHT} npx sealpost deploy`, /the database refuses the token/, /DATABASE_TOKEN=… npx sealpost deploy/);
@@ -209,8 +215,15 @@ suite('a deployment', { concurrency: 2 }, () => {
     const [edge, nothing] = [await project.edge('sealpost', resend.url), await project.edge('nobody')];
     addReports(project);
     project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: nothing.url, MAIL_FROM });
+    const calls = [];
+    const app = await serve('127.0.0.1:0', async (call, answer) => {
+      calls.push({ body: await bodyOf(call), headers: call.headers });
+      answer.end();
+    });
+    context.after(() => app.close());
+    project.edit('\n[vars]', `\n[vars]\nAPP_WEBHOOK_URL = "${app.url}/hook"`);
     await says(`${BROUGHT} npx sealpost deploy`, 1, /The upload failed/, /goes on from here/);
-    const { keySecrets, recipientSecret } = project.kept();
+    const { keySecrets, recipientSecret, APP_WEBHOOK_SECRETS: appSecret } = project.kept();
 
     account.failsUploads = false;
     assert.doesNotMatch(await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*answers 404.*PUBLIC_URL/), /was made/);
@@ -219,6 +232,15 @@ suite('a deployment', { concurrency: 2 }, () => {
     const large = randomBytes(3 * 2 ** 20);
     await sendFile(edge.url, project.kept(), large);
     assert.ok(Buffer.from(edge.toResend[0].attachments[0].content, 'base64').equals(large));
+
+    const call = await until(() => calls[0], { what: 'the app hears of the mail' });
+    new Webhook(appSecret).verify(call.body, call.headers);
+
+    // A further endpoint gets a secret of its own, and the first keeps its secret.
+    project.set({ PUBLIC_URL: edge.url, APP_WEBHOOK_URL: `${app.url}/hook, app:${app.url}/own` });
+    const said = await says('npx sealpost deploy', 0, /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/);
+    const [common, own] = account.workers.sealpost.uploaded.APP_WEBHOOK_SECRETS.split(',app:');
+    assert.deepEqual([common, own === common, said.includes(own), project.kept().APP_WEBHOOK_SECRETS], [appSecret, false, false, `${common},app:${own}`]);
 
     const withFiles = account.workers.sealpost;
     for (const [right, wrong, pattern] of [
@@ -237,8 +259,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     Object.assign(account, { hasR2: true, mayUseR2: false });
     const keptPath = join(project.home, '.sealpost', 'deployed.json');
     rmSync(keptPath);
-    project.set({ PUBLIC_URL: edge.url });
-    await says('DATABASE_TOKEN=database-token npx sealpost deploy', 0, /whoever deployed it first/);
+    await says('DATABASE_TOKEN=database-token npx sealpost deploy', 0, /operators are with whoever deployed it first/, /verifies them is with whoever/);
     assert.deepEqual(account.workers.sealpost.uploaded, { DATABASE_TOKEN: 'database-token' });
     assert.equal(bucketOf(account.workers.sealpost), 'sealpost-files');
 

@@ -15,7 +15,7 @@ import { env, folder } from './installed.mjs';
 /** Nothing of the real account or deployment of whoever runs the tests may be used. */
 const UNSET = Object.fromEntries(
   Object.keys(process.env)
-    .filter((name) => /^(CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|WEBHOOK_)/.test(name))
+    .filter((name) => /^(APP_WEBHOOK_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|WEBHOOK_)/.test(name))
     .map((name) => [name, undefined]),
 );
 

@@ -2,14 +2,16 @@
 // holds every value, the Worker's endpoint for events.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { withoutWebhookBindings } from '../../npm/lib/binding.mjs';
 import { loadSecrets, secretBindings } from '../../npm/lib/secrets.mjs';
 import { projectVariables, readSettings } from '../../npm/lib/settings.mjs';
 import { connectWebhook } from '../../npm/lib/stack.mjs';
+import { localEndpoints, webhookVariables } from '../../npm/lib/webhook.mjs';
 import { writeEnvFile, writeLocalConfig } from '../../npm/lib/wrangler.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-files-'));
@@ -40,6 +42,31 @@ test('secrets are made once, kept privately, and tokens reach the Worker as hash
   const bindings = secretBindings(first);
   assert.match(bindings.PRODUCER_TOKENS, /^[0-9a-f]{64}$/);
   assert.ok(!JSON.stringify(bindings).includes(first.producerToken));
+});
+
+test('a stack that lacks a secret gets it once, and keeps its others', () => {
+  const { appWebhookSecret, ...others } = loadSecrets(folder);
+  writeFileSync(join(folder, 'secrets.json'), JSON.stringify(others));
+  const completed = loadSecrets(folder);
+  assert.deepEqual(completed, { ...others, appWebhookSecret: loadSecrets(folder).appWebhookSecret });
+  assert.match(completed.appWebhookSecret, /^whsec_/);
+});
+
+test('events go to the app on this machine, and never to a real host', () => {
+  const local = (APP_WEBHOOK_URL, { given, services } = {}) => Object.values(webhookVariables(localEndpoints({ vars: { APP_WEBHOOK_URL }, services }, 3000, given), 'S'));
+  assert.deepEqual(local(undefined), ['', '']);
+  assert.deepEqual(local('https://real.example/hook/?a=1'), ['http://localhost:3000/hook/?a=1', 'S']);
+  assert.deepEqual(local('https://localhost@real.example//real.example'), ['http://localhost:3000//real.example', 'S']);
+  assert.deepEqual(local('http://127.0.0.1:9/hook\nshop:https://real.example/, app: https://real.example/own'), ['http://127.0.0.1:9/hook,app:http://localhost:3000/own', 'S,app:S']);
+  assert.deepEqual(local(undefined, { services: [{ binding: 'APP_WEBHOOK' }] }), ['http://localhost:3000/', 'S']);
+  const given = 'http://localhost:9/in';
+  assert.deepEqual([local(undefined, { given }), local('app:https://real.example/', { given })], [[given, 'S'], [`app:${given}`, 'app:S']]);
+  for (const given of ['https://real.example/', 'http://localhost/,app:https://real.example/']) assert.throws(() => local('', { given }), /one address on this machine/);
+  assert.throws(() => local('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
+
+  const Worker = withoutWebhookBindings(class { constructor(context, env) { this.names = Object.keys(env); } });
+  const service = { fetch() {} };
+  assert.deepEqual(new Worker({}, { APP_WEBHOOK: service, APP_WEBHOOK_APP: service, APP_WEBHOOK_URL: given, OTHER: service }).names, ['APP_WEBHOOK_URL', 'OTHER']);
 });
 
 test('settings: defaults, and a sentence for each that cannot be', () => {

@@ -1,0 +1,75 @@
+// The endpoints at which apps take events: those of a project, their secrets, and what stands for them on this machine.
+import { Failure } from './say.mjs';
+import { newSigningSecret } from './secrets.mjs';
+
+/** @typedef {{ name: string, url?: string }} Endpoint The common one has the name '', and no `url` where only its binding is set. */
+
+/**
+ * The endpoints of one environment of wrangler.toml. Whether they are valid is for the Worker's code to say.
+ * @param {{ vars: Record<string, unknown>, services?: { binding: string }[] }} config
+ * @returns {Endpoint[]}
+ */
+export function endpointsOf({ vars, services = [] }) {
+  const endpoints = entriesOf(vars.APP_WEBHOOK_URL).map(([name, url]) => ({ name, url }));
+  const isOnlyBound = services.some(({ binding }) => binding === 'APP_WEBHOOK') && endpoints.every(({ name }) => name);
+  return isOnlyBound ? [{ name: '' }, ...endpoints] : endpoints;
+}
+
+/**
+ * `APP_WEBHOOK_SECRETS` for these endpoints: the secrets of the `known` list, and a new one for each endpoint that has none.
+ * @param {Endpoint[]} endpoints
+ * @param {string} [known]
+ */
+export function withSecrets(endpoints, known) {
+  const entries = entriesOf(known);
+  const lacking = endpoints.filter(({ name }) => entries.every(([other]) => other !== name));
+  return listOf([...entries, ...lacking.map(({ name }) => [name, newSigningSecret()])]);
+}
+
+/**
+ * Where a local stack posts events. It never calls a real host: the app's endpoint becomes the `given` address, or else keeps its
+ * path and moves to `appPort` of this machine. Those of other apps are left out, since only `app` has a token here.
+ * @returns {Endpoint[]}
+ */
+export function localEndpoints(config, appPort, given) {
+  if (given && (!isOnThisMachine(given) || /[,\n]/.test(given))) {
+    throw new Failure('SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.');
+  }
+  const own = endpointsOf(config).filter(({ name }) => name === '' || name === 'app');
+  if (given) return (own.length > 0 ? own : [{ name: '' }]).map(({ name }) => ({ name, url: given }));
+  return own.map(({ name, url = 'https://app/' }) => {
+    if (isOnThisMachine(url)) return { name, url };
+    if (!URL.canParse(url)) throw new Failure('wrangler.toml: APP_WEBHOOK_URL must be a whole address, such as https://app.example.com/webhooks/sealpost.');
+    const { pathname, search } = new URL(url);
+    return { name, url: `http://localhost:${appPort}${pathname}${search}` };
+  });
+}
+
+/**
+ * The Worker's settings for endpoints that share one secret. An empty value counts as not set.
+ * @param {Endpoint[]} endpoints
+ * @param {string} secret
+ */
+export function webhookVariables(endpoints, secret) {
+  return {
+    APP_WEBHOOK_URL: listOf(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
+    APP_WEBHOOK_SECRETS: listOf(endpoints.map(({ name }) => [name, secret])),
+  };
+}
+
+export function isOnThisMachine(url) {
+  return URL.canParse(url) && ['127.0.0.1', 'localhost', '[::1]'].includes(new URL(url).hostname);
+}
+
+/** A list such as "value, name:value" as pairs of name and value. */
+function entriesOf(list = '') {
+  const entries = String(list).match(/[^,\s][^,\n]*/g) ?? [];
+  return entries.map((entry) => {
+    const [, name = '', value] = /^(?:([\w-]+)\s*:(?!\/\/))?(.*)$/s.exec(entry);
+    return [name, value.trim()];
+  });
+}
+
+function listOf(entries) {
+  return entries.map(([name, value]) => (name ? `${name}:${value}` : value)).join(',');
+}
