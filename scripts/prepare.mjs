@@ -4,7 +4,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildClient } from './lib/client-build.mjs';
 import { ensureNodeModules } from './lib/npm.mjs';
-import { buildDir, dist, nodeModule, programDir, root } from '../npm/lib/paths.mjs';
+import { buildDir, dist, nodeModule, pinnedNode, programDir, root } from '../npm/lib/paths.mjs';
 import { mustRun } from '../npm/lib/run.mjs';
 import { main } from '../npm/lib/say.mjs';
 import { buildWorker } from './lib/worker-build.mjs';
@@ -27,10 +27,14 @@ async function makePackage() {
   for (const name of ['families.toml', 'templates']) cpSync(join(root, name), join(dist, 'flows', name), { recursive: true });
   for (const name of ['layout.html', 'layout.txt']) cpSync(join(root, 'templates', name), join(dist, 'starter', 'templates', name));
 
-  const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:./npm/lib/*', '--log-level=warning'];
-  for (const [source, bundle] of [['npm/local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy.mjs']]) {
+  const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:sealpost', '--external:./npm/lib/*', '--log-level=warning'];
+  for (const [source, bundle] of [['npm/local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy.mjs'], ['npm/testing/index.ts', 'testing.mjs']]) {
     await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, source), ...esbuild, `--outfile=${join(dist, bundle)}`]);
   }
+
+  // From this one file alone, whose exports spell their types out.
+  const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', dist];
+  await mustRun('tsc', pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, join(root, 'npm', 'testing', 'index.ts')]);
 
   // Each project has families of its own: `sealpost build` declares them.
   change(join(dist, 'client', 'schema.d.ts'), /(export interface Families \{)[^]*?\n\}/, '$1}');

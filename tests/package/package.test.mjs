@@ -5,9 +5,11 @@ import { randomBytes } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
+import { Webhook } from 'svix';
 import { groupLives } from '../../npm/lib/part.mjs';
 import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
 import { mustRun, run } from '../../npm/lib/run.mjs';
+import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
@@ -40,6 +42,7 @@ async function dev() {
   assert.equal(running.exitCode, null, said);
   const stack = JSON.parse(readFileSync(at('.sealpost', 'dev.json'), 'utf8'));
   assert.ok(said.includes(`\nRESEND_BASE_URL=${stack.workerUrl}\nRESEND_API_KEY=${stack.producerToken}\n`), said);
+  assert.ok(said.includes(`\nSEALPOST_WEBHOOK_SECRET=${stack.appWebhookSecret}\n`), said);
   return stack;
 }
 
@@ -79,18 +82,30 @@ async function save(change) {
 
 const welcome = (userId) => ({ family: 'welcome', key: { userId }, data: { name: 'Ada', company: 'Acme', startUrl: 'https://example.com/start' } });
 
-test('from an empty folder to a mail, a changed text and a new family', async () => {
+test('from an empty folder to a mail, a changed text and a new family', async (context) => {
   const again = await run(command, ['init'], { cwd: folder, env });
   assert.deepEqual([again.code, /wrangler\.toml, families\.toml, templates: there already/.test(again.stderr)], [1, true]);
 
   // Only the deployment has a token of the second app.
   const rules = 'PRODUCER_RULES = "app: mails=own; blog: families=notice"';
   writeFileSync(at('wrangler.toml'), readFileSync(at('wrangler.toml'), 'utf8').replace('\n[vars]', `$&\n${rules}`));
+  // The service binding leads nowhere here, and the address counts.
+  const calls = [];
+  const app = await serve('127.0.0.1:0', async (call, answer) => {
+    calls.push({ path: call.url, body: await bodyOf(call), headers: call.headers });
+    answer.end();
+  });
+  context.after(() => app.close());
+  const withWebhook = readFileSync(at('wrangler.toml'), 'utf8').replace(/^# APP_WEBHOOK_URL = .*$/m, `APP_WEBHOOK_URL = "app:http://localhost:${new URL(app.url).port}/hook"`);
+  writeFileSync(at('wrangler.toml'), withWebhook.replace(/^# (?=\[\[services|binding = |service = )/gm, '').replace('"APP_WEBHOOK"', '"APP_WEBHOOK_APP"'));
   const first = await dev();
   const { id, subject } = await mail(first, welcome(1));
   assert.equal(subject, 'Welcome to Acme, Ada');
   const isDelivered = async (id) => /^ why +delivered$/m.test((await run(command, ['explain', id], { cwd: folder, env })).stdout);
   await until(() => isDelivered(id), { what: 'the command says that the mail was delivered' });
+  const call = await until(() => calls.find(({ body }) => body.includes('email.delivered')), { what: 'the app hears of it' });
+  new Webhook(first.appWebhookSecret).verify(call.body, call.headers);
+  assert.deepEqual([call.path, JSON.parse(call.body).data.email_id], ['/hook', id]);
 
   await save(() => writeFileSync(at('templates', 'welcome', 'subject.txt'), 'Good to see you, {{ name }}\n'));
   assert.equal((await mail(first, welcome(2))).subject, 'Good to see you, Ada');
@@ -109,6 +124,7 @@ test('from an empty folder to a mail, a changed text and a new family', async ()
   assert.equal(existsSync(at('.sealpost', 'dev.json')), false);
 
   const second = await dev();
+  assert.equal(second.appWebhookSecret, first.appWebhookSecret);
   const known = await request(`${second.workerUrl}/v1/intents/${id}`, { headers: { authorization: `Bearer ${second.producerToken}` } });
   assert.deepEqual([known.body.status, known.body.app], ['sent', 'app']);
   await operate('lift-pause', 'reminder');
@@ -119,7 +135,16 @@ test('from an empty folder to a mail, a changed text and a new family', async ()
 test("the project's own families have types", async () => {
   writeFileSync(
     at('app.ts'),
-    `import type { Intent } from 'sealpost';
+    `import { type Client, type Intent, verifyEvent } from 'sealpost';
+import { createTestClient } from 'sealpost/testing';
+const testing = await createTestClient();
+export const client: Client = testing;
+const event = await verifyEvent(await testing.report({ id: 'a' }, 'email.bounced'), testing.secret);
+export const kind = event.type === 'email.bounced' && event.data.sealpost.family === 'welcome' && event.data.bounce.type;
+// @ts-expect-error only a bounce has it
+event.data.bounce;
+// @ts-expect-error a family of somebody else
+testing.mails[0]?.family === 'pledge_receipt';
 export const right: Intent[] = [
   { family: 'welcome', key: { userId: 1 }, to: 'ada@example.com', data: { name: 'Ada', company: 'Acme', startUrl: 'https://example.com/' } },
   { family: 'reminder', key: { taskId: 'a' }, to: 'ada@example.com', content: { subject: 'Due', text: 'One task.' } },

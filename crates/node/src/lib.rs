@@ -2,6 +2,7 @@
 #![cfg(target_arch = "wasm32")]
 
 mod command;
+mod memory;
 mod provider;
 mod settings;
 

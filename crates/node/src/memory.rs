@@ -1,0 +1,136 @@
+//! The Worker's core in the memory of a test, for `sealpost/testing`: the same routes, relay and consumer over other ports.
+
+mod files;
+mod queue;
+mod world;
+
+use core::time::Duration;
+
+use serde_json::{Value, json};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use sealpost::api::{Body, BodyReader, answer};
+use sealpost::config::Config;
+use sealpost::db::migrations::{MIGRATIONS, migrate};
+use sealpost::http::Request;
+use sealpost::mail::family;
+use sealpost::pipeline::consume::{AckOrRetry, consume};
+use sealpost::pipeline::publish::publish_after_intake;
+use sealpost::pipeline::relay::sweep;
+use sealpost::ports::{Clock as _, World as _};
+use sealpost::render::template;
+
+use queue::Queue;
+use world::{Host, MemoryWorld};
+
+/// Takes a project's `families` and `templates` (JSON, as `compileProject` gives them), once in a process.
+///
+/// # Errors
+/// What is wrong with them.
+#[wasm_bindgen(js_name = installProject)]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
+    family::install(families)?;
+    Ok(template::install(templates)?)
+}
+
+/// A TOML file as JSON. Wrangler takes a second to load, which each test file would wait.
+///
+/// # Errors
+/// Where it is no TOML.
+#[wasm_bindgen(js_name = tomlToJson)]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+pub fn toml_to_json(text: &str) -> Result<String, JsValue> {
+    let value: Value = toml::from_str(text).map_err(|error| error.to_string())?;
+    Ok(value.to_string())
+}
+
+/// One Sealpost. Its methods must be called one after the other.
+#[wasm_bindgen]
+#[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
+pub struct Memory {
+    world: MemoryWorld,
+    queue: Queue,
+    /// The project's settings: its provider decides what the intake refuses.
+    config: Config,
+    /// The same with Resend as the provider, so that all mails arrive in one form.
+    sending: Config,
+}
+
+#[wasm_bindgen]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+impl Memory {
+    /// Reads the settings, and migrates the host's database.
+    ///
+    /// # Errors
+    /// The first setting that is missing or wrong, and its rule.
+    pub async fn open(host: Host) -> Result<Memory, JsValue> {
+        let setting = |name: &str| host.setting(name);
+        let without_provider = |name: &str| setting(name).filter(|_| name != "PROVIDER");
+        let config = Config::read(&setting).map_err(|error| error.to_string())?;
+        let sending = Config::read(&without_provider).map_err(|error| error.to_string())?;
+        let world = MemoryWorld::new(&host);
+        let migrated = migrate(world.database(), MIGRATIONS, world.clock().now()).await;
+        migrated.map_err(|error| error.to_string())?;
+        Ok(Self {
+            world,
+            queue: Queue::new(host),
+            config,
+            sending,
+        })
+    }
+
+    /// Answers a request. `headers` alternates names, in lower case, and values. Returns JSON: `status`, `headers` and `body`.
+    pub async fn answer(
+        &self,
+        method: String,
+        path: String,
+        query: Option<String>,
+        headers: Vec<String>,
+        body: Vec<u8>,
+    ) -> String {
+        let (pairs, _) = headers.as_chunks();
+        let headers: Vec<(&str, &str)> = pairs.iter().map(|[name, value]| (&**name, &**value)).collect();
+        let header = |name: &str| headers.iter().find(|pair| pair.0 == name).map(|pair| pair.1);
+        let mut request = Request {
+            method: &method,
+            path: &path,
+            query: query.as_deref(),
+            authorization: header("authorization"),
+            content_type: header("content-type"),
+            origin: header("origin"),
+            headers: &headers,
+            ..Request::default()
+        };
+        let mut reader = BodyReader::new(&self.config, &request);
+        reader.push(&body);
+        let Body { text, uploads } = reader.finish();
+        (request.body, request.uploads) = (text.as_deref(), &uploads);
+        let mut answer = answer(&self.world, &self.config, &request).await;
+        publish_after_intake(&self.world, &self.queue, &self.config, &answer.to_publish).await;
+        answer.headers.push(("content-type", answer.content_type.to_owned()));
+        let body = answer.bytes();
+        json!({ "status": answer.status, "headers": answer.headers, "body": String::from_utf8_lossy(&body) })
+            .to_string()
+    }
+
+    /// Runs the relay's sweep and the consumer until nothing more is due.
+    pub async fn deliver(&self) {
+        loop {
+            sweep(&self.world, &self.queue, &self.sending).await;
+            let batch = self.queue.take_due();
+            if batch.is_empty() {
+                return;
+            }
+            let decisions = consume(&self.world, &self.sending, &batch).await;
+            for (message, decision) in batch.into_iter().zip(decisions) {
+                if let AckOrRetry::Retry { delay_seconds } = decision {
+                    // Without a delay this loop might never end.
+                    self.queue
+                        .put(message, Duration::from_secs(delay_seconds.max(1).into()));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,161 @@
+//! The ports of a Sealpost in memory. JavaScript has the database, the clock and the inbox.
+
+use core::time::Duration;
+
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
+use sealpost::mail::codes::LogCode;
+use sealpost::mail::time::Millis;
+use sealpost::ports::file_store::FileStore;
+use sealpost::ports::{
+    Clock, Field, Gate, Level, Log, LookUp, MailAnswer, MailRequest, Mailer, Proof, Random, World, Zones,
+};
+
+use super::files::Files;
+
+#[wasm_bindgen]
+extern "C" {
+    /// `npm/testing/memory.ts` says what each method does.
+    #[derive(Clone)]
+    #[allow(unreachable_pub, reason = "JavaScript hands it over")]
+    pub type Host;
+
+    #[wasm_bindgen(method)]
+    pub(super) fn setting(this: &Host, name: &str) -> Option<String>;
+    #[wasm_bindgen(method, js_name = nowMs)]
+    fn now_ms(this: &Host) -> f64;
+    #[wasm_bindgen(method)]
+    fn pass(this: &Host, ms: f64);
+    #[wasm_bindgen(method, js_name = fillRandom)]
+    fn fill_random(this: &Host, buffer: &mut [u8]);
+    #[wasm_bindgen(method, js_name = zoneOffset)]
+    fn zone_offset(this: &Host, zone: &str, at: f64) -> Option<i32>;
+    #[wasm_bindgen(method, catch)]
+    async fn pipeline(this: &Host, body: &str) -> Result<JsValue, JsValue>;
+    #[wasm_bindgen(method)]
+    fn accept(this: &Host, body: &str) -> String;
+}
+
+impl Clock for Host {
+    fn now(&self) -> Millis {
+        Millis::new(self.now_ms() as i64)
+    }
+
+    /// No test waits: the clock moves on instead.
+    async fn sleep(&self, duration: Duration) {
+        self.pass(duration.as_millis() as f64);
+    }
+}
+
+impl Random for Host {
+    fn fill(&self, buffer: &mut [u8]) {
+        self.fill_random(buffer);
+    }
+}
+
+impl Zones for Host {
+    fn offset(&self, zone: &str, at: Millis) -> Option<i32> {
+        self.zone_offset(zone, at.get() as f64)
+    }
+}
+
+impl Transport for Host {
+    async fn post(&self, _base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
+        let answer = self.pipeline(&body).await.ok().and_then(|answer| answer.as_string());
+        Ok(Reply {
+            status: 200,
+            body: answer.ok_or(TransportError::Disconnected)?.into_bytes(),
+        })
+    }
+}
+
+impl Mailer for Host {
+    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+        MailAnswer::Response {
+            status: 200,
+            retry_after: None,
+            body: Some(self.accept(&request.body.whole()).into_bytes()),
+        }
+    }
+
+    /// No answer is ever lost, so no mail is looked up.
+    async fn look_up(&self, _provider: &'static str, _query: LookUp<'_>) -> MailAnswer {
+        MailAnswer::Disconnected
+    }
+}
+
+/// A test reads what became of a mail from the API.
+impl Log for Host {
+    fn write(&self, _level: Level, _code: LogCode, _fields: &[(&'static str, Field<'_>)]) {}
+}
+
+/// Every form passes.
+impl Gate for Host {
+    async fn has_room(&self, _visitor: &str) -> bool {
+        true
+    }
+
+    async fn is_person(&self, _proof: Proof<'_>) -> Option<bool> {
+        Some(true)
+    }
+}
+
+pub(super) struct MemoryWorld {
+    host: Host,
+    database: Hrana<Host, Host>,
+    files: Option<Files>,
+}
+
+impl MemoryWorld {
+    pub(super) fn new(host: &Host) -> Self {
+        Self {
+            host: host.clone(),
+            database: Hrana::new(host.clone(), host.clone()),
+            files: host.setting("FILES").map(|_| Files::default()),
+        }
+    }
+}
+
+impl World for MemoryWorld {
+    type Database = Hrana<Host, Host>;
+    type Mailer = Host;
+    type Clock = Host;
+    type Random = Host;
+    type Log = Host;
+    type Zones = Host;
+    type Gate = Host;
+
+    fn database(&self) -> &Self::Database {
+        &self.database
+    }
+
+    fn mailer(&self) -> &Host {
+        &self.host
+    }
+
+    fn clock(&self) -> &Host {
+        &self.host
+    }
+
+    fn random(&self) -> &Host {
+        &self.host
+    }
+
+    fn log(&self) -> &Host {
+        &self.host
+    }
+
+    fn zones(&self) -> &Host {
+        &self.host
+    }
+
+    fn gate(&self) -> &Host {
+        &self.host
+    }
+
+    fn file_store(&self) -> Option<&impl FileStore> {
+        self.files.as_ref()
+    }
+}

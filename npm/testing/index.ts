@@ -1,0 +1,147 @@
+// `sealpost/testing`: a Sealpost in memory, for an app's own tests.
+import { createHmac, randomUUID } from 'node:crypto';
+import { type Client, createClient, type EventDetails, type EventType, type FamilyName, type MailEvent } from 'sealpost';
+import { linksOf } from './links.ts';
+import { type Accepted, oneAtATime, openMemory } from './memory.ts';
+
+export interface TestSettings {
+  /** The folder with wrangler.toml, families.toml and templates/; by default the current one. */
+  project?: string;
+  /** Laid over the `[vars]` of wrangler.toml. */
+  vars?: Record<string, string>;
+  /** The time at which Sealpost's clock stands until `advance` moves it; by default the present. */
+  now?: Date;
+  /** What signs events; by default a random one. */
+  secret?: string;
+}
+
+/** A mail as its recipient gets it. */
+export interface TestMail {
+  /** The id of its receipt. */
+  id: string;
+  family: FamilyName;
+  from: string;
+  to: string[];
+  cc: string[];
+  bcc: string[];
+  replyTo: string[];
+  subject: string;
+  html: string | undefined;
+  text: string | undefined;
+  headers: Record<string, string>;
+  attachments: { filename: string; contentType?: string; contentId?: string; content?: Uint8Array; path?: string }[];
+  /** The web addresses in its HTML and its text, each once. */
+  links: string[];
+}
+
+/** What a provider tells of a mail that it has taken. */
+export type ReportType = Exclude<Extract<EventType, `email.${string}`>, 'email.sent'>;
+
+export interface TestClient extends Client {
+  /** The mails that have gone out, the oldest first. One that is due is here when the call that owed it returns. */
+  readonly mails: readonly TestMail[];
+  /** For `verifyEvent`. */
+  readonly secret: string;
+  /** The producer token, for an app that makes its own client. */
+  readonly token: string;
+  /** Answers as the Worker does, whatever the host: it stands for a service binding, and follows unsubscribe links. */
+  fetch(input: string | URL | Request, init?: RequestInit): Promise<Response>;
+  /** Moves Sealpost's clock on, and sends what is due then. */
+  advance(ms: number): Promise<void>;
+  /** Lets the provider report on a mail, with all that follows from it. Returns the request that the app's webhook would get. */
+  report<Type extends ReportType>(mail: { id: string }, type: Type, details?: EventDetails[Type]): Promise<Request>;
+  /** The request that brings an event, such as one of `events()`, to the app's webhook. */
+  sign(event: MailEvent): Request;
+}
+
+/** Where a signed event is addressed to; a handler that is called directly does not mind. */
+const WEBHOOK_URL = 'http://localhost/webhooks/sealpost';
+
+/** Makes a client whose Sealpost is new, empty and in memory. It runs the Worker's own code, and uses no port and no file of its own. */
+export async function createTestClient(settings: TestSettings = {}): Promise<TestClient> {
+  const { core, host } = await openMemory(settings.project ?? '.', settings.vars ?? {}, settings.now?.getTime() ?? Date.now());
+  const { producerToken: token, webhookSecret: providerSecret, appWebhookSecret } = host.secrets;
+  const secret = settings.secret ?? appWebhookSecret;
+  const mails: TestMail[] = [];
+  const inTurn = oneAtATime();
+
+  async function answer(request: Request): Promise<Response> {
+    const { pathname, search } = new URL(request.url);
+    const bytes = new Uint8Array(await request.arrayBuffer());
+    const text = await core.answer(request.method, pathname, search.slice(1) || undefined, [...request.headers].flat(), bytes);
+    const { status, headers, body } = JSON.parse(text) as { status: number; headers: [string, string][]; body: string };
+    return new Response(body || null, { status, headers });
+  }
+
+  async function deliver(): Promise<void> {
+    await core.deliver();
+    const fresh = host.accepted.slice(mails.length);
+    // Its turn has come already, so this client must not wait for one.
+    const direct = createClient({ token, fetcher: { fetch: (url, init) => answer(new Request(url, init)) } });
+    const families = new Map((await direct.status(fresh.map(idOf))).map(({ id, family }) => [id, family]));
+    mails.push(...fresh.map((mail) => testMail(mail, families.get(idOf(mail)) as FamilyName)));
+  }
+
+  function fetch(input: string | URL | Request, init?: RequestInit): Promise<Response> {
+    return inTurn(async () => {
+      const request = new Request(input, init);
+      const response = await answer(request);
+      if (request.method !== 'GET') await deliver();
+      return response;
+    });
+  }
+
+  const client = createClient({ token, fetcher: { fetch } });
+  const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, event, secret, Date.now());
+
+  async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
+    const mail = host.accepted.find((each) => idOf(each) === id);
+    if (!mail) throw new Error(`No mail with the id ${id} has gone out, so no provider can report on it. \`status\` says where it stands.`);
+    // Of two reports at one time, neither would be the later one.
+    host.pass(1);
+    const at = new Date(host.nowMs()).toISOString();
+    const usual = { bounce: { type: 'Permanent', subType: 'General' }, click: { link: linksOf(mail.html, mail.text)[0], timestamp: at } };
+    const tags = Object.fromEntries(mail.tags.map(({ name, value }) => [name, value]));
+    const data = { email_id: mail.messageId, to: [mail.to].flat(), tags, ...usual, ...(details as object) };
+    const feed = client.events();
+    for await (const _ of feed);
+    const response = await fetch(signed('http://localhost/v1/receipts/resend', randomUUID(), { type, created_at: at, data }, providerSecret, host.nowMs()));
+    for await (const event of feed) if (event.type === type && event.data.email_id === id) return sign(event);
+    throw new Error(`Sealpost makes no event "${type}" of this report: ${await response.text()}`);
+  }
+
+  function advance(ms: number): Promise<void> {
+    if (!(ms >= 0 && Number.isFinite(ms))) throw new TypeError('advance needs a number of milliseconds, 0 or more.');
+    return inTurn(() => {
+      host.pass(ms);
+      return deliver();
+    });
+  }
+
+  return { ...client, mails, secret, token, fetch, advance, report, sign };
+}
+
+function idOf({ tags }: Accepted): string {
+  return tags.find(({ name }) => name === 'sealpost_id')?.value ?? '';
+}
+
+function testMail(mail: Accepted, family: FamilyName): TestMail {
+  const { from, to, cc = [], bcc = [], reply_to: replyTo = [], subject, html, text, headers = {} } = mail;
+  const attachments = (mail.attachments ?? []).map(({ filename, content_type: contentType, content_id: contentId, content, path }) => ({
+    filename,
+    ...(contentType && { contentType }),
+    ...(contentId && { contentId }),
+    ...(content === undefined ? { path } : { content: new Uint8Array(Buffer.from(content, 'base64')) }),
+  }));
+  const links = linksOf(html, text);
+  return { id: idOf(mail), family, from, to: [to].flat(), cc, bcc, replyTo: [replyTo].flat(), subject, html, text, headers, attachments, links };
+}
+
+/** A request as Svix signs it. */
+function signed(url: string, id: string, event: object, secret: string, nowMs: number): Request {
+  const [timestamp, body] = [String(Math.floor(nowMs / 1_000)), JSON.stringify(event)];
+  const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
+  const signature = createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64');
+  const headers = { 'content-type': 'application/json', 'svix-id': id, 'svix-timestamp': timestamp, 'svix-signature': `v1,${signature}` };
+  return new Request(url, { method: 'POST', headers, body });
+}

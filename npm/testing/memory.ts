@@ -1,0 +1,134 @@
+// The Worker's core in this process: its Wasm, with a database, a clock and an inbox in memory.
+import { createHash, randomFillSync, randomUUID } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join, resolve } from 'node:path';
+import { programDir } from '../lib/paths.mjs';
+import { compileProject } from '../lib/project.mjs';
+import { newSecrets } from '../lib/secrets.mjs';
+import { projectVariables, readSettings } from '../lib/settings.mjs';
+import { Hrana, type Pipeline } from '../local/hrana.ts';
+
+/** A mail as the Worker hands it to Resend. */
+export interface Accepted {
+  from: string;
+  to: string | string[];
+  cc?: string[];
+  bcc?: string[];
+  reply_to?: string | string[];
+  subject: string;
+  html?: string;
+  text?: string;
+  headers?: Record<string, string>;
+  tags: { name: string; value: string }[];
+  attachments?: { filename: string; content_type?: string; content_id?: string; content?: string; path?: string }[];
+}
+
+interface Core {
+  answer(method: string, path: string, query: string | undefined, headers: string[], body: Uint8Array): Promise<string>;
+  deliver(): Promise<void>;
+}
+
+interface Program {
+  installProject(families: string, templates: string): void;
+  tomlToJson(text: string): string;
+  Memory: { open(host: Host): Promise<Core> };
+}
+
+/** Settings with which no test waits, and none needs a service. An empty value counts as not set. */
+const IN_MEMORY = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', RESEND_READ_KEY: '', APP_WEBHOOK_URL: '', EMAIL: 'binding' };
+
+/** A hash of the project that the Wasm has taken; it takes one. */
+let installed: string | undefined;
+
+/** What the Wasm asks of this process. */
+export class Host {
+  readonly secrets = newSecrets();
+  /** What the provider took, each with the message id that it answered. */
+  readonly accepted: (Accepted & { messageId: string })[] = [];
+  readonly #database = new Hrana(':memory:');
+  /** A second connection would be another database. */
+  readonly #inTurn = oneAtATime();
+  readonly #settings: Record<string, unknown>;
+  #nowMs: number;
+
+  constructor(vars: Record<string, unknown>, nowMs: number) {
+    this.#settings = { ...vars, ...projectVariables(readSettings({}), this.secrets, vars, {}), ...IN_MEMORY };
+    this.#nowMs = nowMs;
+  }
+
+  setting(name: string): string | undefined {
+    return this.#settings[name]?.toString();
+  }
+
+  nowMs(): number {
+    return this.#nowMs;
+  }
+
+  /** Moves the clock, which otherwise stands still. */
+  pass(ms: number): void {
+    this.#nowMs += ms;
+  }
+
+  fillRandom(buffer: Uint8Array): void {
+    randomFillSync(buffer);
+  }
+
+  /** Seconds that a zone is ahead of UTC at a time; nothing where there is no such zone. */
+  zoneOffset(timeZone: string, atMs: number): number | undefined {
+    try {
+      const text = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' }).format(atMs);
+      const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT([+-])(\d+):(\d+)(?::(\d+))?$/.exec(text) ?? [];
+      return (sign === '-' ? -1 : 1) * (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds));
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Answers one request to the database. */
+  pipeline(body: string): Promise<string> {
+    return this.#inTurn(async () => JSON.stringify(await this.#database.pipeline(JSON.parse(body) as Pipeline)));
+  }
+
+  /** Answers one request to Resend, of one mail or a batch. */
+  accept(body: string): string {
+    const sent = JSON.parse(body) as Accepted | Accepted[];
+    const mails = [sent].flat().map((mail) => ({ ...mail, messageId: randomUUID() }));
+    this.accepted.push(...mails);
+    const data = mails.map(({ messageId }) => ({ id: messageId }));
+    return JSON.stringify(Array.isArray(sent) ? { data } : data[0]);
+  }
+}
+
+/** Starts the core with the project of a folder; `vars` are laid over those of its wrangler.toml. */
+export async function openMemory(folder: string, vars: Record<string, string>, nowMs: number): Promise<{ core: Core; host: Host }> {
+  const configPath = resolve(folder, 'wrangler.toml');
+  if (!existsSync(join(folder, 'families.toml')) || !existsSync(configPath)) {
+    throw new Error(`${resolve(folder)} is no Sealpost project. Name the folder with wrangler.toml and families.toml: createTestClient({ project: 'mail' }).`);
+  }
+  const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
+  const { families, templates } = compileProject(folder);
+  const texts = [JSON.stringify(families), JSON.stringify(templates)] as const;
+  const hash = createHash('sha256').update(texts.join()).digest('hex');
+  if (installed && installed !== hash) throw new Error('This process has other families or templates already. Test each project in a process of its own.');
+  if (!installed) program.installProject(...texts);
+  installed = hash;
+  try {
+    const config = JSON.parse(program.tomlToJson(readFileSync(configPath, 'utf8'))) as { vars?: object; r2_buckets?: { binding: string }[] };
+    const bucket = config.r2_buckets?.find(({ binding }) => binding === 'FILES');
+    const host = new Host({ FILES: bucket?.binding, ...config.vars, ...vars }, nowMs);
+    return { core: await program.Memory.open(host), host };
+  } catch (error) {
+    throw typeof error === 'string' ? new Error(`${configPath}: ${error}`) : error;
+  }
+}
+
+/** A function that runs the work it is given in turn. */
+export function oneAtATime(): <Result>(work: () => Promise<Result>) => Promise<Result> {
+  let last: Promise<unknown> = Promise.resolve();
+  return (work) => {
+    const result = last.then(work);
+    last = result.catch(() => {});
+    return result;
+  };
+}

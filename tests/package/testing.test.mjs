@@ -1,0 +1,142 @@
+// `sealpost/testing` from the packed package, as an app's own tests use it.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { suite, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { Resend } from 'resend';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { run } from '../../npm/lib/run.mjs';
+import { folder } from './installed.mjs';
+
+const inPackage = (...names) => join(folder, 'node_modules', 'sealpost', ...names);
+const load = (name) => import(pathToFileURL(createRequire(join(folder, 'package.json')).resolve(name)));
+const [{ createTestClient }, { SealpostError, verifyEvent }] = await Promise.all(['sealpost/testing', 'sealpost'].map(load));
+
+/** A project as `init` writes it, with these folders of the package copied over it. */
+function newProject(...more) {
+  const home = mkdtempSync(join(folder, 'tested-'));
+  for (const name of ['starter', ...more]) cpSync(inPackage('dist', name), home, { recursive: true });
+  return home;
+}
+
+/** The app that the README's test is about. Its link has characters that HTML escapes. */
+const APP = `import { verifyEvent } from 'sealpost';
+export function createApp(sealpost, secret) {
+  const states = new Map();
+  return {
+    stateOf: (email) => states.get(email),
+    signUp(to) {
+      const startUrl = 'https://app.example/confirm?' + new URLSearchParams({ step: 1, email: to });
+      return sealpost.recordIntents([{ family: 'welcome', key: { userId: to }, to, data: { name: 'Ada', startUrl } }]);
+    },
+    async fetch(request) {
+      if (request.method === 'GET') return states.set(new URL(request.url).searchParams.get('email'), 'confirmed');
+      const { type, data } = await verifyEvent(request, secret);
+      if (type === 'email.bounced') states.set(data.to[0], 'unreachable');
+    },
+  };
+}`;
+
+const HOUR_MS = 3_600_000;
+const project = newProject('flows');
+const notice = (key, more) => ({ family: 'notice', idempotencyKey: key, to: 'ada@example.com', content: { subject: key, text: 'Hello.' }, ...more });
+const subjects = ({ mails }) => mails.map(({ subject }) => subject);
+const refusal = (call) =>
+  call.then(assert.fail, (error) => (error instanceof SealpostError ? [error.code, ...error.errors.map(({ path, code }) => `${path} ${code}`)] : error));
+
+suite('sealpost/testing', () => {
+  test("the README's test sees that a mail was owed, and follows its link", async () => {
+    const home = newProject();
+    const [, example] = /```js\n(.*?)```/s.exec(readFileSync(inPackage('client', 'README.md'), 'utf8'));
+    writeFileSync(join(home, 'app.js'), APP);
+    writeFileSync(join(home, 'app.test.js'), example);
+    const { code, stdout } = await run(pinnedNode, ['--test-reporter=tap', 'app.test.js'], { cwd: home, env: { NODE_TEST_CONTEXT: undefined } });
+    assert.deepEqual([code, /^# pass 1$/m.test(stdout)], [0, true], stdout);
+  });
+
+  test("it refuses what the Worker refuses, by the project's settings", async () => {
+    const sealpost = await createTestClient({ project });
+    await sealpost.recordIntents([notice('once')]);
+    const refused = (intent, by = sealpost) => refusal(by.recordIntents([intent]));
+    assert.deepEqual(await refused(notice('a', { to: 'nobody' })), ['intents_invalid', '/intents/0/to address_at_missing']);
+    assert.match((await refused({ family: 'invitation', idempotencyKey: 'b', to: 'ada@example.com', data: {} }))[1], /template_data_incomplete$/);
+    assert.equal((await refused(notice('once', { to: 'alan@example.com' })))[0], 'key_known_with_other_meaning');
+    assert.deepEqual(subjects(sealpost), ['once']);
+
+    const cloudflare = await createTestClient({ project, vars: { PROVIDER: 'cloudflare' } });
+    assert.match((await refused(notice('c', { headers: { Unusual: 'a' } }), cloudflare))[1], /header_not_taken$/);
+    await cloudflare.recordIntents([notice('once', { to: 'alan@example.com' })]);
+    assert.deepEqual(subjects(cloudflare), ['once']);
+  });
+
+  test('calls side by side each find their mail, whole', async () => {
+    const sealpost = await createTestClient({ project, vars: { MAIL_FROM: 'Acme <mail@acme.example>' } });
+    const pdf = new Uint8Array(randomBytes(3 * 2 ** 20));
+    const html = `<!-- <a href="https://hidden.example/"> --><a class=b href='https://a.example/?x=1&amp;y=&#x32;.'>A</a><a href="mailto:a@b.example">B</a>`;
+    const content = { subject: 'Report', html, text: 'See https://a.example/?x=1&y=2. or (https://b.example/c).' };
+    const file = { filename: 'a.pdf', contentType: 'application/pdf', content: pdf };
+    const intents = [{ family: 'report', idempotencyKey: 'r', to: 'ada@example.com', cc: 'alan@example.com', content, attachments: [file] }, notice('n')];
+    const mailOf = async (intent) => {
+      const [receipt] = await sealpost.recordIntents([intent]);
+      return sealpost.mails.find(({ id }) => id === receipt.id);
+    };
+    const [report, other] = await Promise.all(intents.map(mailOf));
+    assert.deepEqual([report.from, report.cc, report.html, other.family], ['"Acme" <mail@acme.example>', ['alan@example.com'], html, 'notice']);
+    assert.deepEqual(report.links, ['https://a.example/?x=1&y=2.', 'https://b.example/c']);
+    assert.deepEqual(report.attachments, [file]);
+  });
+
+  test('a backlog of bulk mails goes out whole', async () => {
+    const sealpost = await createTestClient({ project });
+    await sealpost.replay({ batch: 'backlog', intents: Array.from({ length: 250 }, (_, index) => notice(`${index}`, { family: 'announcement' })) });
+    assert.equal(new Set(subjects(sealpost)).size, 250);
+  });
+
+  test('mails wait for its clock, and an unsubscribe link works', async () => {
+    const sealpost = await createTestClient({ project, now: new Date('2027-01-04T12:00:00Z') });
+    const campaign = (key, more) => notice(key, { family: 'campaign', timeZone: 'Europe/Berlin', ...more });
+    const night = campaign('night', { to: 'alan@example.com', timeZone: 'Asia/Tokyo' });
+    await sealpost.recordIntents([campaign('day'), campaign('day too'), night, notice('later', { delay: HOUR_MS })]);
+    assert.deepEqual(subjects(sealpost).sort(), ['day', 'day too']);
+    await sealpost.advance(HOUR_MS);
+    assert.deepEqual(subjects(sealpost).slice(2), ['later']);
+
+    const link = sealpost.mails[0].headers['List-Unsubscribe'].slice(1, -1);
+    assert.equal((await sealpost.fetch(link, { method: 'POST', body: new URLSearchParams({ 'List-Unsubscribe': 'One-Click' }) })).status, 200);
+    const [{ id }] = await sealpost.recordIntents([campaign('unwanted')]);
+    await sealpost.advance(12 * HOUR_MS);
+    assert.deepEqual([subjects(sealpost).slice(3), (await sealpost.intent(id)).status], [['night'], 'suppressed']);
+  });
+
+  test("its events are the Worker's, and Resend's SDK takes them", async () => {
+    const sealpost = await createTestClient({ project, now: new Date('2020-01-01T00:00:00Z') });
+    const [mail, waiting] = await sealpost.recordIntents([notice('first', { tags: { plan: 'a b' } }), notice('waits', { delay: HOUR_MS })]);
+    const bounce = { type: 'Transient', subType: 'MailboxFull', message: 'Full.' };
+    const { data } = await verifyEvent(await sealpost.report(mail, 'email.bounced', { bounce }), sealpost.secret);
+    assert.deepEqual([data.email_id, data.to, data.tags, data.bounce], [mail.id, ['ada@example.com'], { plan: 'a b' }, bounce]);
+
+    for (const type of ['delivery_delayed', 'delivered', 'opened', 'clicked', 'failed', 'suppressed', 'complained'].map((name) => `email.${name}`)) {
+      const request = await sealpost.report(mail, type);
+      const headers = Object.fromEntries(['id', 'timestamp', 'signature'].map((name) => [name, request.headers.get(`svix-${name}`)]));
+      assert.equal(new Resend('re_unused').webhooks.verify({ payload: await request.text(), headers, webhookSecret: sealpost.secret }).type, type);
+    }
+    assert.equal((await sealpost.intent(mail.id)).delivery, 'complained');
+
+    await assert.rejects(sealpost.report(waiting, 'email.delivered'), /No mail with the id .* has gone out/);
+    await sealpost.cancel(waiting.id);
+    const last = (await Array.fromAsync(sealpost.events())).at(-1);
+    assert.deepEqual([last.type, await verifyEvent(sealpost.sign(last), sealpost.secret)], ['sealpost.canceled', last]);
+  });
+
+  test('a mistake in the set-up is named', async () => {
+    await assert.rejects(createTestClient({ project: join(project, 'templates') }), /is no Sealpost project/);
+    await assert.rejects(createTestClient({ project, vars: { MAIL_FROM: 'Acme Ltd' } }), /wrangler\.toml: MAIL_FROM must be one mailbox/);
+    const other = newProject();
+    await assert.rejects(createTestClient({ project: other }), /in a process of its own/);
+    appendFileSync(join(other, 'families.toml'), 'unheard = 1\n');
+    await assert.rejects(createTestClient({ project: other }), /families\.toml.*unheard/s);
+  });
+});
