@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
-import { buildApp } from '../../scripts/lib/app.mjs';
+import { WEBHOOK_PATH, buildApp } from '../../scripts/lib/app.mjs';
 import { findChromium } from '../../scripts/lib/chromium.mjs';
 import { exampleApp, nativeTargetDir } from '../../npm/lib/paths.mjs';
 import { buildUsual } from '../contract/builds.mjs';
@@ -35,10 +35,11 @@ class Pages {
 
   async start() {
     await buildApp();
-    this.stack = await startStack({ vars: STEADY, build: buildUsual() });
+    const port = await freePort();
+    this.stack = await startStack({ vars: STEADY, build: buildUsual(), webhookUrl: `http://127.0.0.1:${port}/${WEBHOOK_PATH}` });
     await this.stack.webhooks({ auto: true });
     const variables = { SEALPOST_URL: this.stack.settings.workerUrl, OPEN_MANAGERS_PAGES: 'yes' };
-    this.app = await startBuiltApp(this.stack, 'app', variables);
+    this.app = await startBuiltApp(this.stack, 'app', variables, port);
     return this;
   }
 
@@ -91,16 +92,16 @@ class Pages {
 }
 
 /** Starts the built app beside a stack. Without a `SEALPOST_URL` it reaches the Worker by its service binding. */
-export async function startBuiltApp({ home, secrets }, name, variables = {}) {
+export async function startBuiltApp({ home, secrets }, name, variables = {}, port = undefined) {
   const server = join(exampleApp, 'build', 'server');
-  const port = await freePort();
+  port ??= await freePort();
   const app = await startRuntime({
     home,
     name,
     config: join(server, 'wrangler.json'),
     main: join(server, 'index.js'),
     port,
-    variables: { SEALPOST_TOKEN: secrets.producerToken, ...variables },
+    variables: { SEALPOST_TOKEN: secrets.producerToken, SEALPOST_WEBHOOK_SECRET: secrets.appWebhookSecret, ...variables },
   });
   return { ...app, url: `http://127.0.0.1:${port}` };
 }

@@ -1,7 +1,8 @@
 // The managers' pages of the example app: invitations, decisions, and what became of the mails.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { pages, reloadUntil } from './browser.mjs';
+import { request } from '../e2e/control.mjs';
+import { look, pages, reloadUntil } from './browser.mjs';
 
 /** The row of a list that names somebody. */
 const row = (page, text) => page.getByRole('listitem').filter({ hasText: text }).last();
@@ -148,6 +149,26 @@ test('a hundred colleagues are followed with one request at a time, which ends w
   assert.ok(asked.length > 0 && asked.length <= 30, `${asked.length} requests`);
   assert.match(asked[0], /ids=[^,]+(,[^,]+)+$/);
   await pages.settledWith('@many.example', 100);
+});
+
+test('an open page shows a late bounce, of which the app hears by its webhook', async () => {
+  const page = await pages.visit('/invitations');
+  await page.getByLabel('Your name').fill('Grace Hopper');
+  await page.getByLabel('Colleagues').fill('gone@late.example');
+  await page.getByRole('button', { name: 'Invite' }).click();
+  const invitation = row(page, 'gone@late.example');
+  await invitation.getByText('Delivered').waitFor();
+  const { id } = (await pages.stack.accepted()).find(({ to }) => to.includes('gone@late.example'));
+  await pages.stack.deliver(id, 'email.bounced', { bounce: { type: 'Permanent' } });
+  await invitation.getByText('Returned as undeliverable').waitFor();
+  await look(page, 'bounced');
+});
+
+test('the app takes no event without a signature, and gives its news to no other site', async () => {
+  const unsigned = await request(`${pages.app.url}/webhooks/sealpost`, { method: 'POST', body: { type: 'email.bounced', data: { email_id: 'inv_1' } } });
+  assert.deepEqual([unsigned.status, /lacks svix-id/.test(unsigned.body)], [400, true]);
+  const headers = { connection: 'upgrade', upgrade: 'websocket', 'sec-websocket-version': '13', 'sec-websocket-key': btoa('sixteen  letters') };
+  assert.equal((await request(`${pages.app.url}/news`, { headers: { ...headers, origin: 'http://127.0.0.1:1' } })).status, 403);
 });
 
 test('an empty invitation says at once all that is missing', async () => {

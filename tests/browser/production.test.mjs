@@ -19,7 +19,7 @@ test('a form goes through the service binding', async () => {
 });
 
 test('without a sign-in, nobody sees or does what is for managers', async () => {
-  for (const path of ['/invitations', '/applications', '/mails', '/invitations.data', '/applications.data?_routes=routes%2Fapplications', '/mails.data', '/status?ids=ntc_12345678']) {
+  for (const path of ['/invitations', '/applications', '/mails', '/invitations.data', '/applications.data?_routes=routes%2Fapplications', '/mails.data', '/status?ids=ntc_12345678', '/news']) {
     const answer = await fetch(app.url + path);
     assert.equal(answer.status, 403, path);
     assert.ok(!(await answer.text()).includes('@'), path);

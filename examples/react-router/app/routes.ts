@@ -7,11 +7,13 @@ export default [
   route('apply', 'routes/apply.tsx'),
   route('apply/thanks', 'routes/apply-thanks.tsx'),
   route('invitations/:id', 'routes/invitation.tsx'),
+  route('webhooks/sealpost', 'routes/webhook.ts'),
   // Everything in here is for managers: see routes/managers.tsx.
   layout('routes/managers.tsx', [
     route('invitations', 'routes/invitations.tsx'),
     route('applications', 'routes/applications.tsx'),
     route('mails', 'routes/mails.tsx'),
+    route('news', 'routes/news.ts'),
     route('status', 'routes/status.ts'),
   ]),
 ] satisfies RouteConfig;

@@ -1,6 +1,8 @@
 import { createRequestHandler } from 'react-router';
 import { isFromOurPages, withHeaders } from './guard';
 
+export { News } from './news';
+
 const answer = createRequestHandler(() => import('virtual:react-router/server-build'), import.meta.env.MODE);
 
 export default {

@@ -1,60 +1,18 @@
 // Where mails stand, live.
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useLocation } from 'react-router';
-import { isMoving } from 'sealpost';
 import { type Mail, standing } from '../mails';
+import { follow } from './news';
 
-/** The first look comes soon, each later one after a pause that is half as long again. */
-const PAUSE_MS_MIN = 1_000;
-const PAUSE_MS_MAX = 30_000;
-const GROWTH = 1.5;
-/** After about ten minutes nobody is waiting any more; a reload looks again. */
-const LOOKS_MAX = 30;
-/** Mails that one question can name. */
-const IDS_MAX = 100;
-
-/**
- * The mails as they stand now. While one of them is under way, one request asks for all that are; a tab that nobody sees
- * does not ask, and a question without an answer changes nothing.
- */
+/** The mails as they stand now: as the page brought them, until there is news. */
 export function useStandings(mails: Mail[]): (mail: Mail) => Mail {
   const [news, setNews] = useState<Record<string, Mail>>({});
-  const [looks, setLooks] = useState(0);
-  // What the page itself brought may be newer than the last answer, once it is final.
-  const now = (mail: Mail) => (isMoving(mail) ? (news[mail.id] ?? mail) : mail);
-  const moving = mails.filter((mail) => isMoving(now(mail))).slice(0, IDS_MAX);
-  const ids = moving.map((mail) => mail.id).join(',');
-  useLatest(ids, () => setLooks(0));
+  const ids = mails.map((mail) => mail.id).join(',');
   useEffect(() => {
-    if (!ids || looks >= LOOKS_MAX) return;
-    const end = new AbortController();
-    const look = async () => {
-      if (document.hidden) return document.addEventListener('visibilitychange', look, { once: true, signal: end.signal });
-      try {
-        const answer = await fetch(`/status?ids=${ids}`, { signal: end.signal });
-        const found: Mail[] = answer.ok ? await answer.json() : [];
-        setNews((known) => ({ ...known, ...Object.fromEntries(found.map((mail) => [mail.id, mail])) }));
-      } catch {
-        // The next look may get an answer.
-      }
-      if (!end.signal.aborted) setLooks((count) => count + 1);
-    };
-    const timer = setTimeout(look, Math.min(PAUSE_MS_MIN * GROWTH ** looks, PAUSE_MS_MAX));
-    return () => {
-      clearTimeout(timer);
-      end.abort();
-    };
-  }, [ids, looks]);
-  return now;
-}
-
-/** Calls `changed` where the value is another one than at the last time. */
-function useLatest(value: string, changed: () => void) {
-  const last = useRef(value);
-  useEffect(() => {
-    if (last.current !== value) changed();
-    last.current = value;
-  });
+    if (!ids) return;
+    return follow(ids.split(','), (found) => setNews((known) => ({ ...known, ...Object.fromEntries(found.map((mail) => [mail.id, mail])) })));
+  }, [ids]);
+  return (mail) => news[mail.id] ?? mail;
 }
 
 export function Standing({ mail }: { mail: Mail }) {
