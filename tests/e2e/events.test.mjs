@@ -1,0 +1,70 @@
+// Events leave the Worker in workerd by themselves: no test here fires the schedule. Resend's own SDK verifies them.
+import assert from 'node:assert/strict';
+import { suite, test } from 'node:test';
+import { Resend } from 'resend';
+import { bodyOf, serve } from '../../npm/local/serve.ts';
+import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
+import { STEADY } from './checks.mjs';
+import { startStack, until } from './harness.mjs';
+
+await buildClient();
+const { createClient } = await import(clientModule);
+
+/** The two ways to an app. Each gives options of a stack, with which `take` gets the path, headers and body of every request. */
+const WAYS = {
+  async 'by its address'(take, context) {
+    const app = await serve('127.0.0.1:0', async (request, response) => {
+      take(request.url, new Headers(request.headers), String(await bodyOf(request)));
+      response.end();
+    });
+    context.after(() => app.close());
+    return { webhookUrl: `${app.url}/` };
+  },
+  async 'by a service binding'(take) {
+    const APP_WEBHOOK = async (request) => {
+      take(new URL(request.url).pathname, request.headers, await request.text());
+      return new Response();
+    };
+    return { services: { APP_WEBHOOK } };
+  },
+};
+
+suite('an app hears of its mails', { concurrency: 2 }, () => {
+  for (const [way, connect] of Object.entries(WAYS)) {
+    test(`${way}, and the feed has the same events`, async (context) => {
+      const calls = [];
+      const options = await connect((path, headers, payload) => calls.push({ path, headers, payload }), context);
+      const stack = await startStack({ vars: STEADY, ...options });
+      context.after(() => stack.stop());
+      const sealpost = createClient({ url: stack.settings.workerUrl, token: stack.secrets.producerToken });
+      const heard = async (type) => {
+        const call = await until(() => calls.find(({ payload }) => JSON.parse(payload).type === type), { what: `the app hears ${type}` });
+        const headers = Object.fromEntries(['id', 'timestamp', 'signature'].map((name) => [name, call.headers.get(`svix-${name}`)]));
+        const event = new Resend('re_unused').webhooks.verify({ payload: call.payload, headers, webhookSecret: stack.secrets.appWebhookSecret });
+        assert.deepEqual([call.path, headers.id], ['/', event.id]);
+        return event;
+      };
+
+      // Each is caused in another handler: the queue's, the provider's webhook, and an app's request.
+      const notice = { family: 'notice', to: 'ada@example.org', tags: { plan: 'pro' }, content: { subject: 'Grüße', text: 'Hello.' } };
+      const [mail, later] = await sealpost.recordIntents([
+        { ...notice, idempotencyKey: 'now' },
+        { ...notice, idempotencyKey: 'later', delay: 3_600_000 },
+      ]);
+      const sent = await heard('email.sent');
+      assert.deepEqual([sent.data.email_id, sent.data.to, sent.data.subject, sent.data.tags], [mail.id, [notice.to], 'Grüße', notice.tags]);
+
+      await stack.webhooks();
+      const bounce = { type: 'Transient', subType: 'MailboxFull', message: 'Full.' };
+      await stack.deliver((await stack.accepted())[0].id, 'email.bounced', { bounce });
+      const bounced = await heard('email.bounced');
+      assert.deepEqual([bounced.data.email_id, bounced.data.bounce], [mail.id, bounce]);
+
+      const feed = sealpost.events({ limit: 1 });
+      assert.deepEqual(await Array.fromAsync(feed), [sent, bounced]);
+      await sealpost.cancel(later.id);
+      const canceled = await heard('sealpost.canceled');
+      assert.deepEqual(await Array.fromAsync(sealpost.events({ after: feed.cursor })), [canceled]);
+    });
+  }
+});
