@@ -36,7 +36,15 @@ interface Program {
 }
 
 /** Settings with which no test waits, and none needs a service. An empty value counts as not set. */
-const IN_MEMORY = { PACE_PER_SECOND: '0', PACE_PER_DOMAIN_PER_MINUTE: '0', RESEND_READ_KEY: '', APP_WEBHOOK_URL: '', EMAIL: 'binding' };
+const IN_MEMORY = {
+  SUBREQUEST_BUDGET: '1000',
+  CALLS_AT_ONCE: '100',
+  PACE_PER_SECOND: '0',
+  PACE_PER_DOMAIN_PER_MINUTE: '0',
+  RESEND_READ_KEY: '',
+  APP_WEBHOOK_URL: '',
+  EMAIL: 'binding',
+};
 
 /** A hash of the project that the Wasm has taken; it takes one. */
 let installed: string | undefined;
