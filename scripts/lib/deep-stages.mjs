@@ -2,6 +2,7 @@
 import { countCargo, piece } from './gate.mjs';
 import { mutantsStage } from './mutants.mjs';
 import { realServer } from './real-database.mjs';
+import { schemathesisStage } from './schemathesis.mjs';
 import { simulationPart } from './simulation-stage.mjs';
 
 /** Seeds of the simulation. */
@@ -20,6 +21,7 @@ const FUZZ_CASES = 10_000;
 export const deepStages = [
   { name: 'fuzz', run: fuzz },
   { name: 'sqld', needs: ['build'], run: realServer },
+  { name: 'schemathesis', needs: ['build'], run: schemathesisStage },
   { name: 'mutants', run: mutantsStage },
   { name: 'same', run: () => simulate('same', '--seeds', SAME_SEEDS) },
   { name: 'interleavings', run: () => simulate('interleavings') },

@@ -25,11 +25,14 @@ export async function ensureNodeModules() {
 }
 
 /** The same for the example app, which has a lock of its own. */
-export async function ensureAppModules() {
-  const lock = hashOfLock(exampleApp);
-  if (installedFrom(exampleApp) === lock) return;
-  const ms = await install(exampleApp, 'the example app');
-  writeFileSync(join(exampleApp, STAMP), lock);
+export const ensureAppModules = () => ensureModulesOf(exampleApp, 'the example app');
+
+/** The same for another folder with a lock of its own. */
+export async function ensureModulesOf(folder, whose) {
+  const lock = hashOfLock(folder);
+  if (installedFrom(folder) === lock) return;
+  const ms = await install(folder, whose);
+  writeFileSync(join(folder, STAMP), lock);
   sayPart('packages', `installed in ${seconds(ms)}`);
 }
 

@@ -6,7 +6,7 @@ import { buildApp } from './app.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
 import { checkLicences } from './licences.mjs';
-import { ensureAppModules, ensureNodeModules } from './npm.mjs';
+import { ensureAppModules, ensureModulesOf, ensureNodeModules } from './npm.mjs';
 import { exampleApp, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
 import { mustRun, run } from '../../npm/lib/run.mjs';
 import { ensureRust } from './rust.mjs';
@@ -41,7 +41,7 @@ export const stages = [
   { name: 'biome', lane: 'light', fast: true, needs: ['tools'], run: biome },
   { name: 'licences', needs: ['tools'], run: checkLicences },
   { name: 'simulation', needs: ['tools'], run: simulationStage },
-  { name: 'contract', needs: ['build'], run: () => nodeTests('contract', ONE_PROCESS) },
+  { name: 'contract', needs: ['build'], run: contract },
   { name: 'browser', lane: 'pages', needs: ['build'], after: 'licences', run: browser },
   { name: 'scripts', lane: 'light', fast: true, needs: ['tools'], run: () => nodeTests('scripts') },
   { name: 'client', lane: 'light', fast: true, needs: ['tools'], run: () => nodeTests('client') },
@@ -110,6 +110,11 @@ async function nodeTests(folder, options = [], belongs = (name) => name.endsWith
   if (counts.passed === 0) throw new Failure(`tests/${folder}: no test ran`);
   const skipped = skippedNode(output);
   return skipped.length > 0 ? { ...counts, skipped: skipped.join('; ') } : counts;
+}
+
+async function contract() {
+  await ensureModulesOf(join(root, 'tests', 'contract', 'generated'), 'the generated client');
+  return nodeTests('contract', ONE_PROCESS);
 }
 
 /** What is asked of the example app without a browser. */

@@ -1,24 +1,27 @@
 //! `/v1/flows/...`: the endpoints of the flows, for an app's pages and its server.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::endpoints::Flow;
 use super::forms::receive;
 use crate::config::Config;
 use crate::db::extras::applications::{self, Application};
 use crate::db::extras::invitations::{self, Invitation};
-use crate::extras::flows::Done;
 use crate::extras::flows::applications::{Outcome, apply, decide_application};
 use crate::extras::flows::demo_requests::request_demo;
 use crate::extras::flows::invitations::{Item, invite_colleagues};
 use crate::extras::flows::pledges::pledge;
 use crate::extras::flows::renewals::owe_notices;
+use crate::extras::flows::{Done, OwedMail};
+use crate::http::answers::ProblemDocument;
+use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
+use crate::mail::status::Status;
 use crate::operate::failure::database_failed;
 use crate::operate::story::time;
-use crate::pipeline::intake::IntakeError;
+use crate::pipeline::intake::{AcceptedIntent, IntakeError};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -90,12 +93,12 @@ async fn with_json(
 async fn invite<W: World>(world: &W, config: &Config, body: &Value) -> Result<Response, IntakeError> {
     let done = invite_colleagues(world, config, body).await?;
     let count = |wanted: fn(&Item) -> bool| done.items.iter().filter(|item| wanted(item)).count();
-    let answer = json!({
-        "invited": count(|item| matches!(item, Item::Invited(_))),
-        "alreadyInvited": count(|item| matches!(item, Item::AlreadyInvited(_))),
-        "refused": count(|item| matches!(item, Item::Refused { .. })),
-        "colleagues": done.items,
-    });
+    let answer = Invited {
+        invited: count(|item| matches!(item, Item::Invited(_))),
+        already_invited: count(|item| matches!(item, Item::AlreadyInvited(_))),
+        refused: count(|item| matches!(item, Item::Refused { .. })),
+        colleagues: &done.items,
+    };
     Ok(Response {
         to_publish: done.to_publish,
         ..Response::json(202, answer)
@@ -106,7 +109,12 @@ async fn renewal_notices<W: World>(world: &W, config: &Config, body: &Value) -> 
     let accepted = owe_notices(world, config, body).await?;
     Ok(Response {
         to_publish: accepted.to_publish,
-        ..Response::json(202, json!({ "notices": accepted.receipts }))
+        ..Response::json(
+            202,
+            NoticesRecorded {
+                notices: &accepted.receipts,
+            },
+        )
     })
 }
 
@@ -118,19 +126,27 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
             to_publish,
         } => Response {
             to_publish,
-            ..Response::json(202, json!({ "id": id, "decision": decision.as_str(), "mail": mail }))
+            ..Response::json(
+                202,
+                Decided {
+                    id,
+                    decision: decision.as_str(),
+                    mail,
+                },
+            )
         },
         Outcome::Unknown => no_such_application(),
         Outcome::Otherwise(before, mail) => {
-            let mut answer = Response::problem(
+            let problem = ProblemDocument::new(
                 RefusalCode::DecidedOtherwise,
                 "Another decision stands; see decision. Nothing was written. To take it back, name its mail, as mailId says it, in replaces.",
             );
-            if let Value::Object(members) = &mut answer.body {
-                members.insert("decision".to_owned(), before.as_str().into());
-                members.insert("mailId".to_owned(), mail.into());
+            ProblemDocument {
+                decision: Some(before.as_str()),
+                mail_id: Some(mail.as_deref()),
+                ..problem
             }
-            answer
+            .into()
         }
     })
 }
@@ -172,18 +188,22 @@ async fn show_application<W: World>(world: &W, id: &str) -> Result<Response, Int
 }
 
 /// Holds personal data, so only the app may get it, with its producer token.
-fn application(row: &Application) -> Value {
-    json!({
-        "id": row.id,
-        "name": row.name,
-        "email": row.email,
-        "programme": row.programme,
-        "message": row.message,
-        "receivedAt": time(row.received_at),
-        "decision": row.decision.map(applications::Decision::as_str),
-        "decidedAt": row.decided_at.map(time),
-        "mail": row.outbox_id.as_ref().map(|id| json!({ "id": id, "status": row.status, "delivery": row.delivery })),
-    })
+fn application(row: &Application) -> ShownApplication<'_> {
+    ShownApplication {
+        id: &row.id,
+        name: &row.name,
+        email: &row.email,
+        programme: &row.programme,
+        message: row.message.as_deref(),
+        received_at: time(row.received_at),
+        decision: row.decision.map(applications::Decision::as_str),
+        decided_at: row.decided_at.map(time),
+        mail: row.outbox_id.as_deref().map(|id| DecisionMail {
+            id,
+            status: row.status,
+            delivery: row.delivery.as_deref(),
+        }),
+    }
 }
 
 async fn list_invitations<W: World>(
@@ -204,16 +224,20 @@ async fn list_invitations<W: World>(
     Ok(page.answer(&rows, |row| row.seq.to_string(), invitation))
 }
 
-fn invitation(row: &Invitation) -> Value {
-    json!({
-        "invitationId": row.id,
-        "programme": row.programme,
-        "email": row.email,
-        "name": row.name,
-        "inviterName": row.inviter_name,
-        "invitedAt": time(row.invited_at),
-        "mail": { "id": row.outbox_id, "status": row.status, "delivery": row.delivery },
-    })
+fn invitation(row: &Invitation) -> ShownInvitation<'_> {
+    ShownInvitation {
+        invitation_id: &row.id,
+        programme: &row.programme,
+        email: &row.email,
+        name: row.name.as_deref(),
+        inviter_name: &row.inviter_name,
+        invited_at: time(row.invited_at),
+        mail: InvitationMail {
+            id: &row.outbox_id,
+            status: row.status,
+            delivery: row.delivery.as_deref(),
+        },
+    }
 }
 
 async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Result<Response, IntakeError> {
@@ -222,4 +246,65 @@ async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Resu
         Some(row) => Response::json(200, invitation(&row)),
         None => Response::problem(RefusalCode::NoSuchInvitation, "There is no invitation with this id."),
     })
+}
+
+answers! {
+    /// What became of each colleague, in the order of the request.
+    struct Invited<'a> {
+        invited: usize,
+        already_invited: usize,
+        refused: usize,
+        colleagues: &'a [Item],
+    }
+
+    /// What became of each notice, in the order of the request.
+    struct NoticesRecorded<'a> {
+        /// As for intents.
+        notices: &'a [AcceptedIntent],
+    }
+
+    /// The decision that is in force, and its mail.
+    struct Decided<'a> {
+        id: &'a str,
+        decision: &'static str,
+        mail: OwedMail,
+    }
+
+    /// The mail that tells a decision.
+    struct DecisionMail<'a> {
+        id: &'a str,
+        status: Option<Status>,
+        delivery: Option<&'a str>,
+    }
+
+    /// An application, and the decision about it.
+    struct ShownApplication<'a> {
+        id: &'a str,
+        name: &'a str,
+        email: &'a str,
+        programme: &'a str,
+        message: Option<&'a str>,
+        received_at: Time,
+        decision: Option<&'static str>,
+        decided_at: Option<Time>,
+        mail: Option<DecisionMail<'a>>,
+    }
+
+    /// The mail of an invitation.
+    struct InvitationMail<'a> {
+        id: &'a str,
+        status: Status,
+        delivery: Option<&'a str>,
+    }
+
+    /// An invitation.
+    struct ShownInvitation<'a> {
+        invitation_id: &'a str,
+        programme: &'a str,
+        email: &'a str,
+        name: Option<&'a str>,
+        inviter_name: &'a str,
+        invited_at: Time,
+        mail: InvitationMail<'a>,
+    }
 }

@@ -12,7 +12,8 @@ use super::endpoints::is_public_form;
 use super::form_pages::{RECEIVED, for_browser};
 use super::form_users::check_sender;
 use crate::config::Config;
-use crate::extras::flows::Done;
+use crate::extras::flows::{Done, OwedMail};
+use crate::http::answers::answers;
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -230,9 +231,18 @@ impl Form {
         ];
         world.log().write(Level::Info, LogCode::FormRecorded, &fields);
         let answer = match self.reply {
-            Reply::Data { whole: true } => Response::json(202, &done),
-            // A form user must not learn whether we know an address, or the state of its mail.
-            Reply::Data { whole: false } => Response::json(202, json!({ "id": done.id, "duplicate": done.duplicate })),
+            Reply::Data { whole } => {
+                // A form user must not learn whether we know an address, or the state of its mail.
+                let mails = whole.then_some(done.mails.as_slice());
+                Response::json(
+                    202,
+                    FormRecorded {
+                        id: &done.id,
+                        duplicate: done.duplicate,
+                        mails,
+                    },
+                )
+            }
             Reply::Redirect(url) => back_to(&url, &[("submitted", &done.id)]),
             Reply::Page => Response::page(200, RECEIVED),
         };
@@ -276,6 +286,17 @@ fn back_to(url: &str, parameters: &[(&str, &str)]) -> Response {
     }
     location.push_str(place);
     Response::page(303, RECEIVED).with_header("location", location)
+}
+
+answers! {
+    /// A form that is recorded.
+    struct FormRecorded<'a> {
+        id: &'a str,
+        duplicate: bool,
+        /// Only for a producer.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        mails: Option<&'a [OwedMail]>,
+    }
 }
 
 #[cfg(test)]

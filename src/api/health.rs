@@ -1,17 +1,17 @@
 //! `GET /health`: whether the pipeline behind the endpoints moves, not only whether the endpoints answer.
 
-use serde_json::json;
-
 use crate::config::Config;
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::operate::inspect;
 use crate::db::operate::pauses::Pause;
+use crate::http::answers::{Time, answers};
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::Trouble;
 use crate::mail::time::Millis;
-use crate::operate::pauses::listed;
+use crate::operate::pauses::{ShownPause, listed};
+use crate::operate::story::time;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 use crate::provider::code::ends_by_itself;
@@ -97,26 +97,64 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         }
     }
     let status = if troubles.is_empty() { "ok" } else { "troubled" };
-    let mut body = json!({ "status": status, "troubles": troubles });
-    if bearer(request).is_some_and(|token| config.operators.admits(token))
-        && let (Some(health), Some(members)) = (&health, body.as_object_mut())
-    {
-        let time = |at: Option<i64>| at.map(|at| Millis::new(at).to_string());
-        members.insert("schemaVersion".to_owned(), json!(health.schema_version));
-        members.insert("lastTickAt".to_owned(), json!(time(health.last_tick_at)));
-        members.insert("oldestDueAt".to_owned(), json!(time(health.oldest_due_at)));
-        members.insert(
-            "pause".to_owned(),
-            json!({ "reason": health.pause_reason, "until": time(health.pause_until) }),
-        );
-        members.insert("pauses".to_owned(), listed(&pauses, now).into());
-        members.insert(
-            "bulk".to_owned(),
-            json!({ "waiting": health.bulk_waiting, "oldestDueAt": time(health.bulk_due_at) }),
-        );
-        members.insert("queueError".to_owned(), json!(health.broker_error));
-        members.insert("parked".to_owned(), json!(health.parked));
-        members.insert("unknown".to_owned(), json!(health.unknown));
-    }
+    let is_operator = bearer(request).is_some_and(|token| config.operators.admits(token));
+    let details = health.as_ref().filter(|_| is_operator).map(|health| HealthDetails {
+        schema_version: health.schema_version,
+        last_tick_at: health.last_tick_at.map(time),
+        oldest_due_at: health.oldest_due_at.map(time),
+        pause: WidePause {
+            reason: health.pause_reason.as_deref(),
+            until: health.pause_until.map(time),
+        },
+        pauses: listed(&pauses, now),
+        bulk: BulkBacklog {
+            waiting: health.bulk_waiting,
+            oldest_due_at: health.bulk_due_at.map(time),
+        },
+        queue_error: health.broker_error.as_deref(),
+        parked: health.parked,
+        unknown: health.unknown,
+    });
+    let body = Health {
+        status,
+        troubles: &troubles,
+        details,
+    };
     Response::json(if troubles.is_empty() { 200 } else { 503 }, body).with_header("cache-control", "no-store")
+}
+
+answers! {
+    /// Whether the pipeline moves. Only an operator gets more than `status` and `troubles`.
+    struct Health<'a> {
+        /// `ok` or `troubled`.
+        status: &'static str,
+        troubles: &'a [Trouble],
+        #[serde(flatten)]
+        details: Option<HealthDetails<'a>>,
+    }
+
+    /// The pause of everything; null twice where there is none.
+    struct WidePause<'a> {
+        reason: Option<&'a str>,
+        until: Option<Time>,
+    }
+
+    /// The bulk mails that wait.
+    struct BulkBacklog {
+        waiting: i64,
+        oldest_due_at: Option<Time>,
+    }
+
+    /// What only an operator sees.
+    struct HealthDetails<'a> {
+        schema_version: Option<i64>,
+        last_tick_at: Option<Time>,
+        oldest_due_at: Option<Time>,
+        pause: WidePause<'a>,
+        pauses: Vec<ShownPause<'a>>,
+        bulk: BulkBacklog,
+        queue_error: Option<&'a str>,
+        parked: i64,
+        unknown: i64,
+    }
 }

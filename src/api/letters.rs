@@ -5,14 +5,16 @@
 //! after that read loses nothing.
 
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use crate::config::Config;
 use crate::db::intake::statuses::{KnownStatus, standings};
+use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
 use crate::operate::story::time;
+use crate::pipeline::intake::AcceptedIntent;
 use crate::pipeline::letterbox::{LETTERS_MAX, LetterSelection, adopt_letters};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
@@ -20,9 +22,12 @@ use crate::ports::database::DatabaseError;
 /// Rounds of adoption in one wake. Letters are read in parts, and a letter that repeats a fact is adopted in a later round than the first.
 const PARTS_MAX: usize = 8;
 
+/// The letters to adopt.
 #[derive(Deserialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-struct WakeRequest {
+pub(super) struct WakeRequest {
+    #[cfg_attr(feature = "schemas", schemars(length(min = 1, max = LETTERS_MAX)))]
     ids: Vec<String>,
 }
 
@@ -86,24 +91,44 @@ fn ids_invalid() -> Response {
 }
 
 fn shown(rows: &[KnownStatus]) -> Response {
-    let items: Vec<Value> = rows
+    let intents = rows
         .iter()
-        .map(|row| {
-            let mut item = json!({
-                "asked": row.asked,
-                "id": row.id,
-                "family": row.family,
-                "status": row.status,
-                "cause": row.cause,
-                "delivery": row.delivery,
-                "updatedAt": time(row.updated_at),
-            });
-            // As in the intake's answer, the member is there only if the mail has secrets.
-            if let (Some(secret), Value::Object(members)) = (&row.secret, &mut item) {
-                members.insert("secret".to_owned(), secret.as_str().into());
-            }
-            item
+        .map(|row| Standing {
+            asked: &row.asked,
+            id: row.id.as_deref(),
+            family: row.family.as_deref(),
+            status: row.status,
+            cause: row.cause.as_deref(),
+            delivery: row.delivery.as_deref(),
+            updated_at: time(row.updated_at),
+            secret: row.secret.as_deref(),
         })
         .collect();
-    Response::json(200, json!({ "intents": items }))
+    Response::json(200, Standings { intents })
+}
+
+answers! {
+    /// What became of each intent, in the order of the request.
+    struct Recorded<'a> {
+        intents: &'a [AcceptedIntent],
+    }
+
+    /// Where an intent or a letter stands.
+    struct Standing<'a> {
+        asked: &'a str,
+        id: Option<&'a str>,
+        family: Option<&'a str>,
+        status: Option<Status>,
+        cause: Option<&'a str>,
+        delivery: Option<&'a str>,
+        updated_at: Time,
+        /// Only for a mail with secrets.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        secret: Option<&'a str>,
+    }
+
+    /// Where the intents and letters stand.
+    struct Standings<'a> {
+        intents: Vec<Standing<'a>>,
+    }
 }

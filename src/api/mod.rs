@@ -18,6 +18,8 @@ pub(crate) mod receipts;
 pub(crate) mod replays;
 pub(crate) mod resubscribe;
 pub(crate) mod routes;
+#[cfg(feature = "schemas")]
+pub mod schemas;
 pub(crate) mod unsubscribe;
 
 pub use bodies::{Body, BodyReader};

@@ -1,8 +1,7 @@
 //! `POST /v1/receipts/{provider}`: the webhook for a provider's events.
 
-use serde_json::json;
-
 use crate::config::Config;
+use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::failure::database_failed;
@@ -38,7 +37,19 @@ pub(crate) async fn answer<W: World>(
         }
     };
     match receive(world, config, provider, &event, body).await {
-        Ok(reception) => Response::json(200, json!({ "result": reception.code() })),
+        Ok(reception) => Response::json(
+            200,
+            Received {
+                result: reception.code(),
+            },
+        ),
         Err(error) => database_failed(world, &error),
+    }
+}
+
+answers! {
+    /// What became of a provider's event.
+    struct Received {
+        result: &'static str,
     }
 }

@@ -1,9 +1,8 @@
 //! `POST /v1/replays`: records a backlog again without repeating its known mails.
 
-use serde_json::json;
-
 use crate::config::Config;
-use crate::extras::replay::{Answered, Outcome, replay};
+use crate::extras::replay::{Answered, Forecast, Item, Outcome, replay};
+use crate::http::answers::answers;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::ReplayMode;
@@ -30,7 +29,12 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     match answered {
         Answered::Forecast(forecast) => Response::json(
             200,
-            json!({ "batch": batch, "mode": mode.as_str(), "dryRun": true, "forecast": forecast }),
+            ReplayAnswer::Forecast(ReplayForecast {
+                batch: &batch,
+                mode: mode.as_str(),
+                dry_run: true,
+                forecast: &forecast,
+            }),
         ),
         Answered::Done(done) => {
             // A backfill only records what another system sent, so no work is pending.
@@ -38,18 +42,47 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
                 ReplayMode::Send => 202,
                 ReplayMode::Backfill => 200,
             };
-            let body = json!({
-                "batch": batch,
-                "mode": mode.as_str(),
-                "new": done.count(Outcome::New),
-                "known": done.count(Outcome::Known),
-                "changed": done.count(Outcome::Changed),
-                "intents": done.items,
-            });
+            let body = ReplayRecorded {
+                batch: &batch,
+                mode: mode.as_str(),
+                new: done.count(Outcome::New),
+                known: done.count(Outcome::Known),
+                changed: done.count(Outcome::Changed),
+                intents: &done.items,
+            };
             Response {
                 to_publish: done.to_publish,
-                ..Response::json(status, body)
+                ..Response::json(status, ReplayAnswer::Recorded(body))
             }
         }
+    }
+}
+
+/// The answer to a dry run, or to the replay itself.
+#[derive(serde::Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(untagged)]
+pub(crate) enum ReplayAnswer<'a> {
+    Forecast(ReplayForecast<'a>),
+    Recorded(ReplayRecorded<'a>),
+}
+
+answers! {
+    /// What a replay would come to.
+    struct ReplayForecast<'a> {
+        batch: &'a str,
+        mode: &'static str,
+        dry_run: bool,
+        forecast: &'a Forecast,
+    }
+
+    /// What one request of a replay came to.
+    struct ReplayRecorded<'a> {
+        batch: &'a str,
+        mode: &'static str,
+        new: usize,
+        known: usize,
+        changed: usize,
+        intents: &'a [Item],
     }
 }

@@ -1,11 +1,11 @@
 //! `POST /v1/resubscribe`: an app resubscribes a recipient who had unsubscribed from a family.
 
 use serde::Deserialize;
-use serde_json::json;
 
 use crate::config::Config;
 use crate::db::extras::resubscribe::{Subscriber, resubscribe};
 use crate::db::operate::suppressions::Subject;
+use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
@@ -13,9 +13,11 @@ use crate::mail::proof::keys::recipient_hash;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
+/// Who wants the mails of which family again.
 #[derive(Deserialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-struct ResubscribeRequest {
+pub(super) struct ResubscribeRequest {
     to: String,
     family: String,
 }
@@ -56,6 +58,20 @@ pub(crate) async fn answer<W: World>(
     let kept_by = resubscribe(world.database(), subscriber, world.clock().now()).await?;
     Ok(Response::json(
         200,
-        json!({ "family": body.family, "subscribed": kept_by.is_none(), "suppressedFor": kept_by }),
+        Resubscribed {
+            family: &body.family,
+            subscribed: kept_by.is_none(),
+            suppressed_for: kept_by.as_deref(),
+        },
     ))
+}
+
+answers! {
+    /// Whether the recipient gets the mails of this family again.
+    struct Resubscribed<'a> {
+        family: &'a str,
+        subscribed: bool,
+        /// The reason of a suppression that stays.
+        suppressed_for: Option<&'a str>,
+    }
 }

@@ -141,7 +141,12 @@ async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) ->
     match record_intents(world, config, body, request.uploads).await {
         Ok(accepted) => Response {
             to_publish: accepted.to_publish,
-            ..Response::json(202, serde_json::json!({ "intents": accepted.receipts }))
+            ..Response::json(
+                202,
+                letters::Recorded {
+                    intents: &accepted.receipts,
+                },
+            )
         },
         Err(IntakeError::Request(problem)) => Response::refused(&problem),
         Err(IntakeError::Database(error)) => database_failed(world, &error),

@@ -43,6 +43,11 @@ const PRIORITY_LAST: u8 = 9;
 
 /// The result for one intent of a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "ReplayOutcome")
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
     /// Recorded now.
@@ -55,6 +60,11 @@ pub enum Outcome {
 
 /// The answer for one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "ReplayedIntent")
+)]
 pub struct Item {
     /// Its result.
     pub outcome: Outcome,
@@ -90,6 +100,7 @@ impl Done {
 
 /// One intent that a dry run names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct Sample {
     /// Its position in the request.
     pub position: usize,
@@ -103,15 +114,17 @@ pub struct Sample {
 
 /// How many intents are of one kind, and the first of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OutcomeGroup {
     /// How many.
     pub count: usize,
-    /// The first [`SAMPLES_MAX`] of them.
+    /// The first few of them.
     pub samples: Vec<Sample>,
 }
 
 /// The result of a dry run. Intents outside their window and suppressed ones also count as new.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Forecast {
     /// Would be recorded.
@@ -128,6 +141,7 @@ pub struct Forecast {
 
 /// On which side of its window an intent is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct OutsideWindow {
     /// Would expire.

@@ -1,10 +1,12 @@
 //! Paging of operators' lists, and the checks that several operations share.
 
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
 use crate::config::Config;
 use crate::db::operate::operator_log::NOTE_CHARS_MAX;
+use crate::http::answers::Paged;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 
@@ -70,12 +72,17 @@ impl Page {
     }
 
     /// The answer: `{"items": [...], "next": "..." or null}`.
-    pub(crate) fn answer<T>(&self, rows: &[T], cursor: impl Fn(&T) -> String, show: impl Fn(&T) -> Value) -> Response {
+    pub(crate) fn answer<'a, T, S: Serialize>(
+        &self,
+        rows: &'a [T],
+        cursor: impl Fn(&T) -> String,
+        show: impl Fn(&'a T) -> S,
+    ) -> Response {
         let more = rows.len() > self.limit;
         let shown: Vec<&T> = rows.iter().take(self.limit).collect();
         let next = shown.last().filter(|_| more).map(|last| cursor(last));
-        let items: Vec<Value> = shown.into_iter().map(show).collect();
-        Response::json(200, json!({ "items": items, "next": next }))
+        let items = shown.into_iter().map(show).collect();
+        Response::json(200, Paged { items, next })
     }
 }
 
@@ -157,6 +164,8 @@ pub(crate) fn mark(mut ids: Vec<String>) -> String {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
 
     fn page(query: &str) -> Option<(Option<String>, usize)> {

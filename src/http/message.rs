@@ -2,8 +2,9 @@
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
+use serde_json::Value;
 
+use super::answers::ProblemDocument;
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::Upload;
@@ -114,11 +115,16 @@ pub struct Response {
 impl Response {
     /// A success.
     pub(crate) fn json(status: u16, body: impl Serialize) -> Self {
+        Self::of_value(status, serde_json::to_value(body).unwrap_or(Value::Null))
+    }
+
+    /// The part of [`Self::json`] that is not compiled anew for each type of answer.
+    fn of_value(status: u16, body: Value) -> Self {
         Self {
             status,
             headers: Vec::new(),
             content_type: "application/json",
-            body: serde_json::to_value(body).unwrap_or(Value::Null),
+            body,
             page: None,
             to_publish: Vec::new(),
             sweeps: false,
@@ -159,20 +165,7 @@ impl Response {
 
     /// A failure as problem details (RFC 9457), with a stable code and no content of the request.
     pub(crate) fn problem(code: RefusalCode, detail: &'static str) -> Self {
-        let status = code.status();
-        Self {
-            content_type: "application/problem+json",
-            ..Self::json(
-                status,
-                json!({
-                    "type": format!("urn:sealpost:problem:{code}"),
-                    "title": title(status),
-                    "status": status,
-                    "code": code,
-                    "detail": detail,
-                }),
-            )
-        }
+        ProblemDocument::new(code, detail).into()
     }
 
     /// The answer for an unknown path.
@@ -196,14 +189,11 @@ impl Response {
             503 => "The files could not be written to R2, and nothing was recorded. Repeat the request.",
             _ => "Nothing was written. The list names every field that has to change.",
         };
-        let mut answer = Self::problem(problem.code, detail);
-        if let Value::Object(members) = &mut answer.body {
-            members.insert(
-                "errors".to_owned(),
-                serde_json::to_value(&problem.errors).unwrap_or(Value::Null),
-            );
+        ProblemDocument {
+            errors: Some(&problem.errors),
+            ..ProblemDocument::new(problem.code, detail)
         }
-        answer
+        .into()
     }
 
     /// The same problem with another `detail`.
@@ -226,19 +216,11 @@ impl Response {
     }
 }
 
-fn title(status: u16) -> &'static str {
-    match status {
-        400 => "Bad request",
-        401 => "Unauthorized",
-        403 => "Forbidden",
-        404 => "Not found",
-        405 => "Method not allowed",
-        409 => "Conflict",
-        413 => "Content too large",
-        415 => "Unsupported media type",
-        422 => "Unprocessable content",
-        429 => "Too many requests",
-        503 => "Service unavailable",
-        _ => "Internal error",
+impl From<ProblemDocument<'_>> for Response {
+    fn from(problem: ProblemDocument<'_>) -> Self {
+        Self {
+            content_type: "application/problem+json",
+            ..Self::json(problem.status, problem)
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! Requests and answers as plain values, and authentication.
 
+pub(crate) mod answers;
 pub(crate) mod auth;
 pub(crate) mod lists;
 pub(crate) mod message;

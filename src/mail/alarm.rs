@@ -15,6 +15,7 @@ pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused i
 
 /// A reason to call somebody. The codes appear in the database, in the log and in answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Alarm {
     /// Mails have been owed for too long.

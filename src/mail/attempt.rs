@@ -4,6 +4,11 @@ use serde::Serialize;
 
 /// How a closed attempt ended. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "AttemptOutcome")
+)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
     /// The provider gave a message id.

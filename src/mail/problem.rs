@@ -33,6 +33,7 @@ impl Problem {
 
 /// One field that was refused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct FieldError {
     /// JSON pointer (RFC 6901) to the field; the names in it are cut to 64 printable ASCII characters.
     pub path: String,

@@ -6,12 +6,13 @@
 //!    message that is still in the queue finds a settled row and is acknowledged.
 
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
 use crate::db::operate::cancel::{cancel as cancel_rows, is_called_off};
 use crate::db::operate::operator_log::Attribution;
+use crate::http::answers::ProblemDocument;
+use crate::http::answers::answers;
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -66,26 +67,32 @@ pub(crate) async fn cancel<W: World>(
             .find(|status| rows.iter().any(|row| row.status == *status));
         return Ok(Response::json(
             200,
-            json!({
-                "id": id,
-                "canceled": may_be_there.is_none(),
-                "status": may_be_there.unwrap_or(Status::Canceled),
-            }),
+            Canceled {
+                id,
+                canceled: may_be_there.is_none(),
+                status: may_be_there.unwrap_or(Status::Canceled),
+            },
         ));
     }
-    let mut answer = match newest.status.standing() {
-        Standing::Open if !newest.together => Response::problem(
+    let problem = match newest.status.standing() {
+        Standing::Open if !newest.together => ProblemDocument::new(
             RefusalCode::BeingSent,
             "The mail is being sent at this moment. Ask again in a few minutes: it is sent by then, or can be canceled.",
         ),
-        Standing::Open | Standing::Settled | Standing::AsksForAPerson => Response::problem(
+        Standing::Open | Standing::Settled | Standing::AsksForAPerson => ProblemDocument::new(
             RefusalCode::TooLate,
             "The mail has come to its end, or is frozen in one request with others; see its status. Nothing was written.",
         ),
     };
-    if let Value::Object(members) = &mut answer.body {
-        members.insert("intentStatus".to_owned(), json!(newest.status));
-        members.insert("cause".to_owned(), json!(newest.cause));
+    Ok(problem.of_mail(newest.status, &newest.cause).into())
+}
+
+answers! {
+    /// A mail that is not tried again.
+    struct Canceled<'a> {
+        id: &'a str,
+        /// False where it may have gone out already.
+        canceled: bool,
+        status: Status,
     }
-    Ok(answer)
 }

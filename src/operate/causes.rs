@@ -1,11 +1,11 @@
 //! `GET /v1/causes`: what keeps mails from going out, grouped by cause, with what it means and what to do next.
 
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::watch::causes::{Kept, causes};
+use crate::http::answers::{Items, Time, answers};
 use crate::http::message::Response;
 use crate::mail::explain::{INVALID_DATA_CAUSES, May};
 use crate::mail::providers::Providers;
@@ -15,8 +15,9 @@ use crate::provider::code::{ACCOUNT_CODES, ends_by_itself};
 
 /// Where a cause lies. The answer is sorted in this order, with the classes that hold back the most mails first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "CauseClass"))]
 #[serde(rename_all = "snake_case")]
-enum Class {
+pub(crate) enum Class {
     /// The provider gives errors, or no answer.
     Provider,
     /// Sending is paused.
@@ -58,28 +59,31 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let mut groups: Vec<(Meaning, &Kept)> = kept.iter().map(|kept| (meaning(kept, providers), kept)).collect();
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
     groups.sort_by_key(|(meaning, _)| (meaning.class, meaning.title));
-    let items: Vec<Value> = groups.iter().map(|(meaning, kept)| shown(meaning, kept)).collect();
-    Ok(Response::json(200, json!({ "items": items })))
+    let items: Vec<_> = groups.iter().map(|(meaning, kept)| shown(meaning, kept)).collect();
+    Ok(Response::json(200, Items { items }))
 }
 
-fn shown(meaning: &Meaning, kept: &Kept) -> Value {
-    let pause = kept.reason.as_ref().and(kept.scope.as_ref());
-    let dead_class = DEAD.contains(&kept.standing.as_str()).then_some(&kept.standing);
-    json!({
-        "cause": kept.cause,
-        "class": meaning.class,
-        "mails": kept.mails,
-        "since": time(kept.since),
-        "family": kept.family.as_ref().or(kept.scope.as_ref().filter(|scope| *scope != EVERYTHING)),
-        "example": kept.example,
-        "deadClass": dead_class,
-        "title": meaning.title,
-        "text": meaning.text,
-        "may": meaning.may,
-        "pausedFor": pause,
-        "pauseReason": kept.reason,
-        "until": kept.until.map(time),
-    })
+fn shown<'a>(meaning: &Meaning, kept: &'a Kept) -> Holdup<'a> {
+    let pause = kept.reason.as_ref().and(kept.scope.as_deref());
+    let dead_class = DEAD.contains(&kept.standing.as_str()).then_some(kept.standing.as_str());
+    Holdup {
+        cause: &kept.cause,
+        class: meaning.class,
+        mails: kept.mails,
+        since: time(kept.since),
+        family: kept
+            .family
+            .as_deref()
+            .or(kept.scope.as_deref().filter(|scope| *scope != EVERYTHING)),
+        example: kept.example.as_deref(),
+        dead_class,
+        title: meaning.title,
+        text: meaning.text,
+        may: meaning.may,
+        paused_for: pause,
+        pause_reason: kept.reason.as_deref(),
+        until: kept.until.map(time),
+    }
 }
 
 const fn means(class: Class, title: &'static str, text: &'static str, may: &'static [May]) -> Meaning {
@@ -275,4 +279,24 @@ fn unsendable(cause: &str) -> Meaning {
         ),
     };
     means(Class::Ours, TITLE, text, may)
+}
+
+answers! {
+    /// The mails that one cause keeps from going out.
+    struct Holdup<'a> {
+        cause: &'a str,
+        class: Class,
+        mails: i64,
+        since: Time,
+        family: Option<&'a str>,
+        /// The id of one of them.
+        example: Option<&'a str>,
+        dead_class: Option<&'a str>,
+        title: &'static str,
+        text: &'static str,
+        may: &'static [May],
+        paused_for: Option<&'a str>,
+        pause_reason: Option<&'a str>,
+        until: Option<Time>,
+    }
 }

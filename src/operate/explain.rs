@@ -1,18 +1,18 @@
 //! `GET /v1/explain/{id}`: where an intent is, why it has not gone, what happens next, and what may be done now.
 
-use serde_json::{Value, json};
-
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent, time};
 use crate::db::operate::explain::known;
+use crate::http::answers::{Time, answers};
 use crate::http::message::Response;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
-use crate::mail::explain::explain;
+use crate::mail::explain::{May, Why, explain};
 use crate::mail::intent::FamilyLookup as _;
 use crate::mail::message::letter::Letter;
 use crate::mail::next_step::StopCause;
-use crate::mail::time::Millis;
+use crate::mail::problem::FieldError;
+use crate::mail::status::Status;
 use crate::pipeline::intake::Families;
 use crate::ports::{Clock as _, World};
 
@@ -32,41 +32,73 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         families.invalid_data(families.shape(&mail.family)?, &letter, &[])
     });
     let explanation = explain(&mail, &around, now);
-    let attempts: Vec<Value> = known
+    let attempts: Vec<_> = known
         .attempts
         .iter()
-        .map(|attempt| {
-            json!({
-                "openedAt": time(attempt.opened_at),
-                "outcome": attempt.outcome,
-                "code": attempt.error,
-                "mayHaveGoneOut": attempt
-                    .outcome
-                    .is_none_or(|outcome| outcome == Outcome::Accepted || outcome.is_ambiguous()),
-            })
+        .map(|attempt| ExplainedAttempt {
+            opened_at: time(attempt.opened_at),
+            outcome: attempt.outcome,
+            code: attempt.error.as_deref(),
+            may_have_gone_out: attempt
+                .outcome
+                .is_none_or(|outcome| outcome == Outcome::Accepted || outcome.is_ambiguous()),
         })
         .collect();
     Ok(Response::json(
         200,
-        json!({
-            "id": mail.id,
-            "family": mail.family,
-            "status": mail.status,
-            "cause": mail.cause,
-            "delivery": mail.delivery.map(EventKind::as_str),
-            "why": explanation.why,
-            "text": explanation.why.text(),
-            "until": explanation.until.map(|at: Millis| at.to_string()),
-            "stop": explanation.stop.map(StopCause::as_str),
-            "pausedFor": explanation.pause.map(|pause| &pause.scope),
-            "pauseReason": explanation.pause.map(|pause| &pause.reason),
-            "doubts": mail.ambiguous_attempts,
-            "repeatedUntil": around.program.repeated_until(&mail).map(|at: Millis| at.to_string()),
-            "recipientHash": mail.recipient_hash,
-            "suppressedFor": around.suppression_of(&mail, now).map(|suppression| &suppression.family),
-            "may": explanation.may,
-            "attempts": attempts,
-            "errors": invalid_data.into_iter().collect::<Vec<_>>(),
-        }),
+        Explained {
+            id: &mail.id,
+            family: &mail.family,
+            status: mail.status,
+            cause: &mail.cause,
+            delivery: mail.delivery.map(EventKind::as_str),
+            why: explanation.why,
+            text: explanation.why.text(),
+            until: explanation.until.map(Time::from),
+            stop: explanation.stop.map(StopCause::as_str),
+            paused_for: explanation.pause.map(|pause| pause.scope.as_str()),
+            pause_reason: explanation.pause.map(|pause| pause.reason.as_str()),
+            doubts: mail.ambiguous_attempts,
+            repeated_until: around.program.repeated_until(&mail).map(Time::from),
+            recipient_hash: &mail.recipient_hash,
+            suppressed_for: around
+                .suppression_of(&mail, now)
+                .map(|suppression| suppression.family.as_str()),
+            may: &explanation.may,
+            attempts,
+            errors: invalid_data.into_iter().collect(),
+        },
     ))
+}
+
+answers! {
+    /// One call to the provider.
+    struct ExplainedAttempt<'a> {
+        opened_at: Time,
+        outcome: Option<Outcome>,
+        code: Option<&'a str>,
+        may_have_gone_out: bool,
+    }
+
+    /// Where an intent is, what happens next, and what may be done now.
+    struct Explained<'a> {
+        id: &'a str,
+        family: &'a str,
+        status: Status,
+        cause: &'a str,
+        delivery: Option<&'static str>,
+        why: Why,
+        text: &'static str,
+        until: Option<Time>,
+        stop: Option<&'static str>,
+        paused_for: Option<&'a str>,
+        pause_reason: Option<&'a str>,
+        doubts: u32,
+        repeated_until: Option<Time>,
+        recipient_hash: &'a str,
+        suppressed_for: Option<&'a str>,
+        may: &'a [May],
+        attempts: Vec<ExplainedAttempt<'a>>,
+        errors: Vec<FieldError>,
+    }
 }

@@ -1,10 +1,10 @@
 //! `POST /v1/recipients/forget`: removes one person's personal data, and says what it removed.
 
 use serde::Deserialize;
-use serde_json::json;
 
 use super::handler::{Context, Failure};
-use crate::db::operate::forget::{Person, forget};
+use crate::db::operate::forget::{Person, Removed, forget};
+use crate::http::answers::answers;
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -56,11 +56,24 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let are_files_gone = world.is_dry_run() || delete_unnamed(world, &done.objects).await;
     Ok(Response::json(
         200,
-        json!({
-            "recipientHash": hash,
-            "removed": done.removed,
-            "open": done.open,
-            "warning": (done.open > 0).then_some(STILL_THERE).or((!are_files_gone).then_some(FILES_STAY)),
-        }),
+        Forgotten {
+            recipient_hash: &hash,
+            removed: done.removed,
+            open: done.open,
+            warning: (done.open > 0)
+                .then_some(STILL_THERE)
+                .or((!are_files_gone).then_some(FILES_STAY)),
+        },
     ))
+}
+
+answers! {
+    /// What was removed of one person's data.
+    struct Forgotten<'a> {
+        recipient_hash: &'a str,
+        removed: Removed,
+        /// Mails that are still owed, or undecided.
+        open: i64,
+        warning: Option<&'static str>,
+    }
 }

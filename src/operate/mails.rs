@@ -1,10 +1,9 @@
 //! `GET /v1/mails`: which mails are owed, which went out, and which did not arrive.
 
-use serde_json::{Value, json};
-
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::operate::mails::{ListedMail, Of, Which, beginning, mails};
+use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -69,16 +68,32 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
 }
 
 /// One mail, as lists have it.
-pub(crate) fn shown(mail: &ListedMail) -> Value {
-    json!({
-        "id": mail.id,
-        "seq": mail.seq,
-        "family": mail.family,
-        "status": mail.status,
-        "cause": mail.cause,
-        "delivery": mail.delivery,
-        "createdAt": time(mail.created_at),
-        "waitsUntil": mail.waits_until.map(time),
-        "settledAt": mail.settled_at.map(time),
-    })
+pub(crate) fn shown(mail: &ListedMail) -> Mail<'_> {
+    Mail {
+        id: &mail.id,
+        seq: mail.seq,
+        family: &mail.family,
+        status: &mail.status,
+        cause: &mail.cause,
+        delivery: mail.delivery.as_deref(),
+        created_at: time(mail.created_at),
+        waits_until: mail.waits_until.map(time),
+        settled_at: mail.settled_at.map(time),
+    }
+}
+
+answers! {
+    /// One mail, as lists have it.
+    struct Mail<'a> {
+        id: &'a str,
+        seq: i64,
+        family: &'a str,
+        #[cfg_attr(feature = "schemas", schemars(with = "crate::mail::status::Status"))]
+        status: &'a str,
+        cause: &'a str,
+        delivery: Option<&'a str>,
+        created_at: Time,
+        waits_until: Option<Time>,
+        settled_at: Option<Time>,
+    }
 }

@@ -1,12 +1,13 @@
 //! Lists, sets and lifts pauses, of everything or of one family.
 
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::pauses::{self, Pause};
+use crate::http::answers::{Items, Time, answers};
 use crate::http::lists::{note, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -23,7 +24,12 @@ const SCOPE_BYTES_MAX: usize = 64;
 pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Response, Failure> {
     let now = world.clock().now();
     let pauses = pauses::list(world.database()).await?;
-    Ok(Response::json(200, json!({ "items": listed(&pauses, now) })))
+    Ok(Response::json(
+        200,
+        Items {
+            items: listed(&pauses, now),
+        },
+    ))
 }
 
 /// Why an operator pauses; the words are those of the database column.
@@ -100,12 +106,11 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
         &attribution,
     )
     .await?;
-    let mut answer = shown(&pause, now);
-    if let Value::Object(members) = &mut answer {
-        // A longer pause in force stays, and this one is recorded behind it. To shorten a pause, lift it first.
-        members.insert("longerOneStays".to_owned(), json!(pause.until > until.get()));
-        members.insert("underWay".to_owned(), json!(under_way));
-    }
+    let answer = PauseSet {
+        pause: shown(&pause, now),
+        longer_one_stays: pause.until > until.get(),
+        under_way,
+    };
     Ok(Response::json(200, answer))
 }
 
@@ -137,18 +142,18 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
     }
     Ok(Response::json(
         200,
-        json!({
-            "scope": scope,
-            "pause": lifted.pause.as_ref().map(|pause| shown(pause, now)),
-            "woken": lifted.woken,
-            "remaining": lifted.remaining,
-        }),
+        PauseLifted {
+            scope,
+            pause: lifted.pause.as_ref().map(|pause| shown(pause, now)),
+            woken: lifted.woken,
+            remaining: lifted.remaining,
+        },
     )
     .then_sweep())
 }
 
 /// Formats the pauses, without those that ran out behind another.
-pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<Value> {
+pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause<'_>> {
     pauses
         .iter()
         .filter(|pause| !pause.behind || pause.until > now.get())
@@ -157,7 +162,7 @@ pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<Value> {
 }
 
 /// One pause, as lists and answers have it. It names nobody.
-fn shown(pause: &Pause, now: Millis) -> Value {
+fn shown(pause: &Pause, now: Millis) -> ShownPause<'_> {
     let state = if pause.behind {
         "behind"
     } else if pause.probing && pause.until > now.get() {
@@ -167,13 +172,44 @@ fn shown(pause: &Pause, now: Millis) -> Value {
     } else {
         "run_out"
     };
-    json!({
-        "scope": pause.scope,
-        "state": state,
-        "reason": pause.reason,
-        "until": time(pause.until),
-        "strikes": pause.strikes,
-        "setBy": pause.set_by,
-        "since": time(pause.created_at),
-    })
+    ShownPause {
+        scope: &pause.scope,
+        state,
+        reason: &pause.reason,
+        until: time(pause.until),
+        strikes: pause.strikes,
+        set_by: &pause.set_by,
+        since: time(pause.created_at),
+    }
+}
+
+answers! {
+    /// A pause of one family, or of everything.
+    struct ShownPause<'a> {
+        scope: &'a str,
+        /// `in_force`, `probing`, `behind` or `run_out`.
+        state: &'static str,
+        reason: &'a str,
+        until: Time,
+        strikes: i64,
+        set_by: &'a str,
+        since: Time,
+    }
+
+    /// The pause that is in force after the request.
+    struct PauseSet<'a> {
+        #[serde(flatten)]
+        pause: ShownPause<'a>,
+        /// A longer pause stays, and this one is recorded behind it. To shorten a pause, lift it first.
+        longer_one_stays: bool,
+        under_way: i64,
+    }
+
+    /// A pause that was lifted, and the mails that it woke.
+    struct PauseLifted<'a> {
+        scope: &'a str,
+        pause: Option<ShownPause<'a>>,
+        woken: usize,
+        remaining: i64,
+    }
 }

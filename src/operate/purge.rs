@@ -8,7 +8,7 @@
 //!    rows.
 
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::handler::{Context, Failure};
 use super::queues::is_main;
@@ -16,6 +16,7 @@ use super::story::time;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
+use crate::http::answers::answers;
 use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -87,17 +88,41 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     }
     Ok(Response::json(
         200,
-        json!({
-            "purged": purged.ids.len(),
-            "remaining": purged.remaining,
-            "passedOver": purged.passed_over,
-            "warning": (purged.passed_over > 0).then_some(GOES_ON),
-            "items": purged.kinds.iter().map(kind).collect::<Vec<_>>(),
-            "mark": mark(purged.ids),
-        }),
+        Purged {
+            purged: purged.ids.len(),
+            remaining: purged.remaining,
+            passed_over: purged.passed_over,
+            warning: (purged.passed_over > 0).then_some(GOES_ON),
+            items: purged.kinds.iter().map(kind).collect(),
+            mark: mark(purged.ids),
+        },
     ))
 }
 
-fn kind(kind: &PurgedGroup) -> Value {
-    json!({ "family": kind.family, "was": kind.was, "count": kind.count })
+fn kind(kind: &PurgedGroup) -> PurgedKind<'_> {
+    PurgedKind {
+        family: &kind.family,
+        was: &kind.was,
+        count: kind.count,
+    }
+}
+
+answers! {
+    /// What a purge canceled.
+    struct Purged<'a> {
+        purged: usize,
+        remaining: i64,
+        passed_over: i64,
+        warning: Option<&'static str>,
+        items: Vec<PurgedKind<'a>>,
+        /// A short hash of exactly these mails.
+        mark: String,
+    }
+
+    /// The canceled mails of one family and former state.
+    struct PurgedKind<'a> {
+        family: &'a str,
+        was: &'a str,
+        count: i64,
+    }
 }

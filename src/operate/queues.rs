@@ -3,14 +3,16 @@
 use core::time::Duration;
 
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::dead_letters::retry;
 use super::handler::{Context, Failure};
+use super::story::time;
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{self, Chosen, DeadClass, DeadLetter, Filter, Retried};
 use crate::db::watch::figures::{self, COUNT_MAX};
+use crate::http::answers::{Items, Time, answers};
 use crate::http::lists::{self, Page, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -22,6 +24,13 @@ use crate::ports::{Clock as _, World};
 const RETRIES_MAX: usize = 100;
 /// Another name of the main queue, the same wherever Sealpost runs.
 const MAIN: &str = "main";
+/// The result for an id or a number that no mail has.
+const NOT_FOUND: RetriedMail<'static> = RetriedMail {
+    id: None,
+    seq: None,
+    result: "not_found",
+    why: None,
+};
 
 /// Requires the name of the main queue. The dead-letter queue has no mails of its own.
 ///
@@ -41,37 +50,35 @@ pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
 pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Response, Failure> {
     let ms = |duration: Duration| u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
     let timing = &config.timing;
-    let families: Vec<Value> = config
+    let families: Vec<_> = config
         .policy
         .families()
-        .map(|family| {
-            json!({
-                "name": family.name,
-                "mode": family.mode.as_str(),
-                "priority": family.priority,
-                "bulk": family.bulk,
-                "retryLimit": family.retry_limit,
-                "pacePerMinute": family.pace_per_minute,
-            })
+        .map(|family| FamilySettings {
+            name: family.name,
+            mode: family.mode.as_str(),
+            priority: family.priority,
+            bulk: family.bulk,
+            retry_limit: family.retry_limit,
+            pace_per_minute: family.pace_per_minute,
         })
         .collect();
-    Ok(Response::json(
-        200,
-        json!({ "items": [
-            {
-                "name": config.queue_name,
-                "role": MAIN,
-                "deadLetterQueue": config.dead_letter_queue_name,
-                "leaseMs": ms(timing.lease),
-                "rowsPerInvocation": timing.rows_per_invocation(),
-                "callsAtOnce": timing.calls_at_once,
-                "pacePerSecond": timing.pace_per_second,
-                "backoffBaseMs": ms(timing.backoff_base),
-                "families": families,
-            },
-            { "name": config.dead_letter_queue_name, "role": "dead_letter" },
-        ] }),
-    ))
+    let main = MainQueue {
+        name: &config.queue_name,
+        role: MAIN,
+        dead_letter_queue: &config.dead_letter_queue_name,
+        lease_ms: ms(timing.lease),
+        rows_per_invocation: timing.rows_per_invocation(),
+        calls_at_once: timing.calls_at_once,
+        pace_per_second: timing.pace_per_second,
+        backoff_base_ms: ms(timing.backoff_base),
+        families,
+    };
+    let dead_letter = DeadLetterQueue {
+        name: &config.dead_letter_queue_name,
+        role: "dead_letter",
+    };
+    let items = vec![Queue::Main(main), Queue::DeadLetter(dead_letter)];
+    Ok(Response::json(200, Items { items }))
 }
 
 pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
@@ -89,27 +96,34 @@ pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<Response,
         stats.suppressions,
     ];
     let age = |at: i64| u64::try_from(now.since(Millis::new(at)).as_millis()).ok();
-    let families: Vec<Value> = families
+    let families: Vec<_> = families
         .iter()
-        .map(|waiting| json!({ "family": waiting.family, "ready": waiting.ready, "pendingAgeMs": age(waiting.since) }))
+        .map(|waiting| FamilyStats {
+            family: &waiting.family,
+            ready: waiting.ready,
+            pending_age_ms: age(waiting.since),
+        })
         .collect();
     Ok(Response::json(
         200,
-        json!({
-            "ready": stats.ready,
-            "inFlight": stats.in_flight,
-            "delayed": stats.delayed,
-            "dead": { "pipeline": stats.dead_pipeline, "recipient": stats.dead_recipient },
-            "unknown": stats.unknown,
-            "parked": stats.parked,
-            "unreached": stats.unreached,
-            "receiptsWaiting": stats.receipts_waiting,
-            "suppressed": stats.suppressed,
-            "pendingAgeMs": stats.oldest_owed_at.and_then(age),
-            "families": families,
-            "countedTo": COUNT_MAX,
-            "more": looked_at.iter().any(|count| *count > COUNT_MAX),
-        }),
+        QueueStats {
+            ready: stats.ready,
+            in_flight: stats.in_flight,
+            delayed: stats.delayed,
+            dead: DeadCounts {
+                pipeline: stats.dead_pipeline,
+                recipient: stats.dead_recipient,
+            },
+            unknown: stats.unknown,
+            parked: stats.parked,
+            unreached: stats.unreached,
+            receipts_waiting: stats.receipts_waiting,
+            suppressed: stats.suppressed,
+            pending_age_ms: stats.oldest_owed_at.and_then(age),
+            families,
+            counted_to: COUNT_MAX,
+            more: looked_at.iter().any(|count| *count > COUNT_MAX),
+        },
     ))
 }
 
@@ -138,17 +152,17 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Re
     Ok(page.answer(&letters, |letter| letter.seq.to_string(), shown))
 }
 
-fn shown(letter: &DeadLetter) -> Value {
-    json!({
-        "id": letter.id,
-        "seq": letter.seq,
-        "family": letter.family,
-        "class": letter.dead_class,
-        "cause": letter.cause,
-        "lastError": letter.last_error,
-        "attemptCount": letter.attempt_count,
-        "since": Millis::new(letter.updated_at).to_string(),
-    })
+fn shown(letter: &DeadLetter) -> DeadMail<'_> {
+    DeadMail {
+        id: &letter.id,
+        seq: letter.seq,
+        family: &letter.family,
+        class: letter.dead_class,
+        cause: &letter.cause,
+        last_error: letter.last_error.as_deref(),
+        attempt_count: letter.attempt_count,
+        since: time(letter.updated_at),
+    }
 }
 
 #[derive(Deserialize)]
@@ -248,26 +262,129 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
     };
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
     let retried = retry(world, config, &ids, &attribution).await?;
-    let mut items: Vec<Value> = retried.iter().map(item).collect();
+    let mut items: Vec<_> = retried.iter().map(item).collect();
     let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
-    items.extend(
-        ids.iter()
-            .filter(missing)
-            .map(|id| json!({ "id": id, "seq": null, "result": "not_found", "why": null })),
-    );
+    items.extend(ids.iter().filter(missing).map(|id| RetriedMail {
+        id: Some(id),
+        ..NOT_FOUND
+    }));
     if let Some(seq) = seq
         && retried.is_empty()
     {
-        items.push(json!({ "id": null, "seq": seq, "result": "not_found", "why": null }));
+        items.push(RetriedMail {
+            seq: Some(seq),
+            ..NOT_FOUND
+        });
     }
-    let mut answer = Response::json(200, json!({ "items": items }));
-    if let (Some(next), Value::Object(members)) = (next, &mut answer.body) {
-        members.insert("next".to_owned(), json!(next));
-    }
-    Ok(answer)
+    Ok(Response::json(200, RetriedMails { items, next }))
 }
 
 /// What became of one row.
-pub(crate) fn item(row: &Retried) -> Value {
-    json!({ "id": row.id, "seq": row.seq, "result": row.result, "why": row.why })
+pub(crate) fn item(row: &Retried) -> RetriedMail<'_> {
+    RetriedMail {
+        id: Some(&row.id),
+        seq: Some(row.seq),
+        result: row.result,
+        why: Some(row.why),
+    }
+}
+
+/// One of the two queues.
+#[derive(serde::Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(untagged)]
+pub(crate) enum Queue<'a> {
+    Main(MainQueue<'a>),
+    DeadLetter(DeadLetterQueue<'a>),
+}
+
+answers! {
+    /// The settings of a family.
+    struct FamilySettings {
+        name: &'static str,
+        mode: &'static str,
+        priority: u8,
+        bulk: bool,
+        retry_limit: u32,
+        pace_per_minute: u32,
+    }
+
+    /// The queue of the mails, with the role `main`.
+    struct MainQueue<'a> {
+        name: &'a str,
+        role: &'static str,
+        dead_letter_queue: &'a str,
+        lease_ms: u64,
+        rows_per_invocation: usize,
+        calls_at_once: usize,
+        pace_per_second: u32,
+        backoff_base_ms: u64,
+        families: Vec<FamilySettings>,
+    }
+
+    /// The queue with the role `dead_letter`.
+    struct DeadLetterQueue<'a> {
+        name: &'a str,
+        role: &'static str,
+    }
+
+    /// The mails of one family that are ready.
+    struct FamilyStats<'a> {
+        family: &'a str,
+        ready: i64,
+        pending_age_ms: Option<u64>,
+    }
+
+    /// Dead letters by class.
+    struct DeadCounts {
+        pipeline: i64,
+        recipient: i64,
+    }
+
+    /// The figures of the main queue.
+    struct QueueStats<'a> {
+        ready: i64,
+        in_flight: i64,
+        delayed: i64,
+        dead: DeadCounts,
+        unknown: i64,
+        parked: i64,
+        unreached: i64,
+        receipts_waiting: i64,
+        suppressed: i64,
+        pending_age_ms: Option<u64>,
+        families: Vec<FamilyStats<'a>>,
+        /// Where counting stops.
+        counted_to: i64,
+        /// Whether a count has stopped there.
+        more: bool,
+    }
+
+    /// A mail that cannot go on by itself.
+    struct DeadMail<'a> {
+        id: &'a str,
+        seq: i64,
+        family: &'a str,
+        class: DeadClass,
+        cause: &'a str,
+        last_error: Option<&'a str>,
+        attempt_count: u32,
+        since: Time,
+    }
+
+    /// What became of one dead letter.
+    struct RetriedMail<'a> {
+        id: Option<&'a str>,
+        seq: Option<i64>,
+        result: &'static str,
+        why: Option<&'static str>,
+    }
+
+    /// What became of the dead letters that were chosen.
+    struct RetriedMails<'a> {
+        items: Vec<RetriedMail<'a>>,
+        /// Only for a choice by class, family or limit: send it as `after` to go on.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        next: Option<Option<i64>>,
+    }
 }

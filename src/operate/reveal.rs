@@ -2,10 +2,10 @@
 //! operator log records it first.
 
 use serde::Deserialize;
-use serde_json::Value;
 
 use super::handler::{Context, Failure};
 use crate::db::operate::reveal::reveal;
+use crate::http::answers::answers;
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -29,20 +29,11 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let letter = reveal(world.database(), id, &attribution).await?;
     Ok(match letter.as_deref().map(Letter::from_json) {
         Some(Ok(letter)) => {
-            // As in a header, several mailboxes are separated by commas.
-            let fields = [("to", Role::To), ("cc", Role::Cc), ("bcc", Role::Bcc)].map(|(name, role)| {
-                (
-                    name,
-                    letter
-                        .recipients
-                        .of(role)
-                        .map(Address::mailbox)
-                        .collect::<Vec<_>>()
-                        .join(", "),
-                )
+            let [to, cc, bcc] = [Role::To, Role::Cc, Role::Bcc].map(|role| {
+                let mailboxes: Vec<_> = letter.recipients.of(role).map(Address::mailbox).collect();
+                Some(mailboxes.join(", ")).filter(|text| !text.is_empty())
             });
-            let members = core::iter::once(("id", id.to_owned())).chain(fields);
-            Response::json(200, members.filter(|(_, text)| !text.is_empty()).collect::<Value>())
+            Response::json(200, Revealed { id, to, cc, bcc })
         }
         Some(Err(_)) => Response::problem(
             RefusalCode::LetterUnreadable,
@@ -53,4 +44,17 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             "There is no letter of such an intent, or it was removed after the retention.",
         ),
     })
+}
+
+answers! {
+    /// Who a mail is for. As in a header, several mailboxes are separated by commas.
+    struct Revealed<'a> {
+        id: &'a str,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        to: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        cc: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        bcc: Option<String>,
+    }
 }

@@ -1,12 +1,13 @@
 //! `GET /v1/intents/{id}`: one intent's history, without personal data.
 
-use serde_json::{Value, json};
-
 use super::handler::{Context, Failure};
 use crate::db::operate::inspect;
+use crate::http::answers::{Time, answers};
 use crate::http::message::Response;
+use crate::mail::attempt::Outcome;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
@@ -41,86 +42,148 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Response, Dat
     let Some(story) = inspect::story(world.database(), id).await? else {
         return Ok(no_such_intent());
     };
-    let attempts: Vec<Value> = story
+    let attempts: Vec<_> = story
         .attempts
         .iter()
-        .map(|attempt| {
-            json!({
-                "id": attempt.id,
-                "openedAt": time(attempt.opened_at),
-                "closedAt": attempt.closed_at.map(time),
-                "outcome": attempt.outcome,
-                "httpStatus": attempt.http_status,
-                "code": attempt.error,
-            })
+        .map(|attempt| Attempt {
+            id: &attempt.id,
+            opened_at: time(attempt.opened_at),
+            closed_at: attempt.closed_at.map(time),
+            outcome: attempt.outcome,
+            http_status: attempt.http_status,
+            code: attempt.error.as_deref(),
         })
         .collect();
-    let events: Vec<Value> = story
+    let events: Vec<_> = story
         .events
         .iter()
-        .map(|event| {
-            let mut shown =
-                json!({ "from": event.from_status, "to": event.to_status, "cause": event.cause, "at": time(event.at) });
-            if let (Some(batch), Some(members)) = (&event.replay_batch, shown.as_object_mut()) {
-                members.insert("replayBatch".to_owned(), batch.as_str().into());
-            }
-            shown
+        .map(|event| StateChange {
+            from: event.from_status,
+            to: event.to_status,
+            cause: &event.cause,
+            at: time(event.at),
+            replay_batch: event.replay_batch.as_deref(),
         })
         .collect();
-    let receipts: Vec<Value> = story
+    let receipts: Vec<_> = story
         .receipts
         .iter()
-        .map(|receipt| {
-            json!({
-                "news": receipt.news,
-                "detail": receipt.detail,
-                "at": time(receipt.at),
-                "receivedAt": time(receipt.received_at),
-                "recipientUnclear": receipt.recipient_unclear,
-            })
+        .map(|receipt| Receipt {
+            news: &receipt.news,
+            detail: receipt.detail.as_deref(),
+            at: time(receipt.at),
+            received_at: time(receipt.received_at),
+            recipient_unclear: receipt.recipient_unclear,
         })
         .collect();
     let row = story.intent;
     Ok(Response::json(
         200,
-        json!({
-            "id": row.id,
-            "seq": row.seq,
-            "family": row.family,
-            "revision": row.revision,
-            "app": row.app,
-            "recipients": row.recipients,
-            "recipientsLeftOut": row.recipients_left_out,
-            "status": row.status,
-            "cause": row.cause,
-            "deadLetterClass": row.dead_class,
-            "delivery": row.delivery,
-            "deliveryAt": row.delivery_at.map(time),
-            "deliveryDetail": row.delivery_detail,
-            "resend": row.resend,
-            "resendOf": row.resend_of,
-            "replayBatch": row.replay_batch,
-            "batchId": row.batch_id,
-            "resolvedAt": row.resolved_at.map(time),
-            "attemptCount": row.attempt_count,
-            "claimCount": row.claim_count,
-            "publishCount": row.publish_count,
-            "nextAttemptAt": row.next_attempt_at.map(time),
-            "notBefore": row.not_before.map(time),
-            "notAfter": row.not_after.map(time),
-            "providerMessageId": row.provider_message_id,
-            "lastError": row.last_error,
-            "createdAt": time(row.created_at),
-            "updatedAt": time(row.updated_at),
-            "settledAt": row.settled_at.map(time),
-            "attempts": attempts,
-            "events": events,
-            "receipts": receipts,
-        }),
+        Story {
+            id: &row.id,
+            seq: row.seq,
+            family: &row.family,
+            revision: row.revision,
+            app: row.app.as_deref(),
+            recipients: row.recipients,
+            recipients_left_out: row.recipients_left_out,
+            status: row.status,
+            cause: &row.cause,
+            dead_letter_class: row.dead_class.as_deref(),
+            delivery: row.delivery.as_deref(),
+            delivery_at: row.delivery_at.map(time),
+            delivery_detail: row.delivery_detail.as_deref(),
+            resend: row.resend,
+            resend_of: row.resend_of.as_deref(),
+            replay_batch: row.replay_batch.as_deref(),
+            batch_id: row.batch_id.as_deref(),
+            resolved_at: row.resolved_at.map(time),
+            attempt_count: row.attempt_count,
+            claim_count: row.claim_count,
+            publish_count: row.publish_count,
+            next_attempt_at: row.next_attempt_at.map(time),
+            not_before: row.not_before.map(time),
+            not_after: row.not_after.map(time),
+            provider_message_id: row.provider_message_id.as_deref(),
+            last_error: row.last_error.as_deref(),
+            created_at: time(row.created_at),
+            updated_at: time(row.updated_at),
+            settled_at: row.settled_at.map(time),
+            attempts,
+            events,
+            receipts,
+        },
     ))
 }
 
 /// A moment as every answer shows it.
-pub(crate) fn time(unix_ms: i64) -> String {
-    Millis::new(unix_ms).to_string()
+pub(crate) fn time(unix_ms: i64) -> Time {
+    Millis::new(unix_ms).into()
+}
+
+answers! {
+    /// One call to the provider.
+    struct Attempt<'a> {
+        id: &'a str,
+        opened_at: Time,
+        closed_at: Option<Time>,
+        outcome: Option<Outcome>,
+        http_status: Option<u16>,
+        code: Option<&'a str>,
+    }
+
+    /// One change of state.
+    struct StateChange<'a> {
+        from: Option<Status>,
+        to: Status,
+        cause: &'a str,
+        at: Time,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        replay_batch: Option<&'a str>,
+    }
+
+    /// What the provider told of the mail.
+    struct Receipt<'a> {
+        news: &'a str,
+        detail: Option<&'a str>,
+        at: Time,
+        received_at: Time,
+        recipient_unclear: bool,
+    }
+
+    /// An intent's state and history, without personal data.
+    struct Story<'a> {
+        id: &'a str,
+        seq: i64,
+        family: &'a str,
+        revision: u32,
+        app: Option<&'a str>,
+        recipients: usize,
+        recipients_left_out: usize,
+        status: Status,
+        cause: &'a str,
+        dead_letter_class: Option<&'a str>,
+        delivery: Option<&'a str>,
+        delivery_at: Option<Time>,
+        delivery_detail: Option<&'a str>,
+        resend: u32,
+        resend_of: Option<&'a str>,
+        replay_batch: Option<&'a str>,
+        batch_id: Option<&'a str>,
+        resolved_at: Option<Time>,
+        attempt_count: u32,
+        claim_count: u32,
+        publish_count: u32,
+        next_attempt_at: Option<Time>,
+        not_before: Option<Time>,
+        not_after: Option<Time>,
+        provider_message_id: Option<&'a str>,
+        last_error: Option<&'a str>,
+        created_at: Time,
+        updated_at: Time,
+        settled_at: Option<Time>,
+        attempts: Vec<Attempt<'a>>,
+        events: Vec<StateChange<'a>>,
+        receipts: Vec<Receipt<'a>>,
+    }
 }

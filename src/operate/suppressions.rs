@@ -2,13 +2,13 @@
 //! in a path or a query, and only its hash goes back.
 
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::config::Config;
 use crate::db::operate::mails::Latest;
 use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
+use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -200,46 +200,89 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Respons
     let (entries, history, mails) = suppressions::look_up(world.database(), &hash).await?;
     Ok(Response::json(
         200,
-        json!({
-            "recipientHash": hash,
-            "entries": entries.iter().map(|entry| shown(entry, now)).collect::<Vec<_>>(),
-            "history": history.iter().map(change).collect::<Vec<_>>(),
-            "mails": mails.iter().map(mail).collect::<Vec<_>>(),
-        }),
+        Recipient {
+            recipient_hash: &hash,
+            entries: entries.iter().map(|entry| shown(entry, now)).collect(),
+            history: history.iter().map(change).collect(),
+            mails: mails.iter().map(mail).collect(),
+        },
     ))
 }
 
-fn shown(entry: &Entry, now: Millis) -> Value {
-    json!({
-        "recipientHash": entry.recipient_hash,
-        "family": entry.family,
-        "reason": entry.reason,
-        "inForce": entry.in_force(now),
-        "until": entry.until.map(time),
-        "liftedAt": entry.lifted_at.map(time),
-        "createdAt": time(entry.created_at),
-        "outboxId": entry.outbox_id,
-    })
+fn shown(entry: &Entry, now: Millis) -> Suppression<'_> {
+    Suppression {
+        recipient_hash: &entry.recipient_hash,
+        family: &entry.family,
+        reason: &entry.reason,
+        in_force: entry.in_force(now),
+        until: entry.until.map(time),
+        lifted_at: entry.lifted_at.map(time),
+        created_at: time(entry.created_at),
+        outbox_id: entry.outbox_id.as_deref(),
+    }
 }
 
-fn change(change: &Change) -> Value {
-    json!({
-        "change": change.change,
-        "family": change.family,
-        "reason": change.reason,
-        "until": change.until.map(time),
-        "outboxId": change.outbox_id,
-        "at": time(change.at),
-    })
+fn change(change: &Change) -> SuppressionChange<'_> {
+    SuppressionChange {
+        change: &change.change,
+        family: &change.family,
+        reason: &change.reason,
+        until: change.until.map(time),
+        outbox_id: change.outbox_id.as_deref(),
+        at: time(change.at),
+    }
 }
 
-fn mail(mail: &Latest) -> Value {
-    json!({
-        "id": mail.id,
-        "family": mail.family,
-        "status": mail.status,
-        "cause": mail.cause,
-        "delivery": mail.delivery,
-        "createdAt": time(mail.created_at),
-    })
+fn mail(mail: &Latest) -> RecipientMail<'_> {
+    RecipientMail {
+        id: &mail.id,
+        family: &mail.family,
+        status: &mail.status,
+        cause: &mail.cause,
+        delivery: mail.delivery.as_deref(),
+        created_at: time(mail.created_at),
+    }
+}
+
+answers! {
+    /// One recipient's suppressions and latest mails.
+    struct Recipient<'a> {
+        recipient_hash: &'a str,
+        entries: Vec<Suppression<'a>>,
+        history: Vec<SuppressionChange<'a>>,
+        mails: Vec<RecipientMail<'a>>,
+    }
+
+    /// A recipient who must not be written to.
+    struct Suppression<'a> {
+        recipient_hash: &'a str,
+        family: &'a str,
+        reason: &'a str,
+        in_force: bool,
+        until: Option<Time>,
+        lifted_at: Option<Time>,
+        created_at: Time,
+        outbox_id: Option<&'a str>,
+    }
+
+    /// One change of a suppression.
+    struct SuppressionChange<'a> {
+        change: &'a str,
+        family: &'a str,
+        reason: &'a str,
+        until: Option<Time>,
+        outbox_id: Option<&'a str>,
+        at: Time,
+    }
+
+    /// One mail to a recipient.
+    struct RecipientMail<'a> {
+        id: &'a str,
+        family: &'a str,
+        #[cfg_attr(feature = "schemas", schemars(with = "crate::mail::status::Status"))]
+        status: &'a str,
+        cause: &'a str,
+        delivery: Option<&'a str>,
+        created_at: Time,
+    }
 }

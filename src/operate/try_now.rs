@@ -8,6 +8,7 @@ use super::handler::{Context, Failure};
 use super::queues::is_main;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::try_now::try_now;
+use crate::http::answers::answers;
 use crate::http::lists::{note, refuse_unknown_family, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -51,5 +52,20 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), done.woken > 0) {
         return Ok(refusal);
     }
-    Ok(Response::json(200, json!({ "woken": done.woken, "remaining": done.remaining })).then_sweep())
+    Ok(Response::json(
+        200,
+        Woken {
+            woken: done.woken,
+            remaining: done.remaining,
+        },
+    )
+    .then_sweep())
+}
+
+answers! {
+    /// The mails that were made due, and those that still wait.
+    struct Woken {
+        woken: usize,
+        remaining: i64,
+    }
 }

@@ -3,21 +3,21 @@
 use core::time::Duration;
 
 use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
-use super::story::{intent_id, no_such_intent};
+use super::story::{intent_id, no_such_intent, time};
 use crate::config::Config;
 use crate::config::timing::DATABASE_SUBREQUESTS;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Reservation;
 use crate::db::receipts::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
+use crate::http::answers::ProblemDocument;
+use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::{is_message_id, outbox_id};
 use crate::mail::status::Status;
-use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
@@ -57,21 +57,23 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
     Ok(page.answer(&rows, |row| row.seq.to_string(), item))
 }
 
-fn item(row: &UnknownRow) -> Value {
-    let time = |at: i64| Millis::new(at).to_string();
-    json!({
-        "id": row.id,
-        "seq": row.seq,
-        "family": row.family,
-        "cause": row.cause,
-        "since": time(row.updated_at),
-        "attemptCount": row.attempt_count,
-        "doubts": row.doubts,
-        "firstDoubtAt": row.window_anchor_at.map(time),
-        "lookUps": row.look_ups,
-        "lookUpAt": row.look_up_at.filter(|_| row.look_ups < look_up::LOOK_UPS_MAX).map(time),
-        "resendOf": row.resend_of,
-    })
+fn item(row: &UnknownRow) -> UnknownMail<'_> {
+    UnknownMail {
+        id: &row.id,
+        seq: row.seq,
+        family: &row.family,
+        cause: &row.cause,
+        since: time(row.updated_at),
+        attempt_count: row.attempt_count,
+        doubts: row.doubts,
+        first_doubt_at: row.window_anchor_at.map(time),
+        look_ups: row.look_ups,
+        look_up_at: row
+            .look_up_at
+            .filter(|_| row.look_ups < look_up::LOOK_UPS_MAX)
+            .map(time),
+        resend_of: row.resend_of.as_deref(),
+    }
 }
 
 /// A look-up has no arguments, and refuses any instead of ignoring them.
@@ -160,16 +162,7 @@ async fn resolve<W: World>(
         }
     };
     match judged {
-        VerdictResult::Done => {
-            let mut answer = done(id, verdict, resend, false);
-            if let (true, VerdictWord::SendAgain, Value::Object(members)) =
-                (world.is_dry_run(), verdict.kind(), &mut answer.body)
-            {
-                // In a dry run, the resend has no id yet.
-                members.extend(["id", "seq"].map(|name| (name.to_owned(), Value::Null)));
-            }
-            Ok(answer)
-        }
+        VerdictResult::Done => Ok(done(id, verdict, resend, false, world.is_dry_run())),
         VerdictResult::NotUnknown => settled_before(world, id, verdict).await,
         VerdictResult::MessageIdConflict => Ok(Response::problem(
             RefusalCode::MessageIdConflict,
@@ -191,7 +184,7 @@ async fn resolve<W: World>(
 }
 
 /// The answer to a verdict that was applied now, or earlier if `duplicate`.
-fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) -> Response {
+fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool, is_dry_run: bool) -> Response {
     match (verdict.kind(), resend) {
         (VerdictWord::SendAgain, Some(resend)) => Response {
             to_publish: if duplicate || resend.publish_count == 0 {
@@ -207,23 +200,33 @@ fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool) ->
             },
             ..Response::json(
                 if duplicate { 200 } else { 202 },
-                json!({
-                    "id": resend.id,
-                    "seq": resend.seq,
-                    "status": resend.status,
-                    "duplicate": duplicate,
-                    "mayDuplicate": true,
-                    "resendOf": id,
+                Resolved::SentAgain(SentAgain {
+                    id: (!is_dry_run).then_some(resend.id.as_str()),
+                    seq: (!is_dry_run).then_some(resend.seq),
+                    status: resend.status,
+                    duplicate,
+                    may_duplicate: true,
+                    resend_of: id,
                 }),
             )
         },
         (VerdictWord::Sent, _) => Response::json(
             200,
-            json!({ "id": id, "status": Status::Sent, "messageId": verdict.message_id, "duplicate": duplicate }),
+            Resolved::Closed(Closed {
+                id,
+                status: Status::Sent,
+                message_id: verdict.message_id.as_deref(),
+                duplicate,
+            }),
         ),
         (VerdictWord::NotSent | VerdictWord::SendAgain, _) => Response::json(
             200,
-            json!({ "id": id, "status": Status::Failed, "duplicate": duplicate }),
+            Resolved::Closed(Closed {
+                id,
+                status: Status::Failed,
+                message_id: None,
+                duplicate,
+            }),
         ),
     }
 }
@@ -239,22 +242,17 @@ async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Res
         VerdictWord::SendAgain => resend.is_some(),
     };
     Ok(if same {
-        done(id, verdict, resend, true)
+        done(id, verdict, resend, true, false)
     } else {
         not_unknown(row.status, &row.cause)
     })
 }
 
 fn not_unknown(status: Status, cause: &str) -> Response {
-    let mut answer = Response::problem(
-        RefusalCode::NotUnknown,
-        "This intent is not in the quarantine. Nothing was written.",
-    );
-    if let Value::Object(members) = &mut answer.body {
-        members.insert("intentStatus".to_owned(), json!(status));
-        members.insert("cause".to_owned(), json!(cause));
-    }
-    answer
+    let detail = "This intent is not in the quarantine. Nothing was written.";
+    ProblemDocument::new(RefusalCode::NotUnknown, detail)
+        .of_mail(status, cause)
+        .into()
 }
 
 async fn look_up<W: World>(
@@ -276,40 +274,99 @@ async fn look_up<W: World>(
     };
     let reports = look_up::look_up(world, config, &[id], &look_up_request).await?;
     if let Some(report) = reports.into_iter().next() {
+        let mut answer = looked_up(&report);
         if world.is_dry_run() {
-            let why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
-            let mut answer = looked_up(&report);
-            if let Value::Object(members) = &mut answer.body {
-                members.insert("result".to_owned(), "not_asked".into());
-                members.insert("why".to_owned(), why.into());
-            }
-            return Ok(answer);
+            answer.result = "not_asked";
+            answer.why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
         }
-        return Ok(looked_up(&report));
+        return Ok(Response::json(200, answer));
     }
     Ok(match unknown::standing(world.database(), id).await? {
         None => no_such_intent(),
         // The mail was proved sent earlier, in whatever way.
-        Some((row, _)) if row.status == Status::Sent => looked_up(&LookUpReport {
-            id: id.to_owned(),
-            conclusion: LookUpResult::Sent,
-            message_id: row.provider_message_id,
-            pages: 0,
-            candidates: 0,
-        }),
+        Some((row, _)) if row.status == Status::Sent => Response::json(
+            200,
+            looked_up(&LookUpReport {
+                id: id.to_owned(),
+                conclusion: LookUpResult::Sent,
+                message_id: row.provider_message_id,
+                pages: 0,
+                candidates: 0,
+            }),
+        ),
         Some((row, _)) => not_unknown(row.status, &row.cause),
     })
 }
 
-fn looked_up(report: &LookUpReport) -> Response {
-    Response::json(
-        200,
-        json!({
-            "id": report.id,
-            "result": report.conclusion.code(),
-            "messageId": report.message_id,
-            "looked": { "pages": report.pages, "candidates": report.candidates },
-            "why": report.conclusion.why(),
-        }),
-    )
+fn looked_up(report: &LookUpReport) -> LookedUp<'_> {
+    LookedUp {
+        id: &report.id,
+        result: report.conclusion.code(),
+        message_id: report.message_id.as_deref(),
+        looked: Looked {
+            pages: report.pages,
+            candidates: report.candidates,
+        },
+        why: report.conclusion.why(),
+    }
+}
+
+/// What a verdict came to.
+#[derive(serde::Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+#[serde(untagged)]
+pub(crate) enum Resolved<'a> {
+    SentAgain(SentAgain<'a>),
+    Closed(Closed<'a>),
+}
+
+answers! {
+    /// A mail of which nobody knows whether it went out.
+    struct UnknownMail<'a> {
+        id: &'a str,
+        seq: i64,
+        family: &'a str,
+        cause: &'a str,
+        since: Time,
+        attempt_count: u32,
+        doubts: u32,
+        first_doubt_at: Option<Time>,
+        look_ups: u32,
+        look_up_at: Option<Time>,
+        resend_of: Option<&'a str>,
+    }
+
+    /// The new mail of the verdict `send_again`. In a dry run it has no id yet.
+    struct SentAgain<'a> {
+        id: Option<&'a str>,
+        seq: Option<i64>,
+        status: Status,
+        duplicate: bool,
+        may_duplicate: bool,
+        resend_of: &'a str,
+    }
+
+    /// A mail after the verdict `sent` or `not_sent`.
+    struct Closed<'a> {
+        id: &'a str,
+        status: Status,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        message_id: Option<&'a str>,
+        duplicate: bool,
+    }
+
+    /// How much of the provider's list was read.
+    struct Looked {
+        pages: usize,
+        candidates: usize,
+    }
+
+    /// What the provider has of a mail.
+    struct LookedUp<'a> {
+        id: &'a str,
+        result: &'static str,
+        message_id: Option<&'a str>,
+        looked: Looked,
+        why: &'static str,
+    }
 }

@@ -2,21 +2,22 @@
 //! only singly and on request.
 
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::dead_letters::retry;
 use super::handler::{Context, Failure};
 use super::queues;
+use super::story::time;
 use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::unreadable::{self, Entry, State, Whole};
+use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, required_note, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::id::is_outbox_id;
-use crate::mail::time::Millis;
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::receipts::{EventOutcome, record_event};
 use crate::ports::database::DatabaseError;
@@ -65,7 +66,7 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
             let at = entry.closed_at.unwrap_or(entry.first_seen_at);
             format!("{at}.{}", entry.hash)
         },
-        |entry| Value::Object(shown(entry)),
+        shown,
     ))
 }
 
@@ -74,11 +75,13 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, 
     let hash = entry_hash(value)?;
     let attribution = context.operator.attribution(None, world.clock().now());
     Ok(match unreadable::show(world.database(), hash, &attribution).await? {
-        Some(Whole { entry, body }) => {
-            let mut members = shown(&entry);
-            members.insert("body".to_owned(), body.into());
-            Response::json(200, members)
-        }
+        Some(Whole { entry, body }) => Response::json(
+            200,
+            ParkedWithBody {
+                entry: shown(&entry),
+                body: &body,
+            },
+        ),
         None => no_such_entry(),
     })
 }
@@ -136,7 +139,11 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Re
     let discarded = discard::discard_many(world.database(), kind, rows_max, &attribution).await?;
     Ok(Response::json(
         200,
-        json!({ "discarded": discarded.hashes.len(), "more": discarded.more, "mark": mark(discarded.hashes) }),
+        Discarded {
+            discarded: discarded.hashes.len(),
+            more: discarded.more,
+            mark: mark(discarded.hashes),
+        },
     ))
 }
 
@@ -183,9 +190,9 @@ async fn replay_envelope<W: World>(
     let Ok(envelope) = Envelope::read(Some(body)) else {
         return Ok(still_not_understood());
     };
-    let replayed = unreadable::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
-    Ok(match replayed {
-        Some(entry) => Response::json(200, shown(&entry)),
+    let closed = unreadable::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
+    Ok(match closed {
+        Some(entry) => Response::json(200, replayed(&entry)),
         None => still_not_understood(),
     })
 }
@@ -210,9 +217,13 @@ async fn replay_event<W: World>(
     let Some(entry) = unreadable::understood(world.database(), &whole.entry.hash, attribution).await? else {
         return Ok(entry_closed());
     };
-    let mut members = shown(&entry);
-    members.insert("event".to_owned(), json!(reception.code()));
-    Ok(Response::json(200, members))
+    Ok(Response::json(
+        200,
+        ReplayedInput {
+            event: Some(reception.code()),
+            ..replayed(&entry)
+        },
+    ))
 }
 
 /// Replays an unreadable outbox row by retrying it. The row's change of state closes the entry.
@@ -230,9 +241,13 @@ async fn replay_row<W: World>(
     let Some(whole) = unreadable::whole(world.database(), &entry.hash).await? else {
         return Ok(no_such_entry());
     };
-    let mut members = shown(&whole.entry);
-    members.insert("row".to_owned(), queues::item(row));
-    Ok(Response::json(200, members))
+    Ok(Response::json(
+        200,
+        ReplayedInput {
+            row: Some(queues::item(row)),
+            ..replayed(&whole.entry)
+        },
+    ))
 }
 
 /// Replays an invalid letter by adopting it as it is now. The adoption closes the entry.
@@ -253,7 +268,7 @@ async fn replay_letter<W: World>(
         match whole.filter(|whole| understood || whole.entry.state == State::Replayed) {
             Some(whole) => Response {
                 to_publish: adopted.to_publish,
-                ..Response::json(200, shown(&whole.entry))
+                ..Response::json(200, replayed(&whole.entry))
             },
             None => still_not_understood(),
         },
@@ -285,22 +300,70 @@ fn still_not_understood() -> Response {
     )
 }
 
-fn shown(entry: &Entry) -> serde_json::Map<String, Value> {
-    let time = |at: i64| Value::String(Millis::new(at).to_string());
-    let members = [
-        ("hash", json!(entry.hash)),
-        ("source", json!(entry.source)),
-        ("reason", json!(entry.reason)),
-        ("origin", json!(entry.origin)),
-        ("bodyBytes", json!(entry.body_bytes)),
-        ("bodyGone", json!(entry.body_gone)),
-        ("times", json!(entry.times)),
-        ("firstSeenAt", time(entry.first_seen_at)),
-        ("lastSeenAt", time(entry.last_seen_at)),
-        ("state", json!(entry.state)),
-        ("closedAt", entry.closed_at.map_or(Value::Null, time)),
-    ];
-    let mut shown = serde_json::Map::new();
-    shown.extend(members.map(|(name, value)| (name.to_owned(), value)));
-    shown
+fn shown(entry: &Entry) -> Parked<'_> {
+    Parked {
+        hash: &entry.hash,
+        source: &entry.source,
+        reason: &entry.reason,
+        origin: entry.origin.as_deref(),
+        body_bytes: entry.body_bytes,
+        body_gone: entry.body_gone,
+        times: entry.times,
+        first_seen_at: time(entry.first_seen_at),
+        last_seen_at: time(entry.last_seen_at),
+        state: entry.state,
+        closed_at: entry.closed_at.map(time),
+    }
+}
+
+fn replayed(entry: &Entry) -> ReplayedInput<'_> {
+    ReplayedInput {
+        entry: shown(entry),
+        event: None,
+        row: None,
+    }
+}
+
+answers! {
+    /// An input that nobody understood.
+    struct Parked<'a> {
+        hash: &'a str,
+        source: &'a str,
+        reason: &'a str,
+        origin: Option<&'a str>,
+        body_bytes: usize,
+        body_gone: bool,
+        times: i64,
+        first_seen_at: Time,
+        last_seen_at: Time,
+        state: State,
+        closed_at: Option<Time>,
+    }
+
+    /// An unreadable input with its body, which may hold personal data.
+    struct ParkedWithBody<'a> {
+        #[serde(flatten)]
+        entry: Parked<'a>,
+        body: &'a str,
+    }
+
+    /// An input that was read once more.
+    struct ReplayedInput<'a> {
+        #[serde(flatten)]
+        entry: Parked<'a>,
+        /// For a provider's event: what became of it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        event: Option<&'static str>,
+        /// For a mail: what became of it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        row: Option<queues::RetriedMail<'a>>,
+    }
+
+    /// How many unreadable inputs were discarded.
+    struct Discarded {
+        discarded: usize,
+        more: bool,
+        /// A short hash of exactly these inputs.
+        mark: String,
+    }
 }

@@ -8,14 +8,14 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use super::story::time;
 use super::{causes, mails};
-use crate::db::operate::mails::ListedMail;
 use crate::db::operate::operator_log::{Linked, lines};
 use crate::db::receipts::differences::{self, Gap, Stray};
 use crate::db::receipts::reconciliations::{self, days};
 use crate::db::watch::alarms;
+use crate::http::answers::{Items, Time, answers};
 use crate::http::lists::{Page, query_invalid, required_note};
 use crate::http::message::Response;
-use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
+use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -34,20 +34,20 @@ pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Response
     Page::of(context.request)?;
     let raised = alarms::raised(context.world.database()).await?;
     let posts = context.config.alarm_url.is_some();
-    let items: Vec<Value> = raised.iter().map(|alarm| shown(alarm, posts)).collect();
-    Ok(Response::json(200, json!({ "items": items })))
+    let items: Vec<_> = raised.iter().map(|alarm| shown(alarm, posts)).collect();
+    Ok(Response::json(200, Items { items }))
 }
 
 /// Formats one alarm. If alarms are posted, `toldAt` is set once the post was accepted; otherwise, once the alarm is logged.
-fn shown(alarm: &alarms::Raised, posts: bool) -> Value {
-    json!({
-        "alarm": alarm.code,
-        "figure": alarm.figure,
-        "since": time(alarm.since),
-        "toldAt": alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
-        "unheard": posts && alarm.reached_nobody(),
-        "text": alarm.text(),
-    })
+fn shown(alarm: &alarms::Raised, posts: bool) -> RaisedAlarm {
+    RaisedAlarm {
+        alarm: alarm.code,
+        figure: alarm.figure,
+        since: time(alarm.since),
+        told_at: alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
+        unheard: posts && alarm.reached_nobody(),
+        text: alarm.text(),
+    }
 }
 
 /// Lists the causes that keep mails from going out, and adds a last entry if alarms cannot be posted.
@@ -60,11 +60,22 @@ pub(crate) async fn overview<W: World>(context: Context<'_, W>) -> Result<Respon
     let raised = alarms::raised(world.database()).await?;
     let unheard = raised.iter().find(|alarm| alarm.reached_nobody());
     if let (Some(alarm), Some(Value::Array(items))) = (unheard, answer.body.get_mut("items")) {
-        items.push(json!({
-            "cause": UNHEARD, "class": "ours", "mails": 0, "since": time(alarm.since),
-            "title": "Alarms reach nobody", "text": UNHEARD_TEXT, "may": [],
-            "family": null, "example": null, "deadClass": null, "pausedFor": null, "pauseReason": null, "until": null,
-        }));
+        let holdup = causes::Holdup {
+            cause: UNHEARD,
+            class: causes::Class::Ours,
+            mails: 0,
+            since: time(alarm.since),
+            title: "Alarms reach nobody",
+            text: UNHEARD_TEXT,
+            may: &[],
+            family: None,
+            example: None,
+            dead_class: None,
+            paused_for: None,
+            pause_reason: None,
+            until: None,
+        };
+        items.push(json!(holdup));
     }
     Ok(answer)
 }
@@ -74,22 +85,20 @@ pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<
     let page = Page::of(context.request)?;
     let rows_max = i64::try_from(page.limit).unwrap_or(i64::MAX);
     let days = days(context.world.database(), rows_max).await?;
-    let items: Vec<Value> = days
+    let items: Vec<_> = days
         .iter()
-        .map(|day| {
-            json!({
-                "day": time(day.day).get(..10),
-                "at": time(day.at),
-                "recorded": day.recorded,
-                "missing": day.recorded.saturating_sub(day.counted),
-                "sent": day.sent,
-                "notHeardOf": day.sent.saturating_sub(day.heard),
-                "newsWithoutMail": day.strays,
-                "owed": day.owed,
-            })
+        .map(|day| ReconciledDay {
+            day: Millis::new(day.day).to_string().chars().take(10).collect(),
+            at: time(day.at),
+            recorded: day.recorded,
+            missing: day.recorded.saturating_sub(day.counted),
+            sent: day.sent,
+            not_heard_of: day.sent.saturating_sub(day.heard),
+            news_without_mail: day.strays,
+            owed: day.owed,
         })
         .collect();
-    Ok(Response::json(200, json!({ "items": items })))
+    Ok(Response::json(200, Items { items }))
 }
 
 /// Lists each difference that a day's reconciliation found.
@@ -106,7 +115,6 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Res
             "That day is not reckoned. GET /v1/reconciliation lists those that are.",
         ));
     };
-    let listed = |list: &[ListedMail]| -> Vec<Value> { list.iter().take(page.limit).map(mails::shown).collect() };
     let more = [
         found.missing.len(),
         found.owed.len(),
@@ -115,19 +123,29 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Res
     ]
     .into_iter()
     .any(|found| found > page.limit);
-    let gap = |gap: &Gap| json!({ "firstSeq": gap.first, "lastSeq": gap.last });
-    let stray = |stray: &Stray| json!({ "messageId": stray.message_id, "news": stray.news, "at": time(stray.at) });
+    let gap = |gap: &Gap| MissingRows {
+        first_seq: gap.first,
+        last_seq: gap.last,
+    };
     Ok(Response::json(
         200,
-        json!({
-            "day": day,
-            "missing": found.missing.iter().take(page.limit).map(gap).collect::<Vec<_>>(),
-            "owed": listed(&found.owed),
-            "notHeardOf": listed(&found.silent),
-            "newsWithoutMail": found.strays.iter().take(page.limit).map(stray).collect::<Vec<_>>(),
-            "more": more,
-        }),
+        Differences {
+            day,
+            missing: found.missing.iter().take(page.limit).map(gap).collect(),
+            owed: found.owed.iter().take(page.limit).map(mails::shown).collect(),
+            not_heard_of: found.silent.iter().take(page.limit).map(mails::shown).collect(),
+            news_without_mail: found.strays.iter().take(page.limit).map(stray).collect(),
+            more,
+        },
     ))
+}
+
+fn stray(stray: &Stray) -> StrayNews<'_> {
+    StrayNews {
+        message_id: stray.message_id.as_deref(),
+        news: &stray.news,
+        at: time(stray.at),
+    }
 }
 
 #[derive(Deserialize)]
@@ -147,7 +165,7 @@ pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<Response
         Err(_) => None,
     };
     Ok(match accepted {
-        Some(rows) => Response::json(200, json!({ "day": day, "accepted": rows })),
+        Some(rows) => Response::json(200, MissingAccepted { day, accepted: rows }),
         None => Response::problem(
             RefusalCode::NothingMissing,
             "That day is not reckoned, or has no missing rows that nobody has accepted yet.",
@@ -172,15 +190,13 @@ pub(crate) async fn undelivered<W: World>(Context { world, request, .. }: Contex
     Ok(page.answer(
         &rows,
         |row| format!("{}.{}", row.settled_at, row.seq),
-        |row| {
-            json!({
-                "id": row.id,
-                "seq": row.seq,
-                "family": row.family,
-                "sentAt": time(row.settled_at),
-                "delivery": row.delivery,
-                "messageId": row.provider_message_id,
-            })
+        |row| UndeliveredMail {
+            id: &row.id,
+            seq: row.seq,
+            family: &row.family,
+            sent_at: time(row.settled_at),
+            delivery: row.delivery.as_deref(),
+            message_id: row.provider_message_id.as_deref(),
         },
     ))
 }
@@ -204,18 +220,95 @@ pub(crate) async fn audit<W: World>(Context { world, request, .. }: Context<'_, 
     Ok(page.answer(&log, |entry| entry.line.seq.to_string(), log_entry))
 }
 
-fn log_entry(entry: &Linked) -> Value {
+fn log_entry(entry: &Linked) -> LogEntry<'_> {
     let line = &entry.line;
-    json!({
-        "seq": line.seq,
-        "at": time(line.at),
-        "operator": line.operator,
-        "action": line.action,
-        "subject": line.subject,
-        "was": line.was,
-        "result": line.result,
-        "selection": line.selection,
-        "note": line.note,
-        "chain": entry.chain,
-    })
+    LogEntry {
+        seq: line.seq,
+        at: time(line.at),
+        operator: &line.operator,
+        action: &line.action,
+        subject: &line.subject,
+        was: line.was.as_deref(),
+        result: &line.result,
+        selection: line.selection.as_deref(),
+        note: line.note.as_deref(),
+        chain: entry.chain.as_deref(),
+    }
+}
+
+answers! {
+    /// Something that a person must act on.
+    struct RaisedAlarm {
+        alarm: Alarm,
+        figure: i64,
+        since: Time,
+        told_at: Option<Time>,
+        unheard: bool,
+        text: String,
+    }
+
+    /// Whether everything of one day added up.
+    struct ReconciledDay {
+        day: String,
+        at: Time,
+        recorded: i64,
+        missing: i64,
+        sent: i64,
+        not_heard_of: i64,
+        news_without_mail: i64,
+        owed: i64,
+    }
+
+    /// A run of rows that are missing.
+    struct MissingRows {
+        first_seq: i64,
+        last_seq: i64,
+    }
+
+    /// An event of the provider that belongs to no mail.
+    struct StrayNews<'a> {
+        message_id: Option<&'a str>,
+        news: &'a str,
+        at: Time,
+    }
+
+    /// What did not add up on a day.
+    struct Differences<'a> {
+        day: &'a str,
+        missing: Vec<MissingRows>,
+        owed: Vec<mails::Mail<'a>>,
+        not_heard_of: Vec<mails::Mail<'a>>,
+        news_without_mail: Vec<StrayNews<'a>>,
+        more: bool,
+    }
+
+    /// How many missing rows of a day were accepted.
+    struct MissingAccepted<'a> {
+        day: &'a str,
+        accepted: i64,
+    }
+
+    /// A mail that the provider took, and of which nothing final was heard.
+    struct UndeliveredMail<'a> {
+        id: &'a str,
+        seq: i64,
+        family: &'a str,
+        sent_at: Time,
+        delivery: Option<&'a str>,
+        message_id: Option<&'a str>,
+    }
+
+    /// One line of the operator log.
+    struct LogEntry<'a> {
+        seq: i64,
+        at: Time,
+        operator: &'a str,
+        action: &'a str,
+        subject: &'a str,
+        was: Option<&'a str>,
+        result: &'a str,
+        selection: Option<&'a str>,
+        note: Option<&'a str>,
+        chain: Option<&'a str>,
+    }
 }

@@ -38,6 +38,7 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// What the producer is told about one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct AcceptedIntent {
     /// The id of its mail, new or known.
     pub id: String,

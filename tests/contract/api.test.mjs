@@ -9,6 +9,7 @@ import { root } from '../../npm/lib/paths.mjs';
 import { startDatabase } from '../../npm/lib/stack.mjs';
 import { until } from '../e2e/harness.mjs';
 import { arrived, call, notices, record, recordUnwritable, refusal, renewal, settled, states } from './calls.mjs';
+import { paths, routeOf, routes } from './document.mjs';
 import { assertReleased, shape } from './released.mjs';
 import { drained, stack } from './stack.mjs';
 import { signed } from './steps.mjs';
@@ -19,18 +20,6 @@ const NOBODY = 'ntc_0123456789abcdefghjkmnpqrs';
 const HASH = '0'.repeat(64);
 const DAY_MS = 86_400_000;
 const NOTE = 'a test of the surface';
-
-const { paths } = JSON.parse(readFileSync(join(root, 'docs', 'openapi.json'), 'utf8'));
-const routes = Object.entries(paths).flatMap(([path, methods]) =>
-  Object.entries(methods).map(([method, described]) => ({ name: `${method.toUpperCase()} ${path}`, path, described })),
-);
-
-/** The route behind a call; one without a parameter at this place comes first. */
-function routeOf(request) {
-  const [method, path] = request.split(/[ ?]/);
-  const fits = (route) => route.name.startsWith(`${method} `) && new RegExp(`^${route.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path);
-  return routes.filter(fits).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
-}
 
 /** The codes of refused requests with their statuses. */
 const documented = new Map(Object.entries(JSON.parse(readFileSync(join(root, 'tests', 'docs', 'codes.json'), 'utf8')).refusals));
@@ -64,8 +53,8 @@ const isOurs = (item) => idsIn(item).length === 0 || idsIn(item).some((id) => ou
 
 /** Calls a route as whom it is for, and keeps the answer for the comparison. */
 async function ask(request, body, options = {}) {
-  const { name, path, described } = routeOf(request);
-  const as = described.security[0]?.producer || path.startsWith('/v1/flows') ? 'producer' : 'operator';
+  const { name, described } = routeOf(request);
+  const as = described.security[0]?.producer ? 'producer' : 'operator';
   const answer = await call(request, body, { as, ...options });
   const type = answer.headers.get('content-type')?.split(';')[0] ?? 'none';
   // Of the figures for Prometheus, their names and kinds.
@@ -91,7 +80,7 @@ async function done(request, body, status = 200, options) {
 
 /** What a route takes, as the documentation has it: in the path, the query or the body, and whether it must be there. */
 function membersOf({ described: { parameters, requestBody } }) {
-  const { properties = {}, required: needed = [] } = requestBody?.content['application/json'].schema ?? {};
+  const { properties = {}, required: needed = [] } = requestBody?.content['application/json']?.schema ?? {};
   const members = Object.entries(properties).map(([name, schema]) => ({ in: 'body', name, schema, required: needed.includes(name) }));
   return [...parameters, ...members].map(({ in: place, ...member }) => ({ place, label: `${place} ${member.name}`, ...member }));
 }
@@ -447,7 +436,7 @@ describe('the HTTP surface', () => {
         if (![401, 403].includes(status)) enter.push(as);
       }
       const said = answers.get(route.name);
-      const success = Object.keys(route.described.responses).filter((status) => status !== 'default');
+      const success = Object.keys(route.described.responses).filter((status) => status < 400);
       // Rows are missing only where somebody removed them from the database.
       assert.ok(success.some((status) => status in said) || route.path.endsWith('/{day}/accept'), `${route.name} was not called with success`);
       const members = membersOf(route);

@@ -1,7 +1,25 @@
 // How the tests of the HTTP surface ask: each call as its sender would make it, and waits that ask routes alone.
+import assert from 'node:assert/strict';
+import { afterEach } from 'node:test';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
+import { misfits } from './document.mjs';
 import { stack } from './stack.mjs';
+
+// Every exchange with the Worker is held against docs/openapi.json. Findings are kept until the test ends, since a wait would
+// take an error for "not yet".
+const found = new Set();
+const unchecked = stack.fetch;
+stack.fetch = async function (path, options = {}) {
+  const answer = await unchecked.call(this, path, options);
+  for (const misfit of misfits(`${options.method ?? 'GET'} ${path}`, options.body, answer)) found.add(misfit);
+  return answer;
+};
+afterEach(() => {
+  const all = [...found];
+  found.clear();
+  assert.deepEqual(all, [], 'docs/openapi.json must describe this: see src/api/schemas.rs');
+});
 
 /** States that a mail leaves by itself (docs/states.md). */
 export const MOVING = ['pending', 'enqueued', 'processing', 'retry'];

@@ -1,15 +1,21 @@
-//! Writes `docs/openapi.json` from the catalogue of operations, the table of the other routes, and the enums of codes. A test of the
-//! running Worker compares the document with its answers.
+//! Writes `docs/openapi.json` from the catalogue of operations, the table of the other routes, and the types of their bodies. The
+//! contract tests compare the document with the answers of the running Worker.
 
+use sealpost::api::schemas::schemars::generate::SchemaSettings;
+use sealpost::api::schemas::schemars::transform::{RecursiveTransform, Transform as _};
+use sealpost::api::schemas::schemars::{Schema, SchemaGenerator};
+use sealpost::api::schemas::{Bodies, HTML, PROBLEM, RESEND_ERROR, bodies};
 use sealpost::api::{Access, ROUTES, Route};
-use sealpost::mail::codes::{FieldCode, RefusalCode};
-use sealpost::operate::catalogue::{Effect, Method, Need, OPERATIONS, Operation};
+use sealpost::mail::proof::identity::CALLER_KEY_BYTES_MAX;
+use sealpost::operate::catalogue::{DRY_RUN, Effect, Method, Need, OPERATIONS, Operation};
 use serde_json::{Map, Value, json};
 
 use crate::text::renewed;
 
 const DOCUMENT: &str = "docs/openapi.json";
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs openapi::";
+const JSON: &str = "application/json";
+const FORM: &str = "application/x-www-form-urlencoded";
 
 #[test]
 fn the_document_says_what_the_endpoints_are() {
@@ -19,6 +25,12 @@ fn the_document_says_what_the_endpoints_are() {
 }
 
 fn document() -> Value {
+    let settings =
+        SchemaSettings::draft2020_12().with(|settings| settings.definitions_path = "/components/schemas".into());
+    let mut types = Types {
+        requests: settings.clone().for_deserialize().into_generator(),
+        answers: settings.for_serialize().into_generator(),
+    };
     let mut paths: Map<String, Value> = Map::new();
     let mut add = |path: &str, method: Method, operation: Value| {
         let method = method.as_str().to_ascii_lowercase();
@@ -27,14 +39,14 @@ fn document() -> Value {
         assert!(known.is_none(), "{method} {path} is described twice");
     };
     for operation in OPERATIONS {
-        add(operation.path, operation.method, described(operation));
+        add(operation.path, operation.method, described(operation, &mut types));
     }
     for route in ROUTES.iter().filter(|route| !route.about.is_empty()) {
         // Resend is the only provider that posts signed events.
         add(
             &route.path.replace("{provider}", "resend"),
             route.method,
-            described_route(route),
+            described_route(route, &mut types),
         );
     }
     json!({
@@ -52,51 +64,141 @@ fn document() -> Value {
                 "producer": { "type": "http", "scheme": "bearer" },
                 "operator": { "type": "http", "scheme": "bearer" },
             },
-            "schemas": { "Problem": {
-                "type": "object",
-                "description": "RFC 9457; docs/errors.md lists the codes.",
-                "required": ["type", "title", "status", "code", "detail"],
-                "properties": {
-                    "type": { "type": "string" }, "title": { "type": "string" }, "status": { "type": "integer" },
-                    "code": { "type": "string", "enum": RefusalCode::ALL }, "detail": { "type": "string" },
-                    "errors": { "type": "array", "items": {
-                        "type": "object",
-                        "required": ["path", "code", "detail"],
-                        "properties": {
-                            "path": { "type": "string" },
-                            "code": { "type": "string", "enum": FieldCode::ALL },
-                            "detail": { "type": "string" },
-                        },
-                    } },
-                },
-            } },
+            "schemas": types.into_schemas(),
         },
     })
 }
 
-fn responses(status: u16) -> Value {
-    let problem = json!({ "application/problem+json": { "schema": { "$ref": "#/components/schemas/Problem" } } });
-    json!({
-        status.to_string(): { "description": "Done" },
-        "default": { "description": "Refused or failed", "content": problem },
-    })
+/// Collects the schemas of named types. An `Option` may be left out of a request, and is null in an answer.
+struct Types {
+    requests: SchemaGenerator,
+    answers: SchemaGenerator,
 }
 
-fn described_route(route: &Route) -> Value {
+impl Types {
+    fn into_schemas(mut self) -> Map<String, Value> {
+        let mut schemas = Map::new();
+        for (name, schema) in self
+            .requests
+            .take_definitions(false)
+            .into_iter()
+            .chain(self.answers.take_definitions(false))
+        {
+            let mut schema = Schema::try_from(schema).unwrap();
+            RecursiveTransform(simplify).transform(&mut schema);
+            // The generator numbers the types that share a name.
+            let is_taken = schemas.insert(name.clone(), schema.into()).is_some() || name.ends_with(char::is_numeric);
+            assert!(!is_taken, "two types share the name of {name}: rename one");
+        }
+        schemas
+    }
+}
+
+/// Removes what only Rust needs: the widths of numbers, a schema for each word of an enum, and the line breaks of comments.
+fn simplify(schema: &mut Schema) {
+    if schema.get("format").is_some_and(|format| format != "date-time") {
+        schema.remove("format");
+    }
+    let variants = schema.get("oneOf").and_then(Value::as_array);
+    let words: Option<Vec<Value>> = variants.and_then(|all| all.iter().map(|one| one.get("const").cloned()).collect());
+    if let Some(words) = words {
+        schema.remove("oneOf");
+        schema.insert("type".to_owned(), "string".into());
+        schema.insert("enum".to_owned(), words.into());
+    }
+    // Generators of clients overlook the members that stand beside a reference.
+    if schema.get("properties").is_some()
+        && let Some(reference) = schema.remove("$ref")
+    {
+        schema.insert("allOf".to_owned(), json!([{ "$ref": reference }]));
+    }
+    if let Some(Value::String(text)) = schema.get_mut("description") {
+        *text = text.replace('\n', " ");
+    }
+}
+
+fn bodies_of(method: Method, path: &str) -> Bodies {
+    let name = format!("{} {path}", method.as_str());
+    bodies(&name).unwrap_or_else(|| panic!("name the type that {name} answers in src/api/schemas.rs"))
+}
+
+fn responses(status: u16, bodies: &Bodies, answer: &Value, types: &mut Types) -> Value {
+    let problem = json!({ "application/problem+json": { "schema": PROBLEM(&mut types.answers) } });
+    let mut responses = json!({ "default": { "description": "Refused or failed", "content": problem } });
+    for &status in bodies.other_statuses.iter().chain([&status]) {
+        let mut response = match status {
+            ..300 => json!({ "description": "Done", "content": {} }),
+            300.. => responses["default"].clone(),
+        };
+        response["content"][bodies.media_type] = json!({ "schema": answer });
+        responses[status.to_string()] = response;
+    }
+    responses
+}
+
+fn described_route(route: &Route, types: &mut Types) -> Value {
     let placeholder = route.path.split(['{', '}']).nth(1).filter(|name| *name != "provider");
     let in_path = placeholder.map(|name| (name, "path", true));
     let in_query = route.query.iter().map(|&(name, required)| (name, "query", required));
     let parameter = |(name, place, required)| json!({ "name": name, "in": place, "required": required, "schema": { "type": "string" } });
-    let parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
+    let mut parameters: Vec<Value> = in_path.into_iter().chain(in_query).map(parameter).collect();
     let security = match route.access {
         Access::Producer => json!([{ "producer": [] }]),
         Access::Operator => json!([{ "operator": [] }]),
-        Access::Form | Access::ByHandler => json!([]),
+        Access::Form => json!([{ "producer": [] }, {}]),
+        Access::ByHandler => json!([]),
     };
-    json!({ "summary": route.about, "parameters": parameters, "security": security, "responses": responses(route.status) })
+    let bodies = bodies_of(route.method, route.path);
+    let answer = (bodies.answer)(&mut types.answers).into();
+    let mut responses = responses(route.status, &bodies, &answer, types);
+    let mut request = bodies
+        .request
+        .map(|schema| json!({ JSON: { "schema": schema(&mut types.requests) } }));
+    let page = json!({ "schema": { "type": "string" } });
+    if bodies.media_type == HTML || route.access == Access::Form {
+        responses["default"]["content"][HTML] = page.clone();
+    }
+    if bodies.media_type == HTML && route.method == Method::Post {
+        let fields = json!({ "type": "object", "additionalProperties": { "type": "string" } });
+        request = Some(json!({ FORM: { "schema": fields } }));
+    }
+    if route.access == Access::Form || route.path.starts_with("/dashboard") {
+        responses["303"] = json!({ "description": "Go on at the address in Location" });
+    }
+    if let (Access::Form, Some(request)) = (route.access, &mut request) {
+        request[FORM] = request[JSON].clone();
+        responses["200"] =
+            json!({ "description": "Done, for a browser that sent the form itself", "content": { HTML: page } });
+    }
+    if route.path.starts_with("/emails") {
+        responses["default"]["content"] = json!({ JSON: { "schema": RESEND_ERROR(&mut types.answers) } });
+        if route.method == Method::Post && request.is_some() {
+            let key = json!({ "type": "string", "minLength": 1, "maxLength": CALLER_KEY_BYTES_MAX });
+            parameters.push(json!({ "name": "Idempotency-Key", "in": "header", "schema": key }));
+        }
+    }
+    match route.path {
+        "/emails/batch" => {
+            let modes = json!({ "type": "string", "enum": ["strict", "permissive"] });
+            parameters.push(json!({ "name": "x-batch-validation", "in": "header", "schema": modes }));
+        }
+        "/dashboard/{page}" if route.method == Method::Get => {
+            for asset in ["text/css", "text/javascript"] {
+                responses["200"]["content"][asset] = page.clone();
+            }
+        }
+        "/mcp" => responses["202"] = json!({ "description": "A notification is taken; there is no body" }),
+        _ => {}
+    }
+    let mut described =
+        json!({ "summary": route.about, "parameters": parameters, "security": security, "responses": responses });
+    if let Some(content) = request {
+        described["requestBody"] = json!({ "required": bodies.request.is_some(), "content": content });
+    }
+    described
 }
 
-fn described(operation: &Operation) -> Value {
+fn described(operation: &Operation, types: &mut Types) -> Value {
     let mut parameters = Vec::new();
     let mut schema = operation.schema();
     for argument in operation.arguments {
@@ -117,6 +219,12 @@ fn described(operation: &Operation) -> Value {
             .unwrap()
             .retain(|name| name != argument.name);
     }
+    let bodies = bodies_of(operation.method, operation.path);
+    let mut answer: Value = (bodies.answer)(&mut types.answers).into();
+    if operation.effect == Effect::Changes {
+        let mark = json!({ "const": true, "description": "Only in the answer to a dry run." });
+        answer = json!({ "allOf": [answer, { "type": "object", "properties": { DRY_RUN: mark } }] });
+    }
     let mut described = json!({
         "operationId": operation.name,
         "summary": operation.about,
@@ -126,7 +234,7 @@ fn described(operation: &Operation) -> Value {
         } else {
             json!([{ "operator": [] }])
         },
-        "responses": responses(200),
+        "responses": responses(200, &bodies, &answer, types),
         "x-effect": match operation.effect {
             Effect::Reads => "reads",
             Effect::Reveals => "reveals",
@@ -134,7 +242,7 @@ fn described(operation: &Operation) -> Value {
         },
     });
     if operation.method == Method::Post {
-        described["requestBody"] = json!({ "required": true, "content": { "application/json": { "schema": schema } } });
+        described["requestBody"] = json!({ "required": true, "content": { JSON: { "schema": schema } } });
     }
     described
 }

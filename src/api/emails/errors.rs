@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::http::answers::answers;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
@@ -73,7 +74,12 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
     Response {
         status,
         content_type: "application/json",
-        body: json!({ "statusCode": status, "name": name, "message": message, "code": code }),
+        body: json!(ResendError {
+            status_code: status,
+            name,
+            message,
+            code
+        }),
         ..answer
     }
 }
@@ -84,5 +90,16 @@ pub(super) fn sentence(field: &str, detail: &str) -> String {
         detail.to_owned()
     } else {
         format!("`{field}`: {detail}")
+    }
+}
+
+answers! {
+    /// A refusal in Resend's shape.
+    struct ResendError {
+        status_code: u16,
+        name: &'static str,
+        message: String,
+        /// The code of docs/errors.md.
+        code: String,
     }
 }

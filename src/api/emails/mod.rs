@@ -4,9 +4,11 @@
 //! and Sealpost differ, the caller gets what Resend promises: a key lasts a day, a call without a key is a new mail, a batch has one
 //! key, and errors have Resend's shape.
 
-mod errors;
-mod send;
-mod stored;
+pub(super) mod errors;
+#[cfg(feature = "schemas")]
+pub(super) mod schema;
+pub(super) mod send;
+pub(super) mod stored;
 mod translate;
 
 pub(super) use errors::{in_resends_shape, is_resends};

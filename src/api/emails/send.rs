@@ -1,11 +1,12 @@
 //! `POST /emails` and `POST /emails/batch`.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::errors::sentence;
 use super::translate::{in_resends_names, intent_of};
 use crate::config::Config;
+use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::id::request_id;
@@ -76,13 +77,16 @@ pub(super) async fn send<W: World>(
                     .iter()
                     .map(|error| sentence(&error.path, &error.detail))
                     .collect();
-                errors.push(json!({ "index": index, "message": sentences.join(" ") }));
+                errors.push(RefusedEmail {
+                    index,
+                    message: sentences.join(" "),
+                });
             }
             Err(problem) => return Err(refused(problem)),
         }
     }
     refuse_too_many_files(&intents, &families).map_err(refused)?;
-    let (ids, to_publish): (Vec<Value>, _) = if intents.is_empty() {
+    let (ids, to_publish): (Vec<EmailId>, _) = if intents.is_empty() {
         Default::default()
     } else {
         let accepted = record_parsed(world, config, &intents, &[])
@@ -94,21 +98,24 @@ pub(super) async fn send<W: World>(
         (
             accepted
                 .receipts
-                .iter()
-                .map(|receipt| json!({ "id": receipt.id }))
+                .into_iter()
+                .map(|receipt| EmailId { id: receipt.id })
                 .collect(),
             accepted.to_publish,
         )
     };
-    let body = match (is_batch, is_permissive) {
-        (false, _) => ids.into_iter().next().unwrap_or_default(),
-        (true, false) => json!({ "data": ids }),
-        (true, true) => json!({ "data": ids, "errors": errors }),
+    let answer = if is_batch {
+        Response::json(
+            200,
+            EmailBatch {
+                data: ids,
+                errors: is_permissive.then_some(errors),
+            },
+        )
+    } else {
+        Response::json(200, ids.first())
     };
-    Ok(Response {
-        to_publish,
-        ..Response::json(200, body)
-    })
+    Ok(Response { to_publish, ..answer })
 }
 
 /// The hash of a request with its files. A time such as `in 5 minutes` enters as it was written, so a repetition has the same hash.
@@ -135,4 +142,25 @@ fn renamed(problem: Problem, position: Option<usize>) -> Problem {
     };
     let errors = problem.errors.into_iter().map(in_resends_names).map(placed).collect();
     Problem { errors, ..problem }
+}
+
+answers! {
+    /// A mail of a permissive batch that was not recorded.
+    struct RefusedEmail {
+        index: usize,
+        message: String,
+    }
+
+    /// A mail that is recorded.
+    struct EmailId {
+        id: String,
+    }
+
+    /// The mails of a batch that are recorded.
+    struct EmailBatch {
+        data: Vec<EmailId>,
+        /// Only with `x-batch-validation: permissive`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        errors: Option<Vec<RefusedEmail>>,
+    }
 }

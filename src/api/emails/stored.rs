@@ -3,12 +3,13 @@
 //! Unlike all other answers to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
 //! recorded as an intent, whose codes and links no answer may show.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::translate::{in_resends_names, time_of};
 use crate::config::Config;
 use crate::db::emails::{self, Email};
 use crate::db::intake::origin::{Origin, origin};
+use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::invalid;
@@ -39,7 +40,9 @@ fn not_found() -> Response {
 /// `GET /emails/{id}`
 pub(super) async fn get<W: World>(world: &W, config: &Config, app: &str, id: &str) -> Result<Response, Failure> {
     let email = emails::one(world.database(), app, id).await?;
-    let shown = email.and_then(|email| shown(&email, config, world.clock().now(), true));
+    let shown = email
+        .as_ref()
+        .and_then(|email| shown(email, config, world.clock().now()));
     Ok(Response::json(200, shown.ok_or_else(not_found)?))
 }
 
@@ -74,13 +77,17 @@ pub(super) async fn list<W: World>(
         rows.reverse();
     }
     let now = world.clock().now();
-    let data: Vec<Value> = rows
+    let data: Vec<_> = rows
         .iter()
-        .filter_map(|email| shown(email, config, now, false))
+        .filter_map(|email| Some(shown(email, config, now)?.listed))
         .collect();
     Ok(Response::json(
         200,
-        json!({ "object": "list", "has_more": has_more, "data": data }),
+        EmailList {
+            object: "list",
+            has_more,
+            data,
+        },
     ))
 }
 
@@ -108,7 +115,7 @@ pub(super) async fn update<W: World>(
             "Only a mail that still waits for its scheduled time can be moved.",
         ));
     }
-    let answer = Response::json(200, json!({ "object": "email", "id": id }));
+    let answer = Response::json(200, ChangedEmail { object: "email", id });
     Ok(if at <= now { answer.then_sweep() } else { answer })
 }
 
@@ -117,7 +124,7 @@ pub(super) async fn cancel<W: World>(world: &W, app: &str, id: &str) -> Result<R
     require_own(world, app, id).await?;
     let answer = cancel::cancel(world, id, None).await?;
     Ok(match answer.body.get("canceled").and_then(Value::as_bool) {
-        Some(true) => Response::json(200, json!({ "object": "email", "id": id })),
+        Some(true) => Response::json(200, ChangedEmail { object: "email", id }),
         Some(false) => Response::problem(
             RefusalCode::TooLate,
             "The mail is not tried again, but it may have gone out already.",
@@ -133,8 +140,8 @@ async fn require_own<W: World>(world: &W, app: &str, id: &str) -> Result<(), Fai
     }
 }
 
-/// A mail as Resend shows it, `whole` or as an item of a list; `None` if its letter cannot be read.
-fn shown(email: &Email, config: &Config, now: Millis, whole: bool) -> Option<Value> {
+/// A mail as Resend shows it; `None` if its letter cannot be read.
+fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmail<'a>> {
     let letter = Letter::from_json(&email.letter).ok()?;
     let (subject, html, text) = match &letter.body {
         Body::Content(content) => (content.subject.clone(), content.html.clone(), content.text.clone()),
@@ -156,35 +163,35 @@ fn shown(email: &Email, config: &Config, now: Millis, whole: bool) -> Option<Val
     let (from, reply_to) = senders(config.policy.family(&email.family), &letter.head);
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let mailboxes = |role| or_null(letter.recipients.of(role).map(Address::mailbox).map(plain).collect());
-    let mut shown = json!({
-        "id": email.id,
-        "message_id": null,
-        "from": plain(from.unwrap_or_else(|| config.sender.from.clone())),
-        "to": mailboxes(Role::To),
-        "cc": mailboxes(Role::Cc),
-        "bcc": mailboxes(Role::Bcc),
-        "reply_to": or_null(reply_to.into_iter().map(plain).collect()),
-        "subject": subject,
-        "created_at": time(email.created_at),
-        "scheduled_at": email.not_before.map(time),
-        "last_event": last_event(email, now),
-        "sealpost": { "status": email.status, "cause": email.cause },
-    });
-    if let (true, Some(members)) = (whole, shown.as_object_mut()) {
-        let tags = letter
-            .tags
-            .iter()
-            .map(|(name, value)| json!({ "name": name, "value": value }))
-            .collect();
-        let more = [
-            ("object", "email".into()),
-            ("html", html.into()),
-            ("text", text.into()),
-            ("tags", tags),
-        ];
-        members.extend(more.map(|(name, value)| (name.to_owned(), value)));
-    }
-    Some(shown)
+    let listed = ListedEmail {
+        id: &email.id,
+        message_id: None,
+        from: plain(from.unwrap_or_else(|| config.sender.from.clone())),
+        to: mailboxes(Role::To),
+        cc: mailboxes(Role::Cc),
+        bcc: mailboxes(Role::Bcc),
+        reply_to: or_null(reply_to.into_iter().map(plain).collect()),
+        subject,
+        created_at: time(email.created_at),
+        scheduled_at: email.not_before.map(time),
+        last_event: last_event(email, now),
+        sealpost: EmailState {
+            status: email.status,
+            cause: &email.cause,
+        },
+    };
+    let tags = letter
+        .tags
+        .into_iter()
+        .map(|(name, value)| EmailTag { name, value })
+        .collect();
+    Some(WholeEmail {
+        listed,
+        object: "email",
+        html,
+        text,
+        tags,
+    })
 }
 
 /// A mailbox as apps write it: without quotation marks around a name that needs none.
@@ -213,5 +220,64 @@ fn last_event(email: &Email, now: Millis) -> &str {
         Status::Suppressed => "suppressed",
         Status::Canceled | Status::External | Status::Shadowed => "canceled",
         Status::Unknown => "unknown",
+    }
+}
+
+answers! {
+    /// One page of mails, the newest first.
+    struct EmailList<'a> {
+        object: &'static str,
+        #[serde(rename = "has_more")]
+        has_more: bool,
+        data: Vec<ListedEmail<'a>>,
+    }
+
+    /// A mail that was moved or canceled.
+    struct ChangedEmail<'a> {
+        object: &'static str,
+        id: &'a str,
+    }
+
+    /// The mail's state in Sealpost's words.
+    struct EmailState<'a> {
+        status: Status,
+        cause: &'a str,
+    }
+
+    /// A mail as Resend lists it.
+    struct ListedEmail<'a> {
+        id: &'a str,
+        #[serde(rename = "message_id")]
+        message_id: Option<&'static str>,
+        from: String,
+        to: Option<Vec<String>>,
+        cc: Option<Vec<String>>,
+        bcc: Option<Vec<String>>,
+        #[serde(rename = "reply_to")]
+        reply_to: Option<Vec<String>>,
+        subject: String,
+        #[serde(rename = "created_at")]
+        created_at: Time,
+        #[serde(rename = "scheduled_at")]
+        scheduled_at: Option<Time>,
+        #[serde(rename = "last_event")]
+        last_event: &'a str,
+        sealpost: EmailState<'a>,
+    }
+
+    /// A mail as Resend shows it.
+    struct WholeEmail<'a> {
+        #[serde(flatten)]
+        listed: ListedEmail<'a>,
+        object: &'static str,
+        html: Option<String>,
+        text: Option<String>,
+        tags: Vec<EmailTag>,
+    }
+
+    /// A tag of a mail.
+    struct EmailTag {
+        name: String,
+        value: String,
     }
 }

@@ -23,6 +23,7 @@ pub struct Person<'a> {
 
 /// How much was removed, kind by kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[allow(missing_docs, reason = "the fields are the tables, documented in the migrations")]
 pub struct Removed {

@@ -12,6 +12,7 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// Whose fault a dead letter is. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum DeadClass {
     /// The fault is in the pipeline, and the operator has to fix it.

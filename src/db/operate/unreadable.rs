@@ -43,6 +43,7 @@ pub async fn park(database: &impl Database, parked: &[UnreadableInput], now: Mil
 
 /// An entry's state. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "ParkingState"))]
 #[serde(rename_all = "snake_case")]
 pub enum State {
     /// It waits for a person.

@@ -29,10 +29,11 @@ const PLACE: &str = "{invitation}";
 /// A stand-in as long as an invitation's id, used while the link is checked.
 const SAMPLE_ID: &str = "00000000000000000000000000000000";
 /// How often one person may be reminded of one invitation.
-const REVISION_MAX: u64 = 100;
+pub(super) const REVISION_MAX: u64 = 100;
 
 /// What became of one colleague.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "Colleague"))]
 #[serde(tag = "result", rename_all = "snake_case")]
 pub enum Item {
     /// The mail is owed.
@@ -48,6 +49,11 @@ pub enum Item {
 
 /// An invitation with its mail.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename = "OwedInvitation")
+)]
 #[serde(rename_all = "camelCase")]
 pub struct Invitation {
     /// The id in the link.

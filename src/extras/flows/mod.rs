@@ -18,6 +18,8 @@ mod links;
 mod money;
 pub mod pledges;
 pub mod renewals;
+#[cfg(feature = "schemas")]
+pub(crate) mod schema;
 mod text;
 
 use serde::Serialize;
@@ -37,6 +39,7 @@ use crate::ports::database::DatabaseError;
 
 /// A mail that a flow owes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OwedMail {
     /// Its family.
     pub family: String,

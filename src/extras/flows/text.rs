@@ -16,9 +16,9 @@ pub(super) const NAME_CHARS_MAX: usize = 120;
 /// Characters of a message.
 pub(super) const MESSAGE_CHARS_MAX: usize = 4_000;
 /// Characters of an id that a page gives: a UUID has 36.
-const ID_CHARS_MAX: usize = 64;
+pub(super) const ID_CHARS_MAX: usize = 64;
 /// Shorter ids would collide by accident.
-const ID_CHARS_MIN: usize = 8;
+pub(super) const ID_CHARS_MIN: usize = 8;
 
 /// The most digits in a name: enough for two years such as `2026-27`, and too few for an international telephone number.
 const NAME_DIGITS_MAX: usize = 6;

@@ -15,6 +15,7 @@ pub use why::Why;
 
 /// An operation that applies to the mail now. The values are serialised as the names of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum May {
     /// Cancel the mail.

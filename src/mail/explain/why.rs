@@ -4,6 +4,7 @@ use serde::Serialize;
 
 /// Why a mail has not gone out, or how it ended. The codes appear in answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Why {
     /// A worker holds it.

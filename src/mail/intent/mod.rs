@@ -18,6 +18,8 @@ mod families;
 mod replay;
 mod request;
 mod schedule;
+#[cfg(feature = "schemas")]
+pub(crate) mod schema;
 mod send;
 mod tags;
 

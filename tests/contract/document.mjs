@@ -1,0 +1,66 @@
+// docs/openapi.json, and what of a request and its answer does not fit it.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import Ajv from 'ajv/dist/2020.js';
+import addFormats from 'ajv-formats';
+import { root } from '../../npm/lib/paths.mjs';
+
+export const DOCUMENT = join(root, 'docs', 'openapi.json');
+export const { paths, components } = JSON.parse(readFileSync(DOCUMENT, 'utf8'));
+
+export const routes = Object.entries(paths).flatMap(([path, methods]) =>
+  Object.entries(methods).map(([method, described]) => ({ name: `${method.toUpperCase()} ${path}`, path, described })),
+);
+
+/** The route behind a call; one without a parameter at this place comes first. */
+export function routeOf(request) {
+  const [method, path] = request.split(/[ ?]/);
+  const fits = (route) => route.name.startsWith(`${method} `) && new RegExp(`^${route.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path);
+  return routes.filter(fits).sort((one, other) => one.path.split('{').length - other.path.split('{').length)[0];
+}
+
+/** The schema that a reference names, or the schema itself. */
+export const resolved = (schema) => (schema.$ref ? components.schemas[schema.$ref.split('/').at(-1)] : schema);
+
+/** The document lets an answer gain members, so that generated clients go on working. Here each member must be described. */
+const closed = (schema) => (schema === true ? schema : { ...closedInside(schema), unevaluatedProperties: false });
+
+function closedInside(schema) {
+  const copy = { ...schema, ...(schema.$ref && { $ref: schema.$ref.replace('#/components/schemas/', 'closed#/$defs/') }) };
+  if (schema.properties) copy.properties = mapValues(schema.properties, closed);
+  if (schema.items) copy.items = closed(schema.items);
+  for (const word of ['allOf', 'anyOf', 'oneOf']) if (schema[word]) copy[word] = schema[word].map(closedInside);
+  return copy;
+}
+
+const mapValues = (object, change) => Object.fromEntries(Object.entries(object).map(([name, value]) => [name, change(value)]));
+
+const ajv = addFormats(new Ajv({ strictTypes: false, keywords: ['components'] }));
+ajv.addSchema({ $defs: mapValues(components.schemas, closedInside) }, 'closed');
+
+const validators = new Map();
+
+/** What is wrong with a value, in words; nothing where it fits. */
+function errorsOf(schema, value, prepare) {
+  if (!validators.has(schema)) validators.set(schema, ajv.compile(prepare(schema)));
+  const validate = validators.get(schema);
+  return validate(value) ? [] : validate.errors.map(({ instancePath, message, params }) => `${instancePath} ${message} ${JSON.stringify(params)}`);
+}
+
+/** What the document does not allow of an answer and, where the Worker took it, of the request's JSON. */
+export function misfits(request, body, answer) {
+  const route = routeOf(request);
+  if (!route) return [];
+  const { responses, requestBody } = route.described;
+  const type = answer.headers.get('content-type')?.split(';')[0];
+  const response = responses[answer.status] ?? (answer.status >= 400 ? responses.default : undefined);
+  const schema = response?.content?.[type]?.schema;
+  const found = schema ? errorsOf(schema, answer.body, closed) : response && !response.content ? [] : [`${type} is not described`];
+  const takes = requestBody?.content['application/json']?.schema;
+  if (takes && answer.status < 300 && typeof body === 'object' && !(body instanceof Uint8Array)) {
+    const sent = JSON.parse(JSON.stringify(body));
+    const errors = errorsOf(takes, sent, (open) => ({ ...open, components }));
+    found.push(...errors.map((error) => `the request: ${error}`));
+  }
+  return found.map((what) => `${route.name}, ${answer.status}: ${what}`);
+}
