@@ -69,7 +69,7 @@ pub struct Route {
     pub path: &'static str,
     /// Who may call it.
     pub access: Access,
-    /// The status of a success.
+    /// The status of its usual answer.
     pub status: u16,
     /// Its summary in the OpenAPI document. A route with an empty summary is not listed there.
     pub about: &'static str,
@@ -98,9 +98,9 @@ pub const ROUTES: &[Route] = &[
     route(Get, "/emails", Producer, 200, |_| Some(Endpoint::Emails(Emails::List)),
         "Resend's API: lists the app's mails.")
         .with_query(&[("limit", false), ("after", false), ("before", false)]),
-    route(Get, "/emails/{id}", Producer, 200, |id| Some(Endpoint::Emails(Emails::Get(id))),
+    route(Get, "/emails/{id}", Producer, 200, |id| (id != "batch").then_some(Endpoint::Emails(Emails::Get(id))),
         "Resend's API: shows one of the app's mails."),
-    route(Patch, "/emails/{id}", Producer, 200, |id| Some(Endpoint::Emails(Emails::Update(id))),
+    route(Patch, "/emails/{id}", Producer, 200, |id| (id != "batch").then_some(Endpoint::Emails(Emails::Update(id))),
         "Resend's API: gives a scheduled mail another time."),
     route(Post, "/emails/{id}/cancel", Producer, 200, |id| Some(Endpoint::Emails(Emails::Cancel(id))),
         "Resend's API: cancels a mail."),
@@ -146,8 +146,8 @@ pub const ROUTES: &[Route] = &[
         "Takes one message of the Model Context Protocol."),
     route(Get, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())),
         "Shows the overview, or asks for a token."),
-    // No form posts here: the dashboard answers with its sign-in page or an error page.
-    route(Post, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())), ""),
+    route(Post, "/dashboard", ByHandler, 401, |_| Some(Endpoint::Dashboard(Vec::new())),
+        "Takes no form: answers with the sign-in page, or with an error page."),
     route(Get, "/dashboard/{page}", ByHandler, 200, |page| Some(Endpoint::Dashboard(page.split('/').collect())),
         "Shows a page of the dashboard.")
         .with_subpaths(),
@@ -249,6 +249,7 @@ mod tests {
             ("/dashboards", ""),
             ("/health/", ""),
             ("//emails", "GET POST"),
+            ("/emails/batch", "POST"),
             ("/emails/em_1", "GET PATCH"),
         ] {
             assert_eq!(methods(path).join(" "), wanted, "{path}");

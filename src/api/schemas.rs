@@ -44,11 +44,11 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().takes::<flow_request::NoticesRequest>(),
 
         "POST /v1/receipts/{provider}" => json::<receipts::Received>().takes::<Foreign>(),
-        "POST /mcp" => json::<Foreign>().also(202).also(400).also(404).takes::<Foreign>(),
+        "POST /mcp" => json::<Foreign>().also(202).also(400).also(403).also(404).takes::<Foreign>(),
         "GET /health" => json::<health::Health>().also(503),
         "GET /metrics" => text("text/plain"),
         "GET /v1/unsubscribe/{token}" | "POST /v1/unsubscribe/{token}" => text(HTML),
-        "GET /dashboard" | "GET /dashboard/{page}" | "POST /dashboard/{page}" => text(HTML),
+        "GET /dashboard" | "POST /dashboard" | "GET /dashboard/{page}" | "POST /dashboard/{page}" => text(HTML),
 
         "GET /v1/alarms" => json::<Items<watch::RaisedAlarm>>(),
         "GET /v1/causes" => json::<Items<causes::Holdup>>(),

@@ -78,10 +78,15 @@ async function done(request, body, status = 200, options) {
   return answer.body;
 }
 
+/** A schema without the choice of null, and whether it had that. */
+function withoutNull({ type, enum: words, ...rest }) {
+  return { schema: { ...rest, type: [type].flat()[0], enum: words?.filter((word) => word !== null) }, takesNull: Array.isArray(type) };
+}
+
 /** What a route takes, as the documentation has it: in the path, the query or the body, and whether it must be there. */
 function membersOf({ described: { parameters, requestBody } }) {
   const { properties = {}, required: needed = [] } = requestBody?.content['application/json']?.schema ?? {};
-  const members = Object.entries(properties).map(([name, schema]) => ({ in: 'body', name, schema, required: needed.includes(name) }));
+  const members = Object.entries(properties).map(([name, schema]) => ({ in: 'body', name, ...withoutNull(schema), required: needed.includes(name) }));
   return [...parameters, ...members].map(({ in: place, ...member }) => ({ place, label: `${place} ${member.name}`, ...member }));
 }
 
@@ -406,6 +411,10 @@ describe('the HTTP surface', () => {
       if (method === 'GET') continue;
       const body = Object.fromEntries(members.filter(({ place }) => place === 'body').map(({ name, schema }) => [name, sample(schema)]));
       if (refusal(await call(request, body))[1] === 'order_invalid') wrong.push([request, body]);
+      for (const { name, takesNull } of members.filter(({ place, required }) => place === 'body' && !required)) {
+        const [, code] = refusal(await call(request, { ...body, [name]: null }));
+        if ((code === 'order_invalid') === takesNull) wrong.push([request, name, null, code]);
+      }
       if (refusal(await ask(request, { ...body, colour: 1 }))[1] !== 'order_invalid') wrong.push([request, 'colour']);
     }
     assert.deepEqual(wrong, []);
@@ -438,7 +447,7 @@ describe('the HTTP surface', () => {
       const said = answers.get(route.name);
       const success = Object.keys(route.described.responses).filter((status) => status < 400);
       // Rows are missing only where somebody removed them from the database.
-      assert.ok(success.some((status) => status in said) || route.path.endsWith('/{day}/accept'), `${route.name} was not called with success`);
+      assert.ok(success.length === 0 || success.some((status) => status in said) || route.path.endsWith('/{day}/accept'), `${route.name} was not called with success`);
       const members = membersOf(route);
       tree[route.name] = {
         enter: enter.join(', '),

@@ -7,7 +7,7 @@ use sealpost::api::schemas::schemars::{Schema, SchemaGenerator};
 use sealpost::api::schemas::{Bodies, HTML, PROBLEM, RESEND_ERROR, bodies};
 use sealpost::api::{Access, ROUTES, Route};
 use sealpost::mail::proof::identity::CALLER_KEY_BYTES_MAX;
-use sealpost::operate::catalogue::{DRY_RUN, Effect, Method, Need, OPERATIONS, Operation};
+use sealpost::operate::catalogue::{DRY_RUN, Effect, Method, Need, OPERATIONS, ORDER_ID, Operation};
 use serde_json::{Map, Value, json};
 
 use crate::text::renewed;
@@ -16,6 +16,9 @@ const DOCUMENT: &str = "docs/openapi.json";
 const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs openapi::";
 const JSON: &str = "application/json";
 const FORM: &str = "application/x-www-form-urlencoded";
+
+/// The optional arguments that may not be null, with their operations.
+const NEVER_NULL: [(&str, &str); 2] = [("suppress", "reason"), ("forget", "keepPledges")];
 
 #[test]
 fn the_document_says_what_the_endpoints_are() {
@@ -162,7 +165,7 @@ fn described_route(route: &Route, types: &mut Types) -> Value {
         let fields = json!({ "type": "object", "additionalProperties": { "type": "string" } });
         request = Some(json!({ FORM: { "schema": fields } }));
     }
-    if route.access == Access::Form || route.path.starts_with("/dashboard") {
+    if route.access == Access::Form || route.path == "/dashboard/{page}" {
         responses["303"] = json!({ "description": "Go on at the address in Location" });
     }
     if let (Access::Form, Some(request)) = (route.access, &mut request) {
@@ -204,6 +207,9 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
     for argument in operation.arguments {
         let in_path = argument.is_in(operation.path);
         if !in_path && operation.method == Method::Post {
+            if argument.need == Need::Optional && !NEVER_NULL.contains(&(operation.name, argument.name)) {
+                allow_null(&mut schema["properties"][argument.name]);
+            }
             continue;
         }
         parameters.push(json!({
@@ -222,6 +228,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
     let bodies = bodies_of(operation.method, operation.path);
     let mut answer: Value = (bodies.answer)(&mut types.answers).into();
     if operation.effect == Effect::Changes {
+        allow_null(&mut schema["properties"][ORDER_ID]);
         let mark = json!({ "const": true, "description": "Only in the answer to a dry run." });
         answer = json!({ "allOf": [answer, { "type": "object", "properties": { DRY_RUN: mark } }] });
     }
@@ -245,4 +252,11 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
         described["requestBody"] = json!({ "required": true, "content": { JSON: { "schema": schema } } });
     }
     described
+}
+
+fn allow_null(schema: &mut Value) {
+    schema["type"] = json!([schema["type"], "null"]);
+    if let Some(Value::Array(words)) = schema.get_mut("enum") {
+        words.push(Value::Null);
+    }
 }

@@ -49,7 +49,7 @@ pub struct OwedMail {
 }
 
 /// The result of a form.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// The id that the page gave the form.
     pub id: String,
@@ -58,7 +58,6 @@ pub struct Done {
     /// The mails that it owes.
     pub mails: Vec<OwedMail>,
     /// To be published after the answer.
-    #[serde(skip)]
     pub to_publish: Vec<Reservation>,
 }
 

@@ -3,7 +3,7 @@
 #![allow(dead_code, reason = "only their schemas are used")]
 
 use schemars::JsonSchema;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::invitations::{COLLEAGUES_MAX, REVISION_MAX};
 use super::renewals::NOTICES_MAX;
@@ -22,6 +22,7 @@ struct Line(#[schemars(length(max = NAME_CHARS_MAX))] String);
 #[schemars(inline)]
 struct Message(#[schemars(length(max = MESSAGE_CHARS_MAX))] String);
 
+// Its optional members are texts, and ignored where they are anything else.
 #[derive(JsonSchema)]
 #[schemars(rename_all = "camelCase")]
 struct Form {
@@ -29,18 +30,18 @@ struct Form {
     id: Id,
     name: Line,
     email: Address,
-    /// A hidden field. A form in which it is filled in is refused.
-    leave_empty: Option<String>,
+    /// A hidden field. A form with a text in it is refused.
+    leave_empty: Option<Value>,
     /// For a page without a script: where the browser goes afterwards, within `FORM_ORIGINS`.
-    redirect_to: Option<String>,
+    redirect_to: Option<Value>,
     /// The token of Turnstile, where it is set up.
-    turnstile_token: Option<String>,
+    turnstile_token: Option<Value>,
     /// The same token, as its widget names it.
     #[schemars(rename = "cf-turnstile-response")]
-    turnstile_response: Option<String>,
+    turnstile_response: Option<Value>,
     /// The page's character set, as a browser fills it in.
     #[schemars(rename = "_charset_")]
-    charset: Option<String>,
+    charset: Option<Value>,
 }
 
 /// Somebody asks for a demo.
