@@ -18,6 +18,8 @@ mod links;
 mod money;
 pub mod pledges;
 pub mod renewals;
+#[cfg(feature = "schemas")]
+pub(crate) mod schema;
 mod text;
 
 use serde::Serialize;
@@ -37,6 +39,7 @@ use crate::ports::database::DatabaseError;
 
 /// A mail that a flow owes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OwedMail {
     /// Its family.
     pub family: String,
@@ -46,7 +49,7 @@ pub struct OwedMail {
 }
 
 /// The result of a form.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Done {
     /// The id that the page gave the form.
     pub id: String,
@@ -55,7 +58,6 @@ pub struct Done {
     /// The mails that it owes.
     pub mails: Vec<OwedMail>,
     /// To be published after the answer.
-    #[serde(skip)]
     pub to_publish: Vec<Reservation>,
 }
 
