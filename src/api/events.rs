@@ -1,9 +1,8 @@
 //! `GET /v1/events`: the feed of events, for apps without an endpoint.
 
-use serde::Serialize;
-
 use crate::config::Config;
 use crate::db::app_events::feed::{self, Feed, FeedRequest};
+use crate::http::answers::answers;
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::mail::app_event::AppEvent;
@@ -12,16 +11,16 @@ use crate::operate::handler::Failure;
 use crate::pipeline::app_events::app_event;
 use crate::ports::{Clock as _, World};
 
-/// A page of the feed.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct EventPage {
-    /// The events in the order in which they were recorded.
-    items: Vec<AppEvent>,
-    /// The cursor for the next request, also at the end of the feed.
-    next: String,
-    /// Whether that request should follow at once. It may be true for a page without items.
-    has_more: bool,
+answers! {
+    /// A page of the feed.
+    struct EventPage {
+        /// The events in the order in which they were recorded.
+        items: Vec<AppEvent>,
+        /// The cursor for the next request, also at the end of the feed.
+        next: String,
+        /// Whether that request should follow at once. It may be true for a page without items.
+        has_more: bool,
+    }
 }
 
 pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Result<Response, Failure> {

@@ -6,13 +6,13 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
 use super::emails::{errors, schema as email_request, send, stored};
-use super::{flows, forms, health, letters, receipts, replays, resubscribe};
+use super::{events, flows, forms, health, letters, receipts, replays, resubscribe};
 use crate::extras::flows::schema as flow_request;
 use crate::http::answers::{Items, Paged, ProblemDocument};
 use crate::mail::intent::schema as intent_request;
 use crate::operate::{
     self, cancel, causes, explain, forget, mails, pauses, purge, queues, reveal, story, suppressions, try_now, unknown,
-    unreadable, watch,
+    unreadable, watch, webhook,
 };
 
 /// The bodies of a route or an operation, by its method and path. The request of an operation follows from its arguments.
@@ -21,6 +21,7 @@ pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
         "POST /v1/intents" => json::<letters::Recorded>().takes::<intent_request::IntentsRequest>(),
         "GET /v1/intents" => json::<letters::Standings>(),
+        "GET /v1/events" => json::<events::EventPage>(),
         "POST /v1/replays" => json::<replays::ReplayAnswer>().also(200).takes::<intent_request::ReplayRequest>(),
         "POST /v1/wake" => json::<letters::Standings>().takes::<letters::WakeRequest>(),
         "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().takes::<resubscribe::ResubscribeRequest>(),
@@ -52,6 +53,8 @@ pub fn bodies(name: &str) -> Option<Bodies> {
 
         "GET /v1/alarms" => json::<Items<watch::RaisedAlarm>>(),
         "GET /v1/causes" => json::<Items<causes::Holdup>>(),
+        "GET /v1/webhook/undelivered" => json::<Paged<webhook::UndeliveredEvent>>(),
+        "POST /v1/webhook/retry" => json::<webhook::RetriedEvents>(),
         "GET /v1/queues" => json::<Items<queues::Queue>>(),
         "GET /v1/queues/{queue}/stats" => json::<queues::QueueStats>(),
         "GET /v1/mails" => json::<Paged<mails::Mail>>(),

@@ -31,6 +31,7 @@ impl core::fmt::Debug for AppEndpoint {
 }
 
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<AppEndpoint>, SettingError> {
+    let secrets = read::list(lookup, SECRETS);
     let urls = read::list(lookup, URLS).unwrap_or_default();
     let mut urls: Vec<(&str, &str)> = entries(&urls).collect();
     if lookup.get(BINDING).is_some() && !urls.iter().any(|(name, _)| name.is_empty()) {
@@ -62,15 +63,14 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
             // An app that is called url or secrets has none: those names are the settings.
             binding: Some(binding)
                 .filter(|binding| ![URLS, SECRETS].contains(&binding.as_str()) && lookup.get(binding).is_some()),
-            keys: keys(lookup, name)?,
+            keys: keys(secrets.as_deref().ok_or(SettingError::Missing(SECRETS))?, name)?,
         });
     }
     Ok(endpoints)
 }
 
-fn keys(lookup: &dyn Lookup, name: &str) -> Result<SigningKeys, SettingError> {
-    let secrets = read::list(lookup, SECRETS).ok_or(SettingError::Missing(SECRETS))?;
-    let own = entries(&secrets)
+fn keys(secrets: &str, name: &str) -> Result<SigningKeys, SettingError> {
+    let own = entries(secrets)
         .filter(|(app, _)| *app == name)
         .map(|(_, secret)| secret);
     match WebhookSecrets::parse(Some(&own.collect::<Vec<_>>().join(","))) {

@@ -95,6 +95,7 @@ impl AppEventType {
 
 /// An event as the webhook and the feed give it. It has no `Debug`, because it is personal data.
 #[derive(Clone, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct AppEvent {
     /// The same for every repetition, and in the feed.
     pub id: String,
@@ -109,6 +110,7 @@ pub struct AppEvent {
 
 /// The mail that an event is about. `from`, `to`, `subject` and `tags` are empty once its letter is gone.
 #[derive(Clone, Default, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct EventData {
     /// The id that Sealpost answered.
     pub email_id: String,
@@ -131,6 +133,7 @@ pub struct EventData {
 
 /// The members of an event that Resend does not have.
 #[derive(Clone, Default, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct OwnData {
     /// The mail's family.
     pub family: String,
@@ -140,6 +143,7 @@ pub struct OwnData {
 
 /// What some types of event add to `data`. A text that the provider did not give is empty.
 #[derive(Clone, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", rename_all_fields = "camelCase")]
 pub enum Detail {
     /// Of `email.bounced`.

@@ -1,11 +1,11 @@
 //! Lists the events that the app's endpoint has not accepted, and sends them again.
 
 use serde::Deserialize;
-use serde_json::json;
 
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
+use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
@@ -20,17 +20,15 @@ pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Res
     Ok(page.answer(
         &rows,
         |row| row.seq.to_string(),
-        |row| {
-            json!({
-                "event": event_id(&row.outbox_id, row.seq),
-                "type": AppEventType::of(&row.word, row.is_news),
-                "id": row.outbox_id,
-                "at": time(row.at),
-                "app": Some(&row.endpoint).filter(|name| !name.is_empty()),
-                "tries": row.tries,
-                "lastError": row.last_error,
-                "nextTryAt": row.next_try_at.map(time),
-            })
+        |row| UndeliveredEvent {
+            event: event_id(&row.outbox_id, row.seq),
+            r#type: AppEventType::of(&row.word, row.is_news),
+            id: &row.outbox_id,
+            at: time(row.at),
+            app: Some(row.endpoint.as_str()).filter(|name| !name.is_empty()),
+            tries: row.tries,
+            last_error: &row.last_error,
+            next_try_at: row.next_try_at.map(time),
         },
     ))
 }
@@ -61,5 +59,29 @@ pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<Response,
         .attribution(note.as_deref(), context.world.clock().now());
     let retried = deliveries::retry(context.world.database(), event.transpose()?, &attribution).await?;
     let has_more = retried >= u64::from(RETRY_ROWS_MAX);
-    Ok(Response::json(200, json!({ "retried": retried, "hasMore": has_more })))
+    Ok(Response::json(200, RetriedEvents { retried, has_more }))
+}
+
+answers! {
+    /// An event that the app's endpoint has not accepted.
+    struct UndeliveredEvent<'a> {
+        /// The event's id.
+        event: String,
+        r#type: Option<AppEventType>,
+        /// The mail's id.
+        id: &'a str,
+        at: Time,
+        /// The app whose endpoint it is for; null for the common one.
+        app: Option<&'a str>,
+        tries: u32,
+        last_error: &'a str,
+        /// Null if it is given up.
+        next_try_at: Option<Time>,
+    }
+
+    /// How many events are due again, and whether the operation should be repeated for more.
+    struct RetriedEvents {
+        retried: u64,
+        has_more: bool,
+    }
 }

@@ -62,6 +62,10 @@ const TEXTS = {
   RECIPIENT_SECRET: [[base64(16), base64(256)], [undefined, base64(15), base64(257), 'no base64!']],
   PRODUCER_TOKENS: [[undefined, times(16, sha256('a'))], ['a token', times(17, sha256('a'))]],
   OPERATOR_TOKENS: [[undefined, times(16, sha256('a'))], ['a token', times(17, sha256('a'))]],
+  // An endpoint needs a secret, so these alone are refused. A secret without an endpoint does no harm.
+  APP_WEBHOOK_URL: [[undefined], ['http://127.0.0.1:1/hook', NO_SCHEME, FTP, 'nobody:http://127.0.0.1:1']],
+  APP_WEBHOOK: [[undefined], ['a binding']],
+  APP_WEBHOOK_SECRETS: [[undefined, `whsec_${base64(16)}`], []],
   // A wrong one closes its own route alone.
   WEBHOOK_SECRETS: [[undefined, times(8, `whsec_${base64(16)}`), 'whsec_!'], []],
   FORM_ORIGINS: [[undefined, 'https://www.example.com:443/, http://localhost:1,', times(16, 'https://a.example')], ['https://www.example.com/x', '*', times(17, 'https://a.example')]],

@@ -13,10 +13,10 @@ use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::invalid;
-use crate::mail::message::letter::{Body, Letter};
-use crate::mail::message::recipients::Role;
 use crate::mail::message::address::{Address, without_needless_quotes};
 use crate::mail::message::fields;
+use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::recipients::Role;
 use crate::mail::problem::Pointer;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -163,7 +163,16 @@ fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmai
     };
     let (from, reply_to) = senders(config.policy.family(&email.family), &letter.head);
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
-    let mailboxes = |role| or_null(letter.recipients.of(role).map(Address::mailbox).map(without_needless_quotes).collect());
+    let mailboxes = |role| {
+        or_null(
+            letter
+                .recipients
+                .of(role)
+                .map(Address::mailbox)
+                .map(without_needless_quotes)
+                .collect(),
+        )
+    };
     let listed = ListedEmail {
         id: &email.id,
         message_id: None,

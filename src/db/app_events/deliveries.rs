@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::{EventRow, WINDOW_ROWS, start_feed};
+use super::{EARLIER_ROWS_MAX, EventRow, WINDOW_ROWS, start_feed};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{FromRow, Row, row};
@@ -74,7 +74,11 @@ pub async fn lease(
     let LeaseRequest { token, now, until, .. } = *request;
     let mut transaction = TransactionBuilder::write();
     start_feed(&mut transaction, request.kept_since);
-    transaction.add(query!("app_events/start_webhook", since = request.first_since));
+    transaction.add(query!(
+        "app_events/start_webhook",
+        since = request.first_since,
+        rows_max = EARLIER_ROWS_MAX
+    ));
     transaction.add(query!(
         "app_events/take",
         now = now,

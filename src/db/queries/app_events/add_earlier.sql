@@ -1,6 +1,8 @@
 -- Adds the rows that the triggers would have written since the feed's beginning, if start_feed has just started it.
+-- It begins a minute earlier, because clocks differ.
 WITH started (at) AS MATERIALIZED (
-  SELECT (SELECT at FROM events WHERE seq > kept_after ORDER BY seq LIMIT 1) FROM outbox_feed WHERE changes() > 0)
+  SELECT (SELECT at - 60000 FROM events WHERE seq > kept_after ORDER BY seq LIMIT 1)
+  FROM outbox_feed WHERE changes() > 0)
 INSERT INTO events (outbox_id, from_status, to_status, cause, at, news, receipt_id)
 SELECT o.id, o.status, o.status, earlier.cause, earlier.at, earlier.news, earlier.receipt_id
 FROM (SELECT outbox_id, coalesce(detail, news) AS cause, processed_at AS at, news, event_id AS receipt_id

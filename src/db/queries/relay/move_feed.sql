@@ -1,4 +1,5 @@
--- Moves the beginning of the feed up to the first event that is within its retention, or that the webhook has not taken.
+-- Moves the beginning of the feed up to the first event that is within its retention, or that the webhook has not
+-- taken.
 UPDATE outbox_feed
 SET kept_after = moved.seq
 FROM (SELECT min(coalesce((SELECT seq - 1 FROM events WHERE seq > kept_after AND seq <= kept_after + :rows_max
