@@ -41,6 +41,7 @@ const AT_ONCE_BYTES_MAX: usize = 1024 * 1024;
 
 /// What the producer is told about one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct AcceptedIntent {
     /// The id of its mail, new or known.
     pub id: String,

@@ -69,7 +69,7 @@ async fn a_refused_mail_fails_alone() {
     let world = world().await;
     let ids = world.notices(3).await;
     // The batch, and then the first of its mails.
-    world.mailer.fault("validation_error", 2);
+    world.mailer.fault("refuse", 2);
     world.deliver().await;
     run_to_the_end(&world).await;
     let mut statuses = world.statuses(&ids).await;
