@@ -3,9 +3,9 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use wasm_bindgen::prelude::{JsCast as _, JsValue, wasm_bindgen};
+use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{RequestInit, RequestRedirect, Response};
+use web_sys::{RequestInit, RequestRedirect, Response, WorkerGlobalScope};
 use worker::{AbortSignal, Env, Headers};
 
 use super::binding;
@@ -152,15 +152,11 @@ async fn fetch(
     body: Option<JsValue>,
     signal: &AbortSignal,
 ) -> worker::Result<Response> {
-    let response = JsFuture::from(global_fetch(url, &options(method, headers, body, Some(signal)))?).await?;
+    // With an address and options: the library's own function makes a request and then copies it.
+    let global: WorkerGlobalScope = js_sys::global().unchecked_into();
+    let response =
+        JsFuture::from(global.fetch_with_str_and_init(url, &options(method, headers, body, Some(signal)))).await?;
     Ok(response.unchecked_into())
-}
-
-#[wasm_bindgen]
-extern "C" {
-    /// With an address and options: the library's own makes a request and then copies it.
-    #[wasm_bindgen(catch, js_name = fetch)]
-    fn global_fetch(url: &str, options: &RequestInit) -> Result<js_sys::Promise, JsValue>;
 }
 
 /// Redirects are not followed: a body with personal data and a token goes to one address only.

@@ -1,4 +1,8 @@
 //! The Worker's variables and secrets as settings.
+#![allow(
+    clippy::disallowed_macros,
+    reason = "the kept configuration is plain data, and the kept bindings are only compared"
+)]
 
 use core::cell::RefCell;
 use std::rc::Rc;

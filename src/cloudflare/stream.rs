@@ -1,12 +1,13 @@
-//! Hands megabytes to the platform piece by piece, so that they never exist twice.
+//! Passes bodies to and from the platform piece by piece, so that megabytes never exist twice.
 
 use core::future::pending;
 use core::pin::pin;
 
 use futures_util::future::{Either, select};
 use js_sys::Uint8Array;
+use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::ReadableStream;
+use web_sys::{ReadableStream, ReadableStreamDefaultReader, ReadableStreamReadResult};
 use worker::worker_sys::FixedLengthStream;
 
 /// Runs `reader` with a stream of these pieces, which have `length` bytes together. Both R2 and the provider need to know the length.
@@ -36,28 +37,15 @@ pub(super) async fn with_stream<T>(
     Some(result)
 }
 
-#[wasm_bindgen]
-extern "C" {
-    type Reader;
-    #[wasm_bindgen(method, catch)]
-    fn read(this: &Reader) -> Result<js_sys::Promise, JsValue>;
-    #[wasm_bindgen(method, catch)]
-    fn cancel(this: &Reader) -> Result<js_sys::Promise, JsValue>;
-
-    type ReadResult;
-    #[wasm_bindgen(method, getter)]
-    fn value(this: &ReadResult) -> Option<js_sys::Uint8Array>;
-}
-
 /// Reads a body chunk by chunk. Unlike the library's stream it never releases its lock, for which the platform makes an error with a
 /// stack trace: that was a fourteenth of a mail's CPU time.
 pub(super) struct Chunks {
-    reader: Reader,
+    reader: ReadableStreamDefaultReader,
     has_ended: bool,
 }
 
 impl Chunks {
-    pub(super) fn of(stream: &web_sys::ReadableStream) -> Self {
+    pub(super) fn of(stream: &ReadableStream) -> Self {
         Self {
             reader: stream.get_reader().unchecked_into(),
             has_ended: false,
@@ -67,8 +55,8 @@ impl Chunks {
     /// The next chunk; `None` at the end.
     pub(super) async fn next(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
         self.has_ended = true;
-        let read: ReadResult = JsFuture::from(self.reader.read()?).await?.unchecked_into();
-        let chunk = read.value().map(|bytes| bytes.to_vec());
+        let read: ReadableStreamReadResult = JsFuture::from(self.reader.read()).await?.unchecked_into();
+        let chunk = read.get_value().dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
         self.has_ended = chunk.is_none();
         Ok(chunk)
     }
@@ -77,11 +65,9 @@ impl Chunks {
 impl Drop for Chunks {
     /// A body that is not read to its end would hold its connection.
     fn drop(&mut self) {
-        if !self.has_ended
-            && let Ok(canceled) = self.reader.cancel()
-        {
+        if !self.has_ended {
             // It takes a rejection, which would otherwise be logged as uncaught.
-            drop(JsFuture::from(canceled));
+            drop(JsFuture::from(self.reader.cancel()));
         }
     }
 }
