@@ -34,7 +34,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
     let secrets = read::list(lookup, SECRETS);
     let urls = read::list(lookup, URLS).unwrap_or_default();
     let mut urls: Vec<(&str, &str)> = entries(&urls).collect();
-    if lookup.get(BINDING).is_some() && !urls.iter().any(|(name, _)| name.is_empty()) {
+    if read::optional(lookup, BINDING).is_some() && !urls.iter().any(|(name, _)| name.is_empty()) {
         urls.push(("", BINDING_URL));
     }
     let mut endpoints: Vec<AppEndpoint> = Vec::new();
@@ -61,8 +61,9 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
             name: name.to_owned(),
             url: url.to_owned(),
             // An app that is called url or secrets has none: those names are the settings.
-            binding: Some(binding)
-                .filter(|binding| ![URLS, SECRETS].contains(&binding.as_str()) && lookup.get(binding).is_some()),
+            binding: Some(binding).filter(|binding| {
+                ![URLS, SECRETS].contains(&binding.as_str()) && read::optional(lookup, binding).is_some()
+            }),
             keys: keys(secrets.as_deref().ok_or(SettingError::Missing(SECRETS))?, name)?,
         });
     }

@@ -9,7 +9,7 @@ FROM (SELECT outbox_id, coalesce(detail, news) AS cause, processed_at AS at, new
     FROM receipts
     WHERE received_at >= (SELECT at FROM started) AND processed_at IS NOT NULL AND news NOT IN ('scheduled', 'sent')
   UNION ALL SELECT outbox_id, reason, at, reason, NULL FROM suppression_history
-    WHERE seq > (SELECT (SELECT max(seq) FROM suppression_history) - :rows_max FROM started) AND at >= (SELECT at FROM started)
-      AND change = 'suppressed' AND reason = 'unsubscribed') AS earlier
+    WHERE seq > (SELECT (SELECT max(seq) FROM suppression_history) - :rows_max FROM started)
+      AND at >= (SELECT at FROM started) AND change = 'suppressed' AND reason = 'unsubscribed') AS earlier
 CROSS JOIN outbox o ON o.id = earlier.outbox_id
 ORDER BY earlier.at
