@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use sealpost::pipeline::intake::{IntakeError, record_intents};
-use sealpost::pipeline::publish::publish_after_intake;
 use serde_json::{Value as Json, json};
 
 use super::apps;
@@ -17,6 +16,7 @@ use super::ports::Worker;
 use super::report::Invariant;
 use super::setting::{Fact, Program};
 use super::sim::Sim;
+use super::urgent::after_the_answer;
 
 /// How often a caller repeats a request that was not answered well.
 const TRIES_MAX: u32 = 5;
@@ -104,6 +104,14 @@ pub fn state(sim: &Rc<Sim>, facts: Vec<Fact>) {
     };
     let caller = Rc::clone(sim);
     sim.kernel.spawn(0, async move { call(&caller, request).await });
+}
+
+/// The same for facts that the run did not have.
+pub fn state_new(sim: &Rc<Sim>, facts: &[Fact]) {
+    for fact in facts {
+        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
+    }
+    state(sim, facts.to_vec());
 }
 
 /// States every fact once more, long after.
@@ -285,8 +293,7 @@ async fn handle(worker: &Worker, intents: &[Json], replayed: bool, told: &RefCel
     } else {
         Answer::Accepted(ids)
     }));
-    publish_after_intake(worker, &worker.broker(), &config, &accepted.to_publish).await;
-    if accepted.to_publish.is_empty() {
+    if !after_the_answer(worker, &config, &accepted.to_publish).await {
         apps::wake(&worker.sim);
     }
 }

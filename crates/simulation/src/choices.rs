@@ -41,6 +41,8 @@ pub enum Subject {
     Whole,
     /// Apps that hear of their mails, and all that the webhook and the feed meet.
     Apps,
+    /// Urgent families, shared calls, and deaths after an answer.
+    Urgent,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -61,10 +63,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "letters",
     "whole",
     "apps",
+    "urgent",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 16;
+pub const SUBJECTS: usize = 17;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use sealpost::api::{BodyReader, answer};
 use sealpost::http::Request;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
-use sealpost::pipeline::publish::publish_after_intake;
 use sealpost::pipeline::receipts::consume_events;
 use sealpost::pipeline::relay::sweep;
 use sealpost::provider::cloudflare::Cloudflare;
@@ -18,6 +17,7 @@ use super::faults::OTHERS;
 use super::oracle::Role;
 use super::ports::Worker;
 use super::sim::{Instance, Sim};
+use super::urgent::after_the_answer;
 
 /// The longest that anybody waits for an answer, in ms.
 const WAIT_MS: i64 = 15_000;
@@ -134,8 +134,8 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         .note(|| format!("#{invocation} answers {} {said}", answer.status));
     worker.sim.oracle.public_text("an answer", &answer.body.to_string());
     told.replace(Some(Some((answer.status, answer.body))));
-    publish_after_intake(worker, &worker.broker(), &config, &answer.to_publish).await;
-    if what.method == "POST" && answer.status < 400 && answer.to_publish.is_empty() {
+    let all_wait = after_the_answer(worker, &config, &answer.to_publish).await;
+    if what.method == "POST" && answer.status < 400 && !all_wait {
         apps::wake(&worker.sim);
     }
     if answer.sweeps {

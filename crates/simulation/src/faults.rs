@@ -80,6 +80,12 @@ pub const PROVIDER: [(FaultKind, &str); 25] = [
     (FaultKind::Refuse, "provider: 422"),
 ];
 
+/// The name of a fault of the provider.
+pub fn provider_name(kind: FaultKind) -> &'static str {
+    let known = PROVIDER.iter().find(|(known, _)| *known == kind);
+    known.expect("a known fault").1
+}
+
 /// What the queue does.
 pub const QUEUE: [&str; 6] = [
     "queue: refused",

@@ -36,6 +36,7 @@ mod report;
 mod run;
 mod runner;
 mod same;
+mod scenes;
 mod schedule;
 mod script;
 mod seeds;
@@ -49,6 +50,7 @@ mod store;
 mod times;
 mod together;
 mod trace;
+mod urgent;
 mod webhooks;
 mod whole;
 

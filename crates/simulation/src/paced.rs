@@ -30,14 +30,20 @@ pub enum Pace {
     Family,
     /// All of them.
     Each,
+    /// What a project has that sets none.
+    Defaults,
+    /// Three calls a second, planned three seconds ahead.
+    Tight,
 }
 
-pub const PACES: [Pace; 5] = [
+pub const PACES: [Pace; 7] = [
     Pace::AsTheProfile,
     Pace::Provider,
     Pace::Domain,
     Pace::Family,
     Pace::Each,
+    Pace::Defaults,
+    Pace::Tight,
 ];
 
 impl Pace {
@@ -47,12 +53,14 @@ impl Pace {
             Self::Provider => &[("PACE_PER_SECOND", "1")],
             Self::Domain => &[("PACE_PER_DOMAIN_PER_MINUTE", "6")],
             Self::Each => &[("PACE_PER_SECOND", "1"), ("PACE_PER_DOMAIN_PER_MINUTE", "20")],
+            Self::Defaults => &[("PACE_PER_SECOND", "8"), ("PACE_PER_DOMAIN_PER_MINUTE", "300")],
+            Self::Tight => &[("PACE_PER_SECOND", "3"), ("PACE_WAIT_MS", "3000")],
         }
     }
 
     const fn of_a_family(self) -> u32 {
         match self {
-            Self::AsTheProfile | Self::Provider | Self::Domain => 0,
+            Self::AsTheProfile | Self::Provider | Self::Domain | Self::Defaults | Self::Tight => 0,
             Self::Family => 2,
             Self::Each => 6,
         }
@@ -82,7 +90,7 @@ impl Setting {
         if !choices.chance(about, PACED_PERMILLE) || self.crowd > 0 {
             return self;
         }
-        self.pace = choices.one(about, &PACES[1..]);
+        self.pace = choices.one(about, &PACES[1..5]);
         if choices.chance(about, RUSHES_PERMILLE) {
             let count = 4 + choices.below(about, 6);
             // Of one kind, or of all.
@@ -134,7 +142,11 @@ impl Fact {
 /// The time between two mails of a bucket, in ms; 0 for no limit.
 #[derive(Clone, Debug, Default)]
 pub struct Intervals {
+    /// Without the part that is kept for urgent mails.
     pub provider: i64,
+    /// Of that part.
+    pub urgent: i64,
+    urgent_families: &'static [&'static str],
     pub domain: i64,
     pub families: BTreeMap<String, i64>,
     /// How long what is admitted may take to drain.
@@ -142,6 +154,10 @@ pub struct Intervals {
 }
 
 impl Intervals {
+    pub fn is_urgent(&self, row: &OutboxRow) -> bool {
+        self.urgent_families.contains(&row.family.as_str())
+    }
+
     /// By the world's own reckoning, from what is set and not from what the program makes of it.
     pub fn of(setting: &Setting) -> Self {
         let version = setting.version(Program::First);
@@ -156,8 +172,16 @@ impl Intervals {
         };
         let timing = &version.config.timing;
         let families = version.config.policy.families();
+        let urgent_families = setting.urgency.urgent();
+        // A third, as docs/operating.md says.
+        let kept = match timing.pace_per_second {
+            pace if pace > 1 && !urgent_families.is_empty() => pace.div_ceil(3),
+            _ => 0,
+        };
         Self {
-            provider: every(1_000, timing.pace_per_second),
+            provider: every(1_000, timing.pace_per_second - kept),
+            urgent: every(1_000, kept),
+            urgent_families,
             domain: every(60_000, timing.pace_per_domain),
             families: families
                 .map(|family| (family.name.to_owned(), every(60_000, family.pace_per_minute)))

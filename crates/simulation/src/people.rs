@@ -128,9 +128,7 @@ async fn act(sim: &Rc<Sim>) {
         }
         6 => {
             if let Some(row) = any(sim) {
-                let path = format!("/v1/intents/{}/cancel", row.id);
-                let name = "producer: cancels";
-                give_as(sim, PRODUCER, name, path, &json!({}), &[409]).await;
+                cancel(sim, &row).await;
             }
         }
         8 => {
@@ -151,6 +149,12 @@ async fn act(sim: &Rc<Sim>) {
             }
         }
     }
+}
+
+/// Its producer cancels a mail, which may be too late.
+pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
+    let path = format!("/v1/intents/{}/cancel", row.id);
+    give_as(sim, PRODUCER, "producer: cancels", path, &json!({}), &[409]).await;
 }
 
 async fn retry_dead(sim: &Rc<Sim>) {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use sealpost_provider_model::fault::{Fault, FaultKind};
 
 use super::choices::Subject;
-use super::faults::PROVIDER;
+use super::faults::provider_name;
 use super::paced::Pace;
 use super::report::Invariant;
 use super::run::run_until;
@@ -83,11 +83,7 @@ impl Recovery {
         } else {
             unreachable!("a worker that dies makes no call")
         };
-        let (_, name) = PROVIDER
-            .iter()
-            .find(|(known, _)| *known == kind)
-            .expect("a known fault");
-        Some((Fault::once(kind), name))
+        Some((Fault::once(kind), provider_name(kind)))
     }
 
     fn next(&self, sim: &Sim, body: &str) -> Option<Mishap> {
@@ -111,7 +107,7 @@ impl Recovery {
 /// Plays the scene, in some runs; whether it did.
 pub fn play(sim: &Rc<Sim>) -> bool {
     let about = Subject::Pace;
-    if !sim.choices.chance(about, RECOVERY_PERMILLE) || has_other_delays(sim) {
+    if !sim.choices.chance(about, RECOVERY_PERMILLE) || sim.setting.pace != Pace::default() || is_hindered(sim) {
         return false;
     }
     let scene = &sim.recovery;
@@ -148,18 +144,17 @@ pub fn play(sim: &Rc<Sim>) -> bool {
         .iter()
         .filter(|fact| !hit.iter().any(|body| body.contains(&fact.to)))
     {
-        sim.oracle.moved_in_time(&fact.name);
+        sim.oracle.has_left(&fact.name, Invariant::P4, "after the last fault");
     }
     scene.to_come.take();
     scene.is_timed.set(false);
     true
 }
 
-/// Whether mails would wait for something else, rightly: a pace of minutes, a version with the other account, another pause.
-fn has_other_delays(sim: &Sim) -> bool {
+/// Whether mails would wait for something else, rightly: a version with the other account, another pause.
+pub fn is_hindered(sim: &Sim) -> bool {
     let pauses = sim.store.pauses();
-    sim.setting.pace != Pace::default()
-        || sim.setting.programs.contains(&Program::OtherAccount)
+    sim.setting.programs.contains(&Program::OtherAccount)
         || pauses.values().any(|pause| pause.until + SOON_MS > sim.now())
         || sim.oracle.has_broken(Invariant::I1)
 }
@@ -168,9 +163,6 @@ fn new_mails(sim: &Rc<Sim>) -> Vec<Fact> {
     let facts: Vec<Fact> = FACTS
         .map(|number| fact_of(number, "notice", (None, None), true))
         .collect();
-    for fact in &facts {
-        sim.oracle.fact(&fact.name, fact.truth(sim.config(Program::First)));
-    }
-    callers::state(sim, facts.clone());
+    callers::state_new(sim, &facts);
     facts
 }

@@ -37,6 +37,10 @@ pub enum Invariant {
     P3,
     /// Once a pause is lifted, its mails go out within seconds of the last fault, without a tick of the relay.
     P4,
+    /// Without faults, an urgent mail leaves at once whatever waits, and other mails get through a flood of urgent ones.
+    P5,
+    /// One mail of a shared call that is refused, canceled or suppressed leaves the others sent.
+    P6,
     /// Each event reaches its app's endpoint, or is tried for a day and can be sent again.
     E1,
     /// An event has happened, has one id and a right signature, and goes to no other app.
@@ -49,7 +53,7 @@ pub enum Invariant {
     E5,
 }
 
-pub const INVARIANTS: [Invariant; 21] = [
+pub const INVARIANTS: [Invariant; 23] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -66,6 +70,8 @@ pub const INVARIANTS: [Invariant; 21] = [
     Invariant::P2,
     Invariant::P3,
     Invariant::P4,
+    Invariant::P5,
+    Invariant::P6,
     Invariant::E1,
     Invariant::E2,
     Invariant::E3,
@@ -92,6 +98,8 @@ impl Invariant {
             Self::P2 => "the urgent first, bulk mails as the pace drains",
             Self::P3 => "a pause stops, probes once and wakes",
             Self::P4 => "mails move again soon after the last fault",
+            Self::P5 => "urgent mails leave at once and starve nobody",
+            Self::P6 => "one mail does not stop a shared call",
             Self::E1 => "each event reaches the app",
             Self::E2 => "events are true, signed and the app's own",
             Self::E3 => "the feed has each event once",
@@ -127,6 +135,16 @@ pub const BOUND: &[&str] = &[
     "requested: sent in spite of a complaint",
     "emails: a mail was accepted",
     "emails: a batch was accepted",
+    "at once: a call to Resend",
+    "at once: a call to Cloudflare",
+    "at once: died after the answer",
+    "at once: ended by the platform",
+    "urgent: went past a backlog",
+    "urgent: others got through a flood",
+    "shared: one mail was refused",
+    "shared: one was stopped",
+    "shared: too late to stop one",
+    "shared: repeated in spite of a suppression",
     "file store: get",
     "file store: delete",
     "app: a run of the webhook died",

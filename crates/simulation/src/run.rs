@@ -17,12 +17,14 @@ use super::people;
 use super::planted::Planted;
 use super::recovery;
 use super::report::{Invariant, Report};
+use super::scenes;
 use super::schedule;
 use super::setting::{HELD_FAMILY, Program, SWITCHED_FAMILY, Setting};
 use super::sim::Sim;
 use super::store::OutboxRow;
 use super::store::Store;
 use super::together;
+use super::urgent;
 use super::whole;
 
 /// Says that a run did not end by itself.
@@ -62,6 +64,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     people::start(&sim);
     pausing::start(&sim);
     whole::start(&sim);
+    urgent::start(&sim);
     apps::start(&sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(&sim, end);
@@ -72,6 +75,9 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     }
     if !is_caught(&sim) && recovery::play(&sim) {
         settle(&sim);
+    }
+    if !is_caught(&sim) {
+        scenes::play(&sim);
     }
     if sim.setting.after_life {
         after_life(&sim);

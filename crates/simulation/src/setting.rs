@@ -1,6 +1,6 @@
 //! What one run is about: the facts, the versions of the program, and how the world treats them.
 
-use std::sync::{LazyLock, OnceLock};
+use std::sync::OnceLock;
 
 use sealpost::config::Config;
 use sealpost::config::policy::{FamilyVersion, Policy};
@@ -16,6 +16,7 @@ use super::ledger::Ledger;
 use super::paced::{self, Pace};
 use super::store::SOON_GONE;
 use super::times::{self, Start, Times};
+use super::urgent::{URGENCIES, Urgency};
 use super::whole::{REQUESTED_FAMILY, Whole};
 
 /// 2026-01-01T00:00:00Z, when every run begins.
@@ -31,6 +32,8 @@ pub const SHADOW_FAMILY: &str = "demo_request_visitor";
 
 /// A family whose mails go out together.
 pub const BATCH_FAMILY: &str = "campaign";
+/// A family that is never urgent, and whose mails share no call.
+pub const PLAIN_FAMILY: &str = "report_test";
 /// A zone in which most runs begin by day.
 const MORNING_ZONE: &str = "Asia/Tokyo";
 
@@ -169,19 +172,6 @@ impl Program {
         }
     }
 
-    fn policy(self, pace: Pace) -> &'static Policy {
-        static POLICIES: OnceLock<Vec<Policy>> = OnceLock::new();
-        let policies = POLICIES.get_or_init(|| {
-            let pairs = paced::PACES
-                .into_iter()
-                .flat_map(|pace| PROGRAMS.into_iter().map(move |program| (pace, program)));
-            pairs
-                .map(|(pace, program)| Policy::of(pace.kinds(program.kinds())))
-                .collect()
-        });
-        &policies[pace as usize * PROGRAMS.len() + self as usize]
-    }
-
     fn kinds(self) -> Vec<FamilyVersion> {
         let mut kinds = Policy::built_in_kinds();
         for kind in &mut kinds {
@@ -223,29 +213,24 @@ impl Program {
 }
 
 /// A version's configuration; made once.
-pub fn version(profile: Profile, pace: Pace, program: Program) -> &'static Version {
-    static VERSIONS: LazyLock<Vec<Version>> = LazyLock::new(|| {
-        let pairs = PROFILES
-            .into_iter()
-            .flat_map(|profile| paced::PACES.into_iter().map(move |pace| (profile, pace)))
-            .flat_map(|(profile, pace)| PROGRAMS.into_iter().map(move |program| (profile, pace, program)));
-        pairs
-            .map(|(profile, pace, program)| {
-                let mut settings = program.settings().to_vec();
-                if program == Program::OtherProvider {
-                    settings.extend(profile.other_provider());
-                }
-                // The first of a name counts.
-                settings.extend(pace.settings());
-                settings.extend(profile.settings());
-                let mut config = crate::settings::config_with(&settings);
-                config.policy = program.policy(pace);
-                Version { config }
-            })
-            .collect()
-    });
-    let of_profile = profile as usize * paced::PACES.len() + pace as usize;
-    &VERSIONS[of_profile * PROGRAMS.len() + program as usize]
+pub fn version(profile: Profile, pace: Pace, urgency: Urgency, program: Program) -> &'static Version {
+    const POLICIES: usize = paced::PACES.len() * URGENCIES.len() * PROGRAMS.len();
+    static POLICY: [OnceLock<Policy>; POLICIES] = [const { OnceLock::new() }; _];
+    static VERSIONS: [OnceLock<Version>; PROFILES.len() * POLICIES] = [const { OnceLock::new() }; _];
+    let policy = (pace as usize * URGENCIES.len() + urgency as usize) * PROGRAMS.len() + program as usize;
+    VERSIONS[profile as usize * POLICIES + policy].get_or_init(|| {
+        let mut settings = program.settings().to_vec();
+        if program == Program::OtherProvider {
+            settings.extend(profile.other_provider());
+        }
+        // The first of a name counts.
+        settings.extend(pace.settings());
+        settings.extend(profile.settings());
+        let mut config = crate::settings::config_with(&settings);
+        config.policy = POLICY[policy].get_or_init(|| Policy::of(urgency.kinds(pace.kinds(program.kinds()))));
+        config.timing = config.timing.for_families(config.policy);
+        Version { config }
+    })
 }
 
 /// What one run is about.
@@ -278,6 +263,8 @@ pub struct Setting {
     pub pace: Pace,
     /// The file store, Resend's API and the allow list.
     pub whole: Whole,
+    /// Urgent families, and those that share calls.
+    pub urgency: Urgency,
 }
 
 /// A row that kills whoever touches it, for as long as there is one.
@@ -343,14 +330,16 @@ impl Setting {
             pauses: if choices.chance(about, 200) { 1 } else { 0 },
             pace: Pace::default(),
             whole: Whole::default(),
+            urgency: Urgency::default(),
         }
         .perhaps_together(choices)
         .perhaps_paced(choices)
         .perhaps_whole(choices)
+        .perhaps_urgent(choices)
     }
 
     pub fn version(&self, program: Program) -> &'static Version {
-        version(self.profile, self.pace, program)
+        version(self.profile, self.pace, self.urgency, program)
     }
 }
 
@@ -402,6 +391,10 @@ pub fn fact_of(
         }
         "notice" => {
             intent["idempotencyKey"] = json!(name);
+            intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
+        }
+        PLAIN_FAMILY => {
+            intent["key"] = json!({ "reportId": "r", "testId": name });
             intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
         }
         "report" => {

@@ -17,6 +17,7 @@ use super::planted::Planted;
 use super::ports::Objects;
 use super::queue::Queue;
 use super::recovery::Recovery;
+use super::scenes::Scenes;
 use super::script::Script;
 use super::setting::{Program, Setting, hash_of};
 use super::store::Store;
@@ -68,6 +69,8 @@ pub struct Sim {
     pub quiet: Cell<bool>,
     /// The faults of the scene that ends some runs.
     pub recovery: Recovery,
+    /// Those of the scenes that end runs with urgent families.
+    pub scenes: Scenes,
     invocations: Cell<u64>,
     invocations_for_apps: Cell<u64>,
     randomness: Cell<u64>,
@@ -130,6 +133,7 @@ impl Sim {
             letters: Default::default(),
             quiet: Cell::new(false),
             recovery: Recovery::default(),
+            scenes: Scenes::default(),
             invocations: Cell::new(0),
             invocations_for_apps: Cell::new(FOR_APPS_FROM),
             randomness: Cell::new(0),

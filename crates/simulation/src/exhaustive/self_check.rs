@@ -34,6 +34,7 @@ static TRUSTS_KEYS: Planted = Planted {
         config.providers = crate::setting::version(
             crate::setting::Profile::Usual,
             crate::paced::Pace::AsTheProfile,
+            crate::urgent::Urgency::None,
             crate::setting::Program::First,
         )
         .config

@@ -2,7 +2,7 @@
 
 use sha2::{Digest as _, Sha256};
 
-use super::{Call, Learned, Oracle, State, Who};
+use super::{Call, Learned, Oracle, Role, State, Who};
 use crate::report::Invariant;
 use crate::setting::SHADOW_FAMILY;
 use crate::times::is_quiet;
@@ -25,6 +25,12 @@ impl Oracle {
         state.paced(who, now, key, through.0);
         state.in_order(who, key);
         state.probes_once(who, key);
+        if who.role == Role::Intake {
+            state.report.event(match through.0 {
+                "cloudflare" => "at once: a call to Cloudflare",
+                _ => "at once: a call to Resend",
+            });
+        }
         state.calls.push(Call {
             key: key.to_owned(),
             provider: through.0,
@@ -40,10 +46,8 @@ impl Oracle {
     pub fn sends_its_families(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_under(key) {
-            let doubt = |outcome: Option<&str>| !matches!(outcome, Some("throttled" | "not_sent" | "refused"));
-            let attempts = state.attempts.values().filter(|attempt| attempt.outbox_id == row.id);
             // That of this call is one of them.
-            let doubts = attempts.filter(|attempt| doubt(attempt.outcome.as_deref())).count();
+            let doubts = state.doubts(&row);
             let sends = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
                 None => doubts > 1,
@@ -214,7 +218,11 @@ impl State {
         }
         if let Some(since) = self.stopped_since(row, body) {
             self.report.checked(Invariant::I7);
-            if own.is_some_and(|(_, claimed)| since < claimed) {
+            // The one exception: only a repetition can tell what became of the other mails of a shared call.
+            let is_in_doubt = token.is_some_and(|token| self.claimed_in_doubt.contains(&(token, row.id.clone())));
+            if row.batch.is_some() && !row.bulk && is_in_doubt {
+                self.report.event("shared: repeated in spite of a suppression");
+            } else if own.is_some_and(|(_, claimed)| since < claimed) {
                 self.broken(
                     Invariant::I7,
                     format!("a call for {} whose recipient was suppressed", row.id),

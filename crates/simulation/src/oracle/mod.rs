@@ -56,6 +56,11 @@ pub enum Role {
 }
 
 impl Role {
+    /// Whether it may claim mails and call the provider.
+    pub const fn sends(self) -> bool {
+        matches!(self, Self::Consumer | Self::Intake)
+    }
+
     /// Whether it draws from the apps' tape.
     pub const fn is_for_apps(self) -> bool {
         matches!(self, Self::Webhook | Self::Feed)
@@ -132,6 +137,8 @@ struct State {
     stated: BTreeSet<(String, bool)>,
     /// Claim tokens, who took them and after how many transactions.
     tokens: BTreeMap<String, (u64, u64)>,
+    /// The claims, by token and row, that found an attempt which may have been accepted.
+    claimed_in_doubt: BTreeSet<(String, String)>,
     /// When each claim ends by itself.
     claim_ends: BTreeMap<String, i64>,
     /// Who must not be written to, by hash and family, and since how many transactions.
@@ -230,6 +237,36 @@ impl Oracle {
     /// The rows as they stand.
     pub fn rows(&self) -> Rc<BTreeMap<String, OutboxRow>> {
         Rc::clone(&self.inner.borrow().rows)
+    }
+
+    /// The row of a fact as it stands.
+    pub fn row_of(&self, fact: &str) -> Option<OutboxRow> {
+        let state = self.inner.borrow();
+        state.rows.get(state.row_of.get(fact)?).cloned()
+    }
+
+    /// The provider must have accepted the mail of this fact by now.
+    pub fn has_left(&self, fact: &str, promise: Invariant, when: &str) {
+        let row = self.row_of(fact);
+        self.report().checked(promise);
+        if row.as_ref().is_none_or(|row| self.mails_of(&row.id).is_empty()) {
+            let stands = row.map(|row| format!("{} ({})", row.status, row.cause));
+            self.violation(
+                promise,
+                format!("{fact} is still {} {when}", stands.unwrap_or_default()),
+            );
+        }
+    }
+
+    /// This mail of a shared call must be in one of these states. I3 and I4 hold the state against what the provider has.
+    pub fn ended_as(&self, fact: &str, states: &[&str]) {
+        self.report().checked(Invariant::P6);
+        let stands = self.row_of(fact).map(|row| (row.status, row.cause));
+        let (status, cause) = stands.unwrap_or_default();
+        if !states.contains(&status.as_str()) {
+            let what = format!("{fact} is {status} ({cause}), and not {}", states.join(" or "));
+            self.violation(Invariant::P6, what);
+        }
     }
 
     /// Since when a row is due for the relay, by the true time: a write that was long on its way may name a time that is
@@ -336,6 +373,13 @@ impl State {
             crate::trace::Trace::newest().broken(invariant, &what);
             self.violations.push(Violation { invariant, what });
         }
+    }
+
+    /// How many attempts of a row are open or may have been accepted.
+    fn doubts(&self, row: &OutboxRow) -> usize {
+        let doubt = |outcome: Option<&str>| !matches!(outcome, Some("throttled" | "not_sent" | "refused"));
+        let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == row.id);
+        attempts.filter(|attempt| doubt(attempt.outcome.as_deref())).count()
     }
 
     /// Calls under a key that may have been accepted, as far as a worker can know or the provider did.

@@ -126,7 +126,12 @@ impl State {
         if intervals.domain > 0 || !intervals.families.is_empty() {
             return;
         }
-        let Some(priority) = family(row).map(|family| family.priority) else {
+        let is_urgent = intervals.is_urgent(row);
+        // In a lane of their own, urgent calls do not wait for the others, nor the others for them.
+        if is_urgent && intervals.urgent > 0 {
+            return;
+        }
+        let Some(priority) = family(row).map(|family| if is_urgent { 0 } else { family.priority }) else {
             return;
         };
         let (id, asked) = (row.id.clone(), self.asked(who));

@@ -10,6 +10,10 @@
 //! that a difference between clocks excuses nothing.
 //!
 //! Calls of one worker keep the interval of the provider's bucket among each other, however late they are.
+//!
+//! Where a part of the pace is kept for urgent mails, all this holds for the other mails with the part that is left. Urgent calls
+//! may use both parts, so all calls together must fit into both: then no second has more than the whole pace. They take no slot of a
+//! domain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -72,6 +76,7 @@ impl Oracle {
         let mut state = self.inner.borrow_mut();
         let every = state.pace.intervals.provider;
         state.takes(who, now, provider, every, 1);
+        state.fits_both_lanes(who, now, provider);
     }
 }
 
@@ -100,12 +105,16 @@ impl State {
             .filter(|row| row.status == "processing")
             .collect();
         let intervals = self.pace.intervals.clone();
-        self.takes(who, now, provider, intervals.provider, 1);
-        self.keeps_its_distance(who, now, provider);
+        let is_urgent = self.rows_under(key).iter().any(|row| intervals.is_urgent(row));
+        if !is_urgent || intervals.urgent == 0 {
+            self.takes(who, now, provider, intervals.provider, 1);
+            self.keeps_its_distance(who, now, provider);
+        }
+        self.fits_both_lanes(who, now, provider);
         let (mut families, mut domains): (BTreeMap<String, i64>, BTreeMap<String, i64>) = Default::default();
         for row in &rows {
             *families.entry(row.family.clone()).or_default() += 1;
-            for domain in self.domains_of(row) {
+            for domain in self.domains_of(row).into_iter().filter(|_| !is_urgent) {
                 *domains.entry(domain).or_default() += 1;
             }
         }
@@ -135,7 +144,7 @@ impl State {
                 .iter()
                 .any(|before| (taken.asked..=called).contains(&(before.called + before.mails * every)));
         slots.push(taken);
-        let wrong = overfull(slots, taken, every);
+        let wrong = overfull(slots, taken, |within| within / every);
         if kept_back {
             self.report.event(match bucket.split(' ').next() {
                 Some("family") => "pace: a family's kept a call back",
@@ -148,6 +157,27 @@ impl State {
         }
         if let Some((mails, within)) = wrong {
             let what = format!("{bucket}: {mails} within {within} ms, and there is a slot every {every} ms");
+            self.broken(Invariant::P1, what);
+        }
+    }
+
+    fn fits_both_lanes(&mut self, who: Who, now: i64, provider: &str) {
+        let (ordinary, urgent) = (self.pace.intervals.provider, self.pace.intervals.urgent);
+        if urgent == 0 {
+            return;
+        }
+        self.report.checked(Invariant::P1);
+        let called = now + who.skew;
+        let taken = Taken {
+            asked: self.asked(who).min(called),
+            called,
+            mails: 1,
+        };
+        let slots = self.pace.buckets.entry(format!("all of {provider}")).or_default();
+        slots.push(taken);
+        // The last call of the second lane needs no room behind it either.
+        if let Some((calls, within)) = overfull(slots, taken, |within| within / ordinary + within / urgent + 1) {
+            let what = format!("{provider}: {calls} within {within} ms, with slots every {ordinary} and {urgent} ms");
             self.broken(Invariant::P1, what);
         }
     }
@@ -171,8 +201,8 @@ impl State {
 }
 
 /// Slots that cannot be where they should: the mails that asked and called within a stretch of time with which the new
-/// call has to do, and its length.
-fn overfull(slots: &[Taken], new: Taken, every: i64) -> Option<(i64, i64)> {
+/// call has to do, and its length. `room` says how many intervals fit into a length.
+fn overfull(slots: &[Taken], new: Taken, room: impl Fn(i64) -> i64) -> Option<(i64, i64)> {
     let ends = slots.iter().map(|slot| slot.called).filter(|end| *end >= new.called);
     for end in ends {
         let starts = slots.iter().map(|slot| slot.asked).filter(|start| *start <= new.asked);
@@ -180,7 +210,7 @@ fn overfull(slots: &[Taken], new: Taken, every: i64) -> Option<(i64, i64)> {
             let within = slots.iter().filter(|slot| slot.asked >= start && slot.called <= end);
             let (mails, most) = within.fold((0, 0), |(sum, most), slot| (sum + slot.mails, most.max(slot.mails)));
             // The last of them needs no room behind it.
-            if (mails - most) * every > end - start {
+            if mails - most > room(end - start) {
                 return Some((mails, end - start));
             }
         }

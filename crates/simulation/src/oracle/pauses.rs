@@ -39,19 +39,6 @@ impl Oracle {
         pauses.to_be_lifted.insert(scope.to_owned());
     }
 
-    /// The provider must have accepted the mail of this fact by now.
-    pub fn moved_in_time(&self, fact: &str) {
-        let mut state = self.inner.borrow_mut();
-        state.report.checked(Invariant::P4);
-        let row = state.row_of.get(fact);
-        if !row.is_some_and(|id| state.mail_of.values().any(|accepted| accepted == id)) {
-            let stands = row.and_then(|id| state.rows.get(id));
-            let stands = stands.map(|row| format!("{} ({})", row.status, row.cause));
-            let what = format!("{fact} is still {} after the last fault", stands.unwrap_or_default());
-            state.broken(Invariant::P4, what);
-        }
-    }
-
     /// Whether a probe of some pause is under way.
     pub fn is_probing(&self) -> bool {
         let state = self.inner.borrow();
@@ -151,7 +138,7 @@ impl State {
                 continue;
             };
             let own = self.tokens.get(token).is_none_or(|(owner, _)| *owner == who.invocation);
-            if who.role != Role::Consumer || !own {
+            if !who.role.sends() || !own {
                 continue;
             }
             self.report.checked(Invariant::P3);
@@ -216,7 +203,7 @@ impl State {
         stand: &BTreeMap<String, PauseRow>,
     ) {
         self.report.checked(Invariant::P3);
-        if who.role == Role::Consumer && !stand.contains_key(scope) {
+        if who.role.sends() && !stand.contains_key(scope) {
             self.report.event("pause: its probe ended it");
         }
         let of_scope = |row: &&OutboxRow| scope == "*" || row.family == scope;
@@ -236,7 +223,7 @@ impl State {
             }
             let was_aside = before.get(&row.id).is_some_and(|old| old.cause == "paused");
             if was_aside && row.cause == "pause_lifted" {
-                self.report.event(if who.role == Role::Consumer {
+                self.report.event(if who.role.sends() {
                     "pause: what its probe woke"
                 } else {
                     "pause: what a lift woke"

@@ -203,6 +203,9 @@ impl State {
     fn claims(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         if let Some(token) = row.token.clone().filter(|token| Some(token) != old.token.as_ref()) {
             let taken = (who.invocation, self.transactions);
+            if self.doubts(row) > 0 {
+                self.claimed_in_doubt.insert((token.clone(), row.id.clone()));
+            }
             self.claim_ends.extend(row.expires_at.map(|end| (token.clone(), end)));
             if let Some((other, _)) = self.tokens.insert(token, taken)
                 && other != who.invocation

@@ -17,6 +17,7 @@ mod ports;
 mod publish;
 mod records;
 mod times;
+mod urgent;
 mod whole;
 
 use sealpost::config::Config;
@@ -130,6 +131,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(pace::ALL);
     all.extend(&whole::ALL);
     all.extend(&events::ALL);
+    all.extend(&urgent::ALL);
     all
 }
 

@@ -71,8 +71,8 @@ static LAST_WORD: Planted = Planted {
     breaks: Invariant::I1,
     sql: &[
         (
-            "WHERE r.outbox_id IN (SELECT outbox_id FROM receipts",
-            "WHERE r.processed_at IS NULL AND r.outbox_id IN (SELECT outbox_id FROM receipts",
+            "WHERE r.outbox_id IN (SELECT id FROM touched)",
+            "WHERE (r.processed_at IS NULL OR r.event_id = :event_id) AND r.outbox_id IN (SELECT id FROM touched)",
         ),
         ("AND delivery IS NOT NULL),\nweighed", "AND false),\nweighed"),
     ],

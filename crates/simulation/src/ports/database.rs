@@ -58,7 +58,7 @@ impl SimDatabase {
         }
         self.sim.counted(OTHERS[11]);
         // For a while, or until its claim has ended and another may just have taken the row.
-        let lease = self.sim.setting.version(Program::First).config.timing.lease;
+        let lease = self.sim.setting.version(Program::First).config.timing.claim_time();
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
         let (least, most) = choices.one(self.about(), &lengths);
@@ -131,8 +131,17 @@ fn freezes(transaction: &Transaction, poison: &Poison) -> bool {
         })
 }
 
+fn marks_as_published(transaction: &Transaction) -> bool {
+    let mut statements = transaction.statements.iter();
+    statements.any(|statement| statement.sql.contains("cause = 'published'"))
+}
+
 impl Exchange for SimDatabase {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
+        // An intake publishes while it sends, and that asks for no slot.
+        if self.who.role == Role::Intake && marks_as_published(transaction) {
+            return self.exchange(transaction).await;
+        }
         self.sim.oracle.asks(self.who, self.sim.now());
         let result = self.exchange(transaction).await;
         self.sim.oracle.is_answered(self.who, result.is_ok());
@@ -154,7 +163,7 @@ impl SimDatabase {
             Some((ms, false)) => back += ms,
             None => {}
         }
-        if self.who.role == Role::Consumer
+        if self.who.role.sends()
             && sim
                 .setting
                 .poison

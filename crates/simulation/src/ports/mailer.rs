@@ -145,6 +145,7 @@ impl SimMailer {
         let fault = scripted
             .provider()
             .or_else(|| sim.recovery.fault_of(sim, body))
+            .or_else(|| sim.scenes.fault_of(body))
             .or_else(|| self.fault());
         let slow = fault.as_ref().is_some_and(|(fault, _)| fault.kind == FaultKind::Slow);
         let (there, back) = (sim.latency(), sim.latency());

@@ -1,0 +1,52 @@
+//! Bugs of urgent mails and of shared calls.
+
+use super::whole::in_sql;
+use super::{BASE, Planted};
+use crate::report::Invariant::{P1, P5, P6};
+
+const ROOM: &str = "(:room_by IS NULL OR ";
+
+pub static ALL: [Planted; 6] = [
+    in_sql(
+        "urgent: the slots of their lane are not taken",
+        P1,
+        &[(
+            "ON a.id = t.value ->> 'attempt'\nGROUP BY",
+            "ON a.id = t.value ->> 'attempt'\nWHERE t.value ->> 'bucket' NOT LIKE 'urgent:%'\nGROUP BY",
+        )],
+    ),
+    Planted {
+        name: "urgent: no slots are kept for them",
+        breaks: P5,
+        config: |config| config.timing.urgent_per_second = 0,
+        ..BASE
+    },
+    // A claim of at most 25 s is one after an answer.
+    in_sql(
+        "urgent: they leave at once only if few mails are claimed",
+        P5,
+        &[(ROOM, "(:room_by IS NULL AND :expires_at - :now > 25000 OR ")],
+    ),
+    in_sql(
+        "urgent: no other mail is claimed while one is open",
+        P5,
+        &[(
+            ROOM,
+            "(priority = 0 OR NOT EXISTS (SELECT 1 FROM outbox WHERE priority = 0 AND relay_at IS NOT NULL))
+             AND (:room_by IS NULL OR ",
+        )],
+    ),
+    in_sql(
+        "shared: a mail of a call in doubt is canceled",
+        P6,
+        &[("(mate.doubts > 0 OR mate.status IN ('sent', 'unknown'))", "false")],
+    ),
+    in_sql(
+        "shared: an unsubscribe ends a mail of a call in doubt",
+        P6,
+        &[(
+            "(o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)",
+            "false",
+        )],
+    ),
+];

@@ -1,0 +1,164 @@
+//! The scenes that end the runs with urgent families, when all is quiet and no round trip is slow. What is promised: an urgent
+//! mail leaves at once whatever waits, and others get through a flood of urgent ones (P5); one mail of a shared call that is refused,
+//! canceled or suppressed leaves the others sent (P6).
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
+
+use super::faults::provider_name;
+use super::paced::Pace;
+use super::report::Invariant;
+use super::run::{run_until, settle};
+use super::setting::{Fact, PLAIN_FAMILY, Profile};
+use super::sim::Sim;
+use super::urgent::{ABOUT, STOPS, Urgency, facts};
+use super::{callers, recovery};
+
+/// From the request until the provider has accepted an urgent mail, in ms: four round trips of up to 60 ms, and as much again for a
+/// consumer that comes first.
+const AT_ONCE_MS: i64 = 500;
+/// Between two urgent mails, in ms: the slowest lane has a slot again, also by a clock that is 2 s behind.
+const URGENT_APART_MS: i64 = 3_100;
+/// A flood has this many requests, one a second, each with twice the calls that the pace allows.
+const FLOOD_SECONDS: u32 = 16;
+const FLOOD_MAILS_A_SECOND: u32 = 6;
+/// How long another mail may take in a flood, in ms:
+///
+/// - Twice 3 s, the `PACE_WAIT_MS` of these runs: for a consumer that is free, and for that consumer's last slot.
+/// - 2 s by which two clocks differ.
+/// - 2 s for one more delivery, and the round trips.
+const THROUGH_A_FLOOD_MS: i64 = 10_000;
+/// When somebody stops a mail of a shared call, in ms after its request: the first call is over, and the second has not begun.
+const STOPPED_AFTER_MS: i64 = 400;
+
+/// The faults of the scene with a shared call.
+#[derive(Default)]
+pub struct Scenes {
+    /// What the next call meets.
+    next: Cell<Option<FaultKind>>,
+    /// The provider refuses every call that names this address.
+    refused: RefCell<Option<String>>,
+}
+
+impl Scenes {
+    /// What the provider does to the call with this body.
+    pub fn fault_of(&self, body: &str) -> Option<(Fault, &'static str)> {
+        let is_refused = self.refused.borrow().as_ref().is_some_and(|to| body.contains(to));
+        let kind = self.next.take().or(is_refused.then_some(FaultKind::Refuse))?;
+        let mut fault = Fault::once(kind);
+        fault.retry_after = (kind == FaultKind::RateLimit).then_some(RetryAfter::Seconds(30));
+        Some((fault, provider_name(kind)))
+    }
+}
+
+/// Plays one scene, where the run's settings promise what it shows.
+pub fn play(sim: &Rc<Sim>) {
+    let setting = &sim.setting;
+    if setting.urgency == Urgency::None || recovery::is_hindered(sim) {
+        return;
+    }
+    // These budgets of subrequests leave none for a call after the answer.
+    let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
+    // One call a second cannot be divided, and a family's own pace holds for urgent mails, too.
+    let has_a_slot = ![Pace::Provider, Pace::Family, Pace::Each].contains(&setting.pace);
+    sim.recovery.is_timed.set(true);
+    match sim.choices.below(ABOUT, 4) {
+        0 if sends_at_once && has_a_slot => behind_a_backlog(sim),
+        1 if setting.pace == Pace::Tight => in_a_flood(sim),
+        _ => in_a_shared_call(sim),
+    }
+    sim.recovery.is_timed.set(false);
+    settle(sim);
+}
+
+fn state(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
+    let facts = facts(numbers, family);
+    callers::state_new(sim, &facts);
+    facts
+}
+
+fn wait(sim: &Rc<Sim>, ms: i64) {
+    run_until(sim, sim.now() + ms);
+}
+
+fn behind_a_backlog(sim: &Rc<Sim>) {
+    sim.note(|| "a backlog, and urgent mails".to_owned());
+    // Enough requests to keep every consumer busy.
+    for from in [1_000, 1_010, 1_020] {
+        state(sim, from..from + 10, PLAIN_FAMILY);
+        wait(sim, i64::from(sim.choices.below(ABOUT, 100)));
+    }
+    for number in 1_100..1_102 {
+        wait(sim, i64::from(sim.choices.below(ABOUT, 500)));
+        let urgent = state(sim, number..number + 1, sim.setting.urgency.urgent()[0]);
+        wait(sim, AT_ONCE_MS);
+        sim.oracle.has_left(&urgent[0].name, Invariant::P5, "and is urgent");
+        if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
+            sim.oracle.report().event("urgent: went past a backlog");
+        }
+        wait(sim, URGENT_APART_MS);
+    }
+}
+
+fn in_a_flood(sim: &Rc<Sim>) {
+    sim.note(|| "a flood of urgent mails".to_owned());
+    let comes_in = sim
+        .choices
+        .below(ABOUT, FLOOD_SECONDS - THROUGH_A_FLOOD_MS as u32 / 1_000 + 1);
+    let mut others = Vec::new();
+    for second in 0..comes_in + THROUGH_A_FLOOD_MS as u32 / 1_000 {
+        let from = 1_200 + second * FLOOD_MAILS_A_SECOND;
+        state(sim, from..from + FLOOD_MAILS_A_SECOND, sim.setting.urgency.urgent()[0]);
+        if second == comes_in {
+            others = state(sim, 1_000..1_002, PLAIN_FAMILY);
+        }
+        wait(sim, 1_000);
+    }
+    for fact in others {
+        sim.oracle.has_left(&fact.name, Invariant::P5, "behind urgent mails");
+    }
+    if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {
+        sim.oracle.report().event("urgent: others got through a flood");
+    }
+}
+
+fn in_a_shared_call(sim: &Rc<Sim>) {
+    sim.note(|| "a shared call, and one of its mails is stopped".to_owned());
+    let scene = &sim.scenes;
+    let stop = sim.choices.chance(ABOUT, 750).then(|| sim.choices.one(ABOUT, &STOPS));
+    // Without a window, a call that may have been accepted is never repeated. A shorter one may close while a small pace holds it.
+    let keeps_keys = [Profile::Usual, Profile::Short, Profile::Paced].contains(&sim.setting.profile);
+    let first = [
+        FaultKind::RateLimit,
+        FaultKind::AcceptThenDrop,
+        FaultKind::InternalError,
+    ];
+    let first = sim.choices.one(ABOUT, &first[..if keeps_keys { 3 } else { 1 }]);
+    let mut others = state(sim, 1_000..1_004, sim.setting.urgency.shared()[0]);
+    let one = others.remove(sim.choices.below(ABOUT, 4) as usize);
+    match stop {
+        Some(_) => scene.next.set(Some(first)),
+        None => *scene.refused.borrow_mut() = Some(one.to.clone()),
+    }
+    wait(sim, STOPPED_AFTER_MS);
+    let waits = sim.oracle.row_of(&one.name);
+    let waits = waits.filter(|row| row.batch.is_some() && row.status == "retry");
+    if let Some(stop) = stop {
+        let (world, one) = (Rc::clone(sim), one.clone());
+        sim.kernel.spawn(0, async move { stop.the_mail(&world, &one).await });
+    }
+    settle(sim);
+    for fact in others {
+        sim.oracle.ended_as(&fact.name, &["sent"]);
+    }
+    let (ends, event): (&[&str], _) = match (stop, waits) {
+        (None, _) => (&["failed"], "shared: one mail was refused"),
+        (Some(_), None) => return,
+        (Some(_), Some(_)) if first == FaultKind::RateLimit => (&["canceled", "suppressed"], "shared: one was stopped"),
+        (Some(_), Some(_)) => (&["sent"], "shared: too late to stop one"),
+    };
+    sim.oracle.report().event(event);
+    sim.oracle.ended_as(&one.name, ends);
+}

@@ -1,0 +1,173 @@
+//! Runs with urgent families and with families whose mails share calls, and the work that an intake does after its answer.
+
+use std::rc::Rc;
+
+use sealpost::config::Config;
+use sealpost::config::policy::FamilyVersion;
+use sealpost::db::publish::{Haste, Reservation};
+use sealpost::pipeline::publish::publish_after_intake;
+
+use super::choices::{Choices, Subject};
+use super::paced::Pace;
+use super::ports::Worker;
+use super::setting::{Fact, Setting, fact_of};
+use super::sim::Sim;
+use super::{callers, people};
+
+pub const ABOUT: Subject = Subject::Urgent;
+/// How many of a thousand runs have such families.
+const RUNS_PERMILLE: u32 = 250;
+/// The numbers of their urgent facts, and of those that share a call.
+const URGENT_FACTS: std::ops::Range<u32> = 600..603;
+const SHARED_FACTS: std::ops::Range<u32> = 610..614;
+/// The platform ends an invocation this long after its answer, in ms.
+const AFTER_THE_ANSWER_MS: i64 = 30_000;
+/// About how long claim, open, call and settle take together, in ms.
+const SENDING_MS: u32 = 200;
+/// Urgent wherever any family is, so that a version which knows no invitations divides the pace as the others do.
+const ALWAYS_URGENT: &str = "pledge_receipt";
+
+/// Which families are urgent, and which have `batch` without `bulk`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Urgency {
+    #[default]
+    None,
+    Invitations,
+    /// Also mails with files and with several recipients.
+    NoticesAndReports,
+    /// Urgent mails share calls, too.
+    SharedNotices,
+}
+
+pub const URGENCIES: [Urgency; 4] = [
+    Urgency::None,
+    Urgency::Invitations,
+    Urgency::NoticesAndReports,
+    Urgency::SharedNotices,
+];
+
+impl Urgency {
+    pub const fn urgent(self) -> &'static [&'static str] {
+        match self {
+            Self::None => &[],
+            Self::Invitations => &["invitation", ALWAYS_URGENT],
+            Self::NoticesAndReports => &["notice", "report", ALWAYS_URGENT],
+            Self::SharedNotices => &["notice", ALWAYS_URGENT],
+        }
+    }
+
+    /// The first is not urgent.
+    pub const fn shared(self) -> &'static [&'static str] {
+        match self {
+            Self::None => &[],
+            Self::Invitations => &["notice", "report"],
+            Self::NoticesAndReports => &["invitation"],
+            Self::SharedNotices => &["invitation", "notice"],
+        }
+    }
+
+    /// The families as `families.toml` would give them with these words.
+    pub fn kinds(self, mut kinds: Vec<FamilyVersion>) -> Vec<FamilyVersion> {
+        for FamilyVersion { family, .. } in &mut kinds {
+            family.batch |= self.shared().contains(&family.name);
+            if self.urgent().contains(&family.name) {
+                (family.urgent, family.priority) = (true, 0);
+            }
+        }
+        kinds
+    }
+}
+
+pub fn facts(numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
+    numbers
+        .map(|number| fact_of(number, family, (None, None), true))
+        .collect()
+}
+
+impl Setting {
+    /// Perhaps some families are urgent and others share calls, mostly with a pace that has two lanes. Drawn from a tape of its own.
+    pub fn perhaps_urgent(mut self, choices: &Choices) -> Self {
+        if !choices.chance(ABOUT, RUNS_PERMILLE) || self.crowd > 0 {
+            return self;
+        }
+        self.urgency = choices.one(ABOUT, &URGENCIES[1..]);
+        self.pace = choices.one(ABOUT, &[self.pace, Pace::Defaults, Pace::Tight]);
+        self.facts.extend(facts(URGENT_FACTS, self.urgency.urgent()[0]));
+        self.facts.extend(facts(SHARED_FACTS, self.urgency.shared()[0]));
+        self
+    }
+}
+
+/// Each group is stated in one request, and soon after somebody wants to stop one mail of the shared call.
+pub fn start(sim: &Rc<Sim>) {
+    let urgency = sim.setting.urgency;
+    if urgency == Urgency::None {
+        return;
+    }
+    let shared = facts(SHARED_FACTS, urgency.shared()[0]);
+    let one = shared[sim.choices.below(ABOUT, SHARED_FACTS.len() as u32) as usize].clone();
+    let (world, stop) = (Rc::clone(sim), sim.choices.one(ABOUT, &STOPS));
+    let at = i64::from(sim.choices.below(ABOUT, 20_000));
+    sim.kernel.spawn(0, async move {
+        callers::state(&world, shared);
+        world.kernel.sleep(i64::from(world.choices.below(ABOUT, 2_000))).await;
+        callers::state(&world, facts(URGENT_FACTS, urgency.urgent()[0]));
+        world.kernel.sleep(at).await;
+        stop.the_mail(&world, &one).await;
+    });
+}
+
+/// How somebody stops a mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stop {
+    Cancel,
+    Suppress,
+    Unsubscribe,
+}
+
+pub const STOPS: [Stop; 3] = [Stop::Cancel, Stop::Suppress, Stop::Unsubscribe];
+
+impl Stop {
+    pub async fn the_mail(self, sim: &Rc<Sim>, fact: &Fact) {
+        let Some(row) = sim.oracle.row_of(&fact.name) else {
+            return;
+        };
+        match self {
+            Self::Cancel => people::cancel(sim, &row).await,
+            Self::Suppress => sim.suppress(&fact.to),
+            Self::Unsubscribe => people::click(sim, &row).await,
+        }
+    }
+}
+
+/// What a handler does once it has answered. Where that includes sending, the platform's limit applies, and it may die on the way.
+/// Returns whether all mails were left to the queue.
+pub async fn after_the_answer(worker: &Worker, config: &Config, mails: &[Reservation]) -> bool {
+    let sim = &worker.sim;
+    let sends = mails.iter().any(|mail| mail.haste != Haste::None);
+    // Dropped with this task.
+    let alive = Rc::new(());
+    if sends {
+        let dies = sim
+            .mix()
+            .is_some_and(|mix| sim.choices.chance(ABOUT, mix.death_permille));
+        let (lives, event) = if dies {
+            (
+                i64::from(sim.choices.below(ABOUT, SENDING_MS)),
+                "at once: died after the answer",
+            )
+        } else {
+            (AFTER_THE_ANSWER_MS, "at once: ended by the platform")
+        };
+        let (world, task, alive) = (Rc::clone(sim), sim.kernel.current(), Rc::downgrade(&alive));
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(lives).await;
+            if alive.strong_count() > 0 {
+                world.oracle.report().event(event);
+                world.kernel.kill(task);
+            }
+        });
+    }
+    publish_after_intake(worker, &worker.broker(), config, mails).await;
+    !sends && !mails.is_empty()
+}
