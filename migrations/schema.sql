@@ -255,7 +255,7 @@ CREATE INDEX outbox_unreached ON outbox (settled_at, seq)
 
 CREATE INDEX outbox_unreadable ON outbox (family, template, seq) WHERE status = 'dead_letter' AND dead_class = 'pipeline';
 
-CREATE INDEX outbox_waiting ON outbox (recipient_hash, family) WHERE relay_at IS NOT NULL;
+CREATE INDEX outbox_waiting ON outbox (recipient_hash, family) WHERE settled_at IS NULL;
 
 CREATE TRIGGER requests_given_up AFTER UPDATE OF request_sha256 ON outbox
 WHEN OLD.request_sha256 IS NOT NULL AND NEW.request_sha256 IS NULL
@@ -470,6 +470,14 @@ CREATE TABLE receipts (
   CONSTRAINT receipts_name_a_mail CHECK (message_id IS NOT NULL OR tagged_id IS NOT NULL),
   CONSTRAINT only_matched_receipts_are_processed CHECK (processed_at IS NULL OR outbox_id IS NOT NULL)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TRIGGER outbox_feed_ordinary_receipt AFTER INSERT ON receipts
+WHEN NEW.processed_at IS NOT NULL AND NEW.news NOT IN ('scheduled', 'sent') AND EXISTS (SELECT 1 FROM outbox_feed)
+BEGIN
+  INSERT INTO events (outbox_id, from_status, to_status, cause, at, news, receipt_id)
+  SELECT id, status, status, coalesce(NEW.detail, NEW.news), NEW.processed_at, NEW.news, NEW.event_id
+  FROM outbox WHERE id = NEW.outbox_id;
+END;
 
 CREATE TRIGGER outbox_feed_receipt AFTER UPDATE OF processed_at ON receipts
 WHEN OLD.processed_at IS NULL AND NEW.processed_at IS NOT NULL AND NEW.news NOT IN ('scheduled', 'sent')

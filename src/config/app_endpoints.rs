@@ -20,8 +20,8 @@ pub struct AppEndpoint {
     pub url: String,
     /// The service binding that reaches it, if there is one.
     pub binding: Option<String>,
-    /// Each of them signs.
-    pub keys: SigningKeys,
+    /// Each of them signs. Without any, its events wait and raise the alarm, and mail still goes out.
+    pub keys: Option<SigningKeys>,
 }
 
 impl core::fmt::Debug for AppEndpoint {
@@ -64,19 +64,21 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
             binding: Some(binding).filter(|binding| {
                 ![URLS, SECRETS].contains(&binding.as_str()) && read::optional(lookup, binding).is_some()
             }),
-            keys: keys(secrets.as_deref().ok_or(SettingError::Missing(SECRETS))?, name)?,
+            keys: keys(secrets.as_deref().unwrap_or_default(), name)?,
         });
     }
     Ok(endpoints)
 }
 
-fn keys(secrets: &str, name: &str) -> Result<SigningKeys, SettingError> {
+fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> {
     let own = entries(secrets)
         .filter(|(app, _)| *app == name)
         .map(|(_, secret)| secret);
-    match WebhookSecrets::parse(Some(&own.collect::<Vec<_>>().join(","))) {
-        WebhookSecrets::Open(keys) => Ok(keys),
-        WebhookSecrets::Closed | WebhookSecrets::Malformed => Err(SettingError::invalid(
+    let own = own.collect::<Vec<_>>().join(",");
+    match WebhookSecrets::parse(Some(own.as_str()).filter(|own| !own.is_empty())) {
+        WebhookSecrets::Open(keys) => Ok(Some(keys)),
+        WebhookSecrets::Closed => Ok(None),
+        WebhookSecrets::Malformed => Err(SettingError::invalid(
             SECRETS,
             "must have 1 to 8 of whsec_base64 for each endpoint, comma separated; those for an app's own endpoint as name:whsec_base64",
         )),

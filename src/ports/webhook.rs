@@ -29,6 +29,9 @@ pub enum PostError {
     /// The endpoint answered with this status, which is no success.
     #[error("http_{0}")]
     Status(u16),
+    /// `APP_WEBHOOK_SECRETS` has no secret for the endpoint, so nothing was posted.
+    #[error("secret_missing")]
+    SecretMissing,
     /// A newer version has recorded the event, and this one does not know its type.
     #[error("type_unknown")]
     TypeUnknown,

@@ -62,9 +62,8 @@ const TEXTS = {
   RECIPIENT_SECRET: [[base64(16), base64(256)], [undefined, base64(15), base64(257), 'no base64!']],
   PRODUCER_TOKENS: [[undefined, times(16, sha256('a'))], ['a token', times(17, sha256('a'))]],
   OPERATOR_TOKENS: [[undefined, times(16, sha256('a'))], ['a token', times(17, sha256('a'))]],
-  // An endpoint needs a secret, so these alone are refused. A secret without an endpoint does no harm.
-  APP_WEBHOOK_URL: [[undefined], ['http://127.0.0.1:1/hook', NO_SCHEME, FTP, 'nobody:http://127.0.0.1:1']],
-  APP_WEBHOOK: [[undefined], ['a binding']],
+  APP_WEBHOOK_URL: [[undefined, 'http://127.0.0.1:1/hook?a=b'], [NO_SCHEME, FTP, 'nobody:http://127.0.0.1:1']],
+  APP_WEBHOOK: [[undefined], []],
   APP_WEBHOOK_SECRETS: [[undefined, `whsec_${base64(16)}`], []],
   // A wrong one closes its own route alone.
   WEBHOOK_SECRETS: [[undefined, times(8, `whsec_${base64(16)}`), 'whsec_!'], []],

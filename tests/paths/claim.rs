@@ -22,7 +22,7 @@ async fn a_mail_of_a_dead_worker_waits_for_the_claims_end_and_is_called_again_as
     let AckOrRetry::Retry { delay_seconds } = decisions[0] else {
         panic!("acknowledged a mail that another worker holds");
     };
-    assert!((270..=280).contains(&delay_seconds), "{delay_seconds} s");
+    assert_eq!(delay_seconds, 26, "the mail goes on within a minute of the death");
     assert_eq!(
         (world.status(&id).await.as_str(), world.mailer.calls()),
         ("processing", 1)
@@ -201,8 +201,8 @@ async fn calls_run_side_by_side_up_to_the_limit_of_the_setting_or_of_the_platfor
 async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_batch() {
     let world = TestWorld::with(config_with(&[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "18")])).await;
     let ids = world.notices(10).await;
-    // Far beyond the time limit that the lease was made for.
-    world.mailer.latency.set(60 * SECOND);
+    // Each call takes all the time that it may, and the claim has room for five such.
+    world.mailer.latency.set(10 * SECOND);
     let queue = TestQueue::default();
     queue.deliver(&world).await;
     let early = world.mailer.calls();

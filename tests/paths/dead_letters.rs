@@ -47,12 +47,9 @@ async fn a_message_that_the_queue_gave_up_ends_no_mail_and_changes_none_that_doe
             .count(),
         2
     );
-    // What waited goes out once, and what is for tomorrow does not.
+    // What waited goes out once, and so does the dead Worker's mail. What is for tomorrow does not.
     world.clock.advance(Duration::from_secs(60));
-    assert_eq!(world.tick().await.published, 1);
+    assert_eq!(world.tick().await.published, 2);
     world.deliver().await;
-    assert_eq!(
-        world.statuses(&ids).await,
-        ["unknown", "sent", "processing", "retry", "sent"]
-    );
+    assert_eq!(world.statuses(&ids).await, ["unknown", "sent", "sent", "retry", "sent"]);
 }

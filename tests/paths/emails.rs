@@ -183,8 +183,10 @@ async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
 #[tokio::test]
 async fn the_last_event_is_true() {
     let world = TestWorld::new().await;
+    world.mailer.fault("rate_limit", 1);
     let sent = id(&world.post("/emails", PRODUCER, &email("ada")).await);
     assert_eq!(last_event(&world, &sent).await, "queued");
+    world.clock.advance(MINUTE);
     world.deliver().await;
     for kind in ["delivery_delayed", "delivered", "opened", "clicked", "complained"] {
         world.clock.advance(MINUTE);

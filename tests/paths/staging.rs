@@ -42,11 +42,11 @@ async fn everybody_else_is_left_out() {
 async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
     let world = TestWorld::with(staging("r@example.com")).await;
     by_every_way(&world).await;
-    assert_eq!(went_to(&world), ["rb/c/", "r//", "rb/c/"]);
+    assert_eq!(went_to(&world), ["r//", "rb/c/", "rb/c/"]);
     hear(
         &world,
         "e1",
-        &message_ids(&world)[1],
+        &message_ids(&world)[0],
         "email.bounced",
         json!({ "to": [] }),
     )

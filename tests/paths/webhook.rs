@@ -176,3 +176,18 @@ async fn retention_takes_no_event_from_the_webhook_and_a_new_webhook_gets_no_old
         assert_eq!(mails(&world.run_webhook().await), [&later]);
     }
 }
+
+#[tokio::test]
+async fn without_a_secret_mail_goes_out_and_its_events_wait() {
+    let mut world = TestWorld::with(config_with(&[("APP_WEBHOOK_URL", "https://app.example")])).await;
+    let ids = world.notices(1).await;
+    world.deliver().await;
+    assert!(world.run_webhook().await.is_empty());
+    assert_eq!(
+        items(&world, "/v1/webhook/undelivered").await[0]["lastError"],
+        "secret_missing"
+    );
+    world.config = config();
+    world.clock.advance(MINUTE);
+    assert_eq!(mails(&world.run_webhook().await), ids);
+}

@@ -124,12 +124,13 @@ async fn post<W: World>(
     endpoint: &AppEndpoint,
     delivery: &Delivery,
 ) -> Result<(), PostError> {
+    let keys = endpoint.keys.as_ref().ok_or(PostError::SecretMissing)?;
     let event = app_event(&delivery.event, config).ok_or(PostError::TypeUnknown)?;
     let body = serde_json::to_string(&event).unwrap_or_default();
     let post = Post {
         url: &endpoint.url,
         binding: endpoint.binding.as_deref(),
-        headers: &sign(&endpoint.keys, &event.id, &body, world.clock().now()),
+        headers: &sign(keys, &event.id, &body, world.clock().now()),
         body: &body,
         timeout: POST_TIME_MAX,
     };
