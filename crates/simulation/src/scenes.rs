@@ -86,13 +86,12 @@ fn wait(sim: &Rc<Sim>, ms: i64) {
 fn behind_a_backlog(sim: &Rc<Sim>) {
     sim.note(|| "a backlog, and urgent mails".to_owned());
     // Enough requests to keep every consumer busy.
-    for from in [1_000, 1_010, 1_020] {
-        state(sim, from..from + 10, PLAIN_FAMILY);
-        wait(sim, i64::from(sim.choices.below(ABOUT, 100)));
-    }
-    for number in 1_100..1_102 {
-        wait(sim, i64::from(sim.choices.below(ABOUT, 500)));
-        let urgent = state(sim, number..number + 1, sim.setting.urgency.urgent()[0]);
+    state(sim, 1_000..1_015, PLAIN_FAMILY);
+    for (number, others) in [(1_100, 1_015..1_030), (1_101, 0..0)] {
+        // The first comes with a part of the backlog, so that a consumer may have them together.
+        let mut urgent = facts(number..number + 1, sim.setting.urgency.urgent()[0]);
+        urgent.extend(facts(others, PLAIN_FAMILY));
+        callers::state_new(sim, &urgent);
         wait(sim, AT_ONCE_MS);
         sim.oracle.has_left(&urgent[0].name, Invariant::P5, "and is urgent");
         if sim.oracle.rows().values().any(|row| row.relay_at.is_some()) {

@@ -46,11 +46,11 @@ impl Oracle {
     pub fn sends_its_families(&self, policy: &Policy, key: &str) {
         let mut state = self.inner.borrow_mut();
         for row in state.rows_under(key) {
-            // That of this call is one of them.
+            // That of this call is one of them, unless the mail is known to be sent and its batch is repeated for the others.
             let doubts = state.doubts(&row);
             let sends = match policy.family(&row.family) {
                 Some(family) => family.mode == Mode::Live,
-                None => doubts > 1,
+                None => doubts > 1 || row.status == "sent",
             };
             if !sends {
                 let what = format!("a call for {} by a version that does not send its family", row.id);
