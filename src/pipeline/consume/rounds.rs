@@ -35,7 +35,7 @@ pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, c
     if !repeatable.is_empty() || risky.is_empty() {
         plan.rounds.push(repeatable);
     }
-    let mut risky = risky.into_iter();
+    let mut risky = in_turns(risky, timing.connections());
     loop {
         let own_request = usize::from(!plan.rounds.is_empty());
         let size = timing.connections().min(requests_left.saturating_sub(own_request));
@@ -48,4 +48,17 @@ pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, c
     }
     plan.left_over = risky.chain(too_many).collect();
     plan
+}
+
+/// A round's worth of urgent requests, then one of the others, and so on. The last rounds may never be reached, and in a flood of
+/// urgent mails they would always be those of the others.
+fn in_turns(requests: Vec<ProviderRequest>, size: usize) -> impl Iterator<Item = ProviderRequest> {
+    let (urgent, others): (Vec<_>, Vec<_>) = requests.into_iter().partition(ProviderRequest::is_urgent);
+    let mut all: Vec<_> = urgent
+        .into_iter()
+        .enumerate()
+        .chain(others.into_iter().enumerate())
+        .collect();
+    all.sort_by_key(|(place, _)| place.checked_div(size));
+    all.into_iter().map(|(_, request)| request)
 }

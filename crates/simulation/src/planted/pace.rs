@@ -86,7 +86,7 @@ static PRIORITY_IGNORED: Planted = Planted {
     name: "the priority is not looked at",
     breaks: Invariant::P2,
     sql: &[
-        ("(ORDER BY priority, seq)", "(ORDER BY seq)"),
+        ("(ORDER BY yields, priority, seq)", "(ORDER BY seq)"),
         (
             "OR o.claim_token = :token\nORDER BY o.priority, o.seq",
             "OR o.claim_token = :token\nORDER BY o.seq",

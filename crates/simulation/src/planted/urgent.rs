@@ -28,13 +28,9 @@ pub static ALL: [Planted; 6] = [
         &[(ROOM, "(:room_by IS NULL AND :expires_at - :now > 25000 OR ")],
     ),
     in_sql(
-        "urgent: no other mail is claimed while one is open",
+        "urgent: a flood takes every call of a claim",
         P5,
-        &[(
-            ROOM,
-            "(priority = 0 OR NOT EXISTS (SELECT 1 FROM outbox WHERE priority = 0 AND relay_at IS NOT NULL))
-             AND (:room_by IS NULL OR ",
-        )],
+        &[("ORDER BY yields, ", "ORDER BY ")],
     ),
     in_sql(
         "shared: a mail of a call in doubt is canceled",

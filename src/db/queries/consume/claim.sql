@@ -1,7 +1,8 @@
 -- Claims the dequeued mails that are due and unclaimed, the most urgent first. The mails of one frozen request are
 -- claimed together or not at all, and a mail brings the others of its batch along. A repetition finds what the first
 -- run claimed, and claims no more. A possible poison message (`is_poison`) is claimed only with :alone; `lone_deaths`
--- counts its crashes in isolation.
+-- counts its crashes in isolation. Mails of priority 0 go first only for half of the calls, so that a flood of urgent
+-- mails starves no other.
 WITH mails AS MATERIALIZED (
   SELECT o.id, o.priority, o.seq, coalesce(o.request_id, o.id) AS unit,
     coalesce(o.request_bytes, o.letter_bytes) AS bytes,
@@ -23,10 +24,13 @@ units AS (
   SELECT unit, min(priority) AS priority, min(seq) AS seq, sum(bytes) AS bytes, sum(hundredths) AS hundredths,
     count(*) AS mails
   FROM mails GROUP BY unit HAVING min(is_due) AND max(is_poison) = :alone),
+ranked AS (
+  SELECT *, priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS yields
+  FROM units),
 in_turn AS (
   SELECT unit, row_number() OVER turn AS place, sum(bytes) OVER turn AS bytes,
     sum(hundredths) OVER turn AS hundredths, sum(mails) OVER turn AS mails
-  FROM units WINDOW turn AS (ORDER BY priority, seq))
+  FROM ranked WINDOW turn AS (ORDER BY yields, priority, seq))
 UPDATE outbox SET
   status = 'processing', cause = 'claimed', claim_token = :token, claim_expires_at = :expires_at,
   claim_count = claim_count + 1,
