@@ -11,6 +11,7 @@ use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
+use crate::mail::time::pace::Lane;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
 /// A request that is about to be sent.
@@ -26,6 +27,8 @@ pub struct Opening<'a> {
     pub body: Option<&'a str>,
     /// When it may be called (Unix ms).
     pub planned_at: i64,
+    /// Its lane of the pace. Calls in different lanes share no bucket.
+    pub lane: Lane,
     /// What it takes from the pace.
     pub takes: &'a [Take],
     /// Its open mails, in their order.
@@ -125,6 +128,7 @@ impl<'a> OpenRequest<'a> {
             sha256: &'a str,
             is_new: bool,
             planned_at: i64,
+            urgent_lane: bool,
             position: usize,
             #[serde(flatten)]
             mail: &'a OpeningMail<'a>,
@@ -135,6 +139,7 @@ impl<'a> OpenRequest<'a> {
             sha256: opening.sha256,
             is_new: opening.body.is_some(),
             planned_at: opening.planned_at,
+            urgent_lane: opening.lane == Lane::Urgent,
             position,
             mail,
         };
@@ -146,13 +151,18 @@ impl<'a> OpenRequest<'a> {
         #[derive(Serialize)]
         struct Item<'a> {
             attempt: &'a str,
+            urgent_lane: bool,
             #[serde(flatten)]
             take: &'a Take,
         }
         let first = self.mails().filter(|(_, position, _)| *position == 0);
         let items = first.flat_map(|(opening, _, mail)| {
-            let attempt = mail.attempt;
-            opening.takes.iter().map(move |take| Item { attempt, take })
+            let (attempt, urgent_lane) = (mail.attempt, opening.lane == Lane::Urgent);
+            opening.takes.iter().map(move |take| Item {
+                attempt,
+                urgent_lane,
+                take,
+            })
         });
         json(&items.collect::<Vec<_>>())
     }

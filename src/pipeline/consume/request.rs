@@ -13,6 +13,7 @@ use crate::mail::id::{Random, attempt_id};
 use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
+use crate::mail::time::pace::Lane;
 use crate::pipeline::quiet_hours::QuietHours;
 
 /// The retry limit of a mail whose family this version does not know: that of the first version's families.
@@ -265,7 +266,7 @@ impl ProviderRequest {
     }
 
     /// What step 2 asks the database to freeze and open; `None` if the request has no body.
-    pub(super) fn opening<'a>(&'a self, at: Millis, takes: &'a [Take]) -> Option<Opening<'a>> {
+    pub(super) fn opening<'a>(&'a self, at: Millis, lane: Lane, takes: &'a [Take]) -> Option<Opening<'a>> {
         let (frozen, is_new) = match &self.body {
             RequestBody::New(frozen) => (frozen, true),
             RequestBody::Frozen(frozen) => (frozen, false),
@@ -277,6 +278,7 @@ impl ProviderRequest {
             sha256: frozen.sha256_hex(),
             body: is_new.then(|| frozen.body()),
             planned_at: at.get(),
+            lane,
             takes,
             mails: self
                 .mails

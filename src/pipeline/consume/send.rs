@@ -172,7 +172,7 @@ impl<W: World> Dispatch<'_, W> {
         let config = self.run.config;
         let openings: Vec<_> = planned
             .iter()
-            .filter_map(|call| call.request.opening(call.at, &call.takes))
+            .filter_map(|call| call.request.opening(call.at, call.lane, &call.takes))
             .collect();
         let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
         let probe_at = probes.map(|call| call.at).max().unwrap_or(now);

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::request::ProviderRequest;
+use super::request::{ClaimedMail, ProviderRequest};
 use crate::config::Config;
 use crate::db::consume::open::Take;
 use crate::mail::time::Millis;
@@ -78,7 +78,8 @@ impl Pace {
         slots.collect()
     }
 
-    /// The lane of each request. An urgent one takes its own lane, unless an ordinary slot is near and comes sooner.
+    /// The lane of each request. An urgent one takes its own lane, unless an ordinary slot is near and comes sooner. A family with
+    /// a pace of its own keeps to one lane, because the database may move the calls of each lane by a different time.
     fn lanes(&self, requests: &[ProviderRequest], config: &Config, now: Millis) -> Vec<Lane> {
         let timing = &config.timing;
         let mut free_at = BTreeMap::new();
@@ -94,7 +95,9 @@ impl Pace {
             let (ordinary, urgent) = free_at
                 .entry(request.provider)
                 .or_insert_with(|| (stored(Lane::Ordinary), stored(Lane::Urgent)));
-            let (lane, next) = if *ordinary < *urgent && *ordinary <= now.get().saturating_add(BORROWED_SLOT_MS_MAX) {
+            let is_near = *ordinary <= now.get().saturating_add(BORROWED_SLOT_MS_MAX);
+            let is_paced = |claimed: &ClaimedMail| config.policy.interval_ms(&claimed.mail.family) > 0;
+            let (lane, next) = if *ordinary < *urgent && is_near && !request.mails.iter().any(is_paced) {
                 (Lane::Ordinary, ordinary)
             } else {
                 (Lane::Urgent, urgent)

@@ -6,7 +6,7 @@ use crate::report::Invariant::{P1, P5, P6};
 
 const ROOM: &str = "(:room_by IS NULL OR ";
 
-pub static ALL: [Planted; 6] = [
+pub static ALL: [Planted; 7] = [
     in_sql(
         "urgent: the slots of their lane are not taken",
         P1,
@@ -31,6 +31,11 @@ pub static ALL: [Planted; 6] = [
         "urgent: a flood takes every call of a claim",
         P5,
         &[("ORDER BY yields, ", "ORDER BY ")],
+    ),
+    in_sql(
+        "urgent: they move back with the other calls of their claim",
+        P5,
+        &[("max(iif(urgent_lane, ms, 0))", "max(ms)")],
     ),
     in_sql(
         "shared: a mail of a call in doubt is canceled",
