@@ -164,14 +164,11 @@ static PROBE_REPEATED_LATE: Planted = Planted {
     ..BASE
 };
 
-/// A probe holds its pause for as long as its claim lasts.
+/// A probe holds its pause for five minutes.
 static DEAD_PROBER_KEEPS_THE_PAUSE: Planted = Planted {
-    name: "a probe that died keeps its pause for the lease",
+    name: "a probe that died keeps its pause for minutes",
     breaks: Invariant::P4,
-    sql: &[(
-        "until = :probe_ends",
-        "until = coalesce((SELECT max(claim_expires_at) FROM outbox WHERE claim_token = :token), :probe_ends)",
-    )],
+    sql: &[("until = :probe_ends", "until = :probe_ends + 300000")],
     ..BASE
 };
 
