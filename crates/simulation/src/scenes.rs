@@ -63,10 +63,12 @@ pub fn play(sim: &Rc<Sim>) {
     let sends_at_once = ![Profile::Short, Profile::WindowZero].contains(&setting.profile);
     // One call a second cannot be divided, and a family's own pace holds for urgent mails, too.
     let has_a_slot = ![Pace::Provider, Pace::Family, Pace::Each].contains(&setting.pace);
+    // Even a pause that has run out makes all mails wait for its probe.
+    let is_free = sim.store.pauses().is_empty();
     sim.recovery.is_timed.set(true);
     match sim.choices.below(ABOUT, 4) {
-        0 if sends_at_once && has_a_slot => behind_a_backlog(sim),
-        1 if setting.pace == Pace::Tight => in_a_flood(sim),
+        0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
+        1 if is_free && setting.pace == Pace::Tight => in_a_flood(sim),
         _ => in_a_shared_call(sim),
     }
     sim.recovery.is_timed.set(false);
