@@ -17,7 +17,7 @@ process.env.WRANGLER_LOG ??= 'error';
  * `home` find each other by their names. At `inspectorPort`, if there is one, V8's inspector can be reached. R2 objects stay
  * in `home`, and `bucket()` is the binding `FILES`; with `files: false` the Worker has no bucket. `services` are further service bindings.
  */
-export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services, inspectorPort, files: hasFiles = true }) {
+export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true }) {
   // The types of modules are given with each of them, below.
   const { modulesRules, queueConsumers, ...options } = readOptions(config, '').workerOptions;
   const folder = dirname(main);
