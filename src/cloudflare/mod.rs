@@ -15,6 +15,7 @@ mod project;
 mod queue;
 mod settings;
 mod stream;
+mod warm_up;
 mod webhook;
 mod world;
 mod zones;
@@ -33,6 +34,7 @@ fn start() {
         // The platform refuses to deploy a Worker that does not start, and shows the reason.
         wasm_bindgen::throw_val(js_sys::Error::new(&reason).into());
     }
+    warm_up::run();
 }
 
 #[event(fetch)]

@@ -42,6 +42,10 @@ pub(super) struct ProviderMailer {
 
 impl Transport for DatabaseTransport {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
+        if self.url.is_empty() {
+            // The warm-up ends here.
+            return core::future::pending().await;
+        }
         let url = format!("{}{path}", base_url.unwrap_or(&self.url).trim_end_matches('/'));
         let headers = Headers::new();
         let mut set = headers.set("content-type", "application/json");

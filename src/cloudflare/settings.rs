@@ -1,29 +1,23 @@
 //! The Worker's variables and secrets as settings.
-#![allow(
-    clippy::disallowed_macros,
-    reason = "the kept configuration is plain data, and the kept bindings are only compared"
-)]
 
-use core::cell::RefCell;
-use std::rc::Rc;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use js_sys::{Object, Reflect};
 use worker::Env;
 
 use crate::config::{Config, Lookup, SettingError};
 
-thread_local! {
-    /// The configuration, and the bindings that it was read from.
-    static KEPT: RefCell<Option<(Env, Rc<Config>)>> = const { RefCell::new(None) };
-}
+/// The configuration, and the bindings that it was read from. These are only compared: they belong to an earlier event.
+static KEPT: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 
 /// The configuration of these bindings, read once. The platform passes the same object until a binding changes.
-pub(super) fn config(env: &Env) -> Result<Rc<Config>, SettingError> {
-    if let Some((_, config)) = KEPT.with_borrow(Clone::clone).filter(|(kept, _)| Object::is(kept, env)) {
-        return Ok(config);
+pub(super) fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
+    let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, config)) = kept.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
+        return Ok(Arc::clone(config));
     }
-    let config = Rc::new(Config::read(&of(env))?);
-    KEPT.set(Some((env.clone(), Rc::clone(&config))));
+    let config = Arc::new(Config::read(&of(env))?);
+    *kept = Some((env.clone(), Arc::clone(&config)));
     Ok(config)
 }
 
