@@ -90,6 +90,8 @@ const STEPS = [
   ['pauses', 0, /campaign/],
   ['lift-pause campaign --yes', 0, /campaign/],
   ['lift-pause demo_request_team --yes', 3, /\(no_such_pause\)/],
+  ['undelivered-events', 0, /\w/],
+  ['retry-events --yes', 0, /^ retried +0$/m],
   ['undelivered --hours 168', 0, /\w/],
   ['reconciliation', 0, /\w/],
   ['differences 2020-01-01', 3, /\(no_such_day\)/],
