@@ -1,4 +1,8 @@
 //! The Worker's variables and secrets as settings.
+#![allow(
+    clippy::disallowed_types,
+    reason = "the kept configuration is plain data, and the same for all events with these bindings"
+)]
 
 use std::sync::{Arc, Mutex, PoisonError};
 

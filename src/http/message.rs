@@ -77,7 +77,12 @@ impl<'a> Request<'a> {
         let Some(body) = body else {
             return Err(Response::problem(RefusalCode::BodyTooLarge, "Send at most 64 KiB."));
         };
-        serde_json::from_slice(body).map_err(|_| {
+        // serde would also take a list, and fill the members by their order.
+        let parsed = body
+            .trim_ascii_start()
+            .starts_with(b"{")
+            .then(|| serde_json::from_slice(body).ok());
+        parsed.flatten().ok_or_else(|| {
             Response::problem(
                 RefusalCode::OrderInvalid,
                 "Send the members that this endpoint names, each with its type, and no others.",
