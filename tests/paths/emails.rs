@@ -200,9 +200,8 @@ async fn the_last_event_is_true() {
         .await;
         assert_eq!(last_event(&world, &sent).await, kind);
     }
-    let lost = id(&world.post("/emails", PRODUCER, &email("eve")).await);
     world.mailer.fault("accept_then_drop", -1);
-    world.deliver().await;
+    let lost = id(&world.post("/emails", PRODUCER, &email("eve")).await);
     let cancel = world
         .post(&format!("/emails/{lost}/cancel"), PRODUCER, &Json::Null)
         .await;
