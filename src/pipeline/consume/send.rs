@@ -137,6 +137,14 @@ impl<W: World> Dispatch<'_, W> {
         Ok(())
     }
 
+    /// The last slot that a round may take. Its call must end within the claim, of which earlier rounds have used a part: an attempt
+    /// that is open when the claim ends counts as ambiguous, even if it only waits for its slot.
+    fn latest_slot(&self, now: Millis) -> Millis {
+        let timing = &self.run.config.timing;
+        let last_call = self.claim.ends.minus(timing.provider_timeout).minus(timing.skew);
+        now.plus(timing.pace_wait).min(last_call)
+    }
+
     /// Gives each request a slot of the pace, and releases those whose slot is too far ahead.
     fn plan_slots<'r>(&mut self, round: &'r [ProviderRequest], now: Millis) -> Vec<PlannedCall<'r>> {
         let config = self.run.config;
@@ -146,9 +154,7 @@ impl<W: World> Dispatch<'_, W> {
             0 => Duration::ZERO,
             _ => self.claim.took.min(config.timing.pace_wait),
         };
-        let slots = self
-            .pace
-            .plan(round, config, now.plus(lead), now.plus(config.timing.pace_wait));
+        let slots = self.pace.plan(round, config, now.plus(lead), self.latest_slot(now));
         let mut planned = Vec::new();
         for (request, slot) in round.iter().zip(slots) {
             match slot {
@@ -184,7 +190,7 @@ impl<W: World> Dispatch<'_, W> {
             changes: &self.unwritten.changes,
             openings: &openings,
             probed_pauses: self.probed_pauses,
-            latest: now.plus(config.timing.pace_wait),
+            latest: self.latest_slot(now),
         };
         open(self.run.world.database(), &request).await
     }
