@@ -84,7 +84,9 @@ impl Pace {
         let timing = &config.timing;
         let mut free_at = BTreeMap::new();
         let lane_of = |request: &ProviderRequest| {
-            if timing.urgent_per_second == 0 || !request.is_urgent() {
+            // Without any pace, a lane of their own still keeps them from moving back with the others' domains.
+            let has_two_lanes = timing.urgent_per_second > 0 || timing.pace_per_second == 0;
+            if !has_two_lanes || !request.is_urgent() {
                 return Lane::Ordinary;
             }
             let stored = |lane: Lane| {
