@@ -233,6 +233,9 @@ pub fn end(sim: &Rc<Sim>) {
         return;
     }
     run_until(sim, sim.now() + GRACE_MS);
+    // A caller who waited for a mail's last moment may have brought a file meanwhile.
+    let newest = sim.objects.borrow().values().map(|(_, at)| at.get()).max();
+    run_until(sim, newest.unwrap_or_default() + GRACE_MS);
     schedule::fire(sim);
     run_until(sim, sim.now() + TICK_MS);
     for key in sim.objects.borrow().keys() {
