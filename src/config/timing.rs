@@ -25,8 +25,8 @@ const PACE_MARGIN_SHARE: i64 = 50;
 /// The lease's reserve for scheduling and rendering, beyond calls, pace and database.
 const LEASE_MARGIN_MS: u64 = 1_000;
 
-/// The calls that are kept for urgent mails are the pace divided by this: three of eight, so a code waits a third of a second.
-const URGENT_SHARE: u32 = 3;
+/// The calls that are kept for urgent mails are the pace divided by this: four of eight, so a code waits a quarter of a second.
+const URGENT_SHARE: u32 = 2;
 
 /// The margin of a shorter provider window is its length divided by this, like an hour of a day.
 const MARGIN_SHARE: u32 = 24;
@@ -112,10 +112,7 @@ impl Timing {
     /// half a minute ahead in one round trip, so a slot that an urgent mail can get at once must be one that they cannot take.
     #[must_use]
     pub fn for_families(self, policy: &Policy) -> Self {
-        let share = self
-            .pace_per_second
-            .div_ceil(URGENT_SHARE)
-            .min(self.pace_per_second.saturating_sub(1));
+        let share = self.pace_per_second / URGENT_SHARE;
         Self {
             urgent_per_second: if policy.has_urgent_mails() { share } else { 0 },
             ..self

@@ -137,7 +137,8 @@ describe('settings', () => {
     worker = await startRuntime({
       ...{ home: join(stack.home, 'settings'), name: 'settings', port },
       ...{ config: join(root, 'wrangler.toml'), main: join(buildDir, 'index.js'), front: join(import.meta.dirname, 'settings-front.mjs') },
-      variables: workerVariables(stack.settings, SECRETS),
+      // Without the line of wrangler.toml, so that the default shows.
+      variables: { ...workerVariables(stack.settings, SECRETS), CALLS_AT_ONCE: undefined },
     });
     await stack.tick();
   });

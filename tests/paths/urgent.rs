@@ -70,11 +70,11 @@ async fn urgent_mails_pass_a_backlog_within_their_share_of_the_pace() {
     let times = calls(&world, start).split_off(1);
     assert_eq!((times.len(), times[0]), (7, 0));
     assert!(
-        times.windows(2).all(|pair| (334..=400).contains(&(pair[1] - pair[0]))),
+        times.windows(2).all(|pair| (250..=300).contains(&(pair[1] - pair[0]))),
         "{times:?}"
     );
-    // Three and five a second are the eight of the setting.
-    assert_eq!(world.config.timing.pace_interval_ms(), 204);
+    // The other mails have the other four calls of a second.
+    assert_eq!(world.config.timing.pace_interval_ms(), 255);
 }
 
 #[tokio::test]

@@ -13,10 +13,11 @@ use crate::config::{Config, Timing};
 use crate::db::publish::{Haste, Reservation};
 use crate::ports::{Clock as _, World};
 
-/// The longest claim: the platform ends the invocation 30 s after its answer. No call begins that could end after the claim.
+/// The longest claim: the platform ends the invocation 30 s after its answer. No call begins that could end after the claim, and a
+/// mail whose slot is too late for that goes through the queue.
 const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
-/// The longest wait for a slot of the pace. A mail whose slot is later goes through the queue.
-const PACE_WAIT_MAX: Duration = Duration::from_secs(5);
+/// The least of that time that must be left for the database and the pace, beside one call.
+const SPARE_TIME_MIN: Duration = Duration::from_secs(3);
 /// A mail that is not urgent is claimed only if the pace has a slot this soon.
 const ROOM_WITHIN: Duration = Duration::from_millis(250);
 /// The subrequests that the invocation needs for other things: the intake, two publications, and the start of the webhook.
@@ -58,14 +59,12 @@ pub(in crate::pipeline) async fn send_at_once<W: World>(
 
 /// The limits for work after an answer; `None` if the settings leave no room for a call there.
 fn after_an_answer(timing: &Timing) -> Option<Timing> {
-    let pace_wait = timing.pace_wait.min(PACE_WAIT_MAX);
     let subrequest_budget = timing.subrequest_budget.saturating_sub(OTHER_SUBREQUESTS);
-    let needed = pace_wait
+    let needed = SPARE_TIME_MIN
         .saturating_add(timing.provider_timeout)
         .saturating_add(timing.skew);
-    (needed < CLAIM_TIME_MAX && subrequest_budget > DATABASE_SUBREQUESTS).then_some(Timing {
+    (needed <= CLAIM_TIME_MAX && subrequest_budget > DATABASE_SUBREQUESTS).then_some(Timing {
         lease: timing.lease.min(CLAIM_TIME_MAX),
-        pace_wait,
         subrequest_budget,
         ..*timing
     })
