@@ -246,3 +246,20 @@ async fn a_late_answer_counts_where_it_proves_the_mail_and_changes_nothing_where
         assert_eq!(world.notes.count("claim_lost"), lost, "{first}: {}", world.notes.text());
     }
 }
+
+#[tokio::test]
+async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() {
+    // Without idempotency keys, an attempt that is open when the claim ends makes its mail unknown.
+    let world = TestWorld::with(config_with(&[
+        ("PROVIDER", "cloudflare"),
+        ("EMAIL", "a binding"),
+        ("CALLS_AT_ONCE", "1"),
+        ("PACE_PER_DOMAIN_PER_MINUTE", "6"),
+    ]))
+    .await;
+    world.notices(8).await;
+    world.deliver().await;
+    // Slots are 10 s apart, and the claim of 53 s has room for a call until 41 s.
+    assert_eq!(world.sql("SELECT 1 FROM attempts", vec![]).await.len(), 5);
+    assert_eq!((world.count("sent").await, world.count("retry").await), (5, 3));
+}
