@@ -173,9 +173,9 @@ impl Intervals {
         let timing = &version.config.timing;
         let families = version.config.policy.families();
         let urgent_families = setting.urgency.urgent();
-        // A third, as docs/operating.md says.
+        // Half, as docs/operating.md says.
         let kept = match timing.pace_per_second {
-            pace if pace > 1 && !urgent_families.is_empty() => pace.div_ceil(3),
+            pace if pace > 1 && !urgent_families.is_empty() => pace / 2,
             _ => 0,
         };
         Self {
