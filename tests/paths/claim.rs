@@ -254,6 +254,7 @@ async fn no_attempt_is_opened_for_a_slot_whose_call_would_end_after_the_claim() 
         ("PROVIDER", "cloudflare"),
         ("EMAIL", "a binding"),
         ("CALLS_AT_ONCE", "1"),
+        ("SUBREQUEST_BUDGET", "50"),
         ("PACE_PER_DOMAIN_PER_MINUTE", "6"),
     ]))
     .await;
