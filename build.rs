@@ -21,7 +21,7 @@ fn generate() -> Result<(), String> {
     }
     let root = PathBuf::from(variable("CARGO_MANIFEST_DIR")?);
     let out = PathBuf::from(variable("OUT_DIR")?);
-    let compiled = sealpost_templates::compile(&|path| fs::read(root.join(path)).map_err(|error| error.to_string()))?;
+    let compiled = sealpost_templates::compile_folder(&root)?;
     for (name, text) in [
         ("families.json", compiled.families),
         ("templates.json", compiled.templates),

@@ -13,6 +13,7 @@
 //! - [`http`]: requests and answers as plain values, and who may ask.
 //! - [`operate`]: what operators read and change.
 //! - [`api`]: the routes, the dashboard, `/mcp`, forms.
+//! - `intl`: the runtime's formats for numbers and times, in Wasm alone.
 //! - `cloudflare`: the three handlers; the only module that imports `worker`.
 //!
 //! What is not in the Worker is in `crates/`.
@@ -38,6 +39,8 @@ pub mod config;
 pub mod db;
 pub mod extras;
 pub mod http;
+#[cfg(target_arch = "wasm32")]
+pub mod intl;
 pub mod mail;
 pub mod operate;
 pub mod pipeline;

@@ -9,6 +9,7 @@
 
 pub mod database;
 pub mod file_store;
+pub mod intl;
 pub mod webhook;
 
 use core::time::Duration;

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 
 /// The Worker's modules: each may use those before it.
-const ORDER: [&str; 12] = [
+const ORDER: [&str; 13] = [
     "mail",
     "ports",
     "render",
@@ -20,6 +20,7 @@ const ORDER: [&str; 12] = [
     "http",
     "operate",
     "api",
+    "intl",
     "cloudflare",
 ];
 /// Longest file: beyond it a file has two jobs.

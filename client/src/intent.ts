@@ -64,6 +64,8 @@ interface Common extends Head {
   delay?: number;
   /** The recipient's, by its IANA name. */
   timeZone?: string;
+  /** The recipient's language, such as `de-AT`. It chooses the template's texts and formats. */
+  locale?: string;
   /** A name of this send: while one waits, another records nothing (`duplicateOf: 'id'`), and may be recorded when it is repeated later. */
   id?: string;
 }
@@ -73,7 +75,8 @@ type Identity<Key> = { key: Key; idempotencyKey?: never } | { idempotencyKey: st
 
 /** Beside `data`, a `subject` takes the place of the template's. */
 type Words<F> = F extends { data: infer Data } ? { data: Data; subject?: string; content?: never } : { content: Content; data?: never };
-type Secret<F> = F extends { secret: infer Codes } ? { secret?: Codes } : unknown;
+/** A later revision may reuse the secrets of an earlier one. */
+type Secret<F> = F extends { secret: infer Codes } ? (Partial<Codes> extends Codes ? { secret?: Codes } : { secret: Codes } | { revision: number; secret?: Partial<Codes> }) : unknown;
 type Window<F> = F extends { window: true } ? { businessAt: Time } : { businessAt?: Time };
 type Files<F> = F extends { attachments: true } ? { attachments?: (Attachment<string | Bytes> | RemoteAttachment)[] } : unknown;
 

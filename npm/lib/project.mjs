@@ -1,6 +1,6 @@
 // The project of this folder: families.toml and templates/, compiled to the module that the Worker reads when it starts. No Rust
 // is needed for it: the compiler is Wasm.
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative, resolve, sep } from 'node:path';
 import { buildDir, installed, programDir, project } from './paths.mjs';
@@ -9,10 +9,13 @@ import { Failure, say } from './say.mjs';
 /** How long a folder must be quiet before it is compiled: editors write a file in several steps. */
 const QUIET_MS = 100;
 
+/** How deep templates/ is read: a link may lead in a circle. */
+const FOLDER_DEPTH_MAX = 8;
+
 /** What is compiled. */
 const SOURCES = ['families.toml', 'templates'];
 
-/** Compiles a folder: `{ families, templates, types }`. A mistake is a `Failure` that names file, line and rule. */
+/** Compiles a folder: `{ families, templates, types, previews, warnings }`. Its mistakes are one `Failure` that names file, line and cure of each. */
 export function compileProject(folder = project) {
   const { compileProject: compile } = createRequire(import.meta.url)(join(programDir, 'index.js'));
   const read = (path) => {
@@ -24,13 +27,21 @@ export function compileProject(folder = project) {
   };
   let compiled;
   try {
-    compiled = JSON.parse(compile(read));
+    compiled = JSON.parse(compile(read, filesIn(join(folder, 'templates'))));
   } catch (error) {
     if (typeof error === 'string') throw new Failure(error);
     throw error;
   }
   checkTimeZones(compiled.families);
   return compiled;
+}
+
+/** The paths of the files below a folder, without hidden ones and installed packages. */
+function filesIn(folder, depth = 0) {
+  if (!existsSync(folder) || depth > FOLDER_DEPTH_MAX) return [];
+  return readdirSync(folder)
+    .filter((name) => !name.startsWith('.') && name !== 'node_modules')
+    .flatMap((name) => (statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory() ? filesIn(join(folder, name), depth + 1).map((file) => `${name}/${file}`) : [name]));
 }
 
 /**

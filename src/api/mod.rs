@@ -22,6 +22,7 @@ pub(crate) mod routes;
 #[cfg(feature = "schemas")]
 pub mod schemas;
 pub(crate) mod unsubscribe;
+mod unsubscribe_page;
 
 pub use bodies::{Body, BodyReader};
 pub use confirm::confirmed_part;

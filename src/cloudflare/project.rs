@@ -4,6 +4,7 @@
 use js_sys::{JSON, Reflect};
 use wasm_bindgen::JsValue;
 
+use crate::intl::RuntimeIntl;
 use crate::mail::family;
 use crate::render::template;
 
@@ -27,7 +28,7 @@ pub(super) fn take() -> Result<(), String> {
         text.ok_or_else(|| missing(name))
     };
     family::install(&part("families")?).map_err(|error| unreadable("families", &error))?;
-    template::install(&part("templates")?).map_err(|error| unreadable("templates", &error))
+    template::install(&part("templates")?, &RuntimeIntl).map_err(|error| unreadable("templates", &error))
 }
 
 fn missing(name: &str) -> String {

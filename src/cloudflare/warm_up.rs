@@ -19,6 +19,7 @@ use crate::http::Request;
 use crate::mail::envelope::Envelope;
 use crate::pipeline::consume::{ReceivedMessage, consume};
 use crate::pipeline::relay::tick;
+use crate::render::template::templates;
 
 const INTENTS: &str = r#"{"intents":[{"family":"emails","idempotencyKey":"a","to":{"email":"a@example.com","name":"A"},
     "content":{"subject":"a","html":"<p>a</p>","text":"a"}}]}"#;
@@ -29,6 +30,7 @@ const DATABASE_ANSWER: &str = r#"{"baton":null,"base_url":null,"results":[{"type
 
 /// It does no IO: its world has no bindings, and its database has no address and never answers.
 pub(super) fn run() {
+    templates().warm_up();
     let Ok(config) = Config::read(&setting) else {
         return;
     };

@@ -1,4 +1,4 @@
-//! Deserializers that leak their values as `'static`. Families and templates are read once at start-up and used like constants afterwards.
+//! Deserializers that leak their values as `'static`. Families are read once at start-up and used like constants afterwards.
 
 use serde::{Deserialize, Deserializer};
 
@@ -17,14 +17,4 @@ pub(crate) fn texts<'de, D: Deserializer<'de>>(from: D) -> Result<&'static [&'st
     let texts = Vec::<String>::deserialize(from)?;
     let texts: Vec<&'static str> = texts.into_iter().map(|text| &*text.leak()).collect();
     Ok(texts.leak())
-}
-
-/// A list of any type.
-pub(crate) fn list<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<&'static [T], D::Error> {
-    Vec::<T>::deserialize(from).map(|list| &*list.leak())
-}
-
-/// One value of any type.
-pub(crate) fn one<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<&'static T, D::Error> {
-    T::deserialize(from).map(|one| &*Box::leak(Box::new(one)))
 }

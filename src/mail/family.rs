@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use serde::Deserialize;
 
 use crate::mail::constants;
-use crate::mail::message::address;
+use crate::mail::message::{address, locale};
 
 /// What a family does with a mail that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -82,6 +82,15 @@ pub struct Family {
     /// Whether its mails leave at once, in slots of the pace that no other mail takes.
     #[serde(default)]
     pub urgent: bool,
+    /// The language of its mails where an intent names none, or one that the template lacks.
+    #[serde(default, deserialize_with = "constants::maybe_text")]
+    pub locale: Option<&'static str>,
+    /// What the unsubscribe page calls its mails.
+    #[serde(default, deserialize_with = "constants::maybe_text")]
+    pub title: Option<&'static str>,
+    /// The schemes that its links may have beside `http`, `https`, `mailto` and `tel`.
+    #[serde(default, deserialize_with = "constants::texts")]
+    pub link_schemes: &'static [&'static str],
 }
 
 /// The family of mails that come through Resend's API and name none. A project may declare its own of this name.
@@ -106,6 +115,9 @@ pub const EMAILS: Family = Family {
     reply_to: &[],
     requested: false,
     urgent: false,
+    locale: None,
+    title: None,
+    link_schemes: &[],
 };
 
 /// One kind of mail with the version of the template that a program has for it.
@@ -148,7 +160,16 @@ pub fn install(text: &str) -> Result<(), String> {
 /// What is wrong with the text, or with an address in it.
 pub fn parse(text: &str) -> Result<Vec<Family>, String> {
     let mut families: Vec<Family> = serde_json::from_str(text.to_owned().leak()).map_err(|error| error.to_string())?;
-    for family in &families {
+    for family in &mut families {
+        if let Some(text) = family.locale {
+            let rule = || {
+                format!(
+                    "families.toml: family {:?}: locale must be a language tag such as de or de-AT",
+                    family.name
+                )
+            };
+            family.locale = Some(locale::parse(text).ok_or_else(rule)?.leak());
+        }
         let reply_to = family.reply_to.iter().map(|text| ("reply_to", *text));
         for (field, text) in family.from.map(|text| ("from", text)).into_iter().chain(reply_to) {
             let rule = |error: address::AddressError| error.fault().detail;

@@ -15,7 +15,7 @@ pub enum RenderError {
     /// The template names a value that the data does not have, or has as null.
     #[error("template_data_incomplete")]
     DataIncomplete,
-    /// A value cannot stand where the template puts it: a list as text, a link that is not http or https.
+    /// A value cannot stand where the template puts it: a list as text, a link with a scheme that is not allowed.
     #[error("template_data_invalid")]
     DataInvalid,
     /// The template itself is wrong.
@@ -66,6 +66,8 @@ pub struct InvalidData {
     pub error: RenderError,
     /// The value's path in the data, one name for each level. It is empty if no single value is at fault.
     pub place: Vec<String>,
+    /// The file below `templates/` and the line where rendering stopped, if it did.
+    pub source: Option<(String, usize)>,
 }
 
 impl From<RenderError> for InvalidData {
@@ -73,6 +75,7 @@ impl From<RenderError> for InvalidData {
         Self {
             error,
             place: Vec::new(),
+            source: None,
         }
     }
 }

@@ -1,62 +1,94 @@
-//! Template filters: print a value, link to it, quote it, or refuse it.
+//! Sealpost's own filters: check a value, link to it, quote it, set it apart, or refuse it.
 
 use std::borrow::Cow;
 
-use serde::Deserialize;
-use serde_json::Value as Json;
+use minijinja::{AutoEscape, Environment, Error, State, Value};
 use url::Url;
 
 use crate::mail::message::invisible::{is_direction_control, is_direction_mark, is_right_to_left};
+use crate::render::data::{refuse, refuse_any};
+use crate::render::engine::Setting;
 use crate::render::error::RenderError;
+use crate::render::marks::{CLOSE, OPEN};
 
 /// Longest link in a template's data, in bytes: what every browser and mail program takes.
 pub const LINK_BYTES_MAX: usize = 2048;
 
-/// Opens an isolate that takes its direction from its first letter.
-pub(super) const ISOLATE: char = '\u{2068}';
+/// The schemes beside `http` and `https` that every family's links may have.
+const LINK_SCHEMES: [&str; 2] = ["mailto", "tel"];
 
-/// How a template prints a value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-pub(crate) enum Filter {
-    /// As it is, escaped in HTML.
-    Plain,
-    /// A web address. Anything else (`javascript:`, a relative path) is an attack or a mistake, and an error.
-    Link,
-    /// Text that a person typed, with its line breaks. In HTML it is escaped and each break becomes `<br>`.
-    Paragraph,
-    /// As `Plain`, and [`isolated`] from the words around it.
-    Isolate,
-    /// Fails the rendering, for a value that the template has no text for.
-    Refuse,
+pub(super) fn add_to(engine: &mut Environment<'static>) {
+    engine.add_filter("_needed", needed);
+    engine.add_filter("_looped", looped);
+    engine.add_filter("link", link);
+    engine.add_filter("paragraph", paragraph);
+    engine.add_filter("isolate", isolate);
+    engine.add_filter("refuse", |value: &Value| Err::<Value, _>(refuse_any(value)));
 }
 
-/// Formats a value for the letter. Texts, numbers and booleans can be printed. Null would leave a gap, and a list would print as code.
-///
-/// # Errors
-/// [`RenderError::DataIncomplete`] where the value is missing or null, [`RenderError::DataInvalid`] where it cannot
-/// stand here.
-pub(crate) fn print(filter: Filter, value: Option<&Json>, html: bool) -> Result<Cow<'_, str>, RenderError> {
-    let value = match value {
-        Some(_) if filter == Filter::Refuse => return Err(RenderError::DataInvalid),
-        Some(Json::Null) | None => return Err(RenderError::DataIncomplete),
-        Some(value) => value,
-    };
-    match (filter, value) {
-        (Filter::Plain, Json::String(text)) if html => Ok(escape(text, "&#x2f;").into()),
-        (Filter::Plain, Json::String(text)) => Ok(text.into()),
-        (Filter::Plain, Json::Bool(true)) => Ok("True".into()),
-        (Filter::Plain, Json::Bool(false)) => Ok("False".into()),
-        (Filter::Plain, Json::Number(number)) => Ok(match number.as_f64() {
-            Some(float) if number.is_f64() => decimal(float),
-            Some(_) | None => number.to_string(),
-        }
-        .into()),
-        (Filter::Isolate, _) => print(Filter::Plain, Some(value), html),
-        (Filter::Link, Json::String(url)) => link(url, html),
-        (Filter::Paragraph, Json::String(text)) if html => Ok(paragraph(text).into()),
-        (Filter::Paragraph, Json::String(text)) => Ok(text.replace("\r\n", "\n").into()),
-        (Filter::Plain | Filter::Link | Filter::Paragraph | Filter::Refuse, _) => Err(RenderError::DataInvalid),
+/// The check that the build puts behind each value that goes into the mail.
+pub(super) fn needed(value: &Value, written: &str) -> Result<Value, Error> {
+    if value.is_undefined() || value.is_none() {
+        return Err(refuse(RenderError::DataIncomplete, value, written));
     }
+    Ok(value.clone())
+}
+
+/// The same for what a loop goes over. A text there would come out letter by letter.
+fn looped(value: &Value, written: &str) -> Result<Value, Error> {
+    let list = value.as_object().map(|_| value.clone());
+    list.ok_or_else(|| refuse(RenderError::DataInvalid, value, written))
+}
+
+pub(super) fn is_html(state: &State<'_, '_>) -> bool {
+    !matches!(state.auto_escape(), AutoEscape::None)
+}
+
+/// An address that is safe in `href`. Anything else (`javascript:`, a relative path) is an attack or a mistake, and an error.
+fn link(state: &State<'_, '_>, value: &Value) -> Result<String, Error> {
+    let text = value.as_str().unwrap_or_default().trim();
+    let other = || {
+        let url = Url::parse(text).ok().filter(|_| !text.contains(char::is_control))?;
+        let is_allowed =
+            LINK_SCHEMES.contains(&url.scheme()) || Setting::of(state).ok()?.link_schemes.contains(&url.scheme());
+        // A phone number is written with spaces, and dialled without.
+        let space = if url.scheme() == "tel" { "" } else { "%20" };
+        let has_target = url.as_str().len() > url.scheme().len() + 1;
+        let url = url.as_str().replace(' ', space).replace('\'', "%27");
+        (is_allowed && has_target && url.len() <= LINK_BYTES_MAX && url.bytes().all(is_legal_in_link)).then_some(url)
+    };
+    let url = link_to(text).map(Cow::into_owned).or_else(other);
+    url.ok_or_else(|| refuse(RenderError::DataInvalid, value, ""))
+}
+
+/// Text that a person typed. In HTML each of its line breaks becomes `<br>`.
+fn paragraph(state: &State<'_, '_>, value: &Value) -> Result<Value, Error> {
+    let text = value
+        .as_str()
+        .ok_or_else(|| refuse(RenderError::DataInvalid, value, ""))?;
+    if !is_html(state) {
+        return Ok(text.replace("\r\n", "\n").into());
+    }
+    let html = if value.is_safe() { text.to_owned() } else { escape(text) };
+    Ok(Value::from_safe_string(Vec::from_iter(html.lines()).join("<br>\n")))
+}
+
+/// Marks text so that it runs in its own direction and cannot reorder the words around it. Left-to-right text stays as it is.
+fn isolate(value: &Value) -> Value {
+    let Some(text) = value.as_str().filter(|text| has_direction(text)) else {
+        return value.clone();
+    };
+    // A control character in the text could close our isolate.
+    let text = format!("{OPEN}{}{CLOSE}", text.replace(is_direction_control, ""));
+    if value.is_safe() {
+        Value::from_safe_string(text)
+    } else {
+        text.into()
+    }
+}
+
+fn has_direction(text: &str) -> bool {
+    text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c))
 }
 
 /// Isolates text, so that it runs in its own direction and cannot reorder the words around it. Left-to-right text stays as it is.
@@ -64,7 +96,7 @@ pub(crate) fn print(filter: Filter, value: Option<&Json>, html: bool) -> Result<
 /// With `markup` it uses an element, because some mail programs do not know Unicode's isolates. It uses `dir`, which more of them
 /// know than `<bdi>`.
 pub fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, str> {
-    if !text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c)) {
+    if !has_direction(&text) {
         return text;
     }
     // A control character in the text could close our isolate.
@@ -72,17 +104,8 @@ pub fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, st
     if markup() {
         format!("<span dir=\"auto\">{text}</span>").into()
     } else {
-        format!("{ISOLATE}{text}\u{2069}").into()
+        format!("\u{2068}{text}\u{2069}").into()
     }
-}
-
-/// The shortest digits that read back as the same number, without an exponent and always with a point.
-fn decimal(float: f64) -> String {
-    let mut text = float.to_string();
-    if !text.contains('.') {
-        text.push_str(".0");
-    }
-    text
 }
 
 /// Returns a link's URL as written, or normalised as a browser would send it. It accepts what people copy: outer spaces, other
@@ -103,31 +126,19 @@ pub(crate) fn link_to(text: &str) -> Option<Cow<'_, str>> {
 }
 
 fn is_plain_link(url: &str) -> bool {
-    let legal = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'<' | b'>' | b'\\' | b'`');
     let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     url.len() <= LINK_BYTES_MAX
-        && rest.is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_alphanumeric()) && rest.bytes().all(legal))
+        && rest.is_some_and(|rest| {
+            rest.starts_with(|c: char| c.is_ascii_alphanumeric()) && rest.bytes().all(is_legal_in_link)
+        })
 }
 
-/// In HTML only `&` is left to escape, since quotes, angle brackets and spaces are refused.
-fn link(text: &str, html: bool) -> Result<Cow<'_, str>, RenderError> {
-    let url = link_to(text).ok_or(RenderError::DataInvalid)?;
-    Ok(if html { url.replace('&', "&amp;").into() } else { url })
+fn is_legal_in_link(byte: u8) -> bool {
+    byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'<' | b'>' | b'\\' | b'`')
 }
 
-fn paragraph(text: &str) -> String {
-    let mut html = String::with_capacity(text.len());
-    for (position, line) in text.lines().enumerate() {
-        if position > 0 {
-            html.push_str("<br>\n");
-        }
-        html.push_str(&escape(line, "/"));
-    }
-    html
-}
-
-/// Escapes what HTML could read as markup, within an attribute, too; `slash` is what becomes of `/`.
-fn escape(text: &str, slash: &str) -> String {
+/// Escapes what HTML could read as markup, within an attribute, too.
+pub(crate) fn escape(text: &str) -> String {
     let mut html = String::with_capacity(text.len());
     for character in text.chars() {
         match character {
@@ -136,7 +147,6 @@ fn escape(text: &str, slash: &str) -> String {
             '>' => html.push_str("&gt;"),
             '"' => html.push_str("&quot;"),
             '\'' => html.push_str("&#x27;"),
-            '/' => html.push_str(slash),
             other => html.push(other),
         }
     }

@@ -13,11 +13,14 @@ use crate::mail::message::head::Head;
 use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
 use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
-use crate::render::error::{InvalidData, RenderError, breaks_line};
-use crate::render::template;
+use crate::render::error::{RenderError, breaks_line};
+use crate::render::{Context, template};
 
 /// Longest frozen request, in bytes: the database takes 5 MB for a value. Files in the store do not count.
 pub const REQUEST_BYTES_MAX: usize = 4_800_000;
+
+/// What ready content has in the place of the unsubscribe link. The second is Resend's.
+const UNSUBSCRIBE_PLACEHOLDERS: [&str; 2] = ["{{{UNSUBSCRIBE_URL}}}", "{{{RESEND_UNSUBSCRIBE_URL}}}"];
 
 /// What this deployment adds to every mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,6 +74,8 @@ pub enum DraftBody<'a> {
         data: &'a Json,
         /// Takes the place of the template's subject.
         subject: Option<&'a str>,
+        /// The language and the family. The company and the unsubscribe link come from the sender and the draft.
+        context: Context<'a>,
     },
     /// Ready content.
     Content {
@@ -118,21 +123,32 @@ pub struct Message<'a> {
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
 pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>, RenderError> {
     let (subject, html, text) = match draft.body {
-        DraftBody::Template { name, data, subject } => {
-            let rendered = render_with_company(name, data, &sender.company)?;
+        DraftBody::Template {
+            name,
+            data,
+            subject,
+            context,
+        } => {
+            let context = Context {
+                company: Some(&sender.company),
+                unsubscribe_url: draft.unsubscribe,
+                ..context
+            };
+            let rendered = template::fill(name, data, &context).map_err(|invalid_data| invalid_data.error)?;
             // In a frozen request, a text that begins with NUL refers to a stored file.
             if rendered.html.starts_with('\0') || rendered.text.starts_with('\0') {
                 return Err(RenderError::DataInvalid);
             }
             (
                 subject.map_or(Cow::Owned(rendered.subject), Cow::Borrowed),
-                Some(Cow::Owned(rendered.html)),
-                Some(Cow::Owned(rendered.text)),
+                Some(rendered.html).filter(|html| !html.is_empty()).map(Cow::Owned),
+                Some(rendered.text).filter(|text| !text.is_empty()).map(Cow::Owned),
             )
         }
         DraftBody::Content { subject, html, text } => {
             check_content(subject, html, text)?;
-            (Cow::Borrowed(subject), html.map(Cow::Borrowed), text.map(Cow::Borrowed))
+            let [html, text] = [html, text].map(|part| Some(with_link(part?, draft.unsubscribe)));
+            (Cow::Borrowed(subject), html, text)
         }
     };
     let from = draft.from.unwrap_or(&sender.from);
@@ -177,30 +193,18 @@ pub fn senders(family: Option<&Family>, head: &Head) -> (Option<String>, Vec<Str
     (from, reply_to)
 }
 
-/// Renders a template with these data and this default for `company`.
-///
-/// # Errors
-/// [`RenderError`].
-pub fn render_with_company(template: &str, data: &Json, company: &str) -> Result<template::Rendered, RenderError> {
-    template::render(template, &with_company(data, company))
-}
-
-/// Checks that a template renders with these data and this default for `company`.
-///
-/// # Errors
-/// [`InvalidData`].
-pub fn check_data(template: &str, data: &Json, company: &str) -> Result<(), InvalidData> {
-    template::fill(template, &with_company(data, company)).map(drop)
-}
-
-/// Adds `company` to data that lack it.
-fn with_company<'a>(data: &'a Json, company: &str) -> Cow<'a, Json> {
-    let Some(members) = data.as_object().filter(|members| !members.contains_key("company")) else {
-        return Cow::Borrowed(data);
-    };
-    let mut members = members.clone();
-    members.insert("company".to_owned(), company.into());
-    Cow::Owned(Json::Object(members))
+/// Puts the unsubscribe link into a part of ready content.
+fn with_link<'a>(part: &'a str, link: Option<&str>) -> Cow<'a, str> {
+    let mut part = Cow::Borrowed(part);
+    for (placeholder, link) in UNSUBSCRIBE_PLACEHOLDERS
+        .into_iter()
+        .filter_map(|name| Some((name, link?)))
+    {
+        if part.contains(placeholder) {
+            part = part.replace(placeholder, link).into();
+        }
+    }
+    part
 }
 
 /// Checks ready content a last time.

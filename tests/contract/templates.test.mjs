@@ -64,7 +64,7 @@ describe('a new version of the Worker', () => {
   });
   after(async () => {
     // The released version does not know the families of the corpus.
-    for (const family of ['one', 'choices']) await call('POST /v1/queues/main/purge', { scope: 'dead', family, note: 'test' });
+    for (const family of ['one', 'choices', 'invoice', 'newsletter']) await call('POST /v1/queues/main/purge', { scope: 'dead', family, note: 'test' });
     await restart(vars, build);
   });
 
@@ -86,6 +86,42 @@ describe('a new version of the Worker', () => {
       return { ...one, cause: body.errors[0].code };
     }));
     assert.deepEqual(refused, wrong);
+  });
+
+  test('writes one invoice in English, German and Arabic', async () => {
+    const { data } = corpus('invoice/sample.json');
+    const readers = [{}, { locale: 'de_de', timeZone: 'Europe/Berlin' }, { locale: 'ar-EG', timeZone: 'America/New_York' }, { locale: 'fr', data: { ...data, currency: 'JPY', total: 127990 } }];
+    const ids = await record(readers.map((reader, number) => ({ family: 'invoice', key: { case: number }, to: `invoice-${number}@example.org`, data, ...reader })));
+    await settled(ids);
+    const mails = await Promise.all((await arrived(ids)).map(([{ id }]) => letter(id)));
+    // The platform chooses the kind of space, and marks the direction of Arabic numbers.
+    const plain = (text) => text.replaceAll(/[\u200e\u200f\u061c]/g, '').replaceAll(/[\u00a0\u202f]/g, ' ');
+    assert.deepEqual(mails.map(({ subject, html, text }) => [subject, html.split('\n')[0], plain(text)]), [
+      ['Invoice 17', '<html>', '2 items\n\n1,200 × Tea  €1,260.00\n1 × Pot  €19.90\nTotal  €1,279.90\n\nDue on January 8, 2027 (12/24/26, 23:30)'],
+      ['Rechnung 17', '<html lang="de-DE" dir="ltr">', '2 Positionen\n\n1.200 × Tea  1.260,00 €\n1 × Pot  19,90 €\nSumme  1.279,90 €\n\nFällig am 8. Januar 2027 (25.12.26, 00:30)'],
+      ['فاتورة 17', '<html lang="ar-EG" dir="rtl">', 'بندان\n\n١٬٢٠٠ × Tea  ١٬٢٦٠٫٠٠ €\n١ × Pot  ١٩٫٩٠ €\nالمجموع  ١٬٢٧٩٫٩٠ €\n\nتاريخ الاستحقاق ٨ يناير ٢٠٢٧ (٢٤/١٢/٢٠٢٦, ١٨:٣٠)'],
+      ['Invoice 17', '<html>', '2 items\n\n1,200 × Tea  ¥126,000\n1 × Pot  ¥1,990\nTotal  ¥127,990\n\nDue on January 8, 2027 (12/24/26, 23:30)'],
+    ]);
+
+    const wrong = [{ data: { ...data, dueOn: '8.1.2027' } }, { data: { ...data, total: '1.279,90' } }, { data: { ...data, currency: '€' } }];
+    const { body } = await stack.intents(wrong.map((change, number) => ({ family: 'invoice', key: { case: `wrong-${number}` }, to: 'invoice@example.org', data, ...change })));
+    assert.deepEqual(body.errors.map(({ path }) => path), ['/intents/0/data/dueOn', '/intents/1/data/total', '/intents/2/data/currency']);
+  });
+
+  test("the unsubscribe page speaks the mail's language, or else the browser's", async () => {
+    const link = async (more) => {
+      const id = (await record([{ family: 'newsletter', key: { case: JSON.stringify(more) }, to: 'newsletter@example.org', content: { subject: 'News', text: 'Stop: {{{UNSUBSCRIBE_URL}}}' }, ...more }]))[0];
+      await settled([id]);
+      const { headers, text } = await letter((await arrived([id]))[0][0].id);
+      assert.equal(`<${text.replace('Stop: ', '')}>`, headers['List-Unsubscribe']);
+      return text.replace('Stop: ', '');
+    };
+    const page = async (url, language) => (await (await fetch(url, { headers: { 'accept-language': language } })).text()).match(/<html (.*?)>.*<p>(.*?)<\/p>/s).slice(1);
+    const german = ['lang="de-AT" dir="ltr"', 'Sie erhalten keine &lt;Neuigkeiten&gt; mehr von Tea &amp; Co.'];
+    assert.deepEqual(await page(await link({ locale: 'de-AT' }), 'en'), german);
+    const plain = await link({});
+    assert.deepEqual(await page(plain, 'fr, de-AT;q=0.8'), german);
+    assert.deepEqual(await page(plain, 'fr'), ['lang="en" dir="ltr"', 'You will get no more mails of the kind “Tea news” from Tea &amp; Co. Other mails will still reach you.']);
   });
 
   test('sends what may have been accepted again as it was, and new mails as it writes them', async () => {

@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use crate::text::types;
 use sealpost::mail::codes::{Cause, Codes, FieldCode, RefusalCode};
 use sealpost::mail::delivery::EventKind;
 use sealpost::mail::status::{Standing, Status};
 use sealpost::provider::code::ProviderCode;
-use sealpost::render::template::types;
 
 use crate::text::renewed;
 

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 
 use sealpost::mail::family::families;
-use sealpost::render::template::types;
 
-use crate::text::{read, table, ticked};
+use crate::text::{read, table, ticked, types};
 
 /// The members of a family's `data` in the generated types: `name` where it is required, `name?` where it is not.
 fn data_members(family: &str) -> BTreeSet<String> {

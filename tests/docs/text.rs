@@ -82,3 +82,9 @@ pub(crate) fn table(document: &str, heading: &str) -> Vec<Vec<String>> {
 pub(crate) fn ticked(text: &str) -> BTreeSet<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
+
+/// The members of the TypeScript interface `Families` for the repository's own project.
+pub(crate) fn types() -> String {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
+    sealpost_templates::compile_folder(root).unwrap().types
+}

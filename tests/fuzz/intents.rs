@@ -36,6 +36,7 @@ pub const NAMES: &[&str] = &[
     "businessAt",
     "delay",
     "timeZone",
+    "locale",
     "email",
     "name",
     "subject",
@@ -80,7 +81,7 @@ pub fn request() -> Value {
             "to": { "email": "Reader@b\u{fc}cher.example", "name": "Ada, VP" },
             "data": { "name": "Ada", "list": [1, 0.1, -2, { "x": null }], "deep": { "a": { "b": { "c": "d" } } } },
             "tags": { "plan": "pro", "user": "a@b" }, "notBefore": "-PT71H",
-            "businessAt": "2026-02-01T00:00:00Z", "delay": 60000, "timeZone": "UTC",
+            "businessAt": "2026-02-01T00:00:00Z", "delay": 60000, "timeZone": "UTC", "locale": "de-AT",
         },
         {
             "family": "notice", "idempotencyKey": "order 7", "to": "Ada <a@b.example>",

@@ -147,7 +147,7 @@ proptest! {
         let body = if ready {
             DraftBody::Content { subject: &subject, html: None, text: Some("Hi") }
         } else {
-            DraftBody::Template { name: template, data: &data, subject: None }
+            DraftBody::Template { name: template, data: &data, subject: None , context: Default::default()}
         };
         let recipients = sealpost::mail::message::address::Address { email: to.clone(), name: None }.into();
         let draft = Draft { recipients: &recipients, from: None, reply_to: &[], has_plain_tags: false, headers: &headers, tags: &tags, outbox_id: "ntc_01234567", unsubscribe: None, body, attachments: &[] };

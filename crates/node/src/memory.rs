@@ -14,6 +14,7 @@ use sealpost::api::{Body, BodyReader, answer};
 use sealpost::config::Config;
 use sealpost::db::migrations::{MIGRATIONS, migrate};
 use sealpost::http::Request;
+use sealpost::intl::RuntimeIntl;
 use sealpost::mail::family;
 use sealpost::pipeline::consume::{AckOrRetry, consume};
 use sealpost::pipeline::publish::publish_after_intake;
@@ -32,7 +33,7 @@ use world::{Host, MemoryWorld};
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
 pub fn install_project(families: &str, templates: &str) -> Result<(), JsValue> {
     family::install(families)?;
-    Ok(template::install(templates)?)
+    Ok(template::install(templates, &RuntimeIntl)?)
 }
 
 /// A TOML file as JSON. Wrangler takes a second to load, which each test file would wait.

@@ -20,6 +20,20 @@ pub(super) fn decode(path: &str, bytes: &[u8]) -> Result<String, String> {
     text.map_err(|cause| format!("{path}: {cause}: {CURE}"))
 }
 
+/// Removes the byte order mark and unifies line ends. Control characters are refused.
+pub(super) fn as_edited(name: &str, text: &str) -> Result<String, String> {
+    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let is_wrong = |line: &str| line.contains(|c: char| c.is_control() && c != '\t');
+    match text.lines().position(is_wrong) {
+        Some(line) => Err(format!(
+            "{name}: line {} has a control character, which nobody sees: remove it",
+            line + 1
+        )),
+        None => Ok(text),
+    }
+}
+
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
     let (pairs, rest) = bytes.as_chunks();
     let text: Option<String> = char::decode_utf16(pairs.iter().copied().map(unit))
@@ -43,7 +57,7 @@ fn utf8(path: &str, bytes: &[u8]) -> Result<String, String> {
             continue;
         }
         text.push(char::REPLACEMENT_CHARACTER);
-        let is_comment = if path == super::FILE {
+        let is_comment = if path.ends_with(".toml") {
             text.rfind('#') > text.rfind(['\n', '\r'])
         } else {
             text.rfind("{#") > text.rfind("#}")

@@ -9,8 +9,10 @@ use sha2::{Digest, Sha256};
 pub const FILE: &str = "families.toml";
 /// Most families in one file: the table is searched from front to back.
 const FAMILIES_MAX: usize = 64;
-/// Longest family or template name, in characters: it stands in every row and every metric label.
+/// Longest family name, in characters: it stands in every row and every metric label.
 const NAME_CHARS_MAX: usize = 40;
+/// Longest path of a template's folder, in characters: it stands in every row.
+const FOLDER_CHARS_MAX: usize = 80;
 /// Fewest letters of an id prefix: shorter ones are easily confused.
 const PREFIX_CHARS_MIN: usize = 3;
 /// Most letters of an id prefix: the rest of an id must fit into a provider tag.
@@ -94,6 +96,13 @@ pub struct FileFamily {
     /// Its mails leave at once and ahead of all others, whatever `priority` says.
     #[serde(default)]
     pub urgent: bool,
+    /// The language of its mails where an intent names none, or one that the template lacks.
+    pub locale: Option<String>,
+    /// What the unsubscribe page calls its mails.
+    pub title: Option<String>,
+    /// The schemes that its links may have beside `http`, `https`, `mailto` and `tel`.
+    #[serde(default)]
+    pub link_schemes: Vec<String>,
 }
 
 const fn default_retry_limit() -> u32 {
@@ -177,31 +186,41 @@ struct File {
 /// Reads and checks the file's text. The families come back ordered by name.
 ///
 /// # Errors
-/// One sentence naming the file, the family where there is one, and the rule that is broken.
+/// A sentence for each wrong family, naming the file, the family and the rule that is broken.
 pub fn read(text: &str) -> Result<Vec<(String, FileFamily)>, String> {
     let file: File = toml::from_str(text).map_err(|error| format!("{FILE}: {error}"))?;
     if file.family.is_empty() || file.family.len() > FAMILIES_MAX {
         return Err(format!("{FILE}: there must be 1 to {FAMILIES_MAX} families"));
     }
     let mut families: Vec<(String, FileFamily)> = Vec::with_capacity(file.family.len());
+    let mut mistakes = Vec::new();
     for (name, table) in file.family {
-        let has_prefix = table.get("prefix").is_some();
-        let mut family: FileFamily = table
-            .try_into()
-            .map_err(|error| format!("{FILE}: family {name:?}: {error}"))?;
-        if !has_prefix {
-            family.prefix = prefix_of(&name);
+        match family_of(&name, table, &families) {
+            Ok(family) => families.push((name, family)),
+            Err(rule) => mistakes.push(format!("{FILE}: family {name:?}: {}", rule.trim_end())),
         }
-        check(&name, &family).map_err(|rule| format!("{FILE}: family {name:?}: {rule}"))?;
-        if let Some((other, _)) = families.iter().find(|(_, known)| known.prefix == family.prefix) {
-            let prefix = &family.prefix;
-            return Err(format!(
-                "{FILE}: family {name:?}: prefix {prefix:?} is already taken by family {other:?}"
-            ));
-        }
-        families.push((name, family));
     }
-    Ok(families)
+    if mistakes.is_empty() {
+        Ok(families)
+    } else {
+        Err(mistakes.join("\n"))
+    }
+}
+
+fn family_of(name: &str, table: toml::Value, others: &[(String, FileFamily)]) -> Result<FileFamily, String> {
+    let has_prefix = table.get("prefix").is_some();
+    let mut family: FileFamily = table.try_into().map_err(|error| error.to_string())?;
+    if !has_prefix {
+        family.prefix = prefix_of(name);
+    }
+    check(name, &family)?;
+    match others.iter().find(|(_, known)| known.prefix == family.prefix) {
+        Some((other, _)) => Err(format!(
+            "prefix {:?} is already taken by family {other:?}",
+            family.prefix
+        )),
+        None => Ok(family),
+    }
 }
 
 /// The prefix of a family that gives none: its name if that is one short word, or else its first letters and four from its hash. It
@@ -232,8 +251,14 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
             "prefix must be {PREFIX_CHARS_MIN} to {PREFIX_CHARS_MAX} lower-case letters"
         ));
     }
-    if family.template.as_deref().is_some_and(|folder| !is_snake_case(folder)) {
-        return Err("template must be a snake_case folder name".to_owned());
+    if family.template.as_deref().is_some_and(|folder| !is_folder(folder)) {
+        return Err("template must be a folder below templates/, of letters, digits, _ and -".to_owned());
+    }
+    if !family.link_schemes.iter().all(|scheme| is_link_scheme(scheme)) {
+        return Err(
+            "link_schemes must be names in lower case such as \"myapp\", and none that runs code or opens files"
+                .to_owned(),
+        );
     }
     if family.key.is_empty() || family.key.len() > KEY_FIELDS_MAX {
         return Err(format!("key must name 1 to {KEY_FIELDS_MAX} fields"));
@@ -287,7 +312,22 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
     Ok(())
 }
 
-/// Family and template names: they become ids, folder names and metric labels.
+/// A template's folder, such as `account/password-reset`.
+fn is_folder(path: &str) -> bool {
+    let is_name =
+        |name: &str| !name.is_empty() && name.bytes().all(|b| b.is_ascii_alphanumeric() || b"_-".contains(&b));
+    path.len() <= FOLDER_CHARS_MAX && path.split('/').all(is_name)
+}
+
+fn is_link_scheme(scheme: &str) -> bool {
+    scheme.starts_with(|first: char| first.is_ascii_lowercase())
+        && scheme
+            .bytes()
+            .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b"+-.".contains(&b))
+        && !["blob", "data", "file", "javascript", "vbscript"].contains(&scheme)
+}
+
+/// Family names: they become ids and metric labels.
 fn is_snake_case(name: &str) -> bool {
     name.len() <= NAME_CHARS_MAX
         && name.starts_with(|first: char| first.is_ascii_lowercase())

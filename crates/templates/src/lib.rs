@@ -3,69 +3,221 @@
 
 mod encoding;
 pub mod families;
-pub mod templates;
+mod files;
+mod mistake;
+mod page;
+mod rewrite;
+mod shape;
+mod template;
+mod usage;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::{fs, path::Path};
 
 use families::{FILE, FileFamily, FileMode};
+use files::{Files, language_key};
 use serde_json::{Value as Json, json};
-use sha2::{Digest, Sha256};
+use template::Template;
+use usage::{Findings, Usage};
 
-/// The files of one template; all three must be there: a mail without a text part reads badly and is often filtered.
-const TEMPLATE_FILES: [&str; 3] = ["subject.txt", "body.html", "body.txt"];
-/// The files that every template extends; a change in them is a new version of all.
-const LAYOUTS: [&str; 2] = ["layout.html", "layout.txt"];
-/// Characters of the hash that make a version: 64 bits tell the few versions of one template apart.
-const VERSION_CHARS: usize = 16;
+/// The file of a template's samples.
+const SAMPLE_FILE: &str = "sample.json";
 
-/// The kinds of mail and their templates, as JSON.
-pub struct Compiled {
-    /// What `sealpost::mail::family` reads.
-    pub families: String,
-    /// What `sealpost::render::template` reads.
-    pub templates: String,
+/// A project's folder.
+pub struct Folder<'a> {
+    /// Gives the bytes of a file by its path below the folder, or says why not.
+    pub read: &'a dyn Fn(&str) -> Result<Vec<u8>, String>,
+    /// The paths of all files below `templates/`, from there.
+    pub templates: &'a [String],
 }
 
-/// Gives the bytes of a file by its path below the project's folder, or says why not.
-type Read<'a> = &'a dyn Fn(&str) -> Result<Vec<u8>, String>;
+/// What a template calls by name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Callable {
+    /// `value|name`
+    Filter,
+    /// `value is name`
+    Test,
+    /// `name()`
+    Function,
+    /// `value.name()`
+    Method,
+}
 
-/// Compiles a project.
+/// A compiled project.
+pub struct Compiled {
+    /// The JSON that `sealpost::mail::family` reads.
+    pub families: String,
+    /// The JSON that `sealpost::render::template` reads.
+    pub templates: String,
+    /// The members of the TypeScript interface `Families`.
+    pub types: String,
+    /// Each template's samples.
+    pub samples: BTreeMap<String, Samples>,
+    /// What builds, and is probably a mistake.
+    pub warnings: Vec<String>,
+}
+
+/// The data that a template is previewed with.
+pub struct Samples {
+    /// The file that has them; `None` for placeholders.
+    pub file: Option<String>,
+    /// Objects with `data`, and perhaps `name`, `secret` and `timeZone`.
+    pub samples: Vec<Json>,
+    /// The languages that the template is translated into.
+    pub languages: Vec<String>,
+}
+
+/// Compiles a project. `is_known` says whether the Worker has a filter, test, function or method.
 ///
 /// # Errors
-/// A text for the person who edits the files: which one, where in it, and what is wrong.
-pub fn compile(read: Read<'_>) -> Result<Compiled, String> {
-    let saved = read(FILE).map_err(|error| format!("{FILE} {CANNOT_BE_READ}: {error}"))?;
-    let families = families::read(&as_edited(FILE, &encoding::decode(FILE, &saved)?)?)?;
-    let used: BTreeSet<&str> = families
-        .iter()
-        .filter_map(|(_, family)| family.template.as_deref())
+/// All mistakes, for the person who edits the files: in which one, where, and what to do.
+pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -> Result<Compiled, String> {
+    let saved = (folder.read)(FILE).map_err(|error| format!("{FILE} cannot be read: {error}"))?;
+    let families = families::read(&encoding::as_edited(FILE, &encoding::decode(FILE, &saved)?)?)?;
+    let files = Files::read(folder);
+    let parsed = files.parse();
+    let (mut findings, mut mistakes) = (Findings::default(), Vec::new());
+    let mut templates = BTreeMap::new();
+    for (family_name, family) in &families {
+        let Some(name) = family.template.as_deref() else {
+            continue;
+        };
+        let template = templates
+            .entry(name)
+            .or_insert_with(|| Template::compile(name, &files, Usage::new(&files, &parsed, is_known, &mut findings)));
+        let lacks = template.lacks(name, &files, &language_key(family.locale.as_deref().unwrap_or("en")));
+        let named = |lack: String| match template.languages.is_empty() {
+            true => format!("{FILE}: family {family_name:?}: {lack}"),
+            false => lack,
+        };
+        findings.mistakes.extend(lacks.into_iter().map(named));
+    }
+    let page = page::read(&files, &mut mistakes);
+    let samples = templates.iter().map(|(name, template)| {
+        let samples = samples(name, template, &files).map_err(|mistake| mistakes.push(mistake));
+        Some(((*name).to_owned(), samples.ok()?))
+    });
+    let samples = samples.flatten().collect();
+    mistakes.extend(findings.mistakes);
+    if !mistakes.is_empty() {
+        return Err(mistakes.join("\n"));
+    }
+    let sources: BTreeMap<&String, String> = (findings.edits.iter())
+        .map(|(name, edits)| (name, rewrite::apply(files.text(name), edits.clone())))
         .collect();
-    let layouts: Vec<templates::Layout> = if used.is_empty() {
-        Vec::new()
-    } else {
-        let layout = |name| templates::layout(name, &template_text(read, name)?);
-        LAYOUTS.into_iter().map(layout).collect::<Result<_, String>>()?
-    };
-    let compiled: Vec<Json> = used
-        .into_iter()
-        .map(|name| {
-            template(read, name, &layouts).map_err(|error| {
-                let wanting = families
-                    .iter()
-                    .find(|(_, family)| family.template.as_deref() == Some(name));
-                match wanting {
-                    Some((family, _)) if error.contains(CANNOT_BE_READ) => {
-                        format!("{FILE}: family {family:?}: {error}")
-                    }
-                    Some(_) | None => error,
-                }
-            })
-        })
-        .collect::<Result<_, String>>()?;
+    let compiled: Vec<Json> = templates
+        .iter()
+        .map(|(name, template)| template.to_json(name, &files))
+        .collect();
     Ok(Compiled {
         families: Json::from_iter(families.iter().map(family)).to_string(),
-        templates: Json::from(compiled).to_string(),
+        templates: json!({
+            "files": sources,
+            "translations": translations(&templates, &files),
+            "templates": compiled,
+            "has_formats": findings.has_formats,
+            "unsubscribe_page": page,
+        })
+        .to_string(),
+        types: families
+            .iter()
+            .map(|(name, family)| types(name, family, &templates))
+            .collect(),
+        samples,
+        warnings: findings.warnings.into_iter().collect(),
     })
+}
+
+/// Compiles the project in a folder of this machine, without checking what its templates call.
+///
+/// # Errors
+/// As [`compile`].
+pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
+    let (mut open, mut templates) = (vec![String::new()], Vec::new());
+    while let Some(folder) = open.pop() {
+        for entry in fs::read_dir(root.join("templates").join(&folder))
+            .into_iter()
+            .flatten()
+            .flatten()
+        {
+            let name = format!("{folder}{}", entry.file_name().display());
+            if entry.path().is_dir() {
+                open.push(name + "/")
+            } else {
+                templates.push(name)
+            }
+        }
+    }
+    let read = |path: &str| fs::read(root.join(path)).map_err(|error| error.to_string());
+    let folder = Folder {
+        read: &read,
+        templates: &templates,
+    };
+    compile(&folder, &|_, _| true)
+}
+
+/// For each language, the files that take the place of others.
+fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json {
+    let used: BTreeSet<&str> = templates
+        .values()
+        .flat_map(|template| &template.used)
+        .copied()
+        .collect();
+    let languages = templates.values().flat_map(|template| template.languages.keys());
+    let of = |language: &String| {
+        let chosen = used
+            .iter()
+            .filter_map(|name| Some((*name, files.in_language(name, language)?)));
+        (
+            language.clone(),
+            chosen.filter(|(name, file)| name != file).collect::<Json>(),
+        )
+    };
+    languages.map(of).collect()
+}
+
+fn samples(name: &str, template: &Template<'_>, files: &Files) -> Result<Samples, String> {
+    let own = format!("{name}/{SAMPLE_FILE}");
+    let file = format!("templates/{own}");
+    let samples = match files.0.get(&own) {
+        Some(Ok(saved)) => {
+            serde_json::from_str(&saved.text).map_err(|error| format!("{file}: {error}. Write JSON."))?
+        }
+        Some(Err(mistake)) => return Err(mistake.clone()),
+        None => template.placeholder(),
+    };
+    let samples = samples.as_array().cloned().unwrap_or_else(|| vec![samples]);
+    if !samples
+        .iter()
+        .all(|sample| sample.get("data").is_some_and(Json::is_object))
+    {
+        return Err(format!(
+            "{file}: a sample has no data. Write {{ \"data\": {{ … }} }}, or a list of such."
+        ));
+    }
+    Ok(Samples {
+        file: files.get(&own).map(|_| file),
+        samples,
+        languages: template
+            .languages
+            .keys()
+            .filter(|language| !language.is_empty())
+            .cloned()
+            .collect(),
+    })
+}
+
+/// What an intent of this family takes beside the fields that all have, as a member of a TypeScript interface.
+fn types(name: &str, family: &FileFamily, templates: &BTreeMap<&str, Template<'_>>) -> String {
+    let key: Vec<String> = family.key.iter().map(|field| format!("{field}: KeyPart")).collect();
+    let mut lines = vec![format!("key: {{ {} }}", key.join("; "))];
+    let template = family.template.as_deref().and_then(|name| templates.get(name));
+    lines.extend(template.into_iter().flat_map(|template| template.types(family)));
+    lines.extend(family.window_hours.map(|_| "window: true".to_owned()));
+    lines.extend(family.attachments.then(|| "attachments: true".to_owned()));
+    let lines: String = lines.iter().map(|line| format!("    {line};\n")).collect();
+    format!("  {name}: {{\n{lines}  }};\n")
 }
 
 fn family((name, family): &(String, FileFamily)) -> Json {
@@ -93,154 +245,8 @@ fn family((name, family): &(String, FileFamily)) -> Json {
         "reply_to": family.reply_to.as_slice(),
         "requested": family.requested,
         "urgent": family.urgent,
+        "locale": family.locale,
+        "title": family.title,
+        "link_schemes": family.link_schemes,
     })
-}
-
-/// The phrase that marks the error for an unreadable file.
-const CANNOT_BE_READ: &str = "cannot be read";
-
-/// Reads a file of `templates/` as it is saved, with its line ends and byte order mark.
-fn template_saved(read: Read<'_>, name: &str) -> Result<String, String> {
-    let path = format!("templates/{name}");
-    let bytes = read(&path).map_err(|error| format!("{path} {CANNOT_BE_READ}: {error}"))?;
-    encoding::decode(&path, &bytes)
-}
-
-/// Reads a file of `templates/`, normalised by [`as_edited`].
-fn template_text(read: Read<'_>, name: &str) -> Result<String, String> {
-    as_edited(&format!("templates/{name}"), &template_saved(read, name)?)
-}
-
-/// One template with its version.
-fn template(read: Read<'_>, name: &str, layouts: &[templates::Layout]) -> Result<Json, String> {
-    let mut hash = Sha256::new();
-    let own = TEMPLATE_FILES.iter().map(|file| format!("{name}/{file}"));
-    for path in own.chain(LAYOUTS.map(str::to_owned)) {
-        let bytes = template_saved(read, &path)?;
-        // Name and length go in too, so that text moved from one file to another is another version.
-        hash.update(format!("{path}\n{}\n", bytes.len()));
-        hash.update(&bytes);
-    }
-    let version: String = hash
-        .finalize()
-        .iter()
-        .flat_map(|byte| [byte >> 4, byte & 15])
-        .filter_map(|digit| char::from_digit(u32::from(digit), 16))
-        .take(VERSION_CHARS)
-        .collect();
-    let [subject, html, text] = TEMPLATE_FILES.map(|file| {
-        let path = format!("{name}/{file}");
-        let text = template_text(read, &path)?;
-        // An empty line around the subject is no part of it.
-        let text = if file == "subject.txt" { text.trim() } else { &text };
-        if text.is_empty() {
-            return Err(format!("templates/{path}: this file is empty, and every mail needs it"));
-        }
-        templates::part(&path, text, layouts)
-    });
-    Ok(json!({ "name": name, "version": version, "subject": subject?, "html": html?, "text": text? }))
-}
-
-/// Removes the byte order mark and unifies line ends. Control characters are refused.
-fn as_edited(name: &str, text: &str) -> Result<String, String> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let is_wrong = |line: &str| line.contains(|c: char| c.is_control() && c != '\t');
-    match text.lines().position(is_wrong) {
-        Some(line) => Err(format!(
-            "{name}: line {} has a control character, which nobody sees: remove it",
-            line + 1
-        )),
-        None => Ok(text),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeMap;
-
-    use super::*;
-
-    const FAMILY: &str =
-        "[family.tea]\nprefix = 'tea'\ntemplate = 'tea'\nkey = ['id']\nretry_limit = 5\npriority = 1\n";
-
-    /// A project whose one mail says "Tea for" somebody.
-    fn project(changes: &[(&str, Option<&str>)]) -> Result<Compiled, String> {
-        let mut files = BTreeMap::from([
-            (FILE, FAMILY),
-            ("templates/layout.html", "<p>{% block a %}{% endblock %}</p>"),
-            ("templates/layout.txt", "{% block a %}{% endblock %}"),
-            ("templates/tea/subject.txt", "Tea"),
-            ("templates/tea/body.html", "Tea for {{ name }}"),
-            ("templates/tea/body.txt", "Tea for {{ name }}"),
-        ]);
-        for (path, text) in changes {
-            match text {
-                Some(text) => files.insert(path, text),
-                None => files.remove(path),
-            };
-        }
-        compile(&|path| {
-            files
-                .get(path)
-                .map(|text| text.as_bytes().to_vec())
-                .ok_or_else(|| "no such file".to_owned())
-        })
-    }
-
-    #[test]
-    fn a_project_is_compiled_as_its_editor_shows_it() {
-        let plain = project(&[]).unwrap();
-        assert!(plain.families.contains(r#""name":"tea""#), "{}", plain.families);
-        let saved = project(&[
-            (FILE, Some(&format!("\u{feff}{}", FAMILY.replace('\n', "\r\n")))),
-            ("templates/tea/subject.txt", Some("\u{feff}\r\nTea\r\n")),
-        ]);
-        let saved = saved.unwrap();
-        assert_eq!(saved.families, plain.families);
-        assert!(
-            saved.templates.contains(r#""frame":[{"Text":"Tea"}]"#),
-            "{}",
-            saved.templates
-        );
-    }
-
-    #[test]
-    fn a_mistake_is_told_with_its_file() {
-        for (path, text, said) in [
-            (
-                "templates/tea/body.txt",
-                None,
-                "families.toml: family \"tea\": templates/tea/body.txt cannot be read: no such file",
-            ),
-            (
-                "templates/tea/subject.txt",
-                Some(" \n"),
-                "templates/tea/subject.txt: this file is empty, and every mail needs it",
-            ),
-            (
-                "templates/tea/body.html",
-                Some("a\nb\u{7}"),
-                "templates/tea/body.html: line 2 has a control character, which nobody sees: remove it",
-            ),
-            (FILE, None, "families.toml cannot be read: no such file"),
-        ] {
-            assert_eq!(project(&[(path, text)]).err().as_deref(), Some(said));
-        }
-    }
-
-    #[test]
-    fn a_template_that_changes_has_another_version() {
-        let version = |project: Compiled| {
-            let templates: Json = serde_json::from_str(&project.templates).unwrap();
-            templates[0]["version"].clone()
-        };
-        let first = version(project(&[]).unwrap());
-        assert_eq!(first, version(project(&[]).unwrap()));
-        for path in ["templates/tea/body.txt", "templates/layout.txt"] {
-            let text = "{% block a %}{% endblock %}!";
-            let text = if path.contains("layout") { text } else { "Tea!" };
-            assert_ne!(first, version(project(&[(path, Some(text))]).unwrap()), "{path}");
-        }
-    }
 }

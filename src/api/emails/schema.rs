@@ -29,7 +29,7 @@ pub(crate) struct EmailRequest {
     text: Option<String>,
     template: Option<EmailTemplate>,
     headers: Option<BTreeMap<String, String>>,
-    /// The tag `sealpost_family` chooses a family.
+    /// The tag `sealpost_family` chooses a family, and `sealpost_locale` a language.
     #[schemars(length(max = USER_TAGS_MAX))]
     tags: Option<Vec<Tag>>,
     #[schemars(length(max = ATTACHMENTS_MAX))]

@@ -24,7 +24,8 @@ use crate::operate::cancel;
 use crate::operate::handler::Failure;
 use crate::operate::story::time;
 use crate::ports::{Clock as _, World};
-use crate::render::message::{render_with_company, senders};
+use crate::render::message::senders;
+use crate::render::{Context, template};
 
 /// Mails of a page where the caller does not say, as at Resend.
 const LIMIT_DEFAULT: usize = 20;
@@ -148,16 +149,17 @@ fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmai
         Body::Content(content) => (content.subject.clone(), content.html.clone(), content.text.clone()),
         // The template may have changed since, or be gone.
         Body::Data(data) => {
-            let rendered = render_with_company(
+            let rendered = template::fill(
                 email.template.as_deref()?,
                 &letter.template_data(data),
-                &config.sender.company,
+                &Context::of(&letter, config.policy.family(&email.family), &config.sender.company),
             )
             .ok();
             let (subject, parts) = rendered
                 .map(|rendered| (rendered.subject, (rendered.html, rendered.text)))
                 .unzip();
             let (html, text) = parts.unzip();
+            let html = html.filter(|html| !html.is_empty());
             (letter.subject.clone().or(subject).unwrap_or_default(), html, text)
         }
     };

@@ -13,6 +13,8 @@ use crate::mail::time::{Millis, TimeError};
 
 /// The tag that chooses a family.
 const FAMILY_TAG: &str = "sealpost_family";
+/// The tag that stands for `locale`.
+const LOCALE_TAG: &str = "sealpost_locale";
 
 /// Units of a time such as `in 5 minutes`, with their milliseconds.
 const UNITS: [(&str, i64); 8] = [
@@ -27,7 +29,8 @@ const UNITS: [(&str, i64); 8] = [
 ];
 
 /// The names in a path of an intent that Resend has otherwise.
-const NAMES: [(&str, &str); 5] = [
+const NAMES: [(&str, &str); 6] = [
+    ("locale", "tags"),
     ("replyTo", "reply_to"),
     ("contentType", "content_type"),
     ("contentId", "content_id"),
@@ -104,6 +107,7 @@ pub(super) fn intent_of(mail: Value, now: Millis) -> Result<Value, FieldError> {
                 }
             }),
         ),
+        ("locale", tags.as_ref().and_then(|tags| tags.get(LOCALE_TAG).cloned())),
         ("tags", tags.map(Value::Object)),
         ("notBefore", at.map(|at| at.to_string().into())),
         (

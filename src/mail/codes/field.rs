@@ -101,6 +101,7 @@ codes! {
         TimeOutOfRange = "time_out_of_range",
         TimeWithoutOffset = "time_without_offset",
         TimeZoneUnknown = "time_zone_unknown",
+        LocaleInvalid = "locale_invalid",
         DelayInvalid = "delay_invalid",
         DurationInvalid = "duration_invalid",
         DurationTooLong = "duration_too_long",

@@ -9,7 +9,7 @@ use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, U
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
 use crate::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
-use crate::mail::message::{content, head, recipients};
+use crate::mail::message::{content, head, locale, recipients};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity;
@@ -20,6 +20,7 @@ const FAMILY_UNKNOWN: Fault = Fault::new(
 );
 pub(super) const REVISION_INVALID: Fault =
     Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
+const LOCALE_INVALID: Fault = Fault::new(FieldCode::LocaleInvalid, "Send a language tag such as de or de-AT.");
 const DATA_REQUIRED: Fault = Fault::new(FieldCode::DataRequired, "Add data; this family has a template to fill.");
 const DATA_UNEXPECTED: Fault = Fault::new(FieldCode::DataUnexpected, "Send content; this family has no template.");
 const CONTENT_REQUIRED: Fault = Fault::new(FieldCode::ContentRequired, "Add content; this family has no template.");
@@ -110,6 +111,9 @@ impl<'a> IntentRequest<'a> {
         });
         let tags = tags::check(&fields, is_via_emails, problems);
         let schedule = schedule::check(&fields, family, families, problems);
+        let locale = fields.optional("locale", problems, |value| {
+            locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
+        });
         let send_id = send::check_id(&fields, problems);
         let secret = send::check_secret(&fields, family, families, problems);
         let rules = attachment::check::Rules {
@@ -139,6 +143,7 @@ impl<'a> IntentRequest<'a> {
             has_plain_tags: is_via_emails && !tags.is_empty(),
             tags,
             time_zone: schedule.time_zone,
+            locale,
             secret,
             attachments: attachments.len(),
         };
@@ -208,6 +213,7 @@ pub(super) fn is_field(name: &str) -> bool {
             | "businessAt"
             | "delay"
             | "timeZone"
+            | "locale"
             | "id"
             | "secret"
     )

@@ -98,6 +98,8 @@ struct Intent {
     delay: Option<u64>,
     /// The recipient's zone, by its IANA name.
     time_zone: Option<String>,
+    /// The recipient's language, such as `de-AT`. It chooses the template's texts and formats.
+    locale: Option<String>,
     /// The name of this send. While a mail of the family with this name waits, another intent with it records nothing.
     #[schemars(length(min = 1, max = SEND_ID_BYTES_MAX))]
     id: Option<String>,

@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 
 use super::content::Content;
 use super::head::{Head, address_value, stored_addresses, texts_value};
+use super::locale;
 use super::recipients::{Recipients, Role};
 use crate::mail::json;
 use crate::mail::proof::canonical::canonical;
@@ -42,6 +43,8 @@ pub struct Letter {
     pub has_plain_tags: bool,
     /// The recipient's time zone, as the caller named it. It is not part of the fingerprint.
     pub time_zone: Option<String>,
+    /// The recipient's language, in its usual spelling. It is not part of the fingerprint.
+    pub locale: Option<String>,
     /// One-time codes and links, which the template sees as `secret`. They are not part of the fingerprint, so a repeated intent
     /// with fresh secrets is still a duplicate.
     pub secret: BTreeMap<String, String>,
@@ -84,6 +87,9 @@ impl Letter {
         }
         if let Some(zone) = &self.time_zone {
             members.insert("timeZone".to_owned(), Value::from(zone.as_str()));
+        }
+        if let Some(locale) = &self.locale {
+            members.insert("locale".to_owned(), Value::from(locale.as_str()));
         }
         if !self.secret.is_empty() {
             members.insert(SECRET.to_owned(), texts_value(&self.secret));
@@ -155,6 +161,8 @@ impl Letter {
             has_plain_tags: stored.has_plain_tags,
             tags: stored.tags,
             time_zone: stored.time_zone,
+            // It goes into an attribute and a link as it is.
+            locale: stored.locale.and_then(|text| locale::parse(&text)),
             secret: stored.secret,
             attachments: stored.attachments,
         })
@@ -221,6 +229,7 @@ struct Stored {
     tags: BTreeMap<String, String>,
     #[serde(rename = "timeZone")]
     time_zone: Option<String>,
+    locale: Option<String>,
     #[serde(default)]
     secret: BTreeMap<String, String>,
     #[serde(default)]

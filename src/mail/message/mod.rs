@@ -8,6 +8,7 @@ pub mod head;
 pub mod headers;
 pub(crate) mod invisible;
 pub mod letter;
+pub mod locale;
 pub mod recipients;
 pub mod tags;
 pub mod unsubscribe;

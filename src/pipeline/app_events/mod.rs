@@ -11,7 +11,8 @@ use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::Role;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::time::Millis;
-use crate::render::message::{render_with_company, senders};
+use crate::render::message::senders;
+use crate::render::{Context, template};
 
 /// Stands in a subject for a one-time code or link, which no answer shows. It is a link, so that every template takes it.
 const HIDDEN: &str = "https://hidden.invalid/";
@@ -45,7 +46,8 @@ fn of_letter(mut letter: Letter, row: &EventRow, config: &Config) -> EventData {
         (Body::Content(content), ..) => content.subject.clone(),
         (Body::Data(_), Some(subject), _) => subject.clone(),
         (Body::Data(data), None, Some(template)) => {
-            render_with_company(template, &letter.template_data(data), &config.sender.company)
+            let context = Context::of(&letter, config.policy.family(&row.family), &config.sender.company);
+            template::fill(template, &letter.template_data(data), &context)
                 .map(|rendered| rendered.subject.replace(HIDDEN, "***"))
                 .unwrap_or_default()
         }

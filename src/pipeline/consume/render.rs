@@ -15,7 +15,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::provider::{self, build_request};
 use crate::render::message::senders;
-use crate::render::{Draft, DraftBody, RenderError};
+use crate::render::{Context, Draft, DraftBody, RenderError};
 
 /// Renders the requests that have no body yet. A mail that cannot be rendered becomes a dead letter, and one that
 /// `ALLOWED_RECIPIENTS` keeps from everybody in its `to` is suppressed, in `changes`.
@@ -84,7 +84,7 @@ fn render(
     let selected = letter.recipients.select(suppressed, config.allowed.as_ref());
     let (recipients, left_out) = selected.ok_or(Cause::RecipientNotAllowed)?;
     let attachments = attachments(stored.attachments, &letter)?;
-    let unsubscribe = unsubscribe_link(claimed, config)?;
+    let unsubscribe = unsubscribe_link(claimed, &letter, config)?;
     if unsubscribe.is_some() && letter.recipients.are_several() {
         return Err(Cause::NotCarried);
     }
@@ -97,6 +97,7 @@ fn render(
                 name,
                 data: &data,
                 subject: letter.subject.as_deref(),
+                context: Context::of(&letter, claimed.family, &config.sender.company),
             }
         }
         (Body::Content(content), None) => DraftBody::Content {
@@ -151,7 +152,7 @@ fn attachments(text: Option<String>, letter: &Letter) -> Result<Vec<Attachment>,
 }
 
 /// The unsubscribe link, if the mail's family has one. A mail that should have the link never goes out without it.
-fn unsubscribe_link(claimed: &ClaimedMail, config: &Config) -> Result<Option<String>, Cause> {
+fn unsubscribe_link(claimed: &ClaimedMail, letter: &Letter, config: &Config) -> Result<Option<String>, Cause> {
     if !claimed.family.is_some_and(|family| family.unsubscribe) {
         return Ok(None);
     }
@@ -159,5 +160,11 @@ fn unsubscribe_link(claimed: &ClaimedMail, config: &Config) -> Result<Option<Str
     // recorded.
     let public_url = config.public_url.as_deref().ok_or(Cause::PublicUrlMissing)?;
     let token = unsubscribe::token(&config.recipient_secret, &claimed.mail.id);
-    Ok(Some(format!("{public_url}/v1/unsubscribe/{token}")))
+    // The page is shown without the letter, which is gone by then.
+    let language = letter
+        .locale
+        .as_ref()
+        .map(|locale| format!("?lang={locale}"))
+        .unwrap_or_default();
+    Ok(Some(format!("{public_url}/v1/unsubscribe/{token}{language}")))
 }

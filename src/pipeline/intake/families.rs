@@ -12,8 +12,8 @@ use crate::ports::{World, Zones};
 use crate::provider;
 use crate::provider::outline::Outline;
 use crate::render::message::senders;
-use crate::render::template::prints_secret;
-use crate::render::{RenderError, check_data};
+use crate::render::template::{fill, prints_secret};
+use crate::render::{Context, RenderError};
 
 /// Answers the intent parser's questions about this version's families.
 pub(crate) struct Families<'a, Z> {
@@ -100,9 +100,9 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         let (Body::Data(data), None) = (&letter.body, &not_carried) else {
             return not_carried;
         };
-        let template = self.config.policy.family(&family.name)?.template?;
-        let data = letter.template_data(data);
-        let invalid_data = check_data(template, &data, &self.config.sender.company).err()?;
+        let family = self.config.policy.family(&family.name)?;
+        let context = Context::of(letter, Some(family), &self.config.sender.company);
+        let invalid_data = fill(family.template?, &letter.template_data(data), &context).err()?;
         let fault = fault_of(invalid_data.error)?;
         let root = Pointer::default();
         let place = match invalid_data.place.first() {
@@ -119,7 +119,7 @@ const DATA_INCOMPLETE: Fault = Fault::new(
 );
 const DATA_INVALID: Fault = Fault::new(
     FieldCode::TemplateDataInvalid,
-    "Send what the template can print here: text, a number, or for a link a whole web address.",
+    "Send what the template can print here: text, a number, a list for a loop, a time as ISO 8601, or for a link a whole address.",
 );
 const SUBJECT_INVALID: Fault = Fault::new(
     FieldCode::SubjectInvalid,
@@ -132,12 +132,11 @@ const LETTER_TOO_LARGE: Fault = Fault::new(FieldCode::LetterTooLarge, "Send a le
 const fn fault_of(error: RenderError) -> Option<Fault> {
     match error {
         RenderError::DataIncomplete => Some(DATA_INCOMPLETE),
-        RenderError::DataInvalid => Some(DATA_INVALID),
+        RenderError::DataInvalid | RenderError::LetterEmpty => Some(DATA_INVALID),
         RenderError::SubjectInvalid => Some(SUBJECT_INVALID),
         RenderError::LetterTooLarge => Some(LETTER_TOO_LARGE),
         RenderError::TemplateMissing
         | RenderError::TemplateFailed
-        | RenderError::LetterEmpty
         | RenderError::HeaderInvalid
         | RenderError::NotCarried
         | RenderError::TagsInvalid => None,

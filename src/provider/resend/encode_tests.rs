@@ -110,6 +110,7 @@ fn a_template_fills_subject_html_and_text() {
             name: "demo_request_visitor",
             data: &data,
             subject: None,
+            context: Default::default(),
         },
     };
     let body = build_request(&Resend, &sender(), &draft).unwrap();

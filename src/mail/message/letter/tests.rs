@@ -12,6 +12,7 @@ fn with_data(data: Value) -> Letter {
         body: Body::Data(data.as_object().unwrap().clone()),
         tags: [("plan".to_owned(), "pro".to_owned())].into(),
         time_zone: None,
+        locale: None,
         secret: BTreeMap::new(),
         attachments: 0,
     }
@@ -31,6 +32,7 @@ fn with_content() -> Letter {
         body: Body::Content(serde_json::from_value(content).unwrap()),
         tags: BTreeMap::new(),
         time_zone: None,
+        locale: None,
         secret: BTreeMap::new(),
         attachments: 2,
     }
@@ -39,6 +41,7 @@ fn with_content() -> Letter {
 fn with_zone() -> Letter {
     Letter {
         time_zone: Some("Europe/Kiev".to_owned()),
+        locale: None,
         ..with_data(json!({}))
     }
 }

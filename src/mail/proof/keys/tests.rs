@@ -52,6 +52,7 @@ fn intent() -> Intent {
             body: Body::Data(data.as_object().unwrap().clone()),
             tags: [("plan".to_owned(), "pro".to_owned())].into(),
             time_zone: None,
+            locale: None,
             secret: std::collections::BTreeMap::new(),
             attachments: 0,
         },

@@ -1,0 +1,159 @@
+//! Compiles a project with the Worker's own engine at hand, and renders its samples.
+
+use js_sys::{Function, Uint8Array};
+use serde_json::{Value as Json, json};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast as _, JsValue};
+
+use sealpost::intl::RuntimeIntl;
+use sealpost::mail::family::{self, Family};
+use sealpost::mail::message::locale;
+use sealpost::render::template::{InvalidData, Templates};
+use sealpost::render::{Context, RenderError, callables};
+use sealpost_templates::{Callable, Folder, Samples, compile};
+
+/// What a preview shows for `company`, which the settings give when a mail is sent.
+const COMPANY: &str = "Your Company";
+
+/// Compiles a project's `families.toml` and `templates/`. `read(path)` gives the bytes of a file below its folder, or a text
+/// that says why not; `files` are those below `templates/`. Returns JSON: `families` and `templates`, which a Worker takes,
+/// `types`, the members of the interface `Families`, `previews` and `warnings`.
+///
+/// # Errors
+/// All mistakes, for the person who edits the files: in which one, where, and what to do.
+#[wasm_bindgen(js_name = compileProject)]
+#[allow(unreachable_pub, reason = "JavaScript reaches it")]
+pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, JsValue> {
+    let bytes = |path: &str| {
+        let answer = read.call1(&JsValue::NULL, &path.into()).unwrap_or_default();
+        let bytes = answer.dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
+        bytes.ok_or_else(|| answer.as_string().unwrap_or_default())
+    };
+    let folder = Folder {
+        read: &bytes,
+        templates: &files,
+    };
+    let compiled = compile(&folder, &|callable, name| match callable {
+        Callable::Filter => callables::has_filter(name),
+        Callable::Test => callables::has_test(name),
+        Callable::Function => callables::has_function(name),
+        Callable::Method => callables::has_method(name),
+    })?;
+    let templates = Templates::parse(&compiled.templates, Some(&RuntimeIntl))?;
+    let (mut previews, mut mistakes) = (Vec::new(), Vec::new());
+    for family in family::parse(&compiled.families)? {
+        let Some(samples) = family.template.and_then(|name| compiled.samples.get(name)) else {
+            continue;
+        };
+        for (preview, mistake) in previews_of(&family, samples, &templates, &bytes) {
+            previews.push(preview);
+            mistakes.extend(mistake.filter(|mistake| !mistakes.contains(mistake)));
+        }
+    }
+    if !mistakes.is_empty() {
+        return Err(mistakes.join("\n").into());
+    }
+    let part = |text: &str| serde_json::from_str::<Json>(text).unwrap_or_default();
+    Ok(json!({
+        "families": part(&compiled.families),
+        "templates": part(&compiled.templates),
+        "types": compiled.types,
+        "previews": previews,
+        "warnings": compiled.warnings,
+    })
+    .to_string())
+}
+
+/// Each sample in each language, with the mistake if it is one of the project's and does not render.
+fn previews_of(
+    family: &Family,
+    samples: &Samples,
+    templates: &Templates,
+    read: &dyn Fn(&str) -> Result<Vec<u8>, String>,
+) -> Vec<(Json, Option<String>)> {
+    let template = family.template.unwrap_or_default();
+    let own = family.locale.unwrap_or("en").to_owned();
+    let others = samples.languages.iter().filter_map(|language| locale::parse(language));
+    let languages: Vec<String> = [own.clone()]
+        .into_iter()
+        .chain(others.filter(|other| *other != own))
+        .collect();
+    let preview = |sample: &Json, lang: &str| {
+        let mut data = sample.get("data").cloned().unwrap_or_default();
+        if let Some((members, secret)) = data.as_object_mut().zip(sample.get("secret")) {
+            members.insert("secret".to_owned(), secret.clone());
+        }
+        let context = Context {
+            locale: Some(lang),
+            time_zone: sample.get("timeZone").and_then(Json::as_str),
+            ..Context::of_family(Some(family), COMPANY)
+        };
+        let result = templates.fill(template, &data, &context);
+        let mail = result.as_ref().ok();
+        let error = result
+            .as_ref()
+            .err()
+            .map(|invalid| describe(invalid, template, samples.file.as_deref(), read));
+        let mut preview = json!({
+            "family": family.name,
+            "template": template,
+            "sample": sample.get("name").and_then(Json::as_str).unwrap_or_default(),
+            "isPlaceholder": samples.file.is_none(),
+            "lang": lang,
+            "dir": locale::direction(lang),
+            "subject": mail.map_or("", |mail| &mail.subject),
+            "html": mail.map_or("", |mail| &mail.html),
+            "text": mail.map_or("", |mail| &mail.text),
+        });
+        if let Some(members) = preview.as_object_mut() {
+            members.extend(error.iter().map(|error| ("error".to_owned(), json!(error))));
+        }
+        // A fault of the template itself shows with any data.
+        let is_the_templates = result.is_err_and(|invalid| invalid.error == RenderError::TemplateFailed);
+        (preview, error.filter(|_| samples.file.is_some() || is_the_templates))
+    };
+    let all = samples
+        .samples
+        .iter()
+        .flat_map(|sample| languages.iter().map(move |lang| (sample, lang)));
+    all.map(|(sample, lang)| preview(sample, lang)).collect()
+}
+
+/// Characters of the offending line that are shown.
+const LINE_CHARS_MAX: usize = 160;
+
+fn describe(
+    invalid: &InvalidData,
+    template: &str,
+    sample: Option<&str>,
+    read: &dyn Fn(&str) -> Result<Vec<u8>, String>,
+) -> String {
+    let value = Some(invalid.place.join("."))
+        .filter(|place| !place.is_empty())
+        .unwrap_or("a value".to_owned());
+    let own = format!("templates/{template}/sample.json");
+    let what = match (invalid.error, sample) {
+        (RenderError::TemplateFailed, _) => {
+            "a filter, macro or function gets other arguments than it takes. Correct the call.".to_owned()
+        }
+        (_, None) => format!("placeholder data do not fit {value}. Write a sample into {own}."),
+        (RenderError::DataIncomplete, _) => {
+            format!("{own} lacks {value}. Add it there, or make it optional with {{% if … %}} or |default(…).")
+        }
+        (RenderError::SubjectInvalid, _) => format!("with {own}, the subject is empty, too long or not one line."),
+        (RenderError::LetterTooLarge, _) => format!("with {own}, the mail is too large or takes too many steps."),
+        (_, Some(_)) => {
+            format!("{value} of {own} cannot stand here. Correct the sample, or the filter and its arguments.")
+        }
+    };
+    let Some((file, line)) = &invalid.source else {
+        return format!("templates/{template}: {what}");
+    };
+    let bytes = read(&format!("templates/{file}")).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
+    let text = text.lines().nth(line.saturating_sub(1)).unwrap_or_default().trim();
+    format!(
+        "templates/{file}: line {line}: {what}\n    {}",
+        String::from_iter(text.chars().take(LINE_CHARS_MAX))
+    )
+}

@@ -1,0 +1,90 @@
+//! What the build tells the person who edits the templates: file, line, what is wrong with its cure, and the offending text.
+
+use core::ops::Range;
+
+use minijinja::Error;
+
+use crate::rewrite::NOTHING;
+
+/// Characters of a line that are shown on each side of the offending text. Generated HTML is often one line.
+const CONTEXT_CHARS: usize = 50;
+
+/// Signs of a line that is written for another engine or spoilt by a tool, each with its cure.
+const CURES: [(&[&str], &str); 9] = [
+    (
+        &["\u{a0}"],
+        "This line has a no-break space (U+00A0), which no tag may have",
+    ),
+    (
+        &["&quot;", "&#x27;", "&#39;", "&gt;", "&lt;"],
+        "The tool that wrote this HTML has escaped the tag: write quotation marks, < and > as they are, for example through dangerouslySetInnerHTML or <mj-raw>",
+    ),
+    (
+        &["\u{201c}", "\u{201d}", "\u{2018}", "\u{2019}"],
+        "Write straight quotation marks in a tag",
+    ),
+    (
+        &["{{#", "{{/", "{{>", "{{else"],
+        "This is Handlebars: write {% if … %}, {% for … %} or {% include … %}",
+    ),
+    (&["{{{"], "Write {{ value|safe }} to print HTML as it is"),
+    (
+        &["{{ .", "{{."],
+        "This is a Go template: write {{ Name }}, without the dot",
+    ),
+    (
+        &["trans ", "trans%", "translate", "{% load"],
+        "There is no gettext: put each language into a file of its own, such as body.de.html",
+    ),
+    (
+        &[
+            "{% empty",
+            "{% elsif",
+            "{% elseif",
+            "{% unless",
+            "{% assign",
+            "{% comment",
+        ],
+        "Jinja has {% else %}, {% elif … %}, {% if not … %}, {% set … %} and {# comments #}",
+    ),
+    (
+        &[""],
+        "Correct the tag (a filter's arguments stand in brackets), or put text that is no Jinja between {% raw %} and {% endraw %}",
+    ),
+];
+
+/// Describes a mistake at these bytes of a file below `templates/`.
+pub(crate) fn at(file: &str, source: &str, range: Range<usize>, what: &str) -> String {
+    let line = source.get(..range.start).unwrap_or(source).matches('\n').count() + 1;
+    format!("templates/{file}: line {line}: {what}\n    {}", excerpt(source, range))
+}
+
+/// Describes a syntax error, with the cure that its text suggests.
+pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
+    let end = source.trim_end().len();
+    let detail = error.detail().unwrap_or("this is no Jinja");
+    let range = match source.rfind("{#") {
+        Some(start) if detail.contains("end of comment") => start..start,
+        Some(_) | None => error.range().filter(|range| range.start < end).unwrap_or(end..end),
+    };
+    let text = excerpt(source, range.clone());
+    let mut cures = CURES.iter();
+    let cure = cures.find(|(signs, _)| signs.iter().any(|sign| text.contains(sign)));
+    let cure = cure.map_or("", |(_, cure)| cure);
+    at(file, source, range, &format!("{detail}. {cure}."))
+}
+
+/// The part of the line around the start of `range`.
+fn excerpt(source: &str, range: Range<usize>) -> String {
+    let (before, after) = source.split_at_checked(range.start).unwrap_or((source, ""));
+    let before = before.rsplit('\n').next().unwrap_or_default();
+    let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
+    let after = after.chars().take_while(|c| *c != '\n').take(CONTEXT_CHARS);
+    let text: String = before
+        .chars()
+        .skip(skipped)
+        .chain(after)
+        .filter(|c| *c != NOTHING)
+        .collect();
+    text.trim().to_owned()
+}

@@ -1,0 +1,59 @@
+//! Reads a project's texts for the unsubscribe page: `templates/unsubscribe.toml` and its translations.
+
+use std::collections::BTreeMap;
+
+use crate::files::Files;
+
+const FILE: &str = "unsubscribe.toml";
+
+/// The English texts. A project may replace any of them.
+const ENGLISH: &str = include_str!("unsubscribe.toml");
+
+/// The table that names each family's mails.
+const TITLES: &str = "titles";
+
+/// Returns all texts in each language, those of [`TITLES`] as `titles.<family>`. The empty language is the default.
+pub(crate) fn read(files: &Files, mistakes: &mut Vec<String>) -> BTreeMap<String, BTreeMap<String, String>> {
+    let mut default = parse(ENGLISH).unwrap_or_default();
+    let mut languages = BTreeMap::new();
+    let own = files.exactly(FILE, "").map(|file| (String::new(), file));
+    for (language, file) in own.into_iter().chain(files.translations(FILE)) {
+        let texts = match files.0.get(file) {
+            Some(Err(mistake)) => Err(mistake.clone()),
+            Some(Ok(_)) | None => parse(files.text(file)).map_err(|error| format!("templates/{file}: {error}")),
+        };
+        let texts = texts.map_err(|mistake| mistakes.push(mistake)).unwrap_or_default();
+        for name in texts
+            .keys()
+            .filter(|name| !default.contains_key(*name) && !name.starts_with(TITLES))
+        {
+            let known = Vec::from_iter(default.keys().map(String::as_str)).join(", ");
+            mistakes.push(format!(
+                "templates/{file}: the page has no text {name}. It has {known}."
+            ));
+        }
+        if language.is_empty() {
+            default.extend(texts);
+        } else {
+            languages.insert(language, default.clone().into_iter().chain(texts).collect());
+        }
+    }
+    languages.insert(String::new(), default);
+    languages
+}
+
+fn parse(text: &str) -> Result<BTreeMap<String, String>, String> {
+    let mut table: toml::Table = toml::from_str(text).map_err(|error| error.to_string())?;
+    if let Some(toml::Value::Table(titles)) = table.remove(TITLES) {
+        table.extend(
+            titles
+                .into_iter()
+                .map(|(family, title)| (format!("{TITLES}.{family}"), title)),
+        );
+    }
+    let text = |(name, value): (String, toml::Value)| match value.as_str() {
+        Some(text) => Ok((name, text.to_owned())),
+        None => Err(format!("{name} must be a text in quotation marks")),
+    };
+    table.into_iter().map(text).collect()
+}

@@ -1,0 +1,97 @@
+//! Changes that the build makes to a template's text before the Worker gets it. None of them moves a line.
+
+use std::collections::BTreeSet;
+
+use minijinja::machinery::{Token, tokenize};
+use minijinja::syntax::SyntaxConfig;
+
+/// Stands for a line break, unless the line is empty so far. The Worker resolves it (`sealpost::render::marks`).
+const SOFT_BREAK: char = '\u{fdd0}';
+/// Keeps `{` and `#` apart. The Worker removes it.
+pub(crate) const NOTHING: char = '\u{fdd1}';
+
+/// Tags that print text from elsewhere, which may or may not end in a line break.
+const PRINTING_TAGS: [&str; 4] = ["include", "endcall", "endfilter", "block"];
+
+/// Replaces the bytes from `start` until `end`. Edits at one place apply in the order of their ranks.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Edit {
+    pub(crate) start: usize,
+    pub(crate) end: usize,
+    pub(crate) rank: u8,
+    pub(crate) text: String,
+}
+
+impl Edit {
+    pub(crate) fn insert(at: usize, rank: u8, text: impl Into<String>) -> Self {
+        Self {
+            start: at,
+            end: at,
+            rank,
+            text: text.into(),
+        }
+    }
+}
+
+/// Applies edits, and those that keep line breaks.
+pub(crate) fn apply(source: &str, mut edits: BTreeSet<Edit>) -> String {
+    edits.extend(line_breaks(source));
+    let (mut text, mut done) = (String::new(), 0);
+    for edit in edits {
+        text.push_str(source.get(done..edit.start).unwrap_or_default());
+        text.push_str(&edit.text);
+        done = edit.end;
+    }
+    text + source.get(done..).unwrap_or_default()
+}
+
+/// Keeps Jinja from reading the `{#` of minified CSS, as in `@media print{#top{…}}`, as the start of a comment.
+pub(crate) fn protect_css(source: &str) -> String {
+    let mut pieces = source.split("{#");
+    let mut text = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let rule = piece
+            .split_once('{')
+            .filter(|(_, block)| !block.starts_with(['{', '%']));
+        let is_selector = |(selector, _): (&str, &str)| {
+            selector.starts_with(|c: char| c.is_alphabetic() || c == '_') && !selector.contains(['}', '<'])
+        };
+        text.push('{');
+        text.extend(rule.is_some_and(is_selector).then_some(NOTHING));
+        text.push('#');
+        text.push_str(piece);
+    }
+    text
+}
+
+/// The Worker drops the line break after every tag. These edits keep it on each line that has more than tags.
+fn line_breaks(source: &str) -> Vec<Edit> {
+    let mut edits = Vec::new();
+    let (mut has_text, mut is_tag_name) = (false, false);
+    let mut tags: Vec<&str> = Vec::new();
+    for (token, span) in tokenize(source, false, SyntaxConfig::default()).map_while(Result::ok) {
+        if let (Token::Ident(name), true) = (&token, is_tag_name) {
+            tags.push(name);
+        }
+        is_tag_name = matches!(token, Token::BlockStart);
+        has_text |= matches!(token, Token::VariableStart);
+        let Token::TemplateData(text) = token else { continue };
+        let at = span.start_offset as usize;
+        let before = source.get(..at).unwrap_or_default();
+        let tag = before.strip_suffix("%}").or_else(|| before.strip_suffix("#}"));
+        if let Some(tag) = tag.filter(|tag| text.starts_with('\n') && !tag.ends_with('+')) {
+            // A block that only opens here has its text on the lines below.
+            let prints = |name: &&str| PRINTING_TAGS.contains(name) && (*name != "block" || tags.contains(&"endblock"));
+            if has_text {
+                edits.push(Edit::insert(tag.len(), u8::MAX, "+"));
+            } else if tags.iter().any(prints) {
+                edits.push(Edit::insert(at, 0, format!("{SOFT_BREAK}{{# #}}")));
+            }
+        }
+        if text.contains('\n') {
+            (has_text, tags) = (false, Vec::new());
+        }
+        has_text |= text.rsplit('\n').next().is_some_and(|line| !line.trim().is_empty());
+    }
+    edits
+}

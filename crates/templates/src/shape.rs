@@ -1,0 +1,158 @@
+//! The shape of the data that a template uses, as TypeScript types and as placeholder data.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Value as Json, json};
+
+/// The step of a path that leads from a list to any of its items.
+pub(crate) const ITEM: &str = "[]";
+
+/// A value's place in the data.
+pub(crate) type Path = Vec<String>;
+
+/// What a use says about a value. Of several, the last in this order counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    /// It is only asked about.
+    #[default]
+    Asked,
+    /// It is handed to something that the build does not follow.
+    Passed,
+    /// It is printed.
+    Word,
+    /// A number, or its digits as a text.
+    Amount,
+    Number,
+    Time,
+    Text,
+    Currency,
+    Link,
+    /// The template refuses every value that it does not compare it with.
+    Choice,
+    List,
+    /// An object whose members the template does not name.
+    Map,
+}
+
+/// One value with all that lies below it.
+#[derive(Debug, Default)]
+pub(crate) struct Shape {
+    pub(crate) kind: Kind,
+    /// Whether it must be there wherever the value around it is.
+    pub(crate) is_required: bool,
+    /// The texts that it is compared with.
+    pub(crate) choices: BTreeSet<String>,
+    pub(crate) members: BTreeMap<String, Shape>,
+}
+
+impl Shape {
+    pub(crate) fn at(&mut self, path: &[String]) -> &mut Self {
+        path.iter()
+            .fold(self, |shape, step| shape.members.entry(step.clone()).or_default())
+    }
+
+    /// Marks the steps of a path as required, from `depth` on and as far as its next list.
+    pub(crate) fn require(&mut self, path: &[String], depth: usize) {
+        let (outer, inner) = path.split_at_checked(depth).unwrap_or((path, &[]));
+        let mut shape = self.at(outer);
+        for step in inner.iter().take_while(|step| *step != ITEM) {
+            shape = shape.members.entry(step.clone()).or_default();
+            shape.is_required = true;
+        }
+    }
+
+    /// The members as TypeScript, each with the type that `word` gives.
+    pub(crate) fn declarations(&self, word: impl Fn(&Self) -> String) -> Vec<String> {
+        let declare = |(name, member): (&String, &Self)| {
+            let is_identifier = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+                && name.starts_with(|c: char| !c.is_ascii_digit());
+            let name = if is_identifier { name.clone() } else { quoted(name) };
+            format!("{name}{}: {}", if member.is_required { "" } else { "?" }, word(member))
+        };
+        self.members.iter().map(declare).collect()
+    }
+
+    /// The type of a member of `data`. An object also takes what earlier types took.
+    pub(crate) fn top_type(&self) -> String {
+        let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
+        let released = if is_object { " | Record<string, unknown>" } else { "" };
+        self.member_type() + released
+    }
+
+    fn member_type(&self) -> String {
+        match self.own_type() {
+            word if self.is_required || word == "unknown" => word,
+            word => word + " | null",
+        }
+    }
+
+    fn own_type(&self) -> String {
+        let word = match self.kind {
+            Kind::Map => "object",
+            _ if self.is_list() => {
+                let item = self.members.get(ITEM).map_or("unknown".to_owned(), Self::own_type);
+                return format!("ReadonlyArray<{item}>");
+            }
+            _ if !self.members.is_empty() => {
+                // Only with `any` does an index signature take interfaces.
+                return format!(
+                    "{{ {}, [other: string]: any }}",
+                    self.declarations(Self::member_type).join(", ")
+                );
+            }
+            Kind::Choice if !self.choices.is_empty() => {
+                return self
+                    .choices
+                    .iter()
+                    .map(|text| quoted(text))
+                    .collect::<Vec<_>>()
+                    .join(" | ");
+            }
+            Kind::Asked | Kind::Passed | Kind::Choice | Kind::List => "unknown",
+            Kind::Word => "Word",
+            Kind::Amount => "number | string",
+            Kind::Number => "number",
+            Kind::Time => "Date | string | number",
+            Kind::Text | Kind::Currency | Kind::Link => "string",
+        };
+        word.to_owned()
+    }
+
+    fn is_list(&self) -> bool {
+        self.kind == Kind::List || self.members.contains_key(ITEM)
+    }
+
+    /// A value of this shape for a template without samples.
+    pub(crate) fn placeholder(&self, name: &str) -> Json {
+        if self.kind != Kind::Map && self.is_list() {
+            let item = self
+                .members
+                .get(ITEM)
+                .map_or(json!(name), |item| item.placeholder(name));
+            return json!([item, item]);
+        }
+        match (self.kind, self.choices.first()) {
+            (kind, _) if kind == Kind::Map || !self.members.is_empty() => {
+                let members = self.members.iter();
+                members
+                    .map(|(name, member)| (name.clone(), member.placeholder(name)))
+                    .collect()
+            }
+            (_, Some(choice)) => json!(choice),
+            (Kind::Amount | Kind::Number, None) => json!(2),
+            (Kind::Time, None) => json!("2030-01-08T09:30:00Z"),
+            (Kind::Currency, None) => json!("EUR"),
+            (Kind::Link, None) => json!(format!("https://example.com/{name}")),
+            (_, None) => json!(format!("[{name}]")),
+        }
+    }
+}
+
+/// A text as a TypeScript literal.
+fn quoted(text: &str) -> String {
+    if text.contains(|c: char| c.is_control() || matches!(c, '\'' | '\\')) {
+        json!(text).to_string()
+    } else {
+        format!("'{text}'")
+    }
+}

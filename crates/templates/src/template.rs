@@ -1,0 +1,177 @@
+//! Compiles one template: which files make its mail in each language, what data it takes, and its version.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::{Value as Json, json};
+use sha2::{Digest, Sha256};
+
+use crate::families::FileFamily;
+use crate::files::{Files, fallbacks};
+use crate::shape::{Kind, Shape};
+use crate::usage::{Needs, Usage};
+
+/// The parts of a mail. It needs a subject and one of the bodies.
+const PARTS: [&str; 3] = ["subject.txt", "body.html", "body.txt"];
+/// Files that count towards every template's version.
+const LAYOUTS: [&str; 2] = ["layout.html", "layout.txt"];
+/// Bytes of the hash that make a version: 64 bits tell the few versions of one template apart.
+const VERSION_BYTES: usize = 8;
+
+/// The name under which a template sees one-time codes and links.
+const SECRET: &str = "secret";
+/// Values that the Worker has where the data lack them.
+const LANGUAGE_VALUES: [&str; 3] = ["lang", "dir", "locale"];
+const COMPANY: &str = "company";
+const UNSUBSCRIBE_URL: &str = "unsubscribe_url";
+
+/// One compiled template.
+pub(crate) struct Template<'a> {
+    /// The files of [`PARTS`] in each language; the empty one stands for files without a language.
+    pub(crate) languages: BTreeMap<String, [Option<&'a str>; 3]>,
+    /// The files in use, by their names without a language.
+    pub(crate) used: BTreeSet<&'a str>,
+    data: Shape,
+    secret: Shape,
+    /// Whether it tests for a value of [`LANGUAGE_VALUES`], and so expects that this can be missing.
+    tests_language: bool,
+}
+
+impl<'a> Template<'a> {
+    /// Follows the template in each language that any of its files is translated into.
+    pub(crate) fn compile(name: &str, files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
+        let own = PARTS.map(|part| format!("{name}/{part}"));
+        let (mut languages, mut seen) = (BTreeMap::new(), BTreeSet::new());
+        let mut needs: Option<Needs> = None;
+        loop {
+            let names = own.iter().map(String::as_str).chain(usage.used.iter().copied());
+            let mut all = [String::new()].into_iter().chain(files.languages(names));
+            let Some(language) = all.find(|language| !seen.contains(language)) else {
+                break;
+            };
+            seen.insert(language.clone());
+            let [subject, html, text] = &own;
+            // Both bodies come from one language: a missing text part is made from the HTML, not taken from another language.
+            let mut bodies = fallbacks(&language).map(|wider| [html, text].map(|body| files.exactly(body, wider)));
+            let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
+            if let (Some(subject), Some([html, text])) = (files.in_language(subject, &language), bodies) {
+                let parts = [Some(subject), html, text];
+                let more = usage.mail(parts.into_iter().flatten(), &language);
+                needs = Some(if let Some(needs) = needs {
+                    needs.either(more)
+                } else {
+                    more
+                });
+                languages.insert(language.clone(), parts);
+            }
+        }
+        let mut data = usage.shape;
+        needs
+            .unwrap_or_default()
+            .paths
+            .iter()
+            .for_each(|path| data.require(path, 0));
+        let mut secret = data.members.remove(SECRET).unwrap_or_default();
+        secret.members.retain(|_, member| member.kind != Kind::Asked);
+        for (name, member) in &mut data.members {
+            member.is_required &= name != COMPANY && !LANGUAGE_VALUES.contains(&name.as_str());
+        }
+        Self {
+            languages,
+            used: usage.used,
+            data,
+            secret,
+            tests_language: LANGUAGE_VALUES.iter().any(|name| usage.tested.contains(*name)),
+        }
+    }
+
+    /// What keeps the template from making a mail in a family's own language.
+    pub(crate) fn lacks(&self, name: &str, files: &Files, language: &str) -> Vec<String> {
+        let is_empty = |file: &&str| files.get(file).is_some_and(|file| file.text.trim().is_empty());
+        let empty = self.languages.values().flatten().flatten().copied().filter(is_empty);
+        let mut lacks: Vec<String> = empty
+            .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
+            .collect();
+        if !fallbacks(language).any(|wider| self.languages.contains_key(wider)) {
+            let has_subject = files.in_language(&format!("{name}/subject.txt"), language).is_some();
+            let file = if has_subject {
+                "body.html or body.txt"
+            } else {
+                "subject.txt"
+            };
+            lacks.push(format!(
+                "templates/{name}/{file} cannot be read: there is no such file. Create it."
+            ));
+        }
+        lacks
+    }
+
+    /// What the Worker reads.
+    pub(crate) fn to_json(&self, name: &str, files: &Files) -> Json {
+        // A template that hands all secrets on may print any of them.
+        let secrets = (self.secret.kind == Kind::Asked).then(|| Vec::from_iter(self.secret.members.keys()));
+        json!({
+            "name": name,
+            "version": self.version(name, files),
+            "languages": self.languages,
+            "secrets": secrets,
+            "tests_language": self.tests_language,
+        })
+    }
+
+    /// A hash of all files in use, with their translations.
+    fn version(&self, name: &str, files: &Files) -> String {
+        let first = PARTS
+            .map(|part| format!("{name}/{part}"))
+            .into_iter()
+            .chain(LAYOUTS.map(str::to_owned));
+        let mut names: Vec<String> = first.collect();
+        for used in &self.used {
+            let all = files.translations(used).map(|(_, file)| file).chain([*used]);
+            names.extend(
+                all.filter(|file| !names.iter().any(|name| name == file))
+                    .map(str::to_owned)
+                    .collect::<Vec<_>>(),
+            );
+        }
+        let mut hash = Sha256::new();
+        for (path, file) in names.iter().filter_map(|name| Some((name, files.get(name)?))) {
+            // Name and length go in too, so that text moved from one file to another is another version.
+            hash.update(format!("{path}\n{}\n", file.saved.len()));
+            hash.update(&file.saved);
+        }
+        hash.finalize()
+            .iter()
+            .take(VERSION_BYTES)
+            .map(|byte| format!("{byte:02x}"))
+            .collect()
+    }
+
+    /// The lines of the family's TypeScript type that say what its template takes.
+    pub(crate) fn types(&self, family: &FileFamily) -> Vec<String> {
+        let mut members = self.data.declarations(Shape::top_type);
+        if family.unsubscribe {
+            members.retain(|member| !member.starts_with(&format!("{UNSUBSCRIBE_URL}:")));
+        }
+        let mut lines = vec![format!("data: {{ {} }}", members.join("; "))];
+        if self.secret.kind != Kind::Asked {
+            lines.push("secret: Record<string, string>".to_owned());
+        } else if !self.secret.members.is_empty() {
+            let secrets = self.secret.declarations(|_| "string".to_owned());
+            lines.push(format!("secret: {{ {} }}", secrets.join("; ")));
+        }
+        lines
+    }
+
+    /// A sample for a template that has none.
+    pub(crate) fn placeholder(&self) -> Json {
+        let of = |shape: &Shape| -> Json {
+            let own = shape
+                .members
+                .iter()
+                .filter(|(name, _)| !LANGUAGE_VALUES.contains(&name.as_str()));
+            own.map(|(name, member)| (name.clone(), member.placeholder(name)))
+                .collect()
+        };
+        json!({ "data": of(&self.data), "secret": of(&self.secret) })
+    }
+}

@@ -1,0 +1,162 @@
+//! Follows calls of macros, methods and functions, and the names of other files.
+
+use std::mem::replace;
+
+use minijinja::machinery::Span;
+use minijinja::machinery::ast::{Call, CallArg, Expr, Macro};
+use serde_json::json;
+
+use super::expressions::{Use, items_of, name_of, value_of};
+use super::{Meaning, Scope, Usage};
+use crate::Callable;
+use crate::rewrite::Edit;
+use crate::shape::Kind;
+
+impl<'a> Usage<'a, '_> {
+    pub(super) fn call(&mut self, call: &'a Call<'a>) -> Meaning<'a> {
+        let span = call.expr.span();
+        let callee = if let Expr::GetAttr(method) = &call.expr {
+            if name_of(&method.expr) == Some("self") {
+                if !self.blocks.contains_key(method.name) {
+                    self.refuse(span, &format!("there is no block {}. Correct its name.", method.name));
+                }
+                self.print_block(method.name, 0);
+                return Meaning::Own;
+            }
+            match self.meaning(&method.expr, Use::Needed, Kind::Asked) {
+                Meaning::Module(module) => self.export(module, method.name, span),
+                receiver => return self.method(&receiver, method.name, call, span),
+            }
+        } else if let Some(name) = name_of(&call.expr).filter(|name| self.look_up(name).is_none()) {
+            match (name, self.block) {
+                ("super", Some((block, version))) => self.print_block(block, version + 1),
+                ("caller", _) => {}
+                // Under its own name a function would stand in for missing data, such as `range`.
+                _ if (self.is_known)(Callable::Function, name) => {
+                    self.edit(Edit::insert(span.start_offset as usize, 2, "_"));
+                }
+                _ => self.refuse(
+                    span,
+                    &format!("there is no function {name}. Have the app send the result in data, or write a macro."),
+                ),
+            }
+            Meaning::Own
+        } else {
+            self.meaning(&call.expr, Use::Needed, Kind::Asked)
+        };
+        if let Meaning::Macro(file, definition) = callee {
+            self.call_macro(file, definition, &call.args);
+        } else {
+            for argument in &call.args {
+                self.expression(value_of(argument), Use::Passed, Kind::Passed);
+            }
+        }
+        Meaning::Own
+    }
+
+    fn method(&mut self, receiver: &Meaning<'a>, name: &str, call: &'a Call<'a>, span: Span) -> Meaning<'a> {
+        let changes = ["append", "extend", "insert", "pop", "update"].contains(&name);
+        let is_data = matches!(receiver, Meaning::Data(_) | Meaning::Unknown);
+        if changes {
+            let cure = "Keep it in a namespace: {% set all.items = all.items + [item] %}";
+            self.refuse(span, &format!("a list or map cannot be changed with {name}. {cure}."));
+        } else if is_data && !(self.is_known)(Callable::Method, name) {
+            let cure = "Data are JSON: format a time with the filters date, time and datetime, or send the text ready";
+            self.refuse(span, &format!("there is no method {name}. {cure}."));
+        }
+        let is_of_map = ["get", "items", "keys", "values"].contains(&name);
+        self.note(receiver, true, if is_of_map { Kind::Map } else { Kind::Passed });
+        let usage = if name == "get" { Use::Passed } else { Use::Needed };
+        for argument in &call.args {
+            self.expression(value_of(argument), usage, Kind::Passed);
+        }
+        if name == "get" { Meaning::Unknown } else { Meaning::Own }
+    }
+
+    fn call_macro(&mut self, file: &'a str, definition: &'a Macro<'a>, arguments: &'a [CallArg<'a>]) {
+        let names: Vec<&str> = definition.args.iter().filter_map(name_of).collect();
+        let first_default = names.len().saturating_sub(definition.defaults.len());
+        let mut scope: Scope<'a> = names
+            .iter()
+            .chain(&["varargs", "kwargs"])
+            .map(|name| (*name, Meaning::Own))
+            .collect();
+        scope.insert("caller", Meaning::Own);
+        for (position, argument) in arguments.iter().enumerate() {
+            let position = match argument {
+                CallArg::Pos(_) => Some(position),
+                CallArg::Kwarg(name, _) => names.iter().position(|other| other == name),
+                CallArg::PosSplat(_) | CallArg::KwargSplat(_) => None,
+            };
+            // Where a value is missing, the parameter's default takes its place.
+            let is_followed = position.is_some_and(|position| position < first_default);
+            let kind = if is_followed { Kind::Asked } else { Kind::Passed };
+            let meaning = self.expression(value_of(argument), Use::Passed, kind);
+            if let Some(name) = position.and_then(|position| names.get(position)) {
+                let is_data = matches!(meaning, Meaning::Data(_));
+                scope.insert(
+                    name,
+                    if is_data && !is_followed {
+                        Meaning::Unknown
+                    } else {
+                        meaning
+                    },
+                );
+            }
+        }
+        let around = self
+            .modules
+            .get(file)
+            .cloned()
+            .map_or_else(|| self.scopes.clone(), |top| vec![top]);
+        let outer = replace(&mut self.scopes, around);
+        self.within(file, definition.name, |walk| {
+            definition
+                .defaults
+                .iter()
+                .for_each(|default| walk.optional(default, Use::Passed, Kind::Asked));
+            walk.captured(|walk| walk.scoped(scope, |walk| walk.statements(&definition.body)));
+        });
+        self.scopes = outer;
+    }
+
+    /// The files that an `extends`, `include` or `import` may mean. A name in quotation marks is rewritten to its whole path.
+    pub(super) fn files_named(&mut self, name: &'a Expr<'a>, may_be_missing: bool) -> Vec<&'a str> {
+        if let Some(names) = items_of(name) {
+            return names.iter().flat_map(|name| self.files_named(name, true)).collect();
+        }
+        if let Expr::IfExpr(choice) = name {
+            self.ask(&choice.test_expr);
+            let names = core::iter::once(&choice.true_expr).chain(&choice.false_expr);
+            return names.flat_map(|name| self.files_named(name, may_be_missing)).collect();
+        }
+        let text = |name: &Expr<'_>| Some(name.as_const()?.as_str()?.to_owned());
+        let (Expr::Const(_), Some(written)) = (name, text(name)) else {
+            self.expression(name, Use::Needed, Kind::Word);
+            let mut first = name;
+            while let Expr::BinOp(joined) = first {
+                first = &joined.left;
+            }
+            let folder = text(first).unwrap_or_default();
+            let is_candidate = |file: &&str| file.starts_with(&folder) && !file.ends_with(".json");
+            let readable = self
+                .parsed
+                .iter()
+                .filter(|(_, parsed)| parsed.is_ok() || !folder.is_empty());
+            return readable.map(|(file, _)| *file).filter(is_candidate).collect();
+        };
+        let (span, found) = (name.span(), self.files.resolve(&written, self.file));
+        match found {
+            Some(file) => self.edit(Edit {
+                end: span.end_offset as usize,
+                ..Edit::insert(span.start_offset as usize, 0, json!(file).to_string())
+            }),
+            None if may_be_missing => {}
+            None => self.refuse(
+                span,
+                &format!("there is no file {written:?}. Give its path from templates/."),
+            ),
+        }
+        Vec::from_iter(found)
+    }
+}

@@ -1,0 +1,268 @@
+//! Follows the expressions of a template.
+
+use minijinja::machinery::Span;
+use minijinja::machinery::ast::{BinOp, BinOpKind, CallArg, Expr, UnaryOpKind};
+use serde_json::json;
+
+use super::{Meaning, Usage};
+use crate::Callable;
+use crate::rewrite::Edit;
+use crate::shape::{ITEM, Kind};
+
+/// What becomes of a value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Use {
+    /// It decides something, or has a substitute: it may be missing.
+    Asked,
+    /// It gets another name, whose uses count. What it is made of is needed.
+    Passed,
+    /// It goes into the mail.
+    Needed,
+    /// Its items do.
+    Looped,
+}
+
+impl Use {
+    /// The use of what such a value is made of.
+    pub(super) fn of_parts(self) -> Self {
+        if self == Self::Asked { self } else { Self::Needed }
+    }
+}
+
+impl<'a> Usage<'a, '_> {
+    pub(super) fn ask(&mut self, expression: &'a Expr<'a>) {
+        self.expression(expression, Use::Asked, Kind::Asked);
+    }
+
+    /// Notes the use of an expression, and has the Worker check its value if that is needed and comes from the data.
+    pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
+        let meaning = self.meaning(expression, usage, kind);
+        let is_needed = matches!(usage, Use::Needed | Use::Looped);
+        self.note(&meaning, is_needed, kind);
+        let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
+        if is_needed && !is_checked_within && matches!(meaning, Meaning::Data(_) | Meaning::Unknown) {
+            let check = if usage == Use::Looped { "_looped" } else { "_needed" };
+            let text = format!("|{check}({})", json!(written(expression)));
+            self.edit(Edit::insert(expression.span().end_offset as usize, 0, text));
+        }
+        meaning
+    }
+
+    pub(super) fn note(&mut self, meaning: &Meaning<'a>, is_needed: bool, kind: Kind) {
+        if let Meaning::Data(path) = meaning {
+            let shape = self.shape.at(path);
+            shape.kind = shape.kind.max(kind);
+            if is_needed && !self.may_be_skipped {
+                self.needs.paths.insert(path.clone());
+            }
+        }
+    }
+
+    pub(super) fn meaning(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
+        match expression {
+            Expr::Const(_) => {}
+            Expr::Var(name) => return self.look_up(name.id).unwrap_or(Meaning::Data(vec![name.id.to_owned()])),
+            Expr::GetAttr(member) => {
+                let parent = self.meaning(&member.expr, usage, Kind::Asked);
+                return self.member(parent, member.name, member.span());
+            }
+            Expr::GetItem(item) => {
+                let parent = self.meaning(&item.expr, usage, Kind::Asked);
+                match item.subscript_expr.as_const() {
+                    Some(key) => return self.member(parent, key.as_str().unwrap_or(ITEM), item.span()),
+                    None => self.note(&parent, false, Kind::Map),
+                }
+                // A key that the template's own table lacks is the key's fault.
+                self.expression(&item.subscript_expr, usage.of_parts(), Kind::Word);
+                return Meaning::Unknown;
+            }
+            Expr::Slice(slice) => {
+                // A check cannot stand before the brackets; one behind them finds what is missing.
+                let whole = self.meaning(&slice.expr, usage, Kind::Asked);
+                self.note(&whole, usage != Use::Asked, Kind::Passed);
+                let bounds = [&slice.start, &slice.stop, &slice.step];
+                bounds.into_iter().flatten().for_each(|bound| self.ask(bound));
+                return whole;
+            }
+            Expr::UnaryOp(operation) => match operation.op {
+                UnaryOpKind::Not => self.ask(&operation.expr),
+                UnaryOpKind::Neg => {
+                    let number = self.meaning(&operation.expr, usage, Kind::Number);
+                    self.note(&number, true, Kind::Number);
+                }
+            },
+            Expr::BinOp(operation) => return self.operation(operation, operation.span(), usage, kind),
+            Expr::Compare(chain) => {
+                self.ask(&chain.expr);
+                chain.ops.iter().for_each(|next| self.ask(&next.expr));
+            }
+            Expr::IfExpr(choice) => {
+                self.ask(&choice.test_expr);
+                let then = self.branch(|walk| walk.alternative(&choice.true_expr, usage, kind));
+                let rest = choice.false_expr.iter();
+                let otherwise = self.branch(|walk| rest.for_each(|rest| walk.alternative(rest, usage, kind)));
+                self.need(then.either(otherwise));
+                // Without `else` it is empty on purpose.
+                if choice.false_expr.is_some() {
+                    return Meaning::Unknown;
+                }
+            }
+            Expr::Filter(filter) => return self.filter(filter, filter.span(), usage, kind),
+            Expr::Test(test) => {
+                if !(self.is_known)(Callable::Test, test.name) {
+                    self.refuse(
+                        test.span(),
+                        &format!("there is no test {}. Correct its name.", test.name),
+                    );
+                }
+                if let (Some(name), "defined" | "undefined") = (name_of(&test.expr), test.name) {
+                    self.tested.insert(name.to_owned());
+                }
+                self.ask(&test.expr);
+                test.args.iter().for_each(|argument| self.ask(value_of(argument)));
+            }
+            Expr::Call(call) => return self.call(call),
+            Expr::List(_) | Expr::Tuple(_) | Expr::Map(_) => {
+                let keys = if let Expr::Map(map) = expression {
+                    &map.keys[..]
+                } else {
+                    &[]
+                };
+                let usage = if usage == Use::Asked { usage } else { Use::Passed };
+                for item in items_of(expression).unwrap_or_default().iter().chain(keys) {
+                    self.expression(item, usage, Kind::Passed);
+                }
+            }
+        }
+        Meaning::Own
+    }
+
+    /// Follows one of the values that an expression may have.
+    pub(super) fn alternative(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
+        let kind = if usage == Use::Passed {
+            kind.max(Kind::Passed)
+        } else {
+            kind
+        };
+        self.expression(expression, usage, kind);
+    }
+
+    /// Follows a value that has a substitute where it is missing.
+    pub(super) fn optional(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) {
+        let kind = if usage == Use::Passed {
+            kind.max(Kind::Passed)
+        } else {
+            kind
+        };
+        self.expression(expression, Use::Asked, kind);
+    }
+
+    pub(super) fn look_up(&self, name: &str) -> Option<Meaning<'a>> {
+        self.scopes.iter().rev().find_map(|scope| scope.get(name)).cloned()
+    }
+
+    pub(super) fn member(&mut self, parent: Meaning<'a>, name: &str, span: Span) -> Meaning<'a> {
+        match parent {
+            Meaning::Data(path) => Meaning::Data([path, vec![name.to_owned()]].concat()),
+            Meaning::Module(module) => self.export(module, name, span),
+            Meaning::Loop | Meaning::Macro(..) => Meaning::Own,
+            Meaning::Unknown | Meaning::Own => Meaning::Unknown,
+        }
+    }
+
+    fn operation(&mut self, operation: &'a BinOp<'a>, span: Span, usage: Use, kind: Kind) -> Meaning<'a> {
+        let (left, right) = (&operation.left, &operation.right);
+        let is_text = |side: &Expr<'_>| side.as_const().is_some_and(|value| value.as_str().is_some());
+        let (uses, kind) = match operation.op {
+            BinOpKind::ScOr | BinOpKind::ScAnd => {
+                let is_or = matches!(operation.op, BinOpKind::ScOr);
+                self.optional(left, usage, if is_or { kind } else { Kind::Asked });
+                self.branch(|walk| walk.alternative(right, usage, kind));
+                return if is_or { Meaning::Unknown } else { Meaning::Own };
+            }
+            BinOpKind::Eq | BinOpKind::Ne | BinOpKind::In => {
+                for (side, other) in [(left, right), (right, left)] {
+                    if let Meaning::Data(path) = self.expression(side, Use::Asked, Kind::Asked) {
+                        let choices = items_of(other).unwrap_or(core::slice::from_ref(other));
+                        let texts = choices.iter().filter_map(Expr::as_const);
+                        let texts = texts.filter_map(|text| text.as_str().map(str::to_owned));
+                        self.shape.at(&path).choices.extend(texts);
+                    }
+                }
+                return Meaning::Own;
+            }
+            // A missing value sorts before all others. Where that would make the answer true, it is refused.
+            BinOpKind::Lt | BinOpKind::Lte => ([Use::Needed, Use::Asked], Kind::Word),
+            BinOpKind::Gt | BinOpKind::Gte => ([Use::Asked, Use::Needed], Kind::Word),
+            BinOpKind::Rem if is_text(left) => {
+                self.format_with_filter(operation, span);
+                let items = items_of(right).filter(|_| !matches!(right, Expr::Map(_)));
+                for item in items.unwrap_or(core::slice::from_ref(right)) {
+                    self.expression(item, usage.of_parts(), Kind::Word);
+                }
+                return Meaning::Own;
+            }
+            BinOpKind::Concat => ([usage.of_parts(); 2], Kind::Word),
+            BinOpKind::Add => ([Use::Needed; 2], Kind::Passed),
+            BinOpKind::Sub
+            | BinOpKind::Mul
+            | BinOpKind::Div
+            | BinOpKind::FloorDiv
+            | BinOpKind::Rem
+            | BinOpKind::Pow => ([Use::Needed; 2], Kind::Number),
+        };
+        for (side, usage) in [left, right].into_iter().zip(uses) {
+            self.expression(side, usage, kind);
+        }
+        Meaning::Own
+    }
+
+    /// Rewrites Python's `"%.2f" % price`, which the engine lacks, to the filter `format`.
+    fn format_with_filter(&mut self, operation: &BinOp<'_>, span: Span) {
+        let after = operation.left.span().end_offset as usize;
+        let sign = self.files.text(self.file).get(after..).and_then(|rest| rest.find('%'));
+        let start = after + sign.unwrap_or_default();
+        let splat = if matches!(operation.right, Expr::Tuple(_)) {
+            "*"
+        } else {
+            ""
+        };
+        self.edit(Edit {
+            end: start + 1,
+            ..Edit::insert(start, 1, format!("|format({splat}"))
+        });
+        self.edit(Edit::insert(span.end_offset as usize, 1, ")"));
+    }
+}
+
+pub(super) fn name_of<'a>(expression: &Expr<'a>) -> Option<&'a str> {
+    if let Expr::Var(name) = expression {
+        Some(name.id)
+    } else {
+        None
+    }
+}
+
+/// The items of a list or tuple, or the values of a map, that stands in the template.
+pub(super) fn items_of<'a>(expression: &'a Expr<'a>) -> Option<&'a [Expr<'a>]> {
+    match expression {
+        Expr::List(list) => Some(&list.items),
+        Expr::Tuple(tuple) => Some(&tuple.items),
+        Expr::Map(map) => Some(&map.values),
+        _ => None,
+    }
+}
+
+pub(super) fn value_of<'a>(argument: &'a CallArg<'a>) -> &'a Expr<'a> {
+    let (CallArg::Pos(value) | CallArg::Kwarg(_, value) | CallArg::PosSplat(value) | CallArg::KwargSplat(value)) =
+        argument;
+    value
+}
+
+/// The names at the end of an expression, such as `offer.name`. The Worker completes a path with them.
+fn written(expression: &Expr<'_>) -> String {
+    match expression {
+        Expr::GetAttr(member) => format!("{}.{}", written(&member.expr), member.name),
+        other => name_of(other).unwrap_or_default().to_owned(),
+    }
+}

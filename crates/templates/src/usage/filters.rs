@@ -1,0 +1,97 @@
+//! What each filter says about the value that it takes.
+
+use minijinja::machinery::Span;
+use minijinja::machinery::ast::{CallArg, Filter};
+
+use super::expressions::{Use, value_of};
+use super::{Meaning, Usage};
+use crate::Callable;
+use crate::shape::{ITEM, Kind};
+
+fn kind_taken_by(filter: &str) -> Kind {
+    match filter {
+        "link" => Kind::Link,
+        "paragraph" | "truncate" | "wordwrap" => Kind::Text,
+        "refuse" => Kind::Choice,
+        "money" | "number" | "plural" | "int" | "float" => Kind::Amount,
+        "round" | "abs" | "filesizeformat" => Kind::Number,
+        "date" | "time" | "datetime" => Kind::Time,
+        "items" | "dictsort" | "xmlattr" => Kind::Map,
+        "join" | "sum" | "sort" | "unique" | "map" | "select" | "reject" | "selectattr" | "rejectattr" | "groupby"
+        | "batch" | "slice" | "min" | "max" => Kind::List,
+        "isolate" | "upper" | "lower" | "title" | "capitalize" | "trim" | "replace" | "safe" | "e" | "escape"
+        | "string" | "striptags" | "indent" | "center" | "urlize" => Kind::Word,
+        _ => Kind::Passed,
+    }
+}
+
+impl<'a> Usage<'a, '_> {
+    pub(super) fn filter(&mut self, filter: &'a Filter<'a>, span: Span, usage: Use, kind: Kind) -> Meaning<'a> {
+        let name = filter.name;
+        if !(self.is_known)(Callable::Filter, name) {
+            let cure = "Correct its name, or have the app send the value ready";
+            self.refuse(span, &format!("there is no filter {name}. {cure}."));
+        }
+        if matches!(name, "default" | "d") {
+            filter.expr.iter().for_each(|value| self.optional(value, usage, kind));
+            let substitutes = filter.args.iter().map(value_of);
+            self.branch(|walk| substitutes.for_each(|value| walk.alternative(value, usage, kind)));
+            return Meaning::Own;
+        }
+        let taken = kind_taken_by(name);
+        self.findings.has_formats |= taken == Kind::Time || matches!(name, "money" | "number" | "plural");
+        // `tojson` writes null, `bool` asks, and `refuse` takes nothing anyway.
+        let parts = if matches!(name, "tojson" | "bool" | "refuse") {
+            Use::Asked
+        } else {
+            usage.of_parts()
+        };
+        let value = filter
+            .expr
+            .as_ref()
+            .map_or(Meaning::Own, |value| self.expression(value, parts, taken));
+        for (position, argument) in filter.args.iter().enumerate() {
+            let kind = if (name, position) == ("money", 0) {
+                Kind::Currency
+            } else {
+                Kind::Passed
+            };
+            // The arguments of a test are compared, not printed.
+            let is_test = name.starts_with("select") || name.starts_with("reject");
+            self.expression(value_of(argument), if is_test { Use::Asked } else { parts }, kind);
+        }
+        if name == "refuse" {
+            self.note(&value, true, taken);
+            self.needs.refuses = true;
+        }
+        match (name, value) {
+            ("sort", list @ Meaning::Data(_)) => list,
+            ("first" | "last" | "min" | "max" | "attr", _) => Meaning::Unknown,
+            ("sum" | "join", Meaning::Data(list)) => {
+                let attribute = filter.args.iter().find_map(|argument| match argument {
+                    CallArg::Kwarg("attribute", name) => name.as_const(),
+                    CallArg::Pos(name) if filter.name == "sum" => name.as_const(),
+                    CallArg::Pos(_) | CallArg::Kwarg(..) | CallArg::PosSplat(_) | CallArg::KwargSplat(_) => None,
+                });
+                let steps = attribute
+                    .as_ref()
+                    .and_then(|name| name.as_str())
+                    .into_iter()
+                    .flat_map(|name| name.split('.'));
+                let depth = list.len() + 1;
+                let path: Vec<String> = list
+                    .into_iter()
+                    .chain([ITEM].into_iter().chain(steps).map(str::to_owned))
+                    .collect();
+                self.shape.require(&path, depth);
+                self.note(
+                    &Meaning::Data(path),
+                    false,
+                    if name == "sum" { Kind::Number } else { Kind::Word },
+                );
+                Meaning::Own
+            }
+            _ => Meaning::Own,
+        }
+    }
+}

@@ -1,0 +1,267 @@
+//! Follows a template through its layouts, includes and macros, as the Worker would with any data. It finds the shape of the data,
+//! the files in use, and what cannot work.
+//!
+//! Jinja treats a missing value alike everywhere. Here, asking about one is false and printing one is refused, so a check
+//! (`|_needed`) is written behind each value that goes into the mail.
+
+#![allow(
+    clippy::wildcard_enum_match_arm,
+    reason = "the parser's many kinds of node mostly need nothing"
+)]
+
+mod calls;
+mod expressions;
+mod filters;
+mod statements;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{replace, take};
+
+use minijinja::machinery::Span;
+use minijinja::machinery::ast::{Block, Expr, Macro, Stmt};
+
+use crate::files::{Files, Parsed};
+use crate::rewrite::Edit;
+use crate::shape::{Kind, Path, Shape};
+use crate::{Callable, mistake};
+use expressions::Use;
+
+/// How deep files and macros are followed into each other. The Worker has a limit of its own.
+const DEPTH_MAX: usize = 32;
+
+/// What a name or an expression stands for.
+#[derive(Clone)]
+enum Meaning<'a> {
+    Data(Path),
+    /// Something from the data, at a place that the build cannot tell.
+    Unknown,
+    /// A value that the template made itself.
+    Own,
+    /// `loop`.
+    Loop,
+    Macro(&'a str, &'a Macro<'a>),
+    /// An imported file.
+    Module(&'a str),
+}
+
+type Scope<'a> = BTreeMap<&'a str, Meaning<'a>>;
+
+/// The values without which a branch cannot be rendered.
+#[derive(Default)]
+pub(crate) struct Needs {
+    pub(crate) paths: BTreeSet<Path>,
+    /// Whether it refuses all data.
+    refuses: bool,
+}
+
+impl Needs {
+    /// What is needed whichever of two branches is taken.
+    pub(crate) fn either(self, other: Self) -> Self {
+        Self {
+            paths: match (self.refuses, other.refuses) {
+                (false, false) => &self.paths & &other.paths,
+                _ => &self.paths | &other.paths,
+            },
+            refuses: self.refuses && other.refuses,
+        }
+    }
+}
+
+/// What was found in all templates of a project.
+#[derive(Default)]
+pub(crate) struct Findings {
+    pub(crate) edits: BTreeMap<String, BTreeSet<Edit>>,
+    pub(crate) mistakes: BTreeSet<String>,
+    pub(crate) warnings: BTreeSet<String>,
+    /// Whether a template formats numbers or times.
+    pub(crate) has_formats: bool,
+}
+
+/// The walk through one template.
+pub(crate) struct Usage<'a, 'f> {
+    files: &'a Files,
+    parsed: &'a Parsed<'a>,
+    is_known: &'a dyn Fn(Callable, &str) -> bool,
+    findings: &'f mut Findings,
+    pub(crate) shape: Shape,
+    /// The files in use, by their names without a language.
+    pub(crate) used: BTreeSet<&'a str>,
+    /// The values at the top of the data that are tested with `is defined`.
+    pub(crate) tested: BTreeSet<String>,
+    language: String,
+    file: &'a str,
+    scopes: Vec<Scope<'a>>,
+    modules: BTreeMap<&'a str, Scope<'a>>,
+    needs: Needs,
+    /// Whether a `break` or `continue` may have passed over this place.
+    may_be_skipped: bool,
+    /// The files and macros that are being followed.
+    open: Vec<(&'a str, &'a str)>,
+    /// Each block's versions, from the template's own to that of the outermost layout.
+    blocks: BTreeMap<&'a str, Vec<(&'a str, &'a Block<'a>, Span)>>,
+    printed_blocks: BTreeSet<&'a str>,
+    /// The block that is being followed, and which of its versions.
+    block: Option<(&'a str, usize)>,
+    layouts: Vec<&'a str>,
+}
+
+impl<'a, 'f> Usage<'a, 'f> {
+    pub(crate) fn new(
+        files: &'a Files,
+        parsed: &'a Parsed<'a>,
+        is_known: &'a dyn Fn(Callable, &str) -> bool,
+        findings: &'f mut Findings,
+    ) -> Self {
+        Self {
+            files,
+            parsed,
+            is_known,
+            findings,
+            shape: Shape::default(),
+            used: BTreeSet::new(),
+            tested: BTreeSet::new(),
+            language: String::new(),
+            file: "",
+            scopes: Vec::new(),
+            modules: BTreeMap::new(),
+            needs: Needs::default(),
+            may_be_skipped: false,
+            open: Vec::new(),
+            blocks: BTreeMap::new(),
+            printed_blocks: BTreeSet::new(),
+            block: None,
+            layouts: Vec::new(),
+        }
+    }
+
+    /// Follows the parts of a mail in one language.
+    pub(crate) fn mail(&mut self, parts: impl IntoIterator<Item = &'a str>, language: &str) -> Needs {
+        language.clone_into(&mut self.language);
+        for part in parts {
+            self.scopes = vec![Scope::new()];
+            self.include(part);
+        }
+        take(&mut self.needs)
+    }
+
+    /// Follows a file and its layouts, with blocks of their own.
+    fn include(&mut self, name: &'a str) {
+        let outer = (
+            take(&mut self.blocks),
+            take(&mut self.printed_blocks),
+            take(&mut self.layouts),
+        );
+        let mistakes = self.findings.mistakes.len();
+        self.follow(name);
+        for (name, versions) in take(&mut self.blocks) {
+            if let [(file, _, span)] = versions.as_slice()
+                && !self.printed_blocks.contains(name)
+                && self.findings.mistakes.len() == mistakes
+            {
+                let what = format!("the layout has no block {name:?}, so this is in no mail. Correct its name.");
+                self.findings.warnings.insert(self.describe(file, *span, &what));
+            }
+        }
+        (self.blocks, self.printed_blocks, self.layouts) = outer;
+    }
+
+    fn follow(&mut self, name: &'a str) {
+        self.used.insert(name);
+        let file = self.files.in_language(name, &self.language).unwrap_or(name);
+        let statements = match self.parsed.get(file) {
+            Some(Ok(Stmt::Template(template))) => &template.children,
+            Some(Err(mistakes)) => return self.findings.mistakes.extend(mistakes.iter().cloned()),
+            Some(Ok(_)) | None => return,
+        };
+        self.findings.edits.entry(file.to_owned()).or_default();
+        self.within(file, "", |usage| {
+            usage.collect_blocks(statements);
+            usage.statements(statements);
+            let layouts = take(&mut usage.layouts);
+            let has_choice = layouts.len() > 1;
+            for layout in layouts {
+                let needs = usage.branch(|usage| usage.follow(layout));
+                if !has_choice {
+                    usage.need(needs);
+                }
+            }
+        });
+    }
+
+    /// Runs `walk` in a file or one of its macros, unless that is being followed already.
+    fn within(&mut self, file: &'a str, name: &'a str, walk: impl FnOnce(&mut Self)) {
+        if self.open.len() < DEPTH_MAX && !self.open.contains(&(file, name)) {
+            self.open.push((file, name));
+            let outer = replace(&mut self.file, file);
+            walk(self);
+            self.file = outer;
+            self.open.pop();
+        }
+    }
+
+    fn assign(&mut self, target: &'a Expr<'a>, value: &'a Expr<'a>) {
+        let meaning = self.expression(value, Use::Passed, Kind::Asked);
+        self.bind(target, meaning);
+    }
+
+    fn bind(&mut self, target: &'a Expr<'a>, meaning: Meaning<'a>) {
+        if let Expr::Var(name) = target {
+            return self.name(name.id, meaning);
+        }
+        let names = expressions::items_of(target).unwrap_or_default();
+        names.iter().for_each(|name| self.bind(name, Meaning::Unknown));
+    }
+
+    fn name(&mut self, name: &'a str, meaning: Meaning<'a>) {
+        if let Some(scope) = self.scopes.last_mut() {
+            scope.insert(name, meaning);
+        }
+    }
+
+    fn scoped(&mut self, scope: Scope<'a>, walk: impl FnOnce(&mut Self)) {
+        self.scopes.push(scope);
+        walk(self);
+        self.scopes.pop();
+    }
+
+    /// Follows text that goes into a value, which a file with a layout may have outside its blocks.
+    fn captured(&mut self, walk: impl FnOnce(&mut Self)) {
+        let layouts = take(&mut self.layouts);
+        walk(self);
+        self.layouts = layouts;
+    }
+
+    /// Follows what may not be rendered, and returns what it needs.
+    fn branch(&mut self, walk: impl FnOnce(&mut Self)) -> Needs {
+        let outer = take(&mut self.needs);
+        walk(self);
+        replace(&mut self.needs, outer)
+    }
+
+    fn need(&mut self, needs: Needs) {
+        self.needs.paths.extend(needs.paths);
+        self.needs.refuses |= needs.refuses;
+    }
+
+    fn edit(&mut self, edit: Edit) {
+        self.findings
+            .edits
+            .entry(self.file.to_owned())
+            .or_default()
+            .insert(edit);
+    }
+
+    fn refuse(&mut self, span: Span, what: &str) {
+        self.findings.mistakes.insert(self.describe(self.file, span, what));
+    }
+
+    fn warn_of_lost_text(&mut self, span: Span) {
+        let what = "this file extends a layout, so text outside its blocks is in no mail. Move it into a block.";
+        self.findings.warnings.insert(self.describe(self.file, span, what));
+    }
+
+    fn describe(&self, file: &str, span: Span, what: &str) -> String {
+        let range = span.start_offset as usize..span.end_offset as usize;
+        mistake::at(file, self.files.text(file), range, what)
+    }
+}

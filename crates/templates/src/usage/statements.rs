@@ -1,0 +1,170 @@
+//! Follows the tags of a template.
+
+use std::mem::{replace, take};
+
+use minijinja::machinery::Span;
+use minijinja::machinery::ast::{Expr, Stmt};
+
+use super::expressions::{self, Use};
+use super::{Meaning, Scope, Usage};
+use crate::shape::{ITEM, Kind};
+
+impl<'a> Usage<'a, '_> {
+    pub(super) fn collect_blocks(&mut self, statements: &'a [Stmt<'a>]) {
+        for statement in statements {
+            if let Stmt::Block(block) = statement {
+                let versions = self.blocks.entry(block.name).or_default();
+                versions.push((self.file, block, block.span()));
+            }
+            bodies(statement).into_iter().for_each(|body| self.collect_blocks(body));
+        }
+    }
+
+    pub(super) fn print_block(&mut self, name: &'a str, version: usize) {
+        self.printed_blocks.insert(name);
+        let found = self.blocks.get(name).and_then(|versions| versions.get(version));
+        if let Some(&(file, block, _)) = found {
+            let outer = (self.block.replace((name, version)), take(&mut self.layouts));
+            self.within(file, name, |usage| {
+                usage.scoped(Scope::new(), |usage| usage.statements(&block.body))
+            });
+            (self.block, self.layouts) = outer;
+        }
+    }
+
+    pub(super) fn statements(&mut self, statements: &'a [Stmt<'a>]) {
+        statements.iter().for_each(|statement| self.statement(statement));
+    }
+
+    fn statement(&mut self, statement: &'a Stmt<'a>) {
+        let is_printed = self.layouts.is_empty();
+        match statement {
+            Stmt::EmitExpr(emit) if is_printed => drop(self.expression(&emit.expr, Use::Needed, Kind::Word)),
+            Stmt::EmitExpr(emit) => self.warn_of_lost_text(emit.span()),
+            Stmt::EmitRaw(text) if !is_printed && !text.raw.trim().is_empty() => {
+                let mut span = text.span();
+                span.start_offset += (text.raw.len() - text.raw.trim_start().len()) as u32;
+                self.warn_of_lost_text(span);
+            }
+            Stmt::Block(block) if is_printed => self.print_block(block.name, 0),
+            Stmt::EmitRaw(_) | Stmt::Block(_) | Stmt::Template(_) => {}
+            Stmt::IfCond(choice) => {
+                self.expression(&choice.expr, Use::Asked, Kind::Asked);
+                let then = self.branch(|usage| usage.statements(&choice.true_body));
+                let otherwise = self.branch(|usage| usage.statements(&choice.false_body));
+                self.need(then.either(otherwise));
+            }
+            Stmt::ForLoop(each) => {
+                let item = match self.expression(&each.iter, Use::Looped, Kind::List) {
+                    Meaning::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
+                    Meaning::Unknown | Meaning::Own | Meaning::Loop | Meaning::Macro(..) | Meaning::Module(_) => None,
+                };
+                let was_skipped = replace(&mut self.may_be_skipped, each.filter_expr.is_some());
+                let needs = self.branch(|usage| {
+                    usage.scoped(Scope::from([("loop", Meaning::Loop)]), |usage| {
+                        usage.bind(&each.target, item.clone().map_or(Meaning::Unknown, Meaning::Data));
+                        each.filter_expr.iter().for_each(|test| usage.ask(test));
+                        usage.statements(&each.body);
+                    });
+                });
+                self.may_be_skipped = was_skipped;
+                if let Some(item) = item {
+                    let within_item = needs.paths.iter().filter(|path| path.starts_with(&item));
+                    within_item.for_each(|path| self.shape.require(path, item.len()));
+                }
+                self.branch(|usage| usage.statements(&each.else_body));
+            }
+            Stmt::Continue(_) | Stmt::Break(_) => self.may_be_skipped = true,
+            Stmt::Set(set) => self.assign(&set.target, &set.expr),
+            Stmt::WithBlock(with) => self.scoped(Scope::new(), |usage| {
+                with.assignments
+                    .iter()
+                    .for_each(|(target, value)| usage.assign(target, value));
+                usage.statements(&with.body);
+            }),
+            Stmt::SetBlock(set) => {
+                self.captured(|usage| usage.statements(&set.body));
+                set.filter.iter().for_each(|filter| self.ask(filter));
+                self.bind(&set.target, Meaning::Own);
+            }
+            Stmt::FilterBlock(filtered) => {
+                self.ask(&filtered.filter);
+                self.statements(&filtered.body);
+            }
+            Stmt::AutoEscape(escaped) => self.statements(&escaped.body),
+            Stmt::Macro(definition) => self.name(definition.name, Meaning::Macro(self.file, definition)),
+            Stmt::Do(action) => drop(self.call(&action.call)),
+            Stmt::CallBlock(call) => {
+                self.call(&call.call);
+                let names = call.macro_decl.args.iter().filter_map(expressions::name_of);
+                let scope = names.map(|name| (name, Meaning::Unknown)).collect();
+                self.branch(|usage| usage.scoped(scope, |usage| usage.statements(&call.macro_decl.body)));
+            }
+            Stmt::Extends(extends) => {
+                let layouts = self.files_named(&extends.name, false);
+                self.layouts.extend(layouts);
+            }
+            Stmt::Include(include) => match self.files_named(&include.name, include.ignore_missing).as_slice() {
+                [one] if matches!(include.name, Expr::Const(_)) => self.include(one),
+                several => several
+                    .iter()
+                    .for_each(|file| drop(self.branch(|usage| usage.include(file)))),
+            },
+            Stmt::Import(import) => {
+                let module = self.import(&import.expr);
+                self.bind(&import.name, module.map_or(Meaning::Own, Meaning::Module));
+            }
+            Stmt::FromImport(import) => {
+                let module = self.import(&import.expr);
+                for (name, alias) in &import.names {
+                    let member = module.zip(expressions::name_of(name));
+                    let meaning = member.map_or(Meaning::Own, |(module, member)| {
+                        self.export(module, member, name.span())
+                    });
+                    self.bind(alias.as_ref().unwrap_or(name), meaning);
+                }
+            }
+        }
+    }
+
+    /// Follows an imported file; returns it unless it has mistakes or is chosen by the data.
+    fn import(&mut self, name: &'a Expr<'a>) -> Option<&'a str> {
+        let files = self.files_named(name, false);
+        let mut module = None;
+        for name in &files {
+            self.scopes.push(Scope::new());
+            self.captured(|usage| usage.include(name));
+            let file = self.files.in_language(name, &self.language).unwrap_or(name);
+            self.modules.insert(file, self.scopes.pop().unwrap_or_default());
+            module = self.parsed.get(file).is_some_and(Result::is_ok).then_some(file);
+        }
+        module.filter(|_| files.len() == 1)
+    }
+
+    /// What an imported file has under a name. A translation that lacks it would leave a gap.
+    pub(super) fn export(&mut self, module: &'a str, name: &str, span: Span) -> Meaning<'a> {
+        let found = self.modules.get(module).and_then(|scope| scope.get(name)).cloned();
+        found.unwrap_or_else(|| {
+            self.refuse(
+                span,
+                &format!("{module} has no {name}. Add it there, with set or macro."),
+            );
+            Meaning::Own
+        })
+    }
+}
+
+/// The statements within a statement that may hold blocks.
+fn bodies<'a>(statement: &'a Stmt<'a>) -> Vec<&'a [Stmt<'a>]> {
+    match statement {
+        Stmt::ForLoop(each) => vec![&each.body, &each.else_body],
+        Stmt::IfCond(choice) => vec![&choice.true_body, &choice.false_body],
+        Stmt::WithBlock(with) => vec![&with.body],
+        Stmt::SetBlock(set) => vec![&set.body],
+        Stmt::AutoEscape(escaped) => vec![&escaped.body],
+        Stmt::FilterBlock(filtered) => vec![&filtered.body],
+        Stmt::Block(block) => vec![&block.body],
+        Stmt::CallBlock(call) => vec![&call.macro_decl.body],
+        _ => Vec::new(),
+    }
+}

@@ -1,0 +1,43 @@
+//! Tells the build what templates can call, by asking the engine.
+
+use std::sync::OnceLock;
+
+use minijinja::{Environment, Value};
+use serde_json::json;
+
+use crate::render::engine;
+
+/// Whether templates can call a filter of this name.
+pub fn has_filter(name: &str) -> bool {
+    passes(&format!("{} is filter", json!(name)))
+}
+
+/// Whether templates can call a test of this name.
+pub fn has_test(name: &str) -> bool {
+    passes(&format!("{} is test", json!(name)))
+}
+
+/// Whether templates can call a function of this name.
+pub fn has_function(name: &str) -> bool {
+    passes(&format!("_{name} is defined"))
+}
+
+/// Whether a text, a list or a map has a method of this name.
+pub fn has_method(name: &str) -> bool {
+    let is_unknown = |error: minijinja::Error| error.kind() == minijinja::ErrorKind::UnknownMethod;
+    !["''", "[]", "{}"]
+        .iter()
+        .all(|value| evaluate(&format!("{value}.{name}()")).is_err_and(is_unknown))
+}
+
+fn passes(test: &str) -> bool {
+    evaluate(test).is_ok_and(|answer| answer.is_true())
+}
+
+fn evaluate(expression: &str) -> Result<Value, minijinja::Error> {
+    static LANGUAGE: OnceLock<Environment<'static>> = OnceLock::new();
+    LANGUAGE
+        .get_or_init(engine::language)
+        .compile_expression_owned(expression.to_owned())?
+        .eval(())
+}

@@ -1,0 +1,45 @@
+//! What a template is rendered with beside its data: the reader's language and time zone, and what the family and the settings add.
+
+use crate::mail::family::Family;
+use crate::mail::message::letter::Letter;
+
+/// Stands in for the unsubscribe link wherever a mail is rendered and not sent.
+const UNSUBSCRIBE_URL_STAND_IN: &str = "https://unsubscribe.invalid/";
+
+/// Everything is optional.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Context<'a> {
+    /// The mail's family.
+    pub family: Option<&'a Family>,
+    /// The intent's `locale`.
+    pub locale: Option<&'a str>,
+    /// The intent's `timeZone`.
+    pub time_zone: Option<&'a str>,
+    /// The default for `company`.
+    pub company: Option<&'a str>,
+    /// The mail's unsubscribe link.
+    pub unsubscribe_url: Option<&'a str>,
+}
+
+impl<'a> Context<'a> {
+    /// The context of a letter, with a stand-in for its unsubscribe link.
+    pub fn of(letter: &'a Letter, family: Option<&'a Family>, company: &'a str) -> Self {
+        Self {
+            locale: letter.locale.as_deref(),
+            time_zone: letter.time_zone.as_deref(),
+            ..Self::of_family(family, company)
+        }
+    }
+
+    /// The same for a letter without a language and a time zone.
+    pub fn of_family(family: Option<&'a Family>, company: &'a str) -> Self {
+        Self {
+            family,
+            company: Some(company),
+            unsubscribe_url: family
+                .filter(|family| family.unsubscribe)
+                .map(|_| UNSUBSCRIBE_URL_STAND_IN),
+            ..Self::default()
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! The Jinja engine as Sealpost sets it up, for one part of a mail in one language.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::sync::Arc;
+
+use minijinja::syntax::SyntaxConfig;
+use minijinja::value::{Object, ObjectRepr, ValueKind};
+use minijinja::{AutoEscape, Environment, Error, Output, State, UndefinedBehavior, Value};
+
+use crate::ports::intl::Intl;
+use crate::render::data::refuse;
+use crate::render::error::{RenderError, breaks_line};
+use crate::render::{filters, formats, jinja, marks};
+
+/// The work that one part may cost. A step of the engine is one unit, and so are 64 bytes that it makes: this is enough for ten
+/// thousand rows of a table, and holds a runaway template to a fraction of a second and 32 MB.
+const FUEL_MAX: u64 = 500_000;
+
+/// How deep loops, macros and includes may nest. A macro counts as about five levels, and an include as ten.
+const DEPTH_MAX: usize = 150;
+
+/// The name under which filters find the [`Setting`]. No template can write it.
+pub(super) const SETTING: &str = "\0";
+
+/// A part of a mail. It decides how values are checked and escaped, whatever the files that it includes are called.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Part {
+    Subject,
+    Html,
+    Text,
+}
+
+/// What filters know of the mail.
+pub(super) struct Setting {
+    pub(super) lang: String,
+    pub(super) time_zone: String,
+    pub(super) link_schemes: &'static [&'static str],
+    pub(super) intl: Option<&'static dyn Intl>,
+}
+
+impl core::fmt::Debug for Setting {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        out.write_str("Setting")
+    }
+}
+
+impl Object for Setting {
+    fn repr(self: &Arc<Self>) -> ObjectRepr {
+        ObjectRepr::Plain
+    }
+}
+
+impl Setting {
+    pub(super) fn of(state: &State<'_, '_>) -> Result<Arc<Self>, Error> {
+        let setting = state.lookup(SETTING).and_then(|setting| setting.downcast_object());
+        setting.ok_or_else(|| refuse(RenderError::TemplateFailed, &Value::from(()), ""))
+    }
+}
+
+/// The language without any files.
+pub(super) fn language() -> Environment<'static> {
+    let mut engine = Environment::new();
+    // The build has marked the line breaks that stay.
+    engine.set_syntax(
+        SyntaxConfig::builder()
+            .trim_blocks(true)
+            .lstrip_blocks(true)
+            .build()
+            .unwrap_or_default(),
+    );
+    // The build has put a check behind each value that must be there.
+    engine.set_undefined_behavior(UndefinedBehavior::Chainable);
+    engine.set_debug(true);
+    engine.set_fuel(Some(FUEL_MAX));
+    engine.set_recursion_limit(DEPTH_MAX);
+    jinja::add_to(&mut engine);
+    filters::add_to(&mut engine);
+    formats::add_to(&mut engine);
+    engine
+}
+
+/// The engine for a part. It parses a file when it is first used, and takes a translation in its place where there is one.
+pub(super) fn for_part(
+    language: &Environment<'static>,
+    part: Part,
+    files: &Arc<BTreeMap<String, String>>,
+    translations: &BTreeMap<String, String>,
+) -> Environment<'static> {
+    let mut engine = language.clone();
+    let (files, translations) = (files.clone(), translations.clone());
+    engine.set_loader(move |name| Ok(files.get(translations.get(name).map_or(name, String::as_str)).cloned()));
+    engine.set_auto_escape_callback(move |_| {
+        if part == Part::Html {
+            AutoEscape::Html
+        } else {
+            AutoEscape::None
+        }
+    });
+    engine.set_formatter(move |out, state, value| print(out, state, value, part));
+    engine
+}
+
+/// Prints texts, numbers and booleans. Null would leave a gap, and a list would print as code.
+fn print(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value, part: Part) -> Result<(), Error> {
+    let Some(text) = value.as_str() else {
+        return match value.kind() {
+            // What is left of `{{ "a" if b }}`.
+            ValueKind::Undefined => Ok(()),
+            ValueKind::Number | ValueKind::Bool => Ok(write!(out, "{value}")?),
+            ValueKind::None
+            | ValueKind::String
+            | ValueKind::Bytes
+            | ValueKind::Seq
+            | ValueKind::Map
+            | ValueKind::Iterable
+            | ValueKind::Plain
+            | ValueKind::Invalid
+            | _ => Err(refuse(RenderError::DataInvalid, value, "")),
+        };
+    };
+    if part == Part::Subject && text.contains(breaks_line) {
+        return Err(refuse(RenderError::SubjectInvalid, value, ""));
+    }
+    if value.is_safe() || !filters::is_html(state) {
+        Ok(out.write_str(text)?)
+    } else {
+        Ok(out.write_str(&filters::escape(text))?)
+    }
+}
+
+/// Renders a file within `room` bytes.
+pub(super) fn render(
+    engine: &Environment<'static>,
+    part: Part,
+    file: &str,
+    data: Value,
+    room: usize,
+) -> Result<String, Error> {
+    let mut bounded = Bounded {
+        bytes: Vec::new(),
+        room,
+    };
+    engine.get_template(file)?.render_captured_to(data, &mut bounded)?;
+    let text = marks::resolve(String::from_utf8(bounded.bytes).unwrap_or_default(), part == Part::Html);
+    if text.len() > room {
+        return Err(minijinja::ErrorKind::WriteFailure.into());
+    }
+    // No value has a line break here, so these are the file's own.
+    if part == Part::Subject && text.contains('\n') {
+        return Ok(Vec::from_iter(text.lines().map(str::trim).filter(|line| !line.is_empty())).join(" "));
+    }
+    Ok(text)
+}
+
+/// Takes no more than `room` bytes.
+struct Bounded {
+    bytes: Vec<u8>,
+    room: usize,
+}
+
+impl io::Write for Bounded {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.room = self.room.checked_sub(bytes.len()).ok_or(io::ErrorKind::FileTooLarge)?;
+        self.bytes.write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}

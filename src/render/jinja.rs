@@ -1,0 +1,212 @@
+//! What Python's Jinja has and minijinja lacks or does otherwise, so that templates from other projects work as they are.
+
+use minijinja::value::{Kwargs, Rest, ValueKind, ValueOrKwargs, from_args};
+use minijinja::{Environment, Error, ErrorKind, State, Value, filters as built_in};
+use minijinja_contrib::{filters as contributed, pycompat};
+
+use crate::render::filters::{escape, is_html, link_to, needed};
+use crate::render::plain_text::without_tags;
+
+/// The widest that a text is padded to, in characters.
+const WIDTH_MAX: usize = 1_000;
+
+pub(super) fn add_to(engine: &mut Environment<'static>) {
+    minijinja_contrib::add_to_environment(engine);
+    engine.set_unknown_method_callback(method);
+    // The build puts `_` before the name of a function that is called, so that `range` alone is a name in the data.
+    let functions = Vec::from_iter(engine.globals().map(|(name, function)| (name.to_owned(), function)));
+    for (name, function) in functions {
+        engine.remove_global(&name);
+        if name != "debug" {
+            engine.add_global(format!("_{name}"), function);
+        }
+    }
+    engine.add_filter("default", default);
+    engine.add_filter("d", default);
+    for name in ["e", "escape"] {
+        engine.add_filter(
+            name,
+            |value: &Value| if value.is_safe() { value.clone() } else { escaped(value) },
+        );
+    }
+    engine.add_filter("forceescape", escaped);
+    engine.add_filter("striptags", |html: String| without_tags(&html));
+    engine.add_filter("center", |text: String, width: Option<usize>| {
+        pad(&text, "center", width.unwrap_or(80), ' ')
+    });
+    engine.add_filter("wordcount", |text: String| {
+        let words = text.split(|c: char| !c.is_alphanumeric() && c != '_');
+        words.filter(|word| !word.is_empty()).count()
+    });
+    engine.add_filter("urlize", urlize);
+    engine.add_filter("xmlattr", xmlattr);
+    let by_position: [(&str, Value, &'static [&'static str]); 4] = [
+        (
+            "truncate",
+            Value::from_function(contributed::truncate),
+            &["length", "killwords", "end", "leeway"],
+        ),
+        (
+            "wordwrap",
+            Value::from_function(contributed::wordwrap),
+            &["width", "break_long_words", "wrapstring"],
+        ),
+        (
+            "sort",
+            Value::from_function(built_in::sort),
+            &["reverse", "case_sensitive", "attribute"],
+        ),
+        (
+            "dictsort",
+            Value::from_function(built_in::dictsort),
+            &["case_sensitive", "by", "reverse"],
+        ),
+    ];
+    for (name, filter, names) in by_position {
+        engine.add_filter(
+            name,
+            move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
+                let arguments = arguments.into_values();
+                let (value, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
+                let given = named.args().map(|name| Ok((name, named.get::<Value>(name)?)));
+                let all = names.iter().copied().zip(rest.iter().cloned()).map(Ok).chain(given);
+                filter.call(state, &[value.clone(), all.collect::<Result<Kwargs, Error>>()?.into()])
+            },
+        );
+    }
+    // minijinja passes over a missing item, which would make a wrong total.
+    let whole = [
+        ("sum", Value::from_function(built_in::sum), 0),
+        ("join", Value::from_function(built_in::join), 1),
+    ];
+    for (name, filter, position) in whole {
+        engine.add_filter(
+            name,
+            move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
+                let arguments = arguments.into_values();
+                let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
+                let attribute = rest.get(position).and_then(Value::as_str).or(named.peek("attribute")?);
+                for mut item in list.try_iter()? {
+                    state.consume_fuel(1)?;
+                    for step in attribute.iter().flat_map(|path| path.split('.')) {
+                        let key = step.parse::<usize>().map_or_else(|_| Value::from(step), Value::from);
+                        item = item.get_item(&key).unwrap_or_default();
+                    }
+                    needed(&item, attribute.unwrap_or_default())?;
+                }
+                filter.call(state, &arguments)
+            },
+        );
+    }
+}
+
+/// Null counts as missing, as it does for printing.
+fn default(value: &Value, other: Option<Value>, boolean: Option<bool>, named: Kwargs) -> Result<Value, Error> {
+    let other = other.or(named.get("default_value")?);
+    let is_lax = boolean.or(named.get("boolean")?).unwrap_or_default();
+    let is_missing = value.is_undefined() || value.is_none() || (is_lax && !value.is_true());
+    Ok(if is_missing {
+        other.unwrap_or(Value::from(""))
+    } else {
+        value.clone()
+    })
+}
+
+fn escaped(value: &Value) -> Value {
+    Value::from_safe_string(escape(&value.to_string()))
+}
+
+fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Value]) -> Result<Value, Error> {
+    match (value.as_str(), name) {
+        (Some(text), "ljust" | "rjust" | "center" | "zfill") => {
+            let (width, fill): (usize, Option<char>) = from_args(arguments)?;
+            Ok(pad(
+                text,
+                name,
+                width,
+                fill.unwrap_or(if name == "zfill" { '0' } else { ' ' }),
+            )
+            .into())
+        }
+        (Some(text), "removeprefix" | "removesuffix") => {
+            let (part,): (&str,) = from_args(arguments)?;
+            let rest = if name == "removeprefix" {
+                text.strip_prefix(part)
+            } else {
+                text.strip_suffix(part)
+            };
+            Ok(rest.unwrap_or(text).into())
+        }
+        (Some(text), "partition") => {
+            let (separator,): (&str,) = from_args(arguments)?;
+            let parts = text
+                .split_once(separator)
+                .map(|(before, after)| [before, separator, after]);
+            Ok(parts.unwrap_or([text, "", ""]).into_iter().collect())
+        }
+        (Some(text), "rsplit") => {
+            let (separator, most): (&str, Option<usize>) = from_args(arguments)?;
+            let parts = Vec::from_iter(text.rsplitn(most.map_or(usize::MAX, |most| most.saturating_add(1)), separator));
+            Ok(parts.into_iter().rev().collect())
+        }
+        (Some(_) | None, _) => pycompat::unknown_method_callback(state, value, name, arguments),
+    }
+}
+
+fn pad(text: &str, method: &str, width: usize, fill: char) -> String {
+    let missing = width.min(WIDTH_MAX).saturating_sub(text.chars().count());
+    let left = match method {
+        "ljust" => 0,
+        "center" => missing / 2 + (missing & width & 1),
+        _ => missing,
+    };
+    let (sign, text) = match text.strip_prefix('-') {
+        Some(digits) if method == "zfill" => ("-", digits),
+        Some(_) | None => ("", text),
+    };
+    let fill = fill.to_string();
+    format!("{sign}{}{text}{}", fill.repeat(left), fill.repeat(missing - left))
+}
+
+/// Turns the web addresses in a text into links.
+fn urlize(state: &State<'_, '_>, value: &Value, _options: Rest<ValueOrKwargs>) -> Value {
+    let text = value.to_string();
+    let as_html = |text: &str| if value.is_safe() { text.to_owned() } else { escape(text) };
+    let word = |word: &str| {
+        let start = word.trim_start_matches(['(', '<']);
+        let address = start.trim_end().trim_end_matches(['.', ',', ')', '>']);
+        let url = if address.starts_with("www.") {
+            format!("https://{address}")
+        } else {
+            address.to_owned()
+        };
+        match link_to(&url).zip(word.split_once(address)) {
+            Some((url, (before, after))) => {
+                let [before, url, address, after] = [before, &url, address, after].map(as_html);
+                format!("{before}<a href=\"{url}\" rel=\"noopener\">{address}</a>{after}")
+            }
+            None => as_html(word),
+        }
+    };
+    if is_html(state) {
+        Value::from_safe_string(text.split_inclusive(char::is_whitespace).map(word).collect())
+    } else {
+        value.clone()
+    }
+}
+
+/// Writes a map as the attributes of an element.
+fn xmlattr(map: &Value) -> Result<Value, Error> {
+    let mut html = String::new();
+    for name in map.try_iter()? {
+        let value = map.get_item(&name)?;
+        let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || "-_:".contains(c));
+        if !name.as_str().is_some_and(is_name) {
+            return Err(ErrorKind::InvalidOperation.into());
+        }
+        if !matches!(value.kind(), ValueKind::Undefined | ValueKind::None) {
+            html.push_str(&format!(" {name}=\"{}\"", escaped(&value)));
+        }
+    }
+    Ok(Value::from_safe_string(html))
+}

@@ -1,0 +1,92 @@
+//! Marks that the build and the filters leave in a part, because what they stand for depends on the text around them. They are
+//! Unicode's noncharacters, which no text has.
+
+use std::borrow::Cow;
+
+use crate::mail::message::invisible::is_right_to_left;
+
+/// A line break, unless the line is empty so far.
+const SOFT_BREAK: char = '\u{fdd0}';
+/// Keeps the `{#` of CSS from opening a comment.
+const NOTHING: char = '\u{fdd1}';
+/// Around a value that runs from right to left.
+pub(super) const OPEN: char = '\u{fdd2}';
+pub(super) const CLOSE: char = '\u{fdd3}';
+
+const MARKS: [char; 4] = [SOFT_BREAK, NOTHING, OPEN, CLOSE];
+
+/// A value as a template may see it.
+pub(super) fn without_marks(text: &str) -> Cow<'_, str> {
+    if text.contains(MARKS) {
+        text.replace(MARKS, "\u{fffd}").into()
+    } else {
+        text.into()
+    }
+}
+
+/// Replaces the marks of a rendered part.
+pub(super) fn resolve(part: String, is_html: bool) -> String {
+    if !part.contains(MARKS) {
+        return part;
+    }
+    let (mut text, mut rest, mut closing) = (String::with_capacity(part.len()), part.as_str(), "");
+    while let Some((before, after)) = rest.split_once(MARKS) {
+        text.push_str(before);
+        match rest.get(before.len()..).and_then(|marked| marked.chars().next()) {
+            Some(SOFT_BREAK) if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
+            // Some mail programs do not know Unicode's isolates, and more of them know `dir` than `<bdi>`.
+            Some(OPEN) if is_html && takes_elements(&text) => {
+                text.push_str("<span dir=\"auto\">");
+                closing = "</span>";
+            }
+            Some(OPEN) => {
+                let next = after.split(MARKS).nth(1).unwrap_or_default();
+                text.extend(opens_line_before(&text, next).then_some('\u{200e}'));
+                text.push('\u{2068}');
+                closing = "\u{2069}";
+            }
+            Some(CLOSE) => text.push_str(core::mem::take(&mut closing)),
+            Some(_) | None => {}
+        }
+        rest = after;
+    }
+    text + rest
+}
+
+/// Whether an element may follow: not within a tag or the title, whose block a layout may share with a heading.
+fn takes_elements(html: &str) -> bool {
+    let is_title = |tag: &str| {
+        tag.get(.."title".len())
+            .is_some_and(|name| name.eq_ignore_ascii_case("title"))
+    };
+    html.rsplit_once('<')
+        .is_none_or(|(_, tag)| tag.contains('>') && !is_title(tag))
+}
+
+/// Whether a value begins a line whose following text runs from left to right. Browsers give such a line the direction of its
+/// first letter, even one within an isolate.
+fn opens_line_before(before: &str, next: &str) -> bool {
+    let is_start = |c: &char| c.is_alphabetic() || *c == '\n';
+    let runs_to_the_right = next
+        .chars()
+        .find(is_start)
+        .is_some_and(|c| c != '\n' && !is_right_to_left(c));
+    runs_to_the_right && before.chars().rfind(is_start).is_none_or(|c| c == '\n')
+}
+
+/// Sets `lang` and `dir` of the element `html`, which HTML builders write with values of their own.
+pub(super) fn with_language(html: String, lang: &str, dir: &str) -> String {
+    let tag = html
+        .split_once("<html")
+        .and_then(|(before, rest)| Some((before, rest.split_once('>')?)));
+    let Some((before, (attributes, after))) = tag else {
+        return html;
+    };
+    let is_kept = |attribute: &&str| !["lang=", "dir="].iter().any(|name| attribute.starts_with(name));
+    let kept: String = attributes
+        .split_whitespace()
+        .filter(is_kept)
+        .flat_map(|one| [" ", one])
+        .collect();
+    format!("{before}<html lang=\"{lang}\" dir=\"{dir}\"{kept}>{after}")
+}
