@@ -64,9 +64,11 @@ describe('the client package', () => {
       writeFileSync(path, file);
       return path;
     });
+    // The README imports the client from `sealpost`, which has the same one.
+    const types = join(folder, 'package', 'dist', 'index.d.ts');
     const compilerOptions = {
       noEmit: true, strict: true, skipLibCheck: true, target: 'es2024', lib: ['es2024', 'dom', 'dom.iterable'], types: [], module: 'nodenext',
-      paths: { 'sealpost-client': [join(folder, 'package', 'dist', 'index.d.ts')], 'released-client': [released] },
+      paths: { sealpost: [types], 'sealpost-client': [types], 'released-client': [released] },
     };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: paths }));
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', folder]);
