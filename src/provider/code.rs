@@ -6,7 +6,7 @@ codes! {
     /// What an answer of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
     /// metric label. The text of each row says what happens to the mail.
     pub enum ProviderCode {
-        /// The account is at fault: everything is paused, and no try is used up. `GET /v1/causes` says [what to do](configuration.md#mistakes-in-the-set-up).
+        /// Something is wrong with the provider account or the [set-up](configuration.md#mistakes-in-the-set-up). Sending is paused, and no try is used up. `sealpost causes` says what to do.
         // The API key is absent.
         MissingApiKey = "missing_api_key",
         // The API key is not known.
@@ -30,11 +30,11 @@ codes! {
         // There is nothing at the configured address: 3xx, 404, 405, 407 or 410.
         EndpointWrong = "endpoint_wrong";
 
-        /// The provider takes mail for some recipients only, and not for this one. The mail is kept, no try is used up, and [sending may be paused](configuration.md#mistakes-in-the-set-up).
+        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail waits, no try is used up, and [sending may be paused](configuration.md#mistakes-in-the-set-up).
         // As it is set up, the account or the binding may write to some addresses only, and not to this one.
         TestingRecipient = "testing_recipient";
 
-        /// `failed`; mails of a shared request first go alone.
+        /// The provider refused the mail, which ends as `failed`. If it shared a call with other mails, each is first tried separately.
         // Our idempotency key was not accepted: a defect of ours.
         InvalidIdempotencyKey = "invalid_idempotency_key",
         // A field was refused, without a closer name.
@@ -62,11 +62,11 @@ codes! {
         // The provider sends nothing to this recipient: it is on its own list.
         SuppressedByProvider = "suppressed_by_provider";
 
-        /// The provider suspects this mail. It is tried again, then becomes a dead letter.
+        /// The provider sees a security problem in this mail. It is retried, and becomes a dead letter when its tries are used up.
         // The provider sees a security problem in this mail (status 451); perhaps not for ever.
         SecurityError = "security_error";
 
-        /// It may have been accepted: repeated under its key, `unknown` once that is no longer safe.
+        /// The call got no clear answer, so the provider may have accepted the mail. The call is repeated with the same idempotency key. Once that is no longer safe, the mail becomes `unknown`.
         // A 2xx answer without a usable message id.
         AnswerWithoutId = "answer_without_id",
         // A 4xx answer that the provider's application did not write, or that did not arrive whole.

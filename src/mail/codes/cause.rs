@@ -16,7 +16,7 @@ pub enum CauseGroup {
 codes! {
     /// A value of a mail's `cause`. The column can also hold a `ProviderCode`.
     pub enum Cause, fn group() -> CauseGroup {
-        /// The usual course. A mail is also `accepted` if an event comes before the answer to its call.
+        /// These are the normal steps of a mail. The cause is also `accepted` if the provider's event arrives before its answer to the call.
         CauseGroup::General =>
             Recorded = "recorded",
             Published = "published",
@@ -24,62 +24,62 @@ codes! {
             Accepted = "accepted";
         /// [Sending is paused](operating.md#pauses); `lastError` may say why.
         CauseGroup::General => Paused = "paused";
-        /// What made it wait is over.
+        /// The mail is due again: its pause was lifted or has run out, an operator ran `try-now`, or its family is live or its provider account configured again.
         CauseGroup::General =>
             PauseLifted = "pause_lifted",
             PauseRanOut = "pause_ran_out",
             TriedNow = "tried_now",
             Released = "released";
-        /// Its family is on hold, in shadow mode, or not known to this version.
+        /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
-        /// The [pace](operating.md#pace-and-bulk-mails) had no room in time.
+        /// It waits because the [rate limit](operating.md#pace-and-bulk-mails) had no free slot in time.
         CauseGroup::General => Paced = "paced";
-        /// Quiet hours of a recipient. It was not called, and no try is used up.
+        /// It waits because a recipient is in the family's quiet hours. This uses up no try.
         CauseGroup::General => OutsideHours = "outside_hours";
-        /// The queue gave up its message; the relay goes on.
+        /// Its queue message has used up its retries. The relay will queue the mail again.
         CauseGroup::General => QueueExhausted = "queue_exhausted";
-        /// It needs a [new request](#frozen-requests).
+        /// Its stored request no longer fits, so it gets a [new one](#frozen-requests).
         CauseGroup::General => FrozenAnew = "frozen_anew";
-        /// The account before `PROVIDER_SCOPE` changed may have taken it; it waits for that account.
+        /// `PROVIDER_SCOPE` has changed, and the previous account may have accepted the mail. It waits until that account is configured again.
         CauseGroup::General => ProviderScopeChanged = "provider_scope_changed";
-        /// It was too late for it.
+        /// Its deadline passed before it could be sent.
         CauseGroup::General => WindowMissed = "window_missed";
-        /// The recipient wants no such mails, or cannot get them.
+        /// The recipient is [suppressed](operating.md#recipients), or has unsubscribed from this family.
         CauseGroup::General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
-        /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) keeps it from its recipients.
+        /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) does not allow its recipients.
         CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
-        /// Its files could not be read from R2, or the binding `FILES` is missing. It tries again, and no try is used up.
+        /// Its files could not be read from R2, or the binding `FILES` is missing. It is tried again, and this uses up no try.
         CauseGroup::General => FilesUnavailable = "files_unavailable";
-        /// Called off by the app or an operator.
+        /// The app canceled it, or an operator canceled, purged or discarded it.
         CauseGroup::General =>
             CanceledByProducer = "canceled_by_producer",
             CanceledByOperator = "canceled_by_operator",
             Purged = "purged",
             Discarded = "discarded";
-        /// It was the repetition of an unknown mail that proved to have gone out.
+        /// It was made to replace an unknown mail, and that mail turned out to have been sent.
         CauseGroup::General => FirstWasSent = "first_was_sent";
         /// Another system sends it, or has sent it.
         CauseGroup::General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
-        /// It may have been accepted, and the provider may have forgotten its key.
+        /// The provider may have accepted it, and may have forgotten its idempotency key by now. Another call could send it twice.
         CauseGroup::General => ProviderWindowClosed = "provider_window_closed";
-        /// It ended its Worker too often (`LONE_DEATHS_MAX`). Look at the Worker's log, then retry it.
+        /// The Worker crashed too often while it ran this mail (`LONE_DEATHS_MAX`). Look at the Worker's log, and then retry the mail.
         CauseGroup::General => ClaimsExhausted = "claims_exhausted";
-        /// This version does not know its family or template.
+        /// The deployed version does not have its family or template.
         CauseGroup::General => OutboxIdUnclaimed = "outbox_id_unclaimed";
-        /// A dead letter gets new tries.
+        /// It was a dead letter, and gets new tries after a deployment or because an operator retried it.
         CauseGroup::General => ReadableAgain = "readable_again", RetriedByOperator = "retried_by_operator";
-        /// An event or the list of the provider proves that a mail went out whose outcome was in doubt.
+        /// Its outcome was in doubt, until an event from the provider or a look-up there proved that it went out.
         CauseGroup::General => ProvedByReceipt = "proved_by_receipt", LookUpFound = "look_up_found";
-        /// The provider's message id belongs to another mail.
+        /// The provider answered with a message id that belongs to another mail.
         CauseGroup::General => MessageIdConflict = "message_id_conflict";
-        /// An operator's verdict about an unknown mail; an event disproved it.
+        /// An operator decided that this unknown mail was sent, or was not. `verdict_disproved` means that a later event showed the operator's message id to belong to another mail.
         CauseGroup::General =>
             VerdictSent = "verdict_sent",
             VerdictNotSent = "verdict_not_sent",
             VerdictDisproved = "verdict_disproved";
         /// An operator had an unknown mail sent again. The recipient may get it twice.
         CauseGroup::General => SentAgain = "sent_again";
-        /// Stored data are damaged: restore them, or cancel the mail.
+        /// The mail's stored content, files or request are missing or damaged. Restore them from a backup, or cancel the mail.
         CauseGroup::Unreadable =>
             LetterMissing = "letter_missing",
             LetterUnreadable = "letter_unreadable",
@@ -87,12 +87,12 @@ codes! {
             AttachmentsUnreadable = "attachments_unreadable",
             SealMissing = "seal_missing",
             SealCorrupt = "seal_corrupt";
-        /// Deploy a version with the template or provider; the mails go on by themselves.
+        /// Deploy a version that has the provider and a working template. The mails then continue by themselves.
         CauseGroup::Unreadable =>
             TemplateMissing = "template_missing",
             TemplateFailed = "template_failed",
             ProviderMissing = "provider_missing";
-        /// The data do not fit the template. Send the mail again with a higher `revision`, and cancel this one.
+        /// The mail's data does not fit its template. Have the app send it again with a higher `revision`, and cancel this one.
         CauseGroup::Unreadable =>
             TemplateDataIncomplete = "template_data_incomplete",
             TemplateDataInvalid = "template_data_invalid",
@@ -101,27 +101,27 @@ codes! {
             LetterTooLarge = "letter_too_large",
             HeaderInvalid = "header_invalid",
             TagsInvalid = "tags_invalid";
-        /// Its family has got a provider that [cannot carry it](api.md#what-a-provider-cannot-carry), or an unsubscribe link although the mail has several recipients. Undo that, and retry.
+        /// After the mail was recorded, its family got a provider that [cannot carry it](api.md#what-a-provider-cannot-carry), or got an unsubscribe link although the mail has several recipients. Undo that change, and retry the mail.
         CauseGroup::Unreadable => NotCarried = "not_carried";
-        /// Correct `timeZone` in the table `letters`, and retry.
+        /// Correct the mail's `timeZone` in the table `letters`, and retry it.
         CauseGroup::Unreadable => TimeZoneUnknown = "time_zone_unknown";
-        /// Set `PUBLIC_URL`.
+        /// The mail needs an unsubscribe link. Set `PUBLIC_URL`.
         CauseGroup::Unreadable => PublicUrlMissing = "public_url_missing";
-        /// It was not called, and goes on soon. No try is used up. `batch_stopped` may also end as `unknown`.
+        /// No call was made, and the mail continues soon without using up a try. In the order of the codes: another mail stopped its shared call, the consumer had too little time left, the provider had just asked to stop, the consumer had used up its requests, or `MAIL_FROM` has changed. With `batch_stopped`, the mail becomes `unknown` if the provider may have accepted the shared call before.
         CauseGroup::Attempt =>
             BatchStopped = "batch_stopped",
             LeaseTooShort = "lease_too_short",
             ProviderBraked = "provider_braked",
             InvocationFull = "invocation_full",
             SenderChanged = "sender_changed";
-        /// It waits as long as the provider says. A quota pauses everything.
+        /// The mail waits as long as the provider says. A used-up quota pauses all mails of that provider.
         CauseGroup::Attempt =>
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",
             ProviderMonthQuota = "provider_month_quota";
-        /// Another call under its key still runs. It is tried again.
+        /// The provider is still handling an earlier call with the same idempotency key. The mail is tried again.
         CauseGroup::Attempt => ProviderInProgress = "provider_in_progress";
-        /// `unknown`: the provider knows its key with other bytes.
+        /// The provider has seen the same idempotency key with different content. The mail becomes `unknown`.
         CauseGroup::Attempt => PayloadConflict = "payload_conflict";
     }
 }

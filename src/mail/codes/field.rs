@@ -5,7 +5,7 @@ use super::codes;
 codes! {
     /// The `code` of an entry of `errors` in a problem document.
     pub enum FieldCode {
-        /// The JSON itself
+        /// The form of the JSON: a field is missing, unknown, repeated or of the wrong type, or the document is too complex
         Required = "required",
         FieldUnknown = "field_unknown",
         NameTwice = "name_twice",
@@ -17,7 +17,7 @@ codes! {
         TooDeep = "too_deep",
         TooManyValues = "too_many_values",
         NumberInexact = "number_inexact";
-        /// Addresses: each by itself, with a full domain
+        /// Email addresses: send one in each string, with a complete domain
         AddressAtMissing = "address_at_missing",
         AddressAtRepeated = "address_at_repeated",
         AddressControlCharacter = "address_control_character",
@@ -39,12 +39,12 @@ codes! {
         AddressSpace = "address_space",
         AddressTooLong = "address_too_long",
         RecipientsTooMany = "recipients_too_many";
-        /// [The rules of this token](security.md#keeping-apps-apart) forbid it
+        /// [The rules for this token](security.md#keeping-apps-apart) do not allow the family or the sender
         FamilyNotAllowed = "family_not_allowed",
         SenderNotAllowed = "sender_not_allowed";
-        /// The [provider](api.md#what-a-provider-cannot-carry) of the family cannot carry it
+        /// The family's [provider would refuse](api.md#what-a-provider-cannot-carry) this part of the mail
         NotCarried = "not_carried";
-        /// [Which fact it is](api.md#one-fact-one-mail)
+        /// The [family, key, revision and `id`](api.md#one-fact-one-mail) that identify the mail
         FamilyUnknown = "family_unknown",
         IdentityRequired = "identity_required",
         IdempotencyKeyInvalid = "idempotency_key_invalid",
@@ -54,7 +54,7 @@ codes! {
         KeyKnownWithOtherMeaning = "key_known_with_other_meaning",
         RevisionInvalid = "revision_invalid",
         SendIdInvalid = "send_id_invalid";
-        /// [What the mail says](api.md#families)
+        /// The mail's [content or template data](api.md#an-intent)
         ContentRequired = "content_required",
         ContentUnexpected = "content_unexpected",
         ContentEmpty = "content_empty",
@@ -65,7 +65,7 @@ codes! {
         TemplateDataInvalid = "template_data_invalid",
         SubjectInvalid = "subject_invalid",
         LetterTooLarge = "letter_too_large";
-        /// Headers and tags; `header_not_taken`: the [provider](configuration.md#headers-at-cloudflare) would refuse it
+        /// [Headers](api.md#headers) and tags; `header_not_taken` means that [the provider would refuse](configuration.md#headers-at-cloudflare) the header
         HeaderNameInvalid = "header_name_invalid",
         HeaderReserved = "header_reserved",
         HeaderTwice = "header_twice",
@@ -96,7 +96,7 @@ codes! {
         SecretInData = "secret_in_data",
         SecretNeedsTemplate = "secret_needs_template",
         SecretNotPrinted = "secret_not_printed";
-        /// [When it goes out](api.md#when-a-mail-goes-out)
+        /// The times that say [when the mail goes out](api.md#when-a-mail-goes-out)
         TimeInvalid = "time_invalid",
         TimeOutOfRange = "time_out_of_range",
         TimeWithoutOffset = "time_without_offset",
@@ -106,7 +106,7 @@ codes! {
         DurationTooLong = "duration_too_long",
         BusinessAtRequired = "business_at_required",
         WindowEmpty = "window_empty";
-        /// Lists and replays
+        /// The list of intents, colleagues or notices, and the fields of a [replay](api.md#replays)
         IntentsExpected = "intents_expected",
         ReplayBatchInvalid = "replay_batch_invalid",
         ReplayIntentsExpected = "replay_intents_expected",

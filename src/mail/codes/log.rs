@@ -5,29 +5,29 @@ use super::codes;
 codes! {
     /// The `code` of a log line, with the levels at which it is written.
     pub enum LogCode, fn levels() -> &'static str {
-        /// `error`: see `/health`. `messages` of the queue wait.
+        /// A setting is wrong (`error`), and `/health` names it. `messages` counts the queue messages that have to wait.
         "alarm" => ConfigurationInvalid = "configuration_invalid";
-        /// Why: `reason`.
+        /// Sending was paused, or a pause was renewed. `reason` says why.
         "alarm, warn" => SendingPaused = "sending_paused", SendingStillPaused = "sending_still_paused";
         /// Nobody can know whether this mail went out.
         "alarm" => OutcomeUnknown = "outcome_unknown";
-        /// This mail cannot go on: `reason`.
+        /// This mail has become a dead letter. For `row_unreadable`, `reason` says what is wrong with it.
         "alarm" => DeadLettered = "dead_lettered", RowUnreadable = "row_unreadable";
-        /// Unreadable input: `reason`.
+        /// Sealpost has kept an input that it could not read. `reason` says why.
         "alarm" => InputParked = "input_parked";
-        /// The provider has a second mail for this one.
+        /// The provider has reported a second message for this mail, so it went out twice.
         "alarm" => DuplicateSeen = "duplicate_seen";
-        /// The provider has this mail's id or key for another one.
+        /// The provider's message id for this mail belongs to another mail, or the provider has seen its idempotency key with different content.
         "alarm" => MessageIdConflict = "message_id_conflict", PayloadConflict = "payload_conflict";
-        /// A bounce or complaint names several recipients. Nobody is suppressed: look at the provider.
+        /// A bounce or complaint does not say which of several recipients it is about. Nobody was suppressed; look it up at the provider.
         "alarm" => ReceiptRecipientUnclear = "receipt_recipient_unclear";
         /// A message came from a queue that no setting names.
         "alarm" => QueueUnknown = "queue_unknown";
-        /// The runtime refused an acknowledgement; the relay goes on.
+        /// Cloudflare refused to acknowledge or retry a queue message. The relay will queue the mail again if needed.
         "alarm" => DecisionNotTaken = "decision_not_taken", MessageWithoutDecision = "message_without_decision";
-        /// See [alarms](operating.md#alarms): `alarm`, `figure`.
+        /// An [alarm](operating.md#alarms) has begun or ended. `alarm` is its name, and `figure` its size.
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
-        /// Database, queue or R2 failed: `error`. It is repeated by itself.
+        /// A request to the database, the queue or R2 failed, and `error` says how. The step is repeated automatically.
         "warn" =>
             DatabaseFailed = "database_failed",
             PublishRefused = "publish_refused",
@@ -43,46 +43,46 @@ codes! {
             LookUpFailed = "look_up_failed",
             PruneFailed = "prune_failed",
             FileStoreFailed = "file_store_failed";
-        /// `ALARM_URL` took nothing. The next tick posts again (`saidAgain` is 1).
+        /// `ALARM_URL` did not accept the alarms. The next tick posts them again (`saidAgain` is 1).
         "warn" => AlarmsNotCarried = "alarms_not_carried";
-        /// Set `RESEND_READ_KEY` to a key with full access.
+        /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
-        /// Turnstile did not answer; the person was asked to send the form again.
+        /// Turnstile did not answer, and the visitor was asked to send the form again.
         "warn" => VisitorCheckFailed = "visitor_check_failed";
-        /// Another consumer, or the relay, goes on with the mails (`rows`).
+        /// Another consumer has taken over this mail; or the queue messages of `rows` mails have used up their retries, and the relay takes over.
         "warn" => ClaimLost = "claim_lost", DeliveriesUsedUp = "deliveries_used_up";
-        /// An event without a valid signature: `error`.
+        /// An event was refused because it has no valid signature. `error` has the code.
         "warn" => ReceiptRefused = "receipt_refused";
-        /// An event (`news`) belongs to no mail yet. Other programs with the same account cause these.
+        /// An event of the type `news` matches no mail yet. This is normal if other programs use the same provider account.
         "info, warn" => ReceiptWaits = "receipt_waits";
-        /// An event proved a mail of which nobody knew.
+        /// An event has proved that a mail went out whose outcome was in doubt.
         "warn" => SentByReceipt = "sent_by_receipt";
-        /// The provider does not know the kind of this bounce.
+        /// The provider does not know whether this bounce is permanent.
         "warn" => BounceUndetermined = "bounce_undetermined";
-        /// An event (`news`): taken, known, or not for us (`reason`).
+        /// An event of the type `news` was recorded, or was known already; or an event was not meant for this deployment (`reason`).
         "info" => ReceiptHeard = "receipt_heard", ReceiptKnown = "receipt_known", ReceiptSkipped = "receipt_skipped";
-        /// `intents`, of which `duplicates`; `closedBefore` came too late.
+        /// A request had `intents` mails. `duplicates` of them were known, and `closedBefore` were past their deadline.
         "info" => IntentsRecorded = "intents_recorded";
-        /// `mails`, `duplicate`; `batch`, `mode`, `new`, `known`, `changed`.
+        /// A form was recorded with `mails` mails, or was a `duplicate`. A replay logs its `batch` and `mode`, and how many intents were `new`, `known` and `changed`.
         "info" => FormRecorded = "form_recorded", ReplayRecorded = "replay_recorded";
-        /// `letters` of the letterbox, and how many were `refused`.
+        /// Sealpost has taken `letters` rows from the letterbox, and has `refused` others as invalid.
         "info, alarm" => LettersAdopted = "letters_adopted";
-        /// Called off; `rows` that waited for this recipient ended.
+        /// A mail was canceled; or a recipient unsubscribed, which ended `rows` waiting mails.
         "info" => IntentCanceled = "intent_canceled", RecipientUnsubscribed = "recipient_unsubscribed";
-        /// `rows` were tried, and `sent` of them went out.
+        /// A consumer tried `rows` mails, and `sent` of them went out.
         "info" => BatchSettled = "batch_settled";
-        /// `published`, `moved`, `remaining`, and what ended it early (`stoppedBy`).
+        /// The relay has run. It queued `published` mails, and `moved` counts retried dead letters and rows taken from the letterbox. `remaining` mails are still due, and `stoppedBy` says why it stopped.
         "info, warn" => RelayTick = "relay_tick";
-        /// `rows` wait for the pace, or for the end of quiet hours; the provider asked for `waitMs`.
+        /// `rows` mails wait for the rate limit or for the end of quiet hours; or the provider asked to wait for `waitMs`.
         "info" =>
             RowsWithoutSlot = "rows_without_slot",
             RowsOutsideHours = "rows_outside_hours",
             ProviderRateLimited = "provider_rate_limited";
         /// The app's endpoint did not accept an event about the mail `outboxId`, and `error` says why. It is tried again.
         "warn" => EventNotDelivered = "event_not_delivered";
-        /// The same after a day of tries. Only `sealpost retry-events` sends it again.
+        /// Sealpost has given up on an event for the app after a day of tries. Only `sealpost retry-events` sends it again.
         "alarm" => EventGivenUp = "event_given_up";
-        /// `result`, after `pages` with `candidates`.
+        /// An unknown mail was looked up at the provider, with this `result`. `pages` and `candidates` say how much was searched.
         "info" => LookedUp = "looked_up";
     }
 }

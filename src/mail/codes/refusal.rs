@@ -7,22 +7,22 @@ codes! {
     pub enum RefusalCode, fn status() -> u16 {
         /// Send one JSON document in UTF-8.
         400 => JsonInvalid = "json_invalid";
-        /// Send all headers of the signed event, unchanged.
+        /// Pass on all headers of the provider's signed event unchanged.
         400 => SignatureMissing = "signature_missing", SignatureMalformed = "signature_malformed";
         /// Send a valid token.
         401 => TokenRequired = "token_required";
-        /// Check the clock (five minutes are allowed) and the signing secret.
+        /// Check the signing secret, and the sender's clock, which may be off by five minutes at most.
         401 => SignatureExpired = "signature_expired", SignatureInvalid = "signature_invalid";
-        /// Set `PRODUCER_TOKENS`, `OPERATOR_TOKENS` or `FORM_ORIGINS`; or a valid `WEBHOOK_SECRETS`.
+        /// The endpoint is closed because a setting is missing or invalid. Set `PRODUCER_TOKENS` for apps, `OPERATOR_TOKENS` for operators, `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
         403 =>
             DoorClosed = "door_closed",
             ReceiptDoorClosed = "receipt_door_closed",
             ReceiptSecretInvalid = "receipt_secret_invalid";
-        /// [The rules of this token](security.md#keeping-apps-apart) forbid it.
+        /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`.
         403 => NotAllowed = "not_allowed";
-        /// Name the page's origin in `FORM_ORIGINS`.
+        /// Add the origin of the form's page to `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
-        /// Let the person pass the check again.
+        /// Have the visitor pass the Turnstile check again, and then send the form.
         403 => PersonNotShown = "person_not_shown";
         /// Check the path: there is no such endpoint.
         404 => NoSuchDoor = "no_such_door";
@@ -37,40 +37,40 @@ codes! {
             NoSuchReplay = "no_such_replay",
             NoSuchPause = "no_such_pause",
             NoSuchDay = "no_such_day";
-        /// There is none, or it was removed after the retention.
+        /// The mail does not exist, or its personal data has been deleted.
         404 => NoSuchLetter = "no_such_letter";
-        /// Use a method in `Allow`.
+        /// Use one of the methods in the `Allow` header.
         405 => MethodNotAllowed = "method_not_allowed";
-        /// This fact is recorded with another recipient, content, attachments or window. To send a second mail, raise `revision`.
+        /// A mail with this key is recorded with another recipient, content, attachments or window. To send a second mail, raise `revision`.
         409 => KeyKnownWithOtherMeaning = "key_known_with_other_meaning";
-        /// Load the form's page again.
+        /// A form with this `id` was recorded with other values. Load the form's page again to get a new `id`.
         409 => FormKnownWithOtherWords = "form_known_with_other_words";
-        /// Another `decision` stands. To take it back, name its `mailId` in `replaces`.
+        /// The application has another `decision` already. To change it, pass the `mailId` of this error as `replaces`.
         409 => DecidedOtherwise = "decided_otherwise";
-        /// Ask again in a few minutes.
+        /// The mail is being sent at this moment. Ask again in a few minutes.
         409 => BeingSent = "being_sent";
-        /// The mail has moved on: see `intentStatus` and `cause`.
+        /// The mail's state no longer allows this. `intentStatus` and `cause` say where it stands.
         409 => TooLate = "too_late", NotUnknown = "not_unknown";
-        /// This mail cannot be sent again, or has provably gone out.
+        /// The mail cannot be sent again, because it was canceled or its content is deleted or damaged. `proof_exists` means that the provider has accepted it, so the verdict can only be `sent`.
         409 =>
             CalledOff = "called_off",
             LetterGone = "letter_gone",
             LetterUnreadable = "letter_unreadable",
             ProofExists = "proof_exists";
-        /// Check the message id: it belongs to another mail.
+        /// Check the provider's message id that you gave. It belongs to another mail.
         409 => MessageIdConflict = "message_id_conflict";
-        /// Nothing: the operation with this `orderId` was carried out before.
+        /// Do nothing. The operation with this `orderId` has been carried out already.
         409 => OrderKnown = "order_known";
-        /// Something has changed since you looked. Look again, and decide anew.
+        /// The confirmation has expired, or something has changed since you looked. Look again, and then decide.
         409 => ConfirmationInvalid = "confirmation_invalid", SuppressionChanged = "suppression_changed";
-        /// See [unreadable input](operating.md#unreadable-input). The last: that day has no missing rows left to accept.
+        /// This [unreadable input](operating.md#unreadable-input) cannot be replayed: it is still not understood, its body is cut or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
         409 =>
             StillNotUnderstood = "still_not_understood",
             BodyWasCut = "body_was_cut",
             BodyGone = "body_gone",
             EntryClosed = "entry_closed",
             NothingMissing = "nothing_missing";
-        /// Events after this cursor are gone. Ask without `after`.
+        /// Some events after this cursor have been deleted. Ask without `after`.
         410 => CursorExpired = "cursor_expired";
         /// Send fewer or smaller mails.
         413 => BodyTooLarge = "body_too_large";
@@ -78,7 +78,7 @@ codes! {
         415 => JsonExpected = "json_expected", FormExpected = "form_expected";
         /// Correct the fields in `errors`.
         422 => IntentsInvalid = "intents_invalid", FormInvalid = "form_invalid";
-        /// Leave the hidden field empty; redirect to a page of `FORM_ORIGINS`.
+        /// Leave the form's field `leaveEmpty` empty, and let `redirectTo` point to a site in `FORM_ORIGINS`.
         422 => HiddenFieldFilled = "hidden_field_filled", RedirectNotAllowed = "redirect_not_allowed";
         /// Send the arguments that [openapi.json](openapi.json) describes.
         422 =>
@@ -92,9 +92,9 @@ codes! {
             CreatedAtInvalid = "created_at_invalid",
             SelectionInvalid = "selection_invalid",
             MessageIdInvalid = "message_id_invalid";
-        /// Say why, in up to 1000 characters and without an `@`.
+        /// Give a `note` that says why, in up to 1000 characters and without an `@`.
         422 => NoteRequired = "note_required", NoteTooLong = "note_too_long", NoteNamesSomebody = "note_names_somebody";
-        /// Wait: five forms an hour may name one address, and each person may send ten a minute.
+        /// Wait, and send the form again. Five forms an hour may name one address, and each visitor may send ten forms a minute.
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
         /// Repeat the request. Nothing was written.
         503 =>
@@ -102,7 +102,7 @@ codes! {
             CheckUnavailable = "check_unavailable",
             FilesUnavailable = "files_unavailable",
             WorkerBusy = "worker_busy";
-        /// Repeat the very same request: it may have been recorded.
+        /// The request may have been recorded. Send exactly the same request again.
         503 => DatabaseAmbiguous = "database_ambiguous";
         /// Nothing was written. Operators find the reason in [`/health`](operating.md#troubles-of-health).
         503 =>
@@ -112,7 +112,7 @@ codes! {
             SettingInvalid = "setting_invalid",
             SettingOutOfBounds = "setting_out_of_bounds",
             SettingsContradict = "settings_contradict";
-        /// A defect of Sealpost: report it.
+        /// This is a bug in Sealpost. Please report it.
         500 =>
             DatabaseConstraint = "database_constraint",
             DatabaseStatementFailed = "database_statement_failed",

@@ -5,33 +5,33 @@ use super::codes;
 codes! {
     /// An entry of `troubles`. Those of the database and the settings are also the codes of refusals.
     pub enum Trouble {
-        /// Wait up to a quarter of an hour after the first deployment, then look at the Worker's cron triggers.
+        /// The relay has not run yet. After the first deployment, wait up to a quarter of an hour; then look at the Worker's cron triggers.
         RelayNeverRan = "relay_never_ran";
-        /// No tick has ended for five intervals. Look at the cron triggers, and in the log for `relay_tick` and `configuration_invalid`.
+        /// The relay has not finished a tick for five intervals, normally five minutes. Look at the cron triggers, and in the log for `relay_tick` and `configuration_invalid`.
         RelayStopped = "relay_stopped";
-        /// A mail has been owed for more than ten minutes. Read the causes.
+        /// A mail is more than ten minutes late. Run `sealpost causes`.
         RowsLate = "rows_late";
-        /// The same for the [letterbox](flows.md#the-letterbox); `letters_not_adopted` in the log says why.
+        /// A row has waited in the [letterbox](flows.md#the-letterbox) for more than ten minutes. The log line `letters_not_adopted` says why.
         LettersLate = "letters_late";
-        /// Look at the queue in Cloudflare's dashboard: operations used up, full, or deleted. Nothing is lost.
+        /// The queue refuses messages. Check in Cloudflare's dashboard whether it is full or deleted, or your plan's operations are used up. No mail is lost.
         QueueRefuses = "queue_refuses";
-        /// Mend what the [pause](operating.md#pauses) names, or lift it.
+        /// Fix the reason for the [pause](operating.md#pauses), and lift it.
         SendingPaused = "sending_paused";
-        /// Look at the [unreadable input](operating.md#unreadable-input).
+        /// Sealpost got input that it could not read. Look at the [unreadable input](operating.md#unreadable-input).
         InputParked = "input_parked";
-        /// `ALARM_URL` does not take an [alarm](operating.md#alarms). Check that address, and read `sealpost alarms`.
+        /// An [alarm](operating.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
         AlarmsUnheard = "alarms_unheard";
-        /// Set `PRODUCER_TOKENS`.
+        /// No app can send mail. Set `PRODUCER_TOKENS`.
         ProducerDoorClosed = "producer_door_closed";
-        /// Set `WEBHOOK_SECRETS` to the webhook's signing secret (with Cloudflare: `EVENTS_QUEUE_NAME`), then let the provider send the missed events again.
+        /// The provider's events cannot arrive. For Resend, set `WEBHOOK_SECRETS` to the webhook's signing secret; for Cloudflare, set `EVENTS_QUEUE_NAME`. Then have the provider send the missed events again.
         ReceiptDoorClosed = "receipt_door_closed", ReceiptSecretInvalid = "receipt_secret_invalid";
-        /// Run `sealpost migrate`; if the database is newer, deploy the newer Worker.
+        /// The database's schema does not fit this Worker. Run `sealpost migrate`, or deploy the newer Worker if the database is ahead.
         SchemaMismatch = "schema_mismatch";
-        /// Usually passes. Otherwise look at the database's status, latency and `DATABASE_TIMEOUT_MS`.
+        /// The database is busy or did not answer, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
         DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous";
-        /// Check `DATABASE_URL`, `DATABASE_TOKEN` and the usage of your Turso plan.
+        /// The database refuses requests. Check `DATABASE_URL`, `DATABASE_TOKEN` and the usage of your Turso plan.
         DatabaseRefused = "database_refused";
-        /// Compare the schema with `migrations/schema.sql`, then report a defect.
+        /// A query failed unexpectedly. Compare the database's schema with `migrations/schema.sql`, and report a bug if they match.
         DatabaseConstraint = "database_constraint",
         DatabaseStatementFailed = "database_statement_failed",
         DatabaseRowShape = "database_row_shape";
