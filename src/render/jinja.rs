@@ -38,6 +38,14 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
         let words = text.split(|c: char| !c.is_alphanumeric() && c != '_');
         words.filter(|word| !word.is_empty()).count()
     });
+    engine.add_filter("urlencode", |value: &Value| {
+        let encoded = built_in::urlencode(value)?;
+        Ok::<_, Error>(if value.kind() == ValueKind::Map {
+            encoded.replace("%20", "+")
+        } else {
+            encoded
+        })
+    });
     engine.add_filter("urlize", urlize);
     engine.add_filter("xmlattr", xmlattr);
     let by_position: [(&str, Value, &'static [&'static str]); 4] = [

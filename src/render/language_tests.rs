@@ -134,7 +134,7 @@ fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
         let refused = text(source, data.clone()).map_err(|refused| (refused.error, refused.place.join(".")));
         assert_eq!(refused, Err((error, path.to_owned())), "{source}");
     }
-    let asked = "{% if offer.name or count > 0 or nothing %}a{% else %}{{ nothing|default('b') }}{% endif %}";
+    let asked = "{% if offer.name or count > 0 or nothing or range %}a{% else %}{{ nothing|default('b') }}{% endif %}";
     assert_eq!(text(asked, data).as_deref(), Ok("b"));
 }
 

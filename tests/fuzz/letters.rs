@@ -15,7 +15,8 @@ use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
 
 pub const NAMES: &[&str] = &[
-    "v", "to", "data", "content", "tags", "email", "name", "subject", "html", "from", "replyTo", "headers", "timeZone", "locale",
+    "v", "to", "data", "content", "tags", "email", "name", "subject", "html", "from", "replyTo", "headers", "timeZone",
+    "locale",
 ];
 
 pub fn letter() -> impl Strategy<Value = Value> {

@@ -77,9 +77,15 @@ impl<'a> Usage<'a, '_> {
                 return Meaning::Unknown;
             }
             Expr::Slice(slice) => {
-                // A check cannot stand before the brackets; one behind them finds what is missing.
-                let whole = self.meaning(&slice.expr, usage, Kind::Asked);
-                self.note(&whole, usage != Use::Asked, Kind::Passed);
+                let whole = match start_of_path(&slice.expr).filter(|_| usage != Use::Asked) {
+                    // A filter cannot stand before the brackets, so the path and its check get brackets of their own.
+                    Some(start) => {
+                        self.edit(Edit::insert(start, 2, "("));
+                        self.edit(Edit::insert(slice.expr.span().end_offset as usize, 1, ")"));
+                        self.expression(&slice.expr, Use::Needed, Kind::Passed)
+                    }
+                    None => self.meaning(&slice.expr, usage, Kind::Passed),
+                };
                 let bounds = [&slice.start, &slice.stop, &slice.step];
                 bounds.into_iter().flatten().for_each(|bound| self.ask(bound));
                 return whole;
@@ -264,5 +270,15 @@ fn written(expression: &Expr<'_>) -> String {
     match expression {
         Expr::GetAttr(member) => format!("{}.{}", written(&member.expr), member.name),
         other => name_of(other).unwrap_or_default().to_owned(),
+    }
+}
+
+/// Where a name with its members, such as `offer.name`, begins.
+fn start_of_path(expression: &Expr<'_>) -> Option<usize> {
+    match expression {
+        Expr::Var(name) => Some(name.span().start_offset as usize),
+        Expr::GetAttr(member) => start_of_path(&member.expr),
+        Expr::GetItem(item) => start_of_path(&item.expr),
+        _ => None,
     }
 }

@@ -3,7 +3,7 @@
 use std::mem::{replace, take};
 
 use minijinja::machinery::Span;
-use minijinja::machinery::ast::{Expr, Stmt};
+use minijinja::machinery::ast::{BinOpKind, Expr, Stmt};
 
 use super::expressions::{self, Use};
 use super::{Meaning, Scope, Usage};
@@ -50,7 +50,16 @@ impl<'a> Usage<'a, '_> {
             Stmt::EmitRaw(_) | Stmt::Block(_) | Stmt::Template(_) => {}
             Stmt::IfCond(choice) => {
                 self.expression(&choice.expr, Use::Asked, Kind::Asked);
-                let then = self.branch(|usage| usage.statements(&choice.true_body));
+                let then = self.branch(|usage| {
+                    // A value that equals a text is there.
+                    if let Expr::BinOp(test) = &choice.expr
+                        && matches!(test.op, BinOpKind::Eq | BinOpKind::In)
+                    {
+                        let compared = usage.meaning(&test.left, Use::Asked, Kind::Asked);
+                        usage.note(&compared, true, Kind::Asked);
+                    }
+                    usage.statements(&choice.true_body);
+                });
                 let otherwise = self.branch(|usage| usage.statements(&choice.false_body));
                 self.need(then.either(otherwise));
             }
