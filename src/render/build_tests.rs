@@ -47,7 +47,7 @@ fn all_mistakes_are_told_at_once_with_file_line_text_and_cure() {
         ("tea/subject.txt", "{{ a + }}\nTea {{ b|default(&quot;c&quot;) }}"),
         (
             "tea/body.html",
-            "{% import 'words.txt' as t %}\n{{ t.hello }}{{ a|uper }}\n{% include 'foot.html' %}",
+            "{% import 'words.txt' as t %}{% from 'words.txt' import unused %}\n{{ t.hello }}{{ a|uper }}\n{% include 'foot.html' %}",
         ),
         ("tea/body.txt", "{{ url_for('a') }}\n{{ day.strftime('%d') }}"),
         ("words.txt", "{% set hello = 'Hello' %}"),

@@ -61,9 +61,9 @@ struct Refusal {
 pub(super) fn refuse(error: RenderError, value: &Value, written: &str) -> Error {
     let is_missing = (value.is_undefined() || value.is_none()) && error != RenderError::TemplateFailed;
     // The engine's own error for a missing value says which expression it came from.
-    let cause = value
-        .get_attr("")
-        .err()
+    let cause = Some(value)
+        .filter(|value| value.is_undefined())
+        .and_then(|value| value.get_attr("").err())
         .unwrap_or_else(|| ErrorKind::InvalidOperation.into());
     cause.with_source(Refusal {
         error: if is_missing { RenderError::DataIncomplete } else { error },

@@ -15,9 +15,14 @@ pub(super) const CLOSE: char = '\u{fdd3}';
 
 const MARKS: [char; 4] = [SOFT_BREAK, NOTHING, OPEN, CLOSE];
 
+/// All marks begin with one byte, which is found much faster than a character.
+fn has_marks(text: &str) -> bool {
+    text.as_bytes().contains(&0xef) && text.contains(MARKS)
+}
+
 /// A value as a template may see it.
 pub(super) fn without_marks(text: &str) -> Cow<'_, str> {
-    if text.contains(MARKS) {
+    if has_marks(text) {
         text.replace(MARKS, "\u{fffd}").into()
     } else {
         text.into()
@@ -26,7 +31,7 @@ pub(super) fn without_marks(text: &str) -> Cow<'_, str> {
 
 /// Replaces the marks of a rendered part.
 pub(super) fn resolve(part: String, is_html: bool) -> String {
-    if !part.contains(MARKS) {
+    if !has_marks(&part) {
         return part;
     }
     let (mut text, mut rest, mut closing) = (String::with_capacity(part.len()), part.as_str(), "");

@@ -7,10 +7,10 @@ use std::sync::{Arc, OnceLock};
 
 use minijinja::{Environment, Value};
 use serde::Deserialize;
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 
 use crate::mail::message::locale;
-use crate::ports::intl::{Formatter, Intl};
+use crate::ports::intl::Intl;
 use crate::render::Context;
 use crate::render::data::{Trail, value_of};
 use crate::render::engine::{self, Part, SETTING, Setting};
@@ -45,7 +45,6 @@ struct Compiled {
     /// For each language, the files that take the place of others.
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
-    has_formats: bool,
     unsubscribe_page: BTreeMap<String, Texts>,
 }
 
@@ -59,6 +58,8 @@ struct Template {
     secrets: Option<Vec<String>>,
     /// Whether it expects that `lang`, `dir` or `locale` can be missing.
     tests_language: bool,
+    /// Data that fill it, as a rule.
+    placeholder: Json,
 }
 
 /// A project's templates.
@@ -178,22 +179,16 @@ impl Templates {
         })
     }
 
-    /// Parses each template's files and loads the platform's formats, which would otherwise cost the first mail its time.
+    /// Renders each template once. That parses its files and loads the platform's formats, which would otherwise cost the first
+    /// mail its time.
     pub fn warm_up(&self) {
         for template in &self.compiled.templates {
-            for (key, files) in &template.languages {
-                let parts = self.engines.get(key).into_iter().flatten().zip(files).zip(PARTS);
-                for ((engine, file), part) in parts {
-                    let file = file.as_deref().unwrap_or_default();
-                    let html = engine::render(engine, part, file, Value::from(()), LETTER_BYTES_MAX);
-                    core::hint::black_box(html.is_ok());
-                }
-            }
-        }
-        core::hint::black_box(plain_text::of_html("<p style=\"a\">a &amp; <a href=\"a\">b</a></p>"));
-        if let Some(intl) = self.intl.filter(|_| self.compiled.has_formats) {
-            for formatter in [Formatter::Number, Formatter::DateTime, Formatter::Plural] {
-                intl.format(formatter, DEFAULT_LOCALE, &json!({}), &json!(0));
+            for language in template.languages.keys() {
+                let context = Context {
+                    locale: Some(language.as_str()).filter(|language| !language.is_empty()),
+                    ..Context::of_family(None, "a")
+                };
+                core::hint::black_box(self.fill(&template.name, &template.placeholder, &context).is_ok());
             }
         }
     }

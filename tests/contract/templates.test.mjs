@@ -112,7 +112,8 @@ describe('a new version of the Worker', () => {
     const link = async (more) => {
       const id = (await record([{ family: 'newsletter', key: { case: JSON.stringify(more) }, to: 'newsletter@example.org', content: { subject: 'News', text: 'Stop: {{{UNSUBSCRIBE_URL}}}' }, ...more }]))[0];
       await settled([id]);
-      const { headers, text } = await letter((await arrived([id]))[0][0].id);
+      const [[{ id: messageId, headers }]] = await arrived([id]);
+      const { text } = await letter(messageId);
       assert.equal(`<${text.replace('Stop: ', '')}>`, headers['List-Unsubscribe']);
       return text.replace('Stop: ', '');
     };

@@ -116,7 +116,6 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             "files": sources,
             "translations": translations(&templates, &files),
             "templates": compiled,
-            "has_formats": findings.has_formats,
             "unsubscribe_page": page,
         })
         .to_string(),

@@ -109,12 +109,17 @@ impl<'a> Template<'a> {
     pub(crate) fn to_json(&self, name: &str, files: &Files) -> Json {
         // A template that hands all secrets on may print any of them.
         let secrets = (self.secret.kind == Kind::Asked).then(|| Vec::from_iter(self.secret.members.keys()));
+        let mut placeholder = self.data.placeholder(name);
+        if let Some(members) = placeholder.as_object_mut() {
+            members.insert(SECRET.to_owned(), self.secret.placeholder(SECRET));
+        }
         json!({
             "name": name,
             "version": self.version(name, files),
             "languages": self.languages,
             "secrets": secrets,
             "tests_language": self.tests_language,
+            "placeholder": placeholder,
         })
     }
 

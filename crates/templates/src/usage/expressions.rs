@@ -61,7 +61,12 @@ impl<'a> Usage<'a, '_> {
     pub(super) fn meaning(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
         match expression {
             Expr::Const(_) => {}
-            Expr::Var(name) => return self.look_up(name.id).unwrap_or(Meaning::Data(vec![name.id.to_owned()])),
+            Expr::Var(name) => {
+                return match self.look_up(name.id) {
+                    Some(Meaning::Lacking(module, member)) => self.export(module, member, name.span()),
+                    meaning => meaning.unwrap_or(Meaning::Data(vec![name.id.to_owned()])),
+                };
+            }
             Expr::GetAttr(member) => {
                 let parent = self.meaning(&member.expr, usage, Kind::Asked);
                 return self.member(parent, member.name, member.span());
@@ -171,7 +176,7 @@ impl<'a> Usage<'a, '_> {
         match parent {
             Meaning::Data(path) => Meaning::Data([path, vec![name.to_owned()]].concat()),
             Meaning::Module(module) => self.export(module, name, span),
-            Meaning::Loop | Meaning::Macro(..) => Meaning::Own,
+            Meaning::Loop | Meaning::Macro(..) | Meaning::Lacking(..) => Meaning::Own,
             Meaning::Unknown | Meaning::Own => Meaning::Unknown,
         }
     }

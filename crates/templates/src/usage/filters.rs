@@ -39,7 +39,6 @@ impl<'a> Usage<'a, '_> {
             return Meaning::Own;
         }
         let taken = kind_taken_by(name);
-        self.findings.has_formats |= taken == Kind::Time || matches!(name, "money" | "number" | "plural");
         // `tojson` writes null, `bool` asks, and `refuse` takes nothing anyway.
         let parts = if matches!(name, "tojson" | "bool" | "refuse") {
             Use::Asked

@@ -42,6 +42,8 @@ enum Meaning<'a> {
     Macro(&'a str, &'a Macro<'a>),
     /// An imported file.
     Module(&'a str),
+    /// A name that is imported from a file which lacks it. That is a mistake only where it is used.
+    Lacking(&'a str, &'a str),
 }
 
 type Scope<'a> = BTreeMap<&'a str, Meaning<'a>>;
@@ -73,8 +75,6 @@ pub(crate) struct Findings {
     pub(crate) edits: BTreeMap<String, BTreeSet<Edit>>,
     pub(crate) mistakes: BTreeSet<String>,
     pub(crate) warnings: BTreeSet<String>,
-    /// Whether a template formats numbers or times.
-    pub(crate) has_formats: bool,
 }
 
 /// The walk through one template.

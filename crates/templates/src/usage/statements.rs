@@ -66,7 +66,7 @@ impl<'a> Usage<'a, '_> {
             Stmt::ForLoop(each) => {
                 let item = match self.expression(&each.iter, Use::Looped, Kind::List) {
                     Meaning::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
-                    Meaning::Unknown | Meaning::Own | Meaning::Loop | Meaning::Macro(..) | Meaning::Module(_) => None,
+                    _ => None,
                 };
                 let was_skipped = replace(&mut self.may_be_skipped, each.filter_expr.is_some());
                 let needs = self.branch(|usage| {
@@ -128,7 +128,8 @@ impl<'a> Usage<'a, '_> {
                 for (name, alias) in &import.names {
                     let member = module.zip(expressions::name_of(name));
                     let meaning = member.map_or(Meaning::Own, |(module, member)| {
-                        self.export(module, member, name.span())
+                        let found = self.modules.get(module).and_then(|scope| scope.get(member));
+                        found.cloned().unwrap_or(Meaning::Lacking(module, member))
                     });
                     self.bind(alias.as_ref().unwrap_or(name), meaning);
                 }
