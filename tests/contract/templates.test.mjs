@@ -45,6 +45,17 @@ test('the compiler names file, line and rule of a mistake', () => {
   }
 });
 
+test("the manual's whole example gives the text that it shows", (context) => {
+  const [example] = readFileSync(join(import.meta.dirname, '../../docs/templates.md'), 'utf8').split('## What the build checks');
+  const home = mkdtempSync(join(tmpdir(), 'sealpost-example-'));
+  context.after(() => rmSync(home, { recursive: true }));
+  for (const [, name, text] of example.matchAll(/`([\w/.]+)`:\n\n```(?:toml|jinja|json)\n(.*?)```/gs)) {
+    mkdirSync(dirname(join(home, name)), { recursive: true });
+    writeFileSync(join(home, name), text);
+  }
+  assert.equal(compileProject(home).previews[0].text, example.match(/```text\n(.*?)\n```/s)[1]);
+});
+
 describe('a new version of the Worker', () => {
   const { vars, build } = stack.profile;
   const invitation = (name) => ({
