@@ -43,7 +43,8 @@ pub(crate) enum Step {
     Done(Response),
 }
 
-/// Runs the operation if the token in `proof` is valid, and otherwise only its dry run.
+/// Runs the operation if the token in `proof` is valid, and otherwise only its dry run. `note` is the note of the real run, for a
+/// caller that asks for it together with the confirmation. A note changes no result, so the token need not cover it.
 ///
 /// # Errors
 /// [`ArgumentError`].
@@ -54,6 +55,7 @@ pub(crate) async fn step<W: World>(
     operation: &Operation,
     arguments: &Map<String, Value>,
     proof: Option<&str>,
+    note: Option<&str>,
 ) -> Result<Step, ArgumentError> {
     let call = operation.call(arguments)?;
     if let Some(proof) = proof.filter(|proof| is_operation_id(proof))
@@ -61,13 +63,16 @@ pub(crate) async fn step<W: World>(
     {
         return Ok(Step::Done(operation_known()));
     }
-    let with = |name: &str, value: Value| {
+    let with = |name: &str, value: Value, note: Option<&str>| {
         let mut arguments = arguments.clone();
         arguments.insert(name.to_owned(), value);
+        if let Some(note) = note {
+            arguments.insert("note".to_owned(), note.into());
+        }
         operation.call(&arguments)
     };
     let began = world.clock().now();
-    let dry_run = run_call(world, config, operator, &with(DRY_RUN, true.into())?).await;
+    let dry_run = run_call(world, config, operator, &with(DRY_RUN, true.into(), None)?).await;
     let now = world.clock().now();
     if dry_run.status >= 400 {
         return Ok(if proof.is_some() {
@@ -91,7 +96,7 @@ pub(crate) async fn step<W: World>(
     match proof {
         None => Ok(Step::DryRun(dry_run, renewed())),
         Some(proof) if is_confirmed(secret, &proved, proof, now) => {
-            let confirmed = with(ORDER_ID, proof.into())?;
+            let confirmed = with(ORDER_ID, proof.into(), note)?;
             let done = run_call(world, config, operator, &confirmed).await;
             if done.status < 400 {
                 // An operation of one transaction has recorded its id already. Any other is safe to repeat if this write is lost.

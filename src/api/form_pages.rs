@@ -1,8 +1,8 @@
 //! The pages shown to a browser that submits a form without a script.
 
+use maud::html;
 use serde_json::Value;
 
-use super::dashboard::Html;
 use super::page::page;
 use crate::http::message::{Request, Response};
 
@@ -86,20 +86,15 @@ pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
 
 /// Lists each refused field with its advice.
 fn reasons(errors: &[Value]) -> String {
-    if errors.is_empty() {
-        return String::new();
-    }
-    let mut list = Html::default();
-    list.raw("<ul>\n");
-    for error in errors {
-        let member = |name: &str| error.get(name).and_then(Value::as_str).unwrap_or_default();
-        let field = member("path").trim_start_matches('/');
-        list.raw("<li><b dir=\"auto\">")
-            .text(field)
-            .raw("</b>: ")
-            .text(member("detail"))
-            .raw("</li>\n");
-    }
-    list.raw("</ul>\n");
-    list.done()
+    let list = html! {
+        @if !errors.is_empty() {
+            ul {
+                @for error in errors {
+                    @let member = |name: &str| error.get(name).and_then(Value::as_str).unwrap_or_default();
+                    li { b dir="auto" { (member("path").trim_start_matches('/')) } ": " (member("detail")) }
+                }
+            }
+        }
+    };
+    list.into_string()
 }

@@ -1,5 +1,6 @@
 // The dashboard in a real browser: signed in by a token, every page, and an order given without a script.
 import assert from 'node:assert/strict';
+import { createServer } from 'node:http';
 import { before, test } from 'node:test';
 import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -40,6 +41,10 @@ async function signedIn(script = true) {
 const PAGES = () => [
   ['overview', '/dashboard'],
   ['mails', '/dashboard/mails'],
+  ['waiting', '/dashboard/mails?which=waiting'],
+  ['attention', '/dashboard/attention'],
+  ['rates', '/dashboard/rates'],
+  ['families', '/dashboard/queues'],
   ['unreached', '/dashboard/mails?which=unreached'],
   ['unknown', '/dashboard/unknown'],
   ['dead-letters', '/dashboard/dead_letters'],
@@ -52,6 +57,7 @@ const PAGES = () => [
   ['mail', `/dashboard/mail/${mails.sent[0]}`],
   ['mail-unknown', `/dashboard/mail/${mails.unknown}`],
   ['order', `/dashboard/resolve?id=${mails.unknown}`],
+  ['pause', '/dashboard/pause'],
   ['retry', `/dashboard/retry_dead?ids=${mails.dead}`],
 ];
 
@@ -70,11 +76,13 @@ test('no button stands alone or touches its field, at any width', async () => {
   const box = (name) => page.getByRole('button', { name, exact: true }).boundingBox();
   for (const width of [390, 1400, 1000]) {
     await page.setViewportSize({ width, height: 800 });
-    const [find, out] = [await box('Find'), await box('Sign out')];
-    assert.equal(out.y, find.y, `${width}: one line`);
-    assert.ok(out.x - find.x - find.width < 32, `${width}: side by side`);
+    const [field, search] = [await page.getByRole('searchbox').boundingBox(), await box('Search')];
+    assert.equal(search.y, field.y, `${width}: one line`);
+    const gap = search.x - field.x - field.width;
+    assert.ok(gap >= 4 && gap < 32, `${width}: side by side`);
   }
   const links = await page.getByRole('navigation').getByRole('link').evaluateAll((all) => all.map((link) => link.offsetTop));
+  assert.ok(links.length <= 6);
   assert.equal(new Set(links).size, 1, 'the menu is one line');
   await page.getByRole('button', { name: 'Sign out' }).click();
   const token = await page.getByLabel('Operator token').boundingBox();
@@ -85,17 +93,13 @@ test('no button stands alone or touches its field, at any width', async () => {
 test('an order is tried, shown and then done, without a script', async () => {
   const page = await signedIn(false);
   const [id] = mails.waiting;
-  await page.getByLabel('Find a mail by its id').fill('who@example.com');
-  await page.getByRole('button', { name: 'Find' }).click();
-  assert.doesNotMatch(page.url(), /who/, 'no address gets into a URL');
-  await page.getByLabel('Find a mail by its id').fill(id);
-  await page.getByRole('button', { name: 'Find' }).click();
-  await page.getByRole('link', { name: 'Cancel' }).click();
-  await page.getByRole('button', { name: 'Try it' }).click();
-  await page.getByText('Nothing has been changed yet').waitFor();
+  await page.getByRole('searchbox').fill(id);
+  await page.keyboard.press('Enter');
+  await page.getByRole('link', { name: 'Cancel the mail' }).click();
+  await page.getByText('The mail will be canceled.').waitFor();
   assert.equal((await stack.intent(id)).status, 'pending');
-  await page.getByRole('button', { name: 'Do it' }).click();
-  await page.getByText('Done.').waitFor();
+  await page.getByRole('button', { name: 'Cancel the mail' }).click();
+  await page.getByText('The mail was canceled.').waitFor();
   assert.equal((await stack.intent(id)).cause, 'canceled_by_operator');
 });
 
@@ -105,19 +109,18 @@ test('what stands beside a list is about that list, and what stands beside an en
   const { recipientHash } = (await order('/v1/suppressions', { address, reason: 'complained' })).body;
   await order('/v1/suppressions', { address, family: 'announcement', reason: 'unsubscribed' });
   await page.goto('/dashboard/suppressions');
-  await page.getByRole('row').filter({ hasText: recipientHash }).filter({ hasText: 'announcement' }).getByRole('link', { name: 'Lift' }).click();
-  await page.getByRole('button', { name: 'Try it' }).click();
-  await page.getByRole('button', { name: 'Do it' }).click();
-  await page.getByText('Done.').waitFor();
+  await page.getByRole('row').filter({ hasText: recipientHash.slice(0, 8) }).filter({ hasText: 'announcement' }).getByRole('link', { name: 'Lift' }).click();
+  await page.getByRole('button', { name: 'Lift the suppression' }).click();
+  await page.getByRole('status').waitFor();
   const left = await stack.sql('SELECT family FROM suppressions WHERE recipient_hash = ?1 AND lifted_at IS NULL', [recipientHash]);
   assert.deepEqual(left.map(({ family }) => family), ['*'], 'the complaint stands');
 
-  await page.goto('/dashboard/dead_letters?class=recipient');
-  await page.getByRole('link', { name: 'Cancel all that match' }).click();
-  await page.getByLabel('Note').fill('nobody needs them');
-  await page.getByRole('button', { name: 'Try it' }).click();
-  const purged = page.locator('dl div').filter({ hasText: 'Purged' });
-  assert.match(await purged.innerText(), /0/, 'neither what waits nor dead letters of the other class');
+  await page.goto('/dashboard/dead_letters?class=pipeline');
+  const all = await page.getByRole('link', { name: 'Cancel all these' }).getAttribute('href');
+  await page.goto(all);
+  await page.getByText('1 mail will be canceled').waitFor();
+  await page.goto(all.replace('pipeline', 'recipient'));
+  assert.match(await page.locator('.outcome').innerText(), /no mail/, 'neither what waits nor dead letters of the other class');
 });
 
 test('who has signed out is out, whoever kept the cookie', async () => {
@@ -130,27 +133,48 @@ test('who has signed out is out, whoever kept the cookie', async () => {
   assert.equal((await look()).status, 401);
 });
 
-test('who a mail is for is shown on demand, and written down', async () => {
-  const page = await signedIn();
-  await page.goto(`/dashboard/mail/${mails.waiting[1]}`);
-  await page.getByRole('link', { name: 'Reveal' }).click();
-  await page.getByLabel('Note').fill('the recipient called');
-  await page.getByRole('button', { name: 'Show it' }).click();
-  await page.getByText('@example').waitFor();
-  await page.goto('/dashboard/audit');
-  await page.getByText('the recipient called').waitFor();
+test('support finds a mail by its address, reads it and sends it again, without a script', async () => {
+  const invoice = { ...notices('invoice', 1)[0], content: { subject: 'Your invoice', html: '<p>It is <b>paid</b>.</p>' } };
+  await settled(stack, await record(stack, [invoice]));
+  const page = await signedIn(false);
+  const urls = [];
+  page.on('request', (request) => urls.push(request.url()));
+  await page.getByRole('searchbox').fill(invoice.to);
+  await page.getByLabel('Show recipients and subjects').check();
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.getByRole('link', { name: 'Your invoice' }).click();
+  await page.frameLocator('iframe').getByText('It is paid.').waitFor();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Send again' }).click();
+  await page.getByRole('button', { name: 'Send the mail again' }).click();
+  await page.getByRole('link', { name: 'Open the new mail' }).waitFor();
+  await pages.settledWith(invoice.to, 2);
+  assert.doesNotMatch(urls.join(), /@|%40/);
 });
 
-test('whoever misses a mail is found by their address, which no page repeats', async () => {
+test('a mail in its frame runs nothing, loads nothing and leads nowhere', async (t) => {
+  const asked = [];
+  const server = createServer((request, response) => response.end(`${asked.push(request.url)}`));
+  await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
+  t.after(() => server.close());
+  const elsewhere = `http://127.0.0.1:${server.address().port}`;
+  const html = `<meta http-equiv="refresh" content="0;url=${elsewhere}/refresh"><link rel="stylesheet" href="${elsewhere}/style">
+    <img alt="" src="${elsewhere}/pixel"><p style="color: rgb(0, 90, 0); background: url(${elsewhere}/ground)">As it was</p>
+    <script>document.querySelector('p').textContent = 'Changed'</script><a href="${elsewhere}/link">Unsubscribe</a>`;
+  const mail = { ...notices('framed', 1)[0], content: { subject: 'Framed', html } };
+  const [id] = await record(stack, [mail]);
+  await settled(stack, [id]);
   const page = await signedIn();
-  await page.goto('/dashboard/mails');
-  await page.getByRole('link', { name: "Look for a person's mails" }).click();
-  const { to } = notices('seen', 9)[0];
-  await page.getByLabel('Address').fill(to.email ?? to);
-  await page.getByRole('button', { name: 'Show it' }).click();
-  await page.getByRole('link', { name: mails.sent[0] }).waitFor();
+  await page.goto(`/dashboard/mail/${id}`);
+  await page.getByRole('button', { name: 'Show the mail' }).click();
+  const frame = page.frameLocator('iframe');
+  await frame.getByRole('link', { name: 'Unsubscribe' }).click();
+  assert.equal(await frame.getByText('As it was').evaluate((text) => getComputedStyle(text).color), 'rgb(0, 90, 0)');
+  await look(page, 'dashboard-mail-shown');
+  await page.getByRole('link', { name: 'All mails to this recipient' }).click();
+  await page.getByRole('heading', { name: mail.to }).waitFor();
   await look(page, 'dashboard-recipient');
-  assert.doesNotMatch((await page.content()) + page.url(), /@example|%40/);
+  assert.deepEqual([asked, page.context().pages().length], [[], 1]);
 });
 
 test('the overview follows by itself', async () => {
@@ -172,10 +196,9 @@ test('an outage is on the overview at once, and leads to its mails and to their 
   for (const id of ids) await page.getByRole('link', { name: id }).waitFor();
   await stack.provider.clearFaults();
   await page.goBack();
-  await outage.getByRole('link', { name: 'Try now' }).click();
-  await page.getByRole('button', { name: 'Try it' }).click();
-  await page.getByRole('button', { name: 'Do it' }).click();
-  await page.getByText('Done.').waitFor();
+  await outage.getByRole('link', { name: 'Try the mails now' }).click();
+  await page.getByRole('button', { name: 'Try failed mails now' }).click();
+  await page.getByRole('status').waitFor();
   await stack.tick();
   await settled(stack, ids);
   await assertSentOnce(stack, ids);

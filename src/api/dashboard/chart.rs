@@ -1,49 +1,58 @@
-//! Draws a day as a bar chart, one bar for every ten minutes. The caption serves readers who cannot see it.
+//! Bar charts as inline SVG. The caption serves readers who cannot see them.
 
-use super::html::Html;
-use crate::db::watch::samples::{SAMPLE_MS, Sample};
-use crate::mail::time::Millis;
+use maud::{Markup, html};
 
-/// Bars of a day.
-const BARS: i64 = 144;
 /// The distance between bars and the chart's height, in SVG units.
-const STEP: i64 = 4;
-const HEIGHT: i64 = 96;
+const STEP: usize = 10;
+const HEIGHT: f64 = 100.0;
+/// The height of the smallest bar: a value above zero stays visible beside the largest.
+const HEIGHT_MIN: f64 = 2.0;
+/// The most bars that each get a label. Longer charts name only their ends.
+const LABELS_MAX: usize = 7;
 
-/// Draws one value of each sample.
-pub(super) fn draw(title: &'static str, now: Millis, samples: &[Sample], value: fn(&Sample) -> i64, html: &mut Html) {
-    let most = samples.iter().map(value).max().unwrap_or_default();
-    let last = now.get().div_euclid(SAMPLE_MS);
-    html.raw("<figure>\n<figcaption>")
-        .raw(title)
-        .raw(": at most <b>")
-        .number(most)
-        .raw("</b></figcaption>\n");
-    html.raw("<svg viewBox=\"0 0 576 96\" role=\"img\" preserveAspectRatio=\"none\"><title>")
-        .raw(title)
-        .raw("</title>");
-    for sample in samples {
-        let place = BARS
-            .saturating_sub(1)
-            .saturating_sub(last.saturating_sub(sample.at.div_euclid(SAMPLE_MS)));
-        // A value above zero stays visible, however small it is beside the largest.
-        let height = match (value(sample), most) {
-            (0, _) | (_, 0) => continue,
-            (value, most) => value
-                .saturating_mul(HEIGHT)
-                .checked_div(most)
-                .unwrap_or_default()
-                .max(2),
-        };
-        if (0..BARS).contains(&place) {
-            html.raw("<rect width=\"3\" x=\"")
-                .number(place.saturating_mul(STEP))
-                .raw("\" y=\"");
-            html.number(HEIGHT.saturating_sub(height))
-                .raw("\" height=\"")
-                .number(height)
-                .raw("\"/>");
+pub(super) struct Chart<'a> {
+    pub(super) title: &'a str,
+    /// Each bar's label and value, the oldest first.
+    pub(super) bars: Vec<(String, f64)>,
+    pub(super) format: fn(f64) -> String,
+    /// A limit that is drawn as a line. Bars that reach it are red.
+    pub(super) limit: Option<f64>,
+}
+
+impl Chart<'_> {
+    pub(super) fn draw(&self) -> Markup {
+        let (bars, format) = (&self.bars, self.format);
+        let most = bars.iter().fold(0.0_f64, |most, (_, value)| most.max(*value));
+        let top = most.max(self.limit.unwrap_or_default() * 1.15).max(f64::MIN_POSITIVE);
+        let height = |value: f64| (value / top * HEIGHT).round().max(HEIGHT_MIN);
+        let width = bars.len().saturating_mul(STEP);
+        let is_short = bars.len() <= LABELS_MAX;
+        html! {
+            figure {
+                figcaption {
+                    b { (self.title) }
+                    small {
+                        "Highest: " (format(most))
+                        @if let Some(limit) = self.limit { " · Dashed line: the limit of " (format(limit)) }
+                    }
+                }
+                svg viewBox={ "0 0 " (width) " " (HEIGHT) } preserveAspectRatio="none" role="img" aria-label=(self.title) {
+                    @for (place, (label, value)) in bars.iter().enumerate().filter(|(_, (_, value))| *value > 0.0) {
+                        rect.over[self.limit.is_some_and(|limit| *value >= limit)] x=(place.saturating_mul(STEP).saturating_add(1))
+                            width=(STEP - 2) y=(HEIGHT - height(*value)) height=(height(*value)) {
+                            title { (label) ": " (format(*value)) }
+                        }
+                    }
+                    @if let Some(y) = self.limit.map(|limit| HEIGHT - height(limit)) { line x2=(width) y1=(y) y2=(y) {} }
+                }
+                p.axis.each[is_short] {
+                    @if is_short {
+                        @for (label, value) in bars { span { b { (format(*value)) } (label) } }
+                    } @else {
+                        @for (label, _) in bars.first().into_iter().chain(bars.last()) { span { (label) } }
+                    }
+                }
+            }
         }
     }
-    html.raw("</svg>\n<p class=\"axis\"><span>24 hours ago</span><span>now</span></p>\n</figure>\n");
 }

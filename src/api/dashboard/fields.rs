@@ -1,126 +1,102 @@
-//! The fields of the dashboard's forms and filters: reads them from a request, and writes them as HTML.
+//! The fields of a posted form or of a URL's query, and the arguments of an operation that they stand for.
 
 use serde_json::{Map, Value};
 
-use super::html::{Html, title, words};
 use crate::http::message::Request;
-use crate::operate::catalogue::{Argument, ArgumentType, Need, Operation};
+use crate::operate::catalogue::{ArgumentType, Operation};
 
-/// The argument that limits how many rows an operation takes.
-pub(super) const LIMIT: &str = "limit";
 /// Bytes of a form: a hundred ids fit several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
 
-/// Parses a posted form. A body that is too long yields no fields.
-pub(super) fn read(request: &Request<'_>) -> Vec<(String, String)> {
-    let body = request
-        .body
-        .filter(|body| body.len() <= FORM_BYTES_MAX)
-        .unwrap_or_default();
-    form_urlencoded::parse(body).into_owned().collect()
-}
+/// Names with their values. An empty value counts as absent.
+#[derive(Clone, Default)]
+pub(super) struct Fields(Vec<(String, String)>);
 
-/// Returns the field of this name, unless it is empty.
-pub(super) fn field<'a>(fields: &'a [(String, String)], name: &str) -> Option<&'a str> {
-    let found = fields.iter().find(|(other, value)| other == name && !value.is_empty());
-    found.map(|(_, value)| value.as_str())
-}
-
-/// Converts the filled fields to the operation's arguments.
-pub(super) fn arguments(operation: &Operation, fields: &[(String, String)]) -> Map<String, Value> {
-    let mut arguments = Map::new();
-    for argument in operation.arguments {
-        let Some(text) = field(fields, argument.name) else {
-            continue;
+impl Fields {
+    /// Parses the form of a POST, or the query of any other request. A body that is too long yields no fields.
+    pub(super) fn read(request: &Request<'_>) -> Self {
+        let encoded = match request.method {
+            "POST" => request.body.filter(|body| body.len() <= FORM_BYTES_MAX),
+            _ => request.query.map(str::as_bytes),
         };
-        let value = match argument.kind {
-            ArgumentType::Text | ArgumentType::Time | ArgumentType::Word(_) => Value::from(text.trim()),
-            // Text that is no number is passed on, and the operation refuses it.
-            ArgumentType::Number(_, _) => text
-                .trim()
-                .parse::<i64>()
-                .map_or_else(|_| Value::from(text), Value::from),
-            ArgumentType::Flag => Value::from(true),
-            ArgumentType::Texts(_) => text
-                .split([',', ' ', '\n', '\r'])
-                .filter(|text| !text.is_empty())
-                .map(Value::from)
-                .collect(),
-        };
-        arguments.insert(argument.name.to_owned(), value);
+        let pairs = form_urlencoded::parse(encoded.unwrap_or_default());
+        let trimmed = pairs.map(|(name, value)| (name.into_owned(), value.trim().to_owned()));
+        Self(trimmed.filter(|(_, value)| !value.is_empty()).collect())
     }
-    arguments
+
+    pub(super) fn of(pairs: &[(&str, &str)]) -> Self {
+        pairs
+            .iter()
+            .fold(Self::default(), |fields, (name, value)| fields.with(name, value))
+    }
+
+    /// Returns the value of a field; empty if there is none.
+    pub(super) fn get(&self, name: &str) -> &str {
+        let found = self.0.iter().find(|(other, _)| other == name);
+        found.map_or("", |(_, value)| value)
+    }
+
+    pub(super) fn has(&self, name: &str) -> bool {
+        !self.get(name).is_empty()
+    }
+
+    /// Returns these fields with one changed. An empty value removes it.
+    pub(super) fn with(&self, name: &str, value: &str) -> Self {
+        let mut fields = self.clone();
+        fields.0.retain(|(other, _)| other != name);
+        if !value.is_empty() {
+            fields.0.push((name.to_owned(), value.to_owned()));
+        }
+        fields
+    }
+
+    /// Returns the URL of a page with these fields as its query. Whatever may be an email address is left out, because URLs end
+    /// up in browser histories and request logs.
+    pub(super) fn url(&self, page: &str) -> String {
+        let mut query = form_urlencoded::Serializer::new(String::new());
+        query.extend_pairs(self.0.iter().filter(|(_, value)| !value.contains('@')));
+        let query = query.finish();
+        let slash = if page.is_empty() { "" } else { "/" };
+        let mark = if query.is_empty() { "" } else { "?" };
+        format!("/dashboard{slash}{page}{mark}{query}")
+    }
+
+    /// Converts the fields that the operation knows to its arguments.
+    pub(super) fn arguments(&self, operation: &Operation) -> Map<String, Value> {
+        let mut arguments = Map::new();
+        for argument in operation.arguments.iter().filter(|argument| self.has(argument.name)) {
+            let text = self.get(argument.name);
+            let value = match argument.kind {
+                ArgumentType::Text | ArgumentType::Word(_) => Value::from(text),
+                ArgumentType::Time => Value::from(rfc3339(text, argument.name.ends_with("Until"))),
+                // Text that is no number is passed on, and the operation refuses it.
+                ArgumentType::Number(_, _) => text.parse::<i64>().map_or_else(|_| Value::from(text), Value::from),
+                ArgumentType::Flag => Value::from(text != "false"),
+                ArgumentType::Texts(_) => text
+                    .split([',', ' ', '\n', '\r'])
+                    .filter(|text| !text.is_empty())
+                    .map(Value::from)
+                    .collect(),
+            };
+            arguments.insert(argument.name.to_owned(), value);
+        }
+        arguments
+    }
 }
 
-/// Writes one field with its label.
-pub(super) fn input(argument: &Argument, given: Option<&str>, html: &mut Html) {
-    let value = given.unwrap_or(match argument.need {
-        Need::Default(text) => text,
-        Need::Required | Need::Optional => "",
-    });
-    let required = if argument.need == Need::Required {
-        " required"
-    } else {
-        ""
+/// Returns the URL of a page with these values in its query.
+pub(super) fn url(page: &str, pairs: &[(&str, &str)]) -> String {
+    Fields::of(pairs).url(page)
+}
+
+/// Completes what a browser's date and time fields send. The end of a period includes its last day or minute.
+fn rfc3339(text: &str, is_end: bool) -> String {
+    let rest = match (text.len(), is_end) {
+        (10, false) => "T00:00:00Z",
+        (10, true) => "T23:59:59.999Z",
+        (16, false) => ":00Z",
+        (16, true) => ":59.999Z",
+        _ => "",
     };
-    html.raw("<p class=\"field\"><label for=\"f-")
-        .text(argument.name)
-        .raw("\">");
-    html.text(&title(argument.name)).raw("</label>\n");
-    match argument.kind {
-        ArgumentType::Word(choices) => {
-            html.raw("<select id=\"f-")
-                .text(argument.name)
-                .raw("\" name=\"")
-                .text(argument.name)
-                .raw("\"")
-                .raw(required);
-            html.raw(">\n");
-            // A required choice has no preselected option.
-            html.raw(match argument.need {
-                Need::Required => "<option value=\"\">choose</option>\n",
-                Need::Optional => "<option value=\"\">any</option>\n",
-                Need::Default(_) => "",
-            });
-            for choice in choices {
-                html.raw("<option");
-                if *choice == value {
-                    html.raw(" selected");
-                }
-                html.raw(" value=\"")
-                    .text(choice)
-                    .raw("\">")
-                    .text(&words(choice))
-                    .raw("</option>\n");
-            }
-            html.raw("</select>\n");
-        }
-        ArgumentType::Flag => {
-            html.raw("<input type=\"checkbox\" id=\"f-")
-                .text(argument.name)
-                .raw("\" name=\"")
-                .text(argument.name);
-            html.raw("\" value=\"true\"")
-                .raw(if value.is_empty() { "" } else { " checked" })
-                .raw(">\n");
-        }
-        ArgumentType::Text | ArgumentType::Time | ArgumentType::Number(_, _) | ArgumentType::Texts(_) => {
-            html.raw("<input id=\"f-")
-                .text(argument.name)
-                .raw("\" name=\"")
-                .text(argument.name)
-                .raw("\" value=\"")
-                .text(value);
-            html.raw("\" autocomplete=\"off\"").raw(required);
-            html.raw(match argument.kind {
-                ArgumentType::Number(_, _) => " inputmode=\"numeric\"",
-                ArgumentType::Time => " placeholder=\"2026-01-31T09:00:00Z\"",
-                ArgumentType::Text | ArgumentType::Texts(_) | ArgumentType::Flag | ArgumentType::Word(_) => "",
-            });
-            html.raw(">\n");
-        }
-    }
-    html.raw("<span class=\"soft\">")
-        .text(argument.about)
-        .raw("</span></p>\n");
+    format!("{text}{rest}")
 }

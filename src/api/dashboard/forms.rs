@@ -1,232 +1,287 @@
-//! Operations as forms: shows the form, then the dry run, and runs the operation once it is confirmed.
+//! Runs an action: asks for what is missing, shows what the dry run comes to, and runs the operation once that is confirmed.
 
+use core::time::Duration;
+
+use maud::{Markup, html};
 use serde_json::Value;
 
 use super::super::confirm::{CONFIRM, Step, step};
-use super::fields::{LIMIT, arguments, field, input};
-use super::frame::{CSRF_FIELD, PageContext, page};
-use super::html::{Html, title};
-use super::lists;
-use crate::http::message::{Request, Response};
-use crate::operate::catalogue::{Effect, Need, Operation};
+use super::actions::{Action, Field, Input};
+use super::fields::Fields;
+use super::frame::{PageContext, Visit};
+use super::mails::MailTable;
+use super::members::Members as _;
+use super::outcomes::{describe, has_effect, has_more};
+use super::parts::{alert, button, families, hidden, input, link, mail_url, plain, select};
+use super::personal;
+use super::words::refusal;
+use crate::http::lists::{note, query_invalid, required_note};
+use crate::http::message::Response;
+use crate::mail::id::is_outbox_id;
+use crate::operate::catalogue::{Need, Operation};
 use crate::ports::World;
 
-/// The cursor argument with which an operation on many rows continues.
-const AFTER: &str = "after";
-/// Arguments that select specific entries.
-const ONE: [&str; 6] = ["id", "ids", "seq", "hash", "scope", "recipientHash"];
+const NOTE: &str = "note";
+/// The note of a dry run. The person gives the real one with the confirmation.
+pub(super) const TRIAL_NOTE: &str = "dry run";
+/// The most dead letters that one retry takes.
+const RETRIES_MAX: &str = "100";
+/// The durations of a pause or a suppression that are offered, in hours.
+const DURATIONS: [(u64, &str); 6] = [
+    (1, "1 hour"),
+    (6, "6 hours"),
+    (24, "1 day"),
+    (72, "3 days"),
+    (168, "7 days"),
+    (720, "30 days"),
+];
 
-/// Shows an operation's form, prefilled from the URL's query.
-pub(super) fn show<W: World>(
-    context: &PageContext<'_, W>,
-    operation: &'static Operation,
-    request: &Request<'_>,
-) -> Response {
-    let given: Vec<(String, String)> = form_urlencoded::parse(request.query.unwrap_or_default().as_bytes())
-        .into_owned()
-        .collect();
-    let mut html = Html::default();
-    write(context, operation, &given, &mut html);
-    page(200, &title(operation.name), None, Some(&context.csrf_token), &html)
+/// An action with what is known of it.
+struct Form<'a> {
+    visit: &'a Visit<'a>,
+    action: &'a Action,
+    operation: &'a Operation,
+    /// The mail that it is about, as a table; empty if it is about none, or many.
+    mail: Markup,
 }
 
-fn write<W: World>(
-    context: &PageContext<'_, W>,
-    operation: &'static Operation,
-    given: &[(String, String)],
-    html: &mut Html,
-) {
-    html.raw("<p>")
-        .text(operation.about)
-        .raw("</p>\n<form class=\"card\" method=\"post\" action=\"/dashboard/");
-    html.text(operation.name)
-        .raw("\">\n")
-        .hidden(CSRF_FIELD, &context.csrf_token)
-        .raw("\n");
-    // When the link names one entry, the other optional arguments are folded away.
-    let about_one = operation
-        .arguments
-        .iter()
-        .any(|argument| ONE.contains(&argument.name) && field(given, argument.name).is_some());
-    let (first, more): (Vec<_>, Vec<_>) = operation.arguments.iter().partition(|argument| {
-        let asked = argument.need == Need::Required || argument.name == "note";
-        !about_one || asked || field(given, argument.name).is_some()
-    });
-    for argument in first {
-        input(argument, field(given, argument.name), html);
-    }
-    if !more.is_empty() {
-        html.raw("<details><summary>More choices</summary>\n");
-        for argument in more {
-            input(argument, field(given, argument.name), html);
-        }
-        html.raw("</details>\n");
-    }
-    html.raw(if operation.effect == Effect::Changes {
-        "<button>Try it</button>\n<p class=\"soft\">Nothing is changed yet: the next page says what would be.</p>\n</form>\n"
-    } else {
-        "<button>Show it</button>\n</form>\n"
-    });
-}
-
-/// Handles a posted form: runs the dry run, or the operation itself if the form has a confirmation token.
-pub(super) async fn submit<W: World>(
-    context: &PageContext<'_, W>,
-    operation: &'static Operation,
-    fields: &[(String, String)],
-) -> Response {
-    let arguments = arguments(operation, fields);
-    let unfilled = || refused(context, operation, fields, "Fill in every field that is required.");
-    let mut html = Html::default();
-    if operation.effect != Effect::Changes {
-        let Ok(call) = operation.call(&arguments) else {
-            return unfilled();
-        };
-        let shown = context.ask(&call).await;
-        if shown.status >= 400 {
-            return refused(context, operation, fields, detail(&shown.body));
-        }
-        lists::write(&shown.body, "", &mut html);
-        return page(200, &title(operation.name), None, Some(&context.csrf_token), &html);
-    }
-    let proof = field(fields, CONFIRM);
-    let operator = &context.session.operator;
-    let (dry_run, proof) = match step(context.world, context.config, operator, operation, &arguments, proof).await {
-        Err(_) => return unfilled(),
-        Ok(Step::Done(done)) if done.status == 503 => {
-            html.raw("<p class=\"wrong\" role=\"alert\">")
-                .text(detail(&done.body))
-                .raw("</p>\n");
-            confirm_form(
-                operation,
-                fields,
-                &context.csrf_token,
-                proof,
-                "Do the same again",
-                &mut html,
-            );
-            return page(503, &title(operation.name), None, Some(&context.csrf_token), &html);
-        }
-        Ok(Step::Done(done) | Step::DryRun(done, None)) if done.status >= 400 => {
-            return refused(context, operation, fields, detail(&done.body));
-        }
-        Ok(Step::Done(done)) => {
-            html.raw("<p class=\"good\" role=\"status\">Done.</p>\n");
-            lists::write(&done.body, "", &mut html);
-            if let Some((sentence, after)) = rest(operation, &done.body) {
-                html.raw("<p>").text(&sentence).raw("</p>\n");
-                continue_form(operation, fields, &context.csrf_token, after.as_deref(), &mut html);
-            }
-            return Response {
-                to_publish: done.to_publish,
-                sweeps: done.sweeps,
-                ..page(200, &title(operation.name), None, Some(&context.csrf_token), &html)
-            };
-        }
-        Ok(Step::Changed(dry_run, proof)) => {
-            html.raw("<p class=\"wrong\" role=\"alert\">By now it would come to something else than you saw. Nothing has been changed.</p>\n");
-            (dry_run, proof)
-        }
-        Ok(Step::DryRun(dry_run, proof)) => (dry_run, proof),
+/// Shows the next page of an action. Only a posted confirmation changes anything.
+pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action, is_posted: bool) -> Response {
+    let (visit, given) = (&context.visit, &context.visit.given);
+    let Some(operation) = Operation::named(action.name) else {
+        return super::not_found();
     };
-    html.raw("<p>This is what it would come to. Nothing has been changed yet.</p>\n");
-    lists::write(&dry_run.body, "", &mut html);
-    if let Some((sentence, _)) = rest(operation, &dry_run.body) {
-        html.raw("<p>")
-            .text(&sentence)
-            .raw(" You can go on with them afterwards.</p>\n");
-    }
-    confirm_form(
+    let mut form = Form {
+        visit,
+        action,
         operation,
-        fields,
-        &context.csrf_token,
-        proof.as_deref(),
-        "Do it",
-        &mut html,
-    );
-    page(200, &title(operation.name), None, Some(&context.csrf_token), &html)
-}
-
-/// Writes the form that confirms a dry run. It repeats the arguments and holds the confirmation token.
-fn confirm_form(
-    operation: &Operation,
-    fields: &[(String, String)],
-    csrf_token: &str,
-    proof: Option<&str>,
-    button: &'static str,
-    html: &mut Html,
-) {
-    html.raw("<form class=\"act\" method=\"post\" action=\"/dashboard/")
-        .text(operation.name)
-        .raw("\">\n");
-    html.hidden(CSRF_FIELD, csrf_token);
-    html.hidden(CONFIRM, proof.unwrap_or_default());
-    for argument in operation.arguments {
-        if let Some(value) = field(fields, argument.name) {
-            html.hidden(argument.name, value);
-        }
-    }
-    html.raw("<button>")
-        .raw(button)
-        .raw("</button> <a href=\"/dashboard\">Leave everything as it is</a>\n</form>\n");
-}
-
-/// Returns a sentence about the rows that an operation left because of its limit, and the cursor to continue from if it needs one.
-fn rest(operation: &Operation, body: &Value) -> Option<(String, Option<String>)> {
-    if !operation.arguments.iter().any(|argument| argument.name == LIMIT) {
-        return None;
-    }
-    if let Some(others) = body
-        .get("remaining")
-        .and_then(Value::as_i64)
-        .filter(|others| *others > 0)
-    {
-        return Some((format!("{others} more match: this takes no more at a time."), None));
-    }
-    let after = body.get("next").and_then(Value::as_i64).map(|next| next.to_string());
-    let more = after.is_some() || body.get("more") == Some(&Value::Bool(true));
-    more.then(|| ("More match: this takes no more at a time.".to_owned(), after))
-}
-
-/// Writes the form that starts a dry run of the same operation on the next rows.
-fn continue_form(
-    operation: &Operation,
-    fields: &[(String, String)],
-    csrf_token: &str,
-    after: Option<&str>,
-    html: &mut Html,
-) {
-    html.raw("<form class=\"act\" method=\"post\" action=\"/dashboard/")
-        .text(operation.name)
-        .raw("\">\n");
-    html.hidden(CSRF_FIELD, csrf_token);
-    for argument in operation.arguments {
-        let given = if argument.name == AFTER && after.is_some() {
-            after
+        mail: html! {},
+    };
+    let refused = if is_posted { 422 } else { 200 };
+    let lacks = action
+        .fields
+        .iter()
+        .any(|field| field.is_required && !given.has(field.name));
+    let mut chosen = given.with(
+        NOTE,
+        if form.note() == Some(Need::Required) {
+            TRIAL_NOTE
         } else {
-            field(fields, argument.name)
-        };
-        if let Some(value) = given {
-            html.hidden(argument.name, value);
+            ""
+        },
+    );
+    if action.name == "retry_dead" && !["ids", "seq", "limit"].iter().any(|name| given.has(name)) {
+        chosen = chosen.with("limit", RETRIES_MAX);
+    }
+    let is_confirmed = is_posted && given.has(CONFIRM);
+    let wrong_note = form.check_note().filter(|_| is_confirmed);
+    let proof = Some(given.get(CONFIRM)).filter(|_| is_confirmed && wrong_note.is_none());
+    let stepped = if lacks {
+        None
+    } else {
+        let (operator, arguments) = (&context.session.operator, chosen.arguments(operation));
+        let note = form.note().map(|_| given.get(NOTE));
+        let stepped = step(
+            context.world,
+            visit.config,
+            operator,
+            operation,
+            &arguments,
+            proof,
+            note,
+        );
+        Some(Box::pin(stepped).await.unwrap_or_else(|_| Step::Done(query_invalid())))
+    };
+    if let Some(id) = form.mail_id() {
+        let mut found = context.read("search", &Fields::of(&[("q", id)])).await.items().to_vec();
+        found.retain(|mail| mail.text("id") == id);
+        let revealed = personal::of_mails(context, &found, "id").await;
+        if !found.is_empty() {
+            form.mail = MailTable::of(&found, &revealed, "").show(visit);
         }
     }
-    html.raw("<button>Go on with the next ones</button>\n</form>\n");
+    match stepped {
+        None => form.page(refused, &form.ask(is_posted.then_some("Fill in the fields below."))),
+        // The same confirmation can be sent again: it is carried out once.
+        Some(Step::Done(failed)) if failed.status == 503 && is_confirmed => {
+            let body = html! { (alert(refusal(&failed.body))) (form.confirmation(given.get(CONFIRM))) };
+            form.page(503, &body)
+        }
+        Some(Step::Done(failed) | Step::DryRun(failed, None)) if failed.status >= 400 => {
+            let status = if failed.status >= 500 { failed.status } else { refused };
+            form.page(status, &form.ask(Some(refusal(&failed.body))))
+        }
+        Some(Step::Done(done)) => Response {
+            to_publish: done.to_publish,
+            sweeps: done.sweeps,
+            ..form.page(200, &form.done(&done.body))
+        },
+        Some(Step::Changed(dry_run, proof)) => {
+            let warning =
+                "Nothing was changed, because this page was too old or the result would differ by now. Check it again.";
+            form.page(200, &form.review(&dry_run.body, proof.as_deref(), Some(warning)))
+        }
+        Some(Step::DryRun(dry_run, proof)) => {
+            let warning = wrong_note.as_ref().map(refusal);
+            let status = if warning.is_some() { refused } else { 200 };
+            form.page(status, &form.review(&dry_run.body, proof.as_deref(), warning))
+        }
+    }
 }
 
-fn detail(body: &Value) -> &str {
-    body.get("detail")
-        .and_then(Value::as_str)
-        .unwrap_or("It did not work. Try again.")
-}
+impl Form<'_> {
+    fn page(&self, status: u16, body: &Markup) -> Response {
+        let body = html! { p.lead { (self.action.about) } (self.mail) div.card.sheet { (body) } };
+        let declined = self.visit.given.get("class") == "recipient";
+        let tab = if declined {
+            "/dead_letters?class=recipient"
+        } else {
+            self.action.tab
+        };
+        self.visit.page(status, tab, &plain(self.action.title), &body)
+    }
 
-fn refused<W: World>(
-    context: &PageContext<'_, W>,
-    operation: &'static Operation,
-    fields: &[(String, String)],
-    why: &str,
-) -> Response {
-    let mut html = Html::default();
-    html.raw("<p class=\"wrong\" role=\"alert\">").text(why).raw("</p>\n");
-    write(context, operation, fields, &mut html);
-    page(422, &title(operation.name), None, Some(&context.csrf_token), &html)
+    /// Whether the operation needs a note; `None` if it takes none.
+    fn note(&self) -> Option<Need> {
+        let found = self.operation.arguments.iter().find(|argument| argument.name == NOTE);
+        found.map(|argument| argument.need)
+    }
+
+    /// Returns the problem with the note that was given, if there is one.
+    fn check_note(&self) -> Option<Value> {
+        let text = Some(self.visit.given.get(NOTE).to_owned());
+        let problem = match self.note()? {
+            Need::Required => required_note(text).err(),
+            Need::Optional | Need::Default(_) => note(text).err(),
+        };
+        problem.map(|problem| problem.body)
+    }
+
+    fn mail_id(&self) -> Option<&str> {
+        let mut ids = ["id", "ids"].into_iter().map(|name| self.visit.given.get(name));
+        ids.find(|id| is_outbox_id(id))
+    }
+
+    /// The page that the person came from.
+    fn back(&self) -> String {
+        self.mail_id()
+            .map_or_else(|| format!("/dashboard{}", self.action.tab), mail_url)
+    }
+
+    /// The fields that a person fills in.
+    fn asked(&self) -> Vec<&Field> {
+        let is_known = |field: &Field| matches!(field.input, Input::Reference) && self.visit.given.has(field.name);
+        self.action.fields.iter().filter(|field| !is_known(field)).collect()
+    }
+
+    /// Repeats what was given, but for the fields that the form shows.
+    fn carried(&self, shown: &[&str]) -> Markup {
+        let arguments = self.operation.arguments.iter().map(|argument| argument.name);
+        let names = arguments.chain(["elsewhere"]).filter(|name| !shown.contains(name));
+        html! { @for name in names { (hidden(name, self.visit.given.get(name))) } }
+    }
+
+    /// The form that leads to a dry run.
+    fn fields(&self) -> Markup {
+        let asked = self.asked();
+        let names: Vec<&str> = asked.iter().map(|field| field.name).collect();
+        let content = html! {
+            (self.carried(&names))
+            @for field in asked { (self.field(field)) }
+            p.buttons { button { "Preview" } small { "Nothing is changed before you confirm the preview." } }
+        };
+        self.visit.form(self.action.name, "stack", &content)
+    }
+
+    fn field(&self, field: &Field) -> Markup {
+        let Field {
+            name,
+            label,
+            is_required,
+            ..
+        } = *field;
+        let value = self.visit.given.get(name);
+        match field.input {
+            Input::Reference => input(label, name, "text", value, is_required),
+            // A browser would drop a time with an offset from its own field for times.
+            Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, is_required),
+            Input::Typed(kind) => input(label, name, kind, value, is_required),
+            Input::Checkbox => {
+                html! { label.check { input type="checkbox" name=(name) value="true" checked[!value.is_empty()]; (label) } }
+            }
+            Input::Choice(choices) => select(label, name, choices, value, is_required),
+            Input::Family(first) => select(label, name, &families(self.visit.config, first), value, is_required),
+            Input::End(first) => {
+                let end = |hours: u64| self.visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
+                let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
+                let chosen = format!("Until {}", super::words::moment(value));
+                let mut choices = vec![("", first)];
+                choices.extend(Some((value, chosen.as_str())).filter(|_| !value.is_empty()));
+                choices.extend(ends.iter().map(|(end, text)| (end.as_str(), *text)));
+                select(label, name, &choices, value, is_required)
+            }
+        }
+    }
+
+    /// Asks for the fields, after a problem if there was one. Without fields, nothing can be corrected.
+    fn ask(&self, problem: Option<&str>) -> Markup {
+        html! {
+            @if let Some(problem) = problem { (alert(problem)) }
+            @if self.asked().is_empty() { p { (link(&self.back(), "Go back")) } } @else { (self.fields()) }
+        }
+    }
+
+    /// Shows the result of the dry run, with the button that carries it out unless that would change nothing.
+    fn review(&self, answer: &Value, proof: Option<&str>, warning: Option<&str>) -> Markup {
+        let name = self.action.name;
+        html! {
+            @if let Some(warning) = warning { (alert(warning)) }
+            p.outcome { (describe(name, &self.visit.given, answer, false)) }
+            @if has_effect(name, answer) {
+                @if has_more(name, answer) { p { "More match than one step takes. You can go on with the rest afterwards." } }
+                (self.confirmation(proof.unwrap_or_default()))
+            } @else {
+                (self.onward(answer))
+            }
+            @if !self.asked().is_empty() { details { summary { "Change the details" } (self.fields()) } }
+        }
+    }
+
+    /// The form that carries the operation out. It repeats the arguments and holds the confirmation token.
+    fn confirmation(&self, proof: &str) -> Markup {
+        let content = html! {
+            (hidden(CONFIRM, proof))
+            (self.carried(&[NOTE]))
+            @if let Some(is_required) = self.note().map(|need| need == Need::Required) {
+                @let label = if is_required { "Reason, for the operator log" } else { "Reason, for the operator log (optional)" };
+                (input(label, NOTE, "text", self.visit.given.get(NOTE), is_required))
+            }
+            p.buttons { button { (self.action.title) } (link(&self.back(), "Go back without a change")) }
+        };
+        self.visit.form(self.action.name, "stack", &content)
+    }
+
+    fn done(&self, answer: &Value) -> Markup {
+        html! {
+            p.note.good role="status" { (describe(self.action.name, &self.visit.given, answer, true)) }
+            (self.onward(answer))
+        }
+    }
+
+    /// Leads to the dry run for the rows that were left, if there are any, and back.
+    fn onward(&self, answer: &Value) -> Markup {
+        let mut next = Fields::default();
+        for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
+            next = next.with(argument.name, self.visit.given.get(argument.name));
+        }
+        if let Some(after) = answer.member("next").as_i64() {
+            next = next.with("after", &after.to_string());
+        }
+        html! {
+            p.buttons {
+                @if has_more(self.action.name, answer) { (button(&next.url(self.action.name), "Go on with the rest")) }
+                (link(&self.back(), if self.mail_id().is_some() { "Back to the mail" } else { "Back to the list" }))
+            }
+        }
+    }
 }

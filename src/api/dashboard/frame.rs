@@ -1,57 +1,167 @@
 //! What every page of the dashboard shares: its context, the menu, and the HTML around its content.
 
-use serde_json::{Map, Value};
+use futures_util::future::join_all;
+use maud::{DOCTYPE, Markup, html};
+use serde_json::Value;
 
-use super::html::Html;
+use super::fields::Fields;
+use super::parts::hidden;
 use super::session::Session;
 use crate::api::operations::run_call;
 use crate::config::Config;
+use crate::http::lists::query_invalid;
 use crate::http::message::Response;
-use crate::operate::catalogue::{Call, Operation};
+use crate::mail::time::Millis;
+use crate::operate::catalogue::{DRY_RUN, Effect, Operation};
 use crate::ports::World;
 
 /// The form field that holds the CSRF token.
 pub(super) const CSRF_FIELD: &str = "formWord";
 
-/// The content security policy: nothing loads from other origins, only our script runs, and forms post only to us.
-const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; \
-    form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+/// The content security policy: nothing loads from other origins, only our script runs, and forms post only to us. The frame
+/// that shows a mail inherits it, and mails need their inline styles.
+const POLICY: &str = "default-src 'none'; style-src 'self' 'unsafe-inline'; script-src 'self'; connect-src 'self'; \
+    img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// The menu: each page's path and name.
-pub(super) const MENU: [(&str, &str); 10] = [
-    ("/dashboard", "Overview"),
-    ("/dashboard/mails", "Mails"),
-    ("/dashboard/unknown", "Unknown"),
-    ("/dashboard/dead_letters", "Dead letters"),
-    ("/dashboard/parking", "Unreadable"),
-    ("/dashboard/undelivered", "Undelivered"),
-    ("/dashboard/pauses", "Pauses"),
-    ("/dashboard/suppressions", "Suppressions"),
-    ("/dashboard/reconciliation", "Days"),
-    ("/dashboard/audit", "Log"),
+/// The menu: each entry's name, and its pages as path and name. An entry with several pages shows them as tabs.
+const MENU: [(&str, &[(&str, &str)]); 6] = [
+    ("Overview", &[("", "")]),
+    ("Mails", &[("/mails", "")]),
+    (
+        "Needs attention",
+        &[
+            ("/attention", "Summary"),
+            ("/unknown", "Unknown"),
+            ("/dead_letters?class=pipeline", "Dead letters"),
+            ("/dead_letters?class=recipient", "Declined"),
+            ("/mails?which=unreached", "Not reached"),
+            ("/undelivered", "Undelivered"),
+            ("/parking", "Unreadable"),
+            ("/undelivered_events", "Events for the app"),
+        ],
+    ),
+    ("Rates", &[("/rates", "")]),
+    (
+        "Controls",
+        &[
+            ("/suppressions", "Suppressions"),
+            ("/pauses", "Pauses"),
+            ("/queues", "Families"),
+        ],
+    ),
+    (
+        "Logs",
+        &[
+            ("/audit", "Operator log"),
+            ("/reconciliation", "Daily check"),
+            ("/replays", "Replays"),
+        ],
+    ),
 ];
 
-/// What a page needs to run operations and to render itself.
-pub(super) struct PageContext<'a, W: World> {
-    pub(super) world: &'a W,
+/// What a page needs to render itself.
+pub(super) struct Visit<'a> {
     pub(super) config: &'a Config,
-    pub(super) session: Session,
+    pub(super) now: Millis,
+    /// The fields of the query, or of the posted form.
+    pub(super) given: Fields,
+    /// The URL that shows this page again.
+    pub(super) here: String,
     /// The CSRF token of every form on the page.
     pub(super) csrf_token: String,
+    /// Set while personal data is shown: the note for the operator log, which may be empty.
+    pub(super) reveals: Option<String>,
+}
+
+/// What a page needs to run operations.
+pub(super) struct PageContext<'a, W: World> {
+    pub(super) world: &'a W,
+    pub(super) session: Session,
+    pub(super) visit: Visit<'a>,
 }
 
 impl<W: World> PageContext<'_, W> {
-    /// Runs an operation in the operator's name.
-    pub(super) async fn ask(&self, call: &Call) -> Response {
-        run_call(self.world, self.config, &self.session.operator, call).await
+    /// Returns what an operation answers to these fields. Of an operation that changes something, it is the dry run.
+    pub(super) async fn read(&self, name: &str, fields: &Fields) -> Value {
+        let call = Operation::named(name).and_then(|operation| {
+            let mut arguments = fields.arguments(operation);
+            if operation.effect == Effect::Changes {
+                arguments.insert(DRY_RUN.to_owned(), true.into());
+            }
+            operation.call(&arguments).ok()
+        });
+        match call {
+            Some(call) => {
+                Box::pin(run_call(self.world, self.visit.config, &self.session.operator, &call))
+                    .await
+                    .body
+            }
+            None => query_invalid().body,
+        }
     }
 
-    /// Returns the body that an operation answers to these arguments; null for an unknown operation or invalid arguments.
-    pub(super) async fn read(&self, name: &str, arguments: &Map<String, Value>) -> Value {
-        match Operation::named(name).and_then(|operation| operation.call(arguments).ok()) {
-            Some(call) => self.ask(&call).await.body,
-            None => Value::Null,
+    /// Reads several operations side by side, with the same fields.
+    pub(super) async fn read_all(&self, names: &[&str], fields: &Fields) -> Value {
+        let answers = join_all(names.iter().map(|name| self.read(name, fields))).await;
+        let mut all = serde_json::Map::new();
+        for (name, answer) in names.iter().zip(answers) {
+            all.insert((*name).to_owned(), answer);
         }
+        Value::Object(all)
+    }
+}
+
+impl Visit<'_> {
+    /// A form that posts to a page of the dashboard.
+    pub(super) fn form(&self, page: &str, class: &str, content: &Markup) -> Markup {
+        html! {
+            form class=(class) method="post" action={ "/dashboard/" (page) } { (hidden(CSRF_FIELD, &self.csrf_token)) (content) }
+        }
+    }
+
+    /// Wraps `body` in a whole page. `tab` is the page's path in the menu, or that of the list which it belongs to.
+    pub(super) fn page(&self, status: u16, tab: &str, title: &Markup, body: &Markup) -> Response {
+        let current = MENU.iter().find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == tab));
+        let (section, tabs) = current.copied().unwrap_or(("Dashboard", &[]));
+        let header = html! {
+            search { (self.form("search", "find", &html! {
+                input type="search" name="q" required autocomplete="off" spellcheck="false" aria-label="Search mails"
+                    placeholder="Email address, mail id, provider's id or key";
+                button { "Search" }
+                @if self.reveals.is_none() {
+                    label { input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)" }
+                }
+            })) }
+            (self.form("sign-out", "out", &html! { button.quiet { "Sign out" } }))
+            nav aria-label="Main" {
+                @for (name, tabs) in MENU {
+                    a href={ "/dashboard" (tabs.first().map_or("", |(path, _)| path)) } aria-current=[(name == section).then_some("true")] {
+                        (name)
+                    }
+                }
+            }
+        };
+        let main = html! {
+            @if self.reveals.is_some() {
+                (self.form("hide", "note warn line", &html! {
+                    span { "Personal data is visible, and each view goes into the operator log." }
+                    (hidden("back", &self.here))
+                    button.quiet { "Hide personal data" }
+                }))
+            }
+            @if tabs.len() > 1 {
+                nav.tabs aria-label=(section) {
+                    @for (path, name) in tabs {
+                        a href={ "/dashboard" (path) } aria-current=[(*path == tab).then_some("page")] { (name) }
+                    }
+                }
+            }
+            h1 { (title) }
+            (body)
+        };
+        // The window's title goes into the browser's history, so it never holds a subject.
+        let name = tabs.iter().find(|(path, name)| *path == tab && !name.is_empty());
+        document(status, name.map_or(section, |(_, name)| name), &header, &main)
     }
 }
 
@@ -61,45 +171,35 @@ pub(super) fn redirect(address: &str) -> Response {
         .with_header("location", address)
 }
 
-/// Wraps `body` in a whole page. `here` is the current entry of the menu. Without a CSRF token, the page has no menu.
-pub(super) fn page(status: u16, title: &str, here: Option<&str>, csrf_token: Option<&str>, body: &Html) -> Response {
-    let mut html = Html::default();
-    html.raw(
-        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta name=\"color-scheme\" content=\"light dark\">\n<link rel=\"icon\" href=\"data:,\">\n\
-         <link rel=\"stylesheet\" href=\"/dashboard/style.css\">\n<script src=\"/dashboard/live.js\" defer></script>\n<title>",
-    )
-    .text(title)
-    .raw(" · Sealpost</title>\n</head>\n<body>\n<a class=\"skip\" href=\"#main\">To the content</a>\n<header>\n");
-    html.raw("<strong class=\"name\">Sealpost</strong>\n");
-    if let Some(csrf_token) = csrf_token {
-        html.raw(
-            "<form class=\"find\" action=\"/dashboard/mail\" role=\"search\">\n\
-             <label for=\"find\">Find a mail by its id</label>\n\
-             <input id=\"find\" name=\"id\" required placeholder=\"ntc_…\" autocomplete=\"off\" spellcheck=\"false\" \
-             pattern=\"\\s*[\\w\\-]{8,64}\\s*\" title=\"A mail's id. To find a person's mails, open Mails and look for the person.\">\n\
-             <button>Find</button>\n</form>\n<form method=\"post\" action=\"/dashboard/sign-out\">",
-        )
-        .hidden(CSRF_FIELD, csrf_token)
-        .raw("<button class=\"quiet\">Sign out</button></form>\n<nav aria-label=\"Pages\">\n<ul>\n");
-        for (address, name) in MENU {
-            html.raw("<li><a href=\"").text(address).raw("\"");
-            if here == Some(address) {
-                html.raw(" aria-current=\"page\"");
+/// A page without the menu, for somebody who may not be signed in.
+pub(super) fn bare_page(status: u16, title: &str, body: &Markup) -> Response {
+    let main = html! { div.card.narrow { h1 { (title) } (body) } };
+    document(status, title, &html! {}, &main)
+}
+
+fn document(status: u16, title: &str, header: &Markup, main: &Markup) -> Response {
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta name="color-scheme" content="light dark";
+                link rel="icon" href="data:,";
+                link rel="stylesheet" href="/dashboard/style.css";
+                script src="/dashboard/live.js" defer {}
+                title { (title) " · Sealpost" }
             }
-            html.raw(">").text(name).raw("</a></li>\n");
+            body {
+                a.skip href="#main" { "Skip to the content" }
+                header { div { strong.name { "Sealpost" } (header) } }
+                main #main { (main) }
+            }
         }
-        html.raw("</ul>\n</nav>\n");
-    }
-    html.raw("</header>\n<main id=\"main\">\n<h1>")
-        .text(title)
-        .raw("</h1>\n");
-    html.append(body);
-    html.raw("</main>\n</body>\n</html>\n");
+    };
     Response {
         content_type: "text/html; charset=utf-8",
-        page: Some(html.done().into()),
+        page: Some(page.into_string().into()),
         ..Response::json(status, Value::Null)
     }
     .with_header("content-security-policy", POLICY)

@@ -1,188 +1,175 @@
-//! The page of one mail: its state and the reason for it, the possible actions, and its history.
+//! The page of one mail: where it stands, what can be done about it, what it said, and its timeline.
 
-use serde_json::{Map, Value};
+use maud::{Markup, html};
+use serde_json::Value;
 
-use super::frame::{PageContext, page, redirect};
-use super::html::{Html, member_text, plain, readable, title, words};
+use super::fields::{Fields, url};
+use super::forms::TRIAL_NOTE;
+use super::frame::{PageContext, Visit, redirect};
+use super::members::Members as _;
+use super::outcomes::has_effect;
+use super::parts::{alert, button, buttons, facts, foreign, link, mail_link, plain};
+use super::states::{standing, state_badge, step_tone};
+use super::words::{moment, phrase, refusal, when};
+use super::{lists, message, personal};
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
-use crate::operate::catalogue::Operation;
-use crate::ports::World;
+use crate::ports::{LookUp, World};
+use crate::provider::{self, Access};
 
 /// Shows one mail.
-pub(super) async fn show<W: World>(context: &PageContext<'_, W>, id: &str) -> Response {
+pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+    let visit = &context.visit;
+    let id = visit.given.get("id");
     // The text may be a person's address. The redirect keeps it out of the page's URL and the browser's history.
     if !is_outbox_id(id) {
-        return redirect("/dashboard/mail");
+        return redirect("/dashboard/mails");
     }
-    let mut arguments = Map::new();
-    arguments.insert("id".to_owned(), id.into());
-    let explained = context.read("explain", &arguments).await;
-    let mut html = Html::default();
-    if explained.get("why").is_none() {
-        let detail = member_text(&explained, "detail");
-        if member_text(&explained, "status") == "404" {
-            return missing(context, &detail);
-        }
-        html.raw("<p class=\"wrong\" role=\"alert\">")
-            .text(&detail)
-            .raw("</p>\n");
-        return page(
-            503,
-            "This mail cannot be shown now",
-            None,
-            Some(&context.csrf_token),
-            &html,
+    let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
+    let told = if visit.reveals.is_some() { "message" } else { "timeline" };
+    let answers = context.read_all(&["explain", "intent", told], &fields).await;
+    let [explained, story, told] = ["explain", "intent", told].map(|name| answers.member(name));
+    if let Some(problem) = [explained, story, told].into_iter().find(|answer| answer.is_refusal()) {
+        let body = html! { (alert(refusal(problem))) p { (link("/dashboard/mails", "See all mails")) } };
+        return visit.page(
+            lists::status(problem),
+            "/mails",
+            &plain("This mail cannot be shown"),
+            &body,
         );
     }
-    let story = context.read("intent", &arguments).await;
-    let status = member_text(&explained, "status");
-    // A mail that the provider accepted and could not deliver is coloured as failed.
-    let why = member_text(&explained, "why");
-    let state = if why == "not_delivered" { "failed" } else { &status };
-    html.raw("<section class=\"card\">\n<p><strong class=\"state\" data-state=\"")
-        .text(state)
-        .raw("\">");
-    html.text(&title(if status == "sent" { &why } else { &status }))
-        .raw("</strong> ")
-        .text(&member_text(&explained, "text"))
-        .raw("</p>\n<dl>\n");
-    for name in ["family", "cause", "stop", "until", "pauseReason", "repeatedUntil"] {
-        fact(name, &member_text(&explained, name), &mut html);
-    }
-    for name in [
-        "delivery",
-        "deliveryDetail",
-        "lastError",
-        "resendOf",
-        "batchId",
-        "providerMessageId",
-    ] {
-        fact(name, &member_text(&story, name), &mut html);
-    }
-    for error in explained.get("errors").and_then(Value::as_array).into_iter().flatten() {
-        fact(&member_text(error, "path"), &member_text(error, "detail"), &mut html);
-    }
-    html.raw("</dl>\n</section>\n<p class=\"act\">");
-    let may = explained
-        .get("may")
-        .and_then(Value::as_array)
-        .map(Vec::as_slice)
-        .unwrap_or_default();
-    let paused = member_text(&explained, "pausedFor");
-    let (recipient, scope) = (
-        member_text(&explained, "recipientHash"),
-        member_text(&explained, "suppressedFor"),
-    );
-    for name in may.iter().filter_map(Value::as_str).chain(["reveal"]) {
-        if let Some(operation) = Operation::named(name) {
-            let given = match name {
-                "lift_pause" => vec![("scope", paused.as_str())],
-                "retry_dead" | "try_now" => vec![("ids", id)],
-                "lift_suppression" => vec![("recipientHash", recipient.as_str()), ("family", scope.as_str())],
-                "resolve" => {
-                    verdicts(id, &mut html);
-                    continue;
-                }
-                _ => vec![("id", id)],
-            };
-            let query = form_urlencoded::Serializer::new(String::new())
-                .extend_pairs(given)
-                .finish();
-            html.raw("<a class=\"button\" title=\"")
-                .text(operation.about)
-                .raw("\" href=\"/dashboard/")
-                .text(name);
-            html.raw("?").text(&query).raw("\">").text(&title(name)).raw("</a> ");
+    let mut actions = Vec::new();
+    for (name, fields, text) in candidates(visit, explained, told) {
+        // The answers above do not tell whether these would work, and a dry run does.
+        let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
+        if !is_doubtful || has_effect(name, &context.read(name, &fields.with("note", TRIAL_NOTE)).await) {
+            actions.push(button(&fields.url(name), text));
         }
     }
-    html.raw("</p>\n<h2>What happened</h2>\n<ol class=\"timeline\">\n");
-    for (at, text, kind) in timeline(&story) {
-        html.raw("<li data-kind=\"")
-            .text(kind)
-            .raw("\"><time datetime=\"")
-            .text(&at)
-            .raw("\">");
-        html.text(&plain(&Value::from(at.as_str())))
-            .raw("</time> ")
-            .text(&text)
-            .raw("</li>\n");
-    }
-    html.raw("</ol>\n");
-    page(200, id, None, Some(&context.csrf_token), &html)
+    render(visit, [explained, story, told], &actions)
 }
 
-/// Shows that no mail has the id, with a link to the search by recipient.
-pub(super) fn missing<W: World>(context: &PageContext<'_, W>, why: &str) -> Response {
-    let mut html = Html::default();
-    html.raw("<p class=\"wrong\" role=\"alert\">").text(why).raw(
-        "</p>\n<p class=\"act\"><a class=\"button\" href=\"/dashboard/recipient\">Look for a person's mails</a></p>\n",
-    );
-    page(404, "No such mail", None, Some(&context.csrf_token), &html)
+/// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
+fn candidates(visit: &Visit<'_>, explained: &Value, told: &Value) -> Vec<(&'static str, Fields, &'static str)> {
+    let id = explained.text("id");
+    let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
+    let suppressed = explained.text("suppressedFor");
+    let mut all = Vec::new();
+    let again = told.member("sendAgain");
+    if again.flag("possible") && suppressed.is_empty() {
+        all.push(("send_again", mail.clone(), "Send again"));
+    }
+    if again.flag("toAnotherAddress") {
+        all.push(("send_again", mail.with("elsewhere", "true"), "Send to another address"));
+    }
+    for name in explained.texts("may") {
+        match name {
+            "cancel" => all.push(("cancel", mail.clone(), "Cancel the mail")),
+            "try_now" => all.push(("try_now", mails.clone(), "Try now")),
+            "retry_dead" => all.push(("retry_dead", mails.clone(), "Retry")),
+            "look_up" if can_be_asked(visit, explained.text("family")) => {
+                all.push(("look_up", mail.clone(), "Ask the provider"));
+            }
+            "resolve" => all.extend(
+                [
+                    ("sent", "Mark as sent"),
+                    ("not_sent", "Mark as not sent"),
+                    ("send_again", "Send again"),
+                ]
+                .map(|(verdict, text)| ("resolve", mail.with("verdict", verdict), text)),
+            ),
+            "lift_pause" => {
+                let pause = Fields::of(&[("scope", explained.text("pausedFor"))]);
+                all.push(("lift_pause", pause, "Lift the pause"));
+            }
+            "lift_suppression" => {
+                let entry = Fields::of(&[
+                    ("recipientHash", explained.text("recipientHash")),
+                    ("family", suppressed),
+                ]);
+                all.push(("lift_suppression", entry, "Lift the suppression"));
+            }
+            _ => {}
+        }
+    }
+    all
 }
 
-/// Writes a button for each verdict that an operator can give on an unknown mail.
-fn verdicts(id: &str, html: &mut Html) {
-    for (verdict, text) in [
-        ("sent", "It was sent"),
-        ("not_sent", "It was not sent"),
-        ("send_again", "Send it again"),
-    ] {
-        html.raw("<a class=\"button\" href=\"/dashboard/resolve?id=")
-            .text(id)
-            .raw("&amp;verdict=")
-            .text(verdict)
-            .raw("\">")
-            .text(text)
-            .raw("</a> ");
-    }
+/// Whether the provider of a family has a list of its mails.
+fn can_be_asked(visit: &Visit<'_>, family: &str) -> bool {
+    let provider = provider::named(visit.config.providers.of_family(family));
+    provider.is_some_and(|provider| {
+        let any = LookUp::Page { after: None };
+        provider.looking_up(&Access::default(), &any).is_some()
+    })
 }
 
-fn fact(name: &str, value: &str, html: &mut Html) {
-    if !value.is_empty() {
-        html.raw("<div><dt>")
-            .text(&title(name))
-            .raw("</dt><dd>")
-            .text(&if name == "family" {
-                value.to_owned()
-            } else {
-                readable(value)
-            })
-            .raw("</dd></div>\n");
-    }
-}
-
-/// Merges state changes, attempts and the provider's events into sorted lines of time, text and kind.
-fn timeline(story: &Value) -> Vec<(String, String, &'static str)> {
-    let list = |name: &str| story.get(name).and_then(Value::as_array).cloned().unwrap_or_default();
-    let text = |item: &Value, name: &str| item.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let mut lines = Vec::new();
-    for event in list("events") {
-        let (to, cause) = (words(&text(&event, "to")), words(&text(&event, "cause")));
-        lines.push((text(&event, "at"), format!("{to}: {cause}"), "state"));
-    }
-    for attempt in list("attempts") {
-        let outcome = match attempt.get("outcome").and_then(Value::as_str) {
-            Some(outcome) => words(outcome),
-            None => "no answer yet".to_owned(),
-        };
-        let status = attempt.get("httpStatus").map(plain).unwrap_or_default();
-        let code = words(&text(&attempt, "code"));
-        let parts = [outcome, status, code].into_iter().filter(|part| !part.is_empty());
-        let summary = parts.collect::<Vec<_>>().join(", ");
-        lines.push((
-            text(&attempt, "openedAt"),
-            format!("call to the provider: {summary}"),
-            "call",
-        ));
-    }
-    for receipt in list("receipts") {
-        lines.push((
-            text(&receipt, "at"),
-            format!("the provider says: {}", words(&text(&receipt, "news"))),
-            "news",
-        ));
-    }
-    lines.sort_by(|one, other| one.0.cmp(&other.0));
-    lines
+fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], actions: &[Markup]) -> Response {
+    let (id, state, family) = (explained.text("id"), told.text("state"), explained.text("family"));
+    let title = match told.text("subject") {
+        "" => html! { "Mail " span.id { (id) } },
+        subject => foreign(subject),
+    };
+    let mut reasons = ["stop", "pauseReason", "cause"]
+        .into_iter()
+        .map(|name| explained.text(name));
+    let reason = match reasons.find(|code| !code.is_empty()).unwrap_or_default() {
+        _ if state == "bounced" && !story.text("deliveryDetail").is_empty() => {
+            format!("{} bounce", phrase(story.text("deliveryDetail")))
+        }
+        _ if explained.text("status") == "sent" => String::new(),
+        "recorded" | "published" | "claimed" => String::new(),
+        code => phrase(code),
+    };
+    let again = told.member("sendAgain");
+    let body = html! {
+        div.card {
+            p.standing { (state_badge(state)) " " (standing(explained)) }
+            (facts(&[
+                ("Reason", plain(&reason)),
+                ("Waits until", when(explained, "until", visit.now)),
+                ("Wrong data", html! {
+                    @for error in explained.list("errors") { div { code { (foreign(error.text("path"))) } " " (error.text("detail")) } }
+                }),
+                ("Repeats", mail_link(told.text("resendOf"))),
+                ("Sent again as", html! { @for id in told.texts("sentAgainAs") { div { (mail_link(id)) } } }),
+            ]))
+            (buttons(actions))
+            @if explained.text("status") == "sent" && !again.flag("possible") && !again.text("why").is_empty() {
+                p { small { (again.text("why")) } }
+            }
+        }
+        div.columns {
+            section {
+                h2 { "Content" }
+                @if visit.reveals.is_some() {
+                    div.card { (message::show(told)) }
+                } @else {
+                    (personal::offer(visit, "The recipient and the content are hidden.", "Show the mail"))
+                }
+                h2 { "Details" }
+                div.card { (facts(&[
+                    ("Id", html! { span.id { (id) } }),
+                    ("Provider's id", html! { @if let Some(id) = story.member("providerMessageId").as_str() { span.id { (id) } } }),
+                    ("Family", link(&url("mails", &[("family", family)]), family)),
+                    ("App", plain(story.text("app"))),
+                    ("Recipient", link(&url("mails", &[("q", explained.text("recipientHash"))]), "All mails to this recipient")),
+                    ("Not after", when(story, "notAfter", visit.now)),
+                    ("Revision", html! { @if story.number("revision") > 1 { (story.number("revision")) } }),
+                ])) }
+            }
+            section {
+                h2 { "Timeline" }
+                ol.card.timeline {
+                    @for step in told.list("timeline") {
+                        li class=(step_tone(step.text("step")).class()) {
+                            (step.text("text"))
+                            small { time datetime=(step.text("at")) { (moment(step.text("at"))) } }
+                        }
+                    }
+                }
+            }
+        }
+    };
+    visit.page(200, "/mails", &title, &body)
 }

@@ -1,29 +1,43 @@
 //! `/dashboard`: the operations as pages. They work without a script; a small one keeps the overview's figures fresh.
 //!
 //! The pages run the same operations as the API and hold no rules of their own. An operation that changes something gets a dry
-//! run first, and runs once the person has confirmed the result.
+//! run first, and runs once the person has confirmed the result. Each operation has a page under its own name.
 
+mod actions;
+mod attention;
 mod chart;
+mod controls;
 mod fields;
 mod forms;
 mod frame;
-mod html;
 mod lists;
+mod logs;
 mod mail;
+mod mails;
+mod members;
+mod message;
+mod outcomes;
 mod overview;
+mod parts;
+mod personal;
+mod rates;
+mod search;
 mod session;
+mod states;
 mod troubles;
+mod words;
 
+use maud::html;
 use serde_json::Value;
 
 use crate::config::Config;
 use crate::db::operate::once;
 use crate::http::auth;
 use crate::http::message::{Request, Response};
-use crate::operate::catalogue::{Effect, Method, Operation};
+use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
-use frame::{CSRF_FIELD, PageContext, page, redirect};
-pub(crate) use html::Html;
+use fields::{Fields, url};
+use frame::{CSRF_FIELD, PageContext, Visit, bare_page, redirect};
 use session::Session;
 
 const STYLE: &str = include_str!("style.css");
@@ -38,90 +52,85 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     }
     let now = world.clock().now();
     if config.operators.is_closed() {
-        return notice(
-            403,
-            "The dashboard is closed",
-            "No operator token is configured. Set OPERATOR_TOKENS and deploy again.",
-        );
+        let text = "No operator token is configured. Set OPERATOR_TOKENS and deploy again.";
+        return notice(403, "The dashboard is closed", text);
     }
-    let fields = if request.method == "POST" {
-        fields::read(request)
-    } else {
-        Vec::new()
-    };
-    if (request.method, rest) == ("POST", &["sign-in"]) {
-        return sign_in(config, &fields, now);
+    let (given, is_posted) = (Fields::read(request), request.method == "POST");
+    if is_posted && rest == ["sign-in"] {
+        return sign_in(config, given.get("token"), now);
     }
     let Some(session) = Session::of(config, request, now) else {
-        return page(401, "Sign in", None, None, &sign_in_form(None));
+        return sign_in_page(None);
     };
     match once::is_over(world.database(), &session.end_id()).await {
         Ok(false) => {}
-        Ok(true) => return page(401, "Sign in", None, None, &sign_in_form(None)),
+        Ok(true) => return sign_in_page(None),
         // Without the database, it is unknown whether this session was signed out.
         Err(_) => {
-            return notice(
-                503,
-                "The database does not answer",
-                "What is recorded is safe, and nothing was changed. Try again in a moment.",
-            );
+            let text = "What is recorded is safe, and nothing was changed. Try again in a moment.";
+            return notice(503, "The database does not answer", text);
         }
     }
-    let context = PageContext {
-        world,
-        config,
-        csrf_token: session.csrf_token(config, now),
-        session,
+    if is_posted && !session.accepts_csrf_token(config, given.get(CSRF_FIELD), now) {
+        let text = "Nothing was changed. Open the page again, and send the form once more.";
+        return notice(403, "This form is too old", text);
+    }
+    let here = if is_posted {
+        url("", &[])
+    } else {
+        given.url(&rest.join("/"))
     };
-    if request.method == "POST" {
-        let csrf_token = fields::field(&fields, CSRF_FIELD).unwrap_or_default();
-        if !context.session.accepts_csrf_token(config, csrf_token, now) {
-            return notice(
-                403,
-                "This form is too old",
-                "Nothing was changed. Open the page again, and send the form once more.",
-            );
-        }
-        return match rest {
-            ["sign-out"] => match once::end(world.database(), &context.session.end_id(), now).await {
-                Ok(()) => redirect("/dashboard").with_header("set-cookie", Session::end(config)),
-                Err(_) => notice(
-                    503,
-                    "You are not signed out yet",
-                    "The database did not answer. Send the form once more.",
-                ),
-            },
-            [name] => match Operation::named(name).filter(|operation| by_form(operation)) {
-                Some(operation) => forms::submit(&context, operation, &fields).await,
-                None => not_found(),
-            },
-            _ => not_found(),
-        };
+    let (name, given) = match rest {
+        [] => ("", given),
+        [name] => (*name, given),
+        ["mail", id] => ("mail", given.with("id", id)),
+        _ => return not_found(),
+    };
+    let mut visit = Visit {
+        config,
+        now,
+        here,
+        csrf_token: session.csrf_token(config, now),
+        reveals: session.reveals(config, request, now),
+        given,
+    };
+    // Posting the form of an operation that reveals is a deliberate step, too. It counts for this one answer.
+    if is_posted && matches!(name, "reveal" | "message" | "parked") {
+        visit.reveals = Some(visit.given.get("note").to_owned());
     }
-    match rest {
-        [] => overview::show(&context).await,
-        ["mail"] => match request.parameter("id") {
-            Some(id) => mail::show(&context, id.trim()).await,
-            None => mail::missing(&context, "This is no id of a mail. One begins like ntc_."),
+    route(&PageContext { world, session, visit }, name, is_posted).await
+}
+
+async fn route<W: World>(context: &PageContext<'_, W>, name: &str, is_posted: bool) -> Response {
+    let PageContext { session, visit, .. } = context;
+    match name {
+        "sign-out" if is_posted => match once::end(context.world.database(), &session.end_id(), visit.now).await {
+            Ok(()) => redirect("/dashboard").with_header("set-cookie", Session::end(visit.config)),
+            Err(_) => notice(
+                503,
+                "You are not signed out yet",
+                "The database did not answer. Send the form once more.",
+            ),
         },
-        ["mail", id] => mail::show(&context, id).await,
-        [name] => match Operation::named(name) {
-            Some(operation) if !by_form(operation) => lists::show(&context, operation, request).await,
-            Some(operation) => forms::show(&context, operation, request),
-            None => not_found(),
+        "show" if is_posted => personal::show(session, visit),
+        "hide" if is_posted => personal::hide(visit),
+        "" | "alarms" | "causes" | "stats" => overview::show(context).await,
+        "attention" => attention::summary(context).await,
+        "search" | "recipient" | "reveal_mails" => search::find(context, is_posted).await,
+        "mails" if !visit.given.has("which") && !visit.given.has("cause") => search::show(context).await,
+        "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,
+        _ => match (
+            lists::List::of(name, &visit.given),
+            actions::Action::of(name, &visit.given),
+        ) {
+            (Some(list), _) => lists::show(context, list).await,
+            (None, Some(action)) => forms::run(context, action, is_posted).await,
+            (None, None) => not_found(),
         },
-        _ => not_found(),
     }
 }
 
-/// Whether an operation needs a posted form: it changes or reveals something, or it takes an address, which must stay out of
-/// browser histories and request logs.
-fn by_form(operation: &Operation) -> bool {
-    operation.effect != Effect::Reads || operation.method == Method::Post
-}
-
-fn sign_in(config: &Config, fields: &[(String, String)], now: crate::mail::time::Millis) -> Response {
-    let token = fields::field(fields, "token").unwrap_or_default().trim();
+fn sign_in(config: &Config, token: &str, now: Millis) -> Response {
     let authorization = format!("Bearer {token}");
     let shown = Request {
         authorization: Some(&authorization),
@@ -134,47 +143,31 @@ fn sign_in(config: &Config, fields: &[(String, String)], now: crate::mail::time:
         (Ok(operator), Some(hash)) => {
             redirect("/dashboard").with_header("set-cookie", Session::begin(config, &operator, &hash, now))
         }
-        (Ok(_) | Err(_), _) => page(
-            401,
-            "Sign in",
-            None,
-            None,
-            &sign_in_form(Some("This is no operator token. Producer tokens open no page.")),
-        ),
+        (Ok(_) | Err(_), _) => sign_in_page(Some(
+            "This is not an operator token. An app's token does not open the dashboard.",
+        )),
     }
 }
 
-fn sign_in_form(error: Option<&'static str>) -> Html {
-    let mut html = Html::default();
-    html.raw("<form class=\"card narrow\" method=\"post\" action=\"/dashboard/sign-in\">\n");
-    if let Some(error) = error {
-        html.raw("<p class=\"wrong\" role=\"alert\" id=\"wrong\">")
-            .text(error)
-            .raw("</p>\n");
-    }
-    html.raw(
-        "<label for=\"token\">Operator token</label>\n\
-         <input id=\"token\" name=\"token\" type=\"password\" autocomplete=\"current-password\" required autofocus>\n\
-         <button class=\"below\">Sign in</button>\n\
-         <p class=\"soft\">For eight hours, in this browser alone.</p>\n</form>\n",
-    );
-    html
+fn sign_in_page(error: Option<&str>) -> Response {
+    let form = html! {
+        form.stack method="post" action="/dashboard/sign-in" {
+            @if let Some(error) = error { (parts::alert(error)) }
+            label { "Operator token" input name="token" type="password" autocomplete="current-password" required autofocus; }
+            button { "Sign in" }
+            small { "You stay signed in for eight hours, in this browser only." }
+        }
+    };
+    bare_page(401, "Sign in", &form)
 }
 
 fn not_found() -> Response {
-    notice(
-        404,
-        "There is no such page",
-        "Follow the menu, or look for a mail by its id.",
-    )
+    notice(404, "There is no such page", "Check the address, or use the menu.")
 }
 
-fn notice(status: u16, title: &'static str, text: &'static str) -> Response {
-    let mut html = Html::default();
-    html.raw("<p class=\"card\">")
-        .text(text)
-        .raw(" <a href=\"/dashboard\">To the overview</a></p>\n");
-    page(status, title, None, None, &html)
+fn notice(status: u16, title: &str, text: &str) -> Response {
+    let body = html! { p { (text) } p { a href="/dashboard" { "Go to the overview" } } };
+    bare_page(status, title, &body)
 }
 
 fn asset(content_type: &'static str, text: &'static str) -> Response {

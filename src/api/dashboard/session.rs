@@ -1,7 +1,12 @@
 //! Dashboard sessions. An operator shows a token once and gets a signed cookie, and every form carries a CSRF token. A session
 //! ends when it expires, at sign-out, or when its token is removed from the configuration. Only signed-out sessions are stored.
+//!
+//! A second signed cookie says that the operator has asked to see personal data, and why.
 
 use core::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use crate::config::Config;
 use crate::http::auth::Operator;
@@ -13,8 +18,14 @@ use crate::mail::time::Millis;
 const COOKIE: &str = "sealpost_operator";
 /// A session lasts one working day.
 const SESSION: Duration = Duration::from_secs(8 * 3_600);
-/// The paths that are signed into the session's cookie and into a CSRF token. They differ, so that neither can pass for the other.
-const ABOUT: [&str; 2] = ["/dashboard", "/dashboard form"];
+/// Name of the cookie that shows personal data.
+const REVEAL_COOKIE: &str = "sealpost_reveal";
+/// How long personal data is shown after one request for it: enough for one support case.
+pub(super) const REVEAL: Duration = Duration::from_secs(15 * 60);
+/// The paths that are signed into the two cookies and into a CSRF token. They differ, so that none can pass for another.
+const SESSION_PATH: &str = "/dashboard";
+const FORM_PATH: &str = "/dashboard form";
+const REVEAL_PATH: &str = "/dashboard reveal";
 
 /// Somebody who signed in.
 pub(super) struct Session {
@@ -29,22 +40,17 @@ impl Session {
     pub(super) fn begin(config: &Config, operator: &Operator, token_hash: &str, now: Millis) -> String {
         let signed = session(&operator.name, token_hash);
         let proof = confirmation(&config.recipient_secret, &signed, now.plus(SESSION));
-        cookie(config, &format!("{}.{proof}", operator.name), SESSION.as_secs())
+        cookie(config, COOKIE, &format!("{}.{proof}", operator.name), SESSION.as_secs())
     }
 
     /// Returns the cookie that signs out.
     pub(super) fn end(config: &Config) -> String {
-        cookie(config, "", 0)
+        cookie(config, COOKIE, "", 0)
     }
 
     /// Returns the session of a request that has a valid cookie.
     pub(super) fn of(config: &Config, request: &Request<'_>, now: Millis) -> Option<Self> {
-        let cookies = request
-            .cookie?
-            .split(';')
-            .filter_map(|pair| pair.trim().split_once('='));
-        let (_, value) = cookies.into_iter().find(|(name, _)| *name == COOKIE)?;
-        let (name, proof) = value.split_once('.')?;
+        let (name, proof) = sent_cookie(request, COOKIE)?.split_once('.')?;
         let good = config
             .operators
             .hashes_called(name)
@@ -62,19 +68,37 @@ impl Session {
 
     /// Returns the CSRF token for this session's forms.
     pub(super) fn csrf_token(&self, config: &Config, now: Millis) -> String {
-        confirmation(&config.recipient_secret, &self.form(), now.plus(SESSION))
+        confirmation(&config.recipient_secret, &self.signed(FORM_PATH), now.plus(SESSION))
     }
 
     /// Whether a CSRF token belongs to this session and has not expired.
     pub(super) fn accepts_csrf_token(&self, config: &Config, csrf_token: &str, now: Millis) -> bool {
-        is_confirmed(&config.recipient_secret, &self.form(), csrf_token, now)
+        is_confirmed(&config.recipient_secret, &self.signed(FORM_PATH), csrf_token, now)
     }
 
-    fn form(&self) -> ConfirmedRequest<'_> {
-        let [_, about] = ABOUT;
+    /// Returns the cookie that shows personal data in this session. `note` goes into the operator log with each view.
+    pub(super) fn reveal(&self, config: &Config, note: &str, now: Millis) -> String {
+        let proof = confirmation(&config.recipient_secret, &self.signed(REVEAL_PATH), now.plus(REVEAL));
+        let value = format!("{}.{proof}", URL_SAFE_NO_PAD.encode(note));
+        cookie(config, REVEAL_COOKIE, &value, REVEAL.as_secs())
+    }
+
+    /// Returns the cookie that hides personal data again.
+    pub(super) fn hide(config: &Config) -> String {
+        cookie(config, REVEAL_COOKIE, "", 0)
+    }
+
+    /// Returns the note, which may be empty, if this session shows personal data.
+    pub(super) fn reveals(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
+        let (note, proof) = sent_cookie(request, REVEAL_COOKIE)?.split_once('.')?;
+        let note = String::from_utf8(URL_SAFE_NO_PAD.decode(note).ok()?).ok()?;
+        is_confirmed(&config.recipient_secret, &self.signed(REVEAL_PATH), proof, now).then_some(note)
+    }
+
+    fn signed(&self, path: &'static str) -> ConfirmedRequest<'_> {
         ConfirmedRequest {
             operator: &self.operator.name,
-            path: about,
+            path,
             body: &self.proof,
         }
     }
@@ -82,20 +106,27 @@ impl Session {
 
 /// What the cookie's signature covers.
 fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
-    let [about, _] = ABOUT;
     ConfirmedRequest {
         operator: name,
-        path: about,
+        path: SESSION_PATH,
         body: token_hash,
     }
 }
 
-/// Formats the cookie. Scripts cannot read it, other sites cannot have it sent, and it needs HTTPS except on a local stack.
-fn cookie(config: &Config, value: &str, seconds: u64) -> String {
+fn sent_cookie<'a>(request: &Request<'a>, name: &str) -> Option<&'a str> {
+    let mut cookies = request
+        .cookie?
+        .split(';')
+        .filter_map(|pair| pair.trim().split_once('='));
+    cookies.find(|(other, _)| *other == name).map(|(_, value)| value)
+}
+
+/// Formats a cookie. Scripts cannot read it, other sites cannot have it sent, and it needs HTTPS except on a local stack.
+fn cookie(config: &Config, name: &str, value: &str, seconds: u64) -> String {
     let local = config
         .public_url
         .as_deref()
         .is_some_and(|url| url.starts_with("http://"));
     let secure = if local { "" } else { "; Secure" };
-    format!("{COOKIE}={value}; Path=/dashboard; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}")
+    format!("{name}={value}; Path=/dashboard; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}")
 }

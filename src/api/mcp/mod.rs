@@ -215,7 +215,7 @@ async fn call<W: World>(
     }
     let proof = given.as_ref().map(|proof| proof.as_str().unwrap_or_default());
     Ok(
-        match step(world, config, operator, operation, &arguments, proof).await {
+        match step(world, config, operator, operation, &arguments, proof, None).await {
             Err(_) => invalid_arguments(),
             Ok(Step::Done(answer)) => tool_result(answer, None),
             Ok(Step::DryRun(answer, proof)) => tool_result(answer, proof),

@@ -1,0 +1,188 @@
+//! The operations that change something, in the words of their pages: what each is called, what it asks, and its button.
+
+use super::attention::SOURCES;
+use super::fields::Fields;
+
+/// One thing that a person can do.
+pub(super) struct Action {
+    /// The operation, whose name is the page's path.
+    pub(super) name: &'static str,
+    /// A field, and the value that selects this action among those of the operation. `*` stands for any value.
+    pub(super) only: Option<(&'static str, &'static str)>,
+    /// The page of the menu that it belongs to.
+    pub(super) tab: &'static str,
+    /// The heading, and the text of the button that carries it out.
+    pub(super) title: &'static str,
+    /// What a person should know before.
+    pub(super) about: &'static str,
+    pub(super) fields: &'static [Field],
+}
+
+/// A field of an action's form.
+pub(super) struct Field {
+    pub(super) name: &'static str,
+    pub(super) label: &'static str,
+    pub(super) input: Input,
+    pub(super) is_required: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Input {
+    /// What a link fills in. It is asked for only if the URL lacks it.
+    Reference,
+    /// An input of this type.
+    Typed(&'static str),
+    Checkbox,
+    /// One of these values.
+    Choice(&'static [(&'static str, &'static str)]),
+    /// One of these values, or a family.
+    Family(&'static [(&'static str, &'static str)]),
+    /// One of several times from now, after a first choice with this text.
+    End(&'static str),
+}
+
+const fn required(name: &'static str, label: &'static str, input: Input) -> Field {
+    Field {
+        name,
+        label,
+        input,
+        is_required: true,
+    }
+}
+
+const fn optional(name: &'static str, label: &'static str, input: Input) -> Field {
+    Field {
+        is_required: false,
+        ..required(name, label, input)
+    }
+}
+
+const MAIL: Field = required("id", "Id of the mail", Input::Reference);
+const INPUT: Field = required("hash", "Hash of the input", Input::Reference);
+// The type `email` would refuse addresses with letters outside ASCII.
+const ADDRESS: Field = required("address", "Email address", Input::Typed("text"));
+const FAMILY: Field = optional("family", "Family", Input::Family(&[("", "All families")]));
+const SCOPE: Field = required(
+    "scope",
+    "Family",
+    Input::Family(&[("", "Choose"), ("*", "All families")]),
+);
+const FROM: Field = optional("recordedFrom", "Recorded from (UTC)", Input::Typed("datetime-local"));
+const UNTIL: Field = optional("recordedUntil", "Recorded until (UTC)", Input::Typed("datetime-local"));
+const SUPPRESSION_END: Field = optional("until", "Duration", Input::End("Until it is lifted"));
+const SUPPRESSION_REASON: Field = optional(
+    "reason",
+    "Kind",
+    Input::Choice(&[
+        ("manual", "Set by an operator"),
+        ("unsubscribed", "Unsubscribed"),
+        ("bounced", "Bounced"),
+        ("complained", "Marked as spam"),
+    ]),
+);
+const PAUSE_REASONS: [(&str, &str); 7] = [
+    ("", "Choose"),
+    ("wrong_content", "Wrong content"),
+    ("wrong_recipients", "Wrong recipients"),
+    ("provider_trouble", "Trouble at the provider"),
+    ("reputation", "Sender reputation"),
+    ("maintenance", "Maintenance"),
+    ("manual", "Something else"),
+];
+const VERDICTS: [(&str, &str); 4] = [
+    ("", "Choose"),
+    ("sent", "It was sent"),
+    ("not_sent", "It was not sent"),
+    ("send_again", "Send it again"),
+];
+
+const PURGE: &str =
+    "A canceled mail is never sent. Mails that are being sent, or that may have gone out, are left alone.";
+const SUPPRESS: &str = "Sealpost stops every mail to a suppressed recipient, including those that are waiting.";
+const LIFT: &str = "New mails to this recipient go out again. Mails that were suppressed meanwhile are not sent. The provider may keep a suppression list of its own.";
+
+const fn action(
+    (name, only): (&'static str, Option<(&'static str, &'static str)>),
+    tab: &'static str,
+    title: &'static str,
+    about: &'static str,
+    fields: &'static [Field],
+) -> Action {
+    Action {
+        name,
+        only,
+        tab,
+        title,
+        about,
+        fields,
+    }
+}
+
+#[rustfmt::skip]
+const ACTIONS: [Action; 27] = [
+    action(("send_again", Some(("elsewhere", "*"))), "/mails", "Send the mail to another address",
+        "Sealpost records a new mail with the same content. It goes to this address only.",
+        &[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
+    action(("send_again", None), "/mails", "Send the mail again",
+        "Sealpost records a new mail with the same content.", &[MAIL]),
+    action(("cancel", None), "/mails", "Cancel the mail", "A canceled mail is never sent.", &[MAIL]),
+    action(("try_now", Some(("ids", "*"))), "/mails", "Try the mail now",
+        "Use this when the cause of its failure is over.", &[]),
+    action(("try_now", None), "/mails", "Try failed mails now",
+        "Mails that failed wait longer and longer between their tries. Use this when an outage is over.", &[FAMILY]),
+    action(("purge", Some(("scope", "dead"))), "/dead_letters?class=pipeline", "Cancel dead letters", PURGE,
+        &[FAMILY, FROM, UNTIL]),
+    action(("purge", Some(("scope", "all"))), "/mails", "Cancel waiting mails and dead letters", PURGE,
+        &[FAMILY, FROM, UNTIL]),
+    action(("purge", None), "/mails", "Cancel waiting mails", PURGE, &[FAMILY, FROM, UNTIL]),
+    action(("retry_dead", Some(("ids", "*"))), "/dead_letters?class=pipeline", "Retry the mail",
+        "It gets a fresh set of tries. Fix its cause first, or it ends as a dead letter again.", &[]),
+    action(("retry_dead", None), "/dead_letters?class=pipeline", "Retry dead letters",
+        "Each gets a fresh set of tries. Fix their cause first, or they end as dead letters again.", &[FAMILY]),
+    action(("look_up", None), "/unknown", "Ask the provider",
+        "If the provider has the mail, Sealpost marks it as sent. If not, that proves nothing, and the mail stays unknown.",
+        &[MAIL]),
+    action(("resolve", Some(("verdict", "sent"))), "/unknown", "Mark the mail as sent",
+        "Use this if you have found the mail in the provider's dashboard.",
+        &[MAIL, required("messageId", "The provider's id of the mail", Input::Typed("text"))]),
+    action(("resolve", Some(("verdict", "not_sent"))), "/unknown", "Mark the mail as not sent",
+        "Use this if you are sure that it did not go out, and it need not go out any more.", &[MAIL]),
+    action(("resolve", Some(("verdict", "send_again"))), "/unknown", "Send the mail again",
+        "If the first mail did go out, the recipient gets it twice.", &[MAIL]),
+    action(("resolve", None), "/unknown", "Decide about an unknown mail", "Record what you have found out.",
+        &[MAIL, required("verdict", "Decision", Input::Choice(&VERDICTS))]),
+    action(("suppress", Some(("recipientHash", "*"))), "/suppressions", "Suppress the recipient", SUPPRESS,
+        &[FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
+    action(("suppress", None), "/suppressions", "Suppress the address", SUPPRESS,
+        &[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
+    action(("lift_suppression", Some(("recipientHash", "*"))), "/suppressions", "Lift the suppression", LIFT, &[]),
+    action(("lift_suppression", None), "/suppressions", "Lift the suppression", LIFT, &[ADDRESS, FAMILY]),
+    action(("forget", None), "/suppressions", "Erase the person's data",
+        "This erases what their mails said, and what they entered in forms. It cannot be undone. The states of the mails and any suppression stay, without the address.",
+        &[ADDRESS, optional("keepPledges", "Keep their pledges, for the accounts", Input::Checkbox)]),
+    action(("replay_parked", None), "/parking", "Read the input again",
+        "This helps once the input is corrected, or a version runs that understands it.", &[INPUT]),
+    action(("discard_parked", None), "/parking", "Discard the input", "This cannot be undone.", &[INPUT]),
+    action(("discard_many", None), "/parking", "Discard unreadable input",
+        "This cannot be undone. Discarding a dead letter cancels its mail.",
+        &[required("source", "Kind of input", Input::Choice(&SOURCES))]),
+    action(("pause", None), "/pauses", "Pause sending",
+        "Mails are still recorded, and wait until the pause ends or is lifted.",
+        &[SCOPE, required("until", "Duration", Input::End("Choose")), required("reason", "Cause", Input::Choice(&PAUSE_REASONS))]),
+    action(("lift_pause", None), "/pauses", "Lift the pause",
+        "If Sealpost set the pause and its cause is still there, it pauses again.", &[SCOPE]),
+    action(("retry_events", None), "/undelivered_events", "Retry events for the app",
+        "Use this when the app's endpoint works again. Each event is tried for another day.", &[]),
+    action(("accept_missing", None), "/reconciliation", "Accept the loss",
+        "This ends the alarm about missing mails. It restores nothing.", &[required("day", "Day", Input::Reference)]),
+];
+
+impl Action {
+    pub(super) fn of(name: &str, given: &Fields) -> Option<&'static Self> {
+        let is_meant = |action: &&Self| {
+            let is_given = |(field, value)| given.get(field) == value || (value == "*" && given.has(field));
+            action.only.is_none_or(is_given)
+        };
+        ACTIONS.iter().filter(|action| action.name == name).find(is_meant)
+    }
+}

@@ -1,0 +1,205 @@
+//! The parts that pages are made of: tables, badges, tiles, buttons and fields.
+
+use maud::{Markup, html};
+use serde_json::Value;
+
+use super::fields::{Fields, url};
+use super::members::Members as _;
+use super::words::short;
+use crate::config::Config;
+use crate::mail::message::invisible::is_direction_control;
+
+/// The colour of a badge, a tile or a step. The text beside it always says the same.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Tone {
+    Plain,
+    Info,
+    Good,
+    Warn,
+    Bad,
+}
+
+impl Tone {
+    pub(super) const fn class(self) -> &'static str {
+        match self {
+            Self::Plain => "plain",
+            Self::Info => "info",
+            Self::Good => "good",
+            Self::Warn => "warn",
+            Self::Bad => "bad",
+        }
+    }
+}
+
+pub(super) fn badge(text: &str, tone: Tone) -> Markup {
+    html! { span class={ "badge " (tone.class()) } { (text) } }
+}
+
+pub(super) fn alert(text: &str) -> Markup {
+    html! { p.note.bad role="alert" { (text) } }
+}
+
+pub(super) fn plain(text: &str) -> Markup {
+    html! { (text) }
+}
+
+/// Shows text that came from outside, so that it cannot change the direction of anything around it.
+pub(super) fn foreign(text: &str) -> Markup {
+    html! { bdi { (text.replace(is_direction_control, "")) } }
+}
+
+/// Returns a mailbox's name, which may be empty, and its address.
+pub(super) fn split_mailbox(mailbox: &str) -> (&str, &str) {
+    let parts = mailbox.strip_suffix('>').and_then(|rest| rest.rsplit_once(" <"));
+    parts.unwrap_or(("", mailbox))
+}
+
+/// Shows mailboxes, each name apart from its address.
+pub(super) fn mailboxes(list: &[&str]) -> Markup {
+    html! {
+        @for (place, mailbox) in list.iter().enumerate() {
+            @if place > 0 { ", " }
+            @match split_mailbox(mailbox) {
+                ("", address) => (foreign(address)),
+                (name, address) => { (foreign(name)) " <" (foreign(address)) ">" }
+            }
+        }
+    }
+}
+
+pub(super) fn link(address: &str, text: &str) -> Markup {
+    html! { a href=(address) { (text) } }
+}
+
+/// A link that leads to an action, or to a page, and looks like a button.
+pub(super) fn button(address: &str, text: &str) -> Markup {
+    html! { a.button href=(address) { (text) } }
+}
+
+pub(super) fn buttons(all: &[Markup]) -> Markup {
+    html! { @if !all.is_empty() { p.buttons { @for one in all { (one) } } } }
+}
+
+pub(super) fn mail_url(id: &str) -> String {
+    format!("/dashboard/mail/{id}")
+}
+
+pub(super) fn mail_link(id: &str) -> Markup {
+    html! { @if !id.is_empty() { a.id href=(mail_url(id)) { (id) } } }
+}
+
+/// Links to the mails of the recipient with this hash.
+pub(super) fn recipient_link(hash: &str) -> Markup {
+    link(&url("mails", &[("q", hash)]), &format!("Recipient {}", short(hash)))
+}
+
+/// A figure with its name and a hint, for a list of the class `tiles`.
+pub(super) fn tile(name: &str, address: &str, figure: &str, hint: &str, tone: Tone) -> Markup {
+    html! {
+        li class=(tone.class()) {
+            @if address.is_empty() { span { (name) } } @else { (link(address, name)) }
+            b { (figure) }
+            small { (hint) }
+        }
+    }
+}
+
+/// Shows names with their values, without those that are empty.
+pub(super) fn facts(all: &[(&str, Markup)]) -> Markup {
+    html! {
+        dl { @for (name, value) in all { @if !value.0.is_empty() { div { dt { (name) } dd { (value) } } } } }
+    }
+}
+
+/// Shows entries as a table, or `empty` if there are none. A column without content is left out, and one without a name holds
+/// buttons. Each cell carries its column's name, so that a phone can show the rows as cards.
+pub(super) fn table(columns: &[&str], entries: &[Value], empty: &str, cells: &dyn Fn(&Value) -> Vec<Markup>) -> Markup {
+    if entries.is_empty() {
+        return html! { p.empty { (empty) } };
+    }
+    let rows: Vec<Vec<Markup>> = entries.iter().map(cells).collect();
+    let is_filled = |place: &usize| {
+        rows.iter()
+            .any(|row| row.get(*place).is_some_and(|cell| !cell.0.is_empty()))
+    };
+    let shown: Vec<(usize, &&str)> = columns
+        .iter()
+        .enumerate()
+        .filter(|(place, _)| is_filled(place))
+        .collect();
+    html! {
+        table {
+            thead { tr {
+                @for (_, name) in &shown {
+                    th scope="col" { @if name.is_empty() { span.unseen { "Actions" } } @else { (name) } }
+                }
+            } }
+            tbody {
+                @for row in &rows {
+                    tr { @for (place, name) in &shown { td data-name=(name) { @if let Some(cell) = row.get(*place) { (cell) } } } }
+                }
+            }
+        }
+    }
+}
+
+/// Links to the next page of a list, and back to its first.
+pub(super) fn paging(page: &str, given: &Fields, answer: &Value) -> Markup {
+    let mut links = Vec::new();
+    if given.has("after") {
+        links.push(button(&given.with("after", "").url(page), "First page"));
+    }
+    if !answer.text("next").is_empty() {
+        links.push(button(&given.with("after", answer.text("next")).url(page), "Next page"));
+    }
+    buttons(&links)
+}
+
+/// Links that set one field of the page's query. The first choice is the default.
+pub(super) fn switch(page: &str, given: &Fields, name: &str, choices: &[(&str, &str)]) -> Markup {
+    let first = choices.first().map_or("", |(value, _)| value);
+    let chosen = if given.has(name) { given.get(name) } else { first };
+    html! {
+        p.switch {
+            @for (value, text) in choices {
+                a href=(given.with("after", "").with(name, value).url(page)) aria-current=[(*value == chosen).then_some("true")] {
+                    (text)
+                }
+            }
+        }
+    }
+}
+
+pub(super) fn hidden(name: &str, value: &str) -> Markup {
+    html! { @if !value.is_empty() { input type="hidden" name=(name) value=(value); } }
+}
+
+/// A labelled field; `kind` is the type of its input.
+pub(super) fn input(label: &str, name: &str, kind: &str, value: &str, is_required: bool) -> Markup {
+    html! { label { (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[is_required]; } }
+}
+
+/// A labelled list of values with their texts. A value from the URL that is not among them is added, so that it is not lost.
+pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &str, is_required: bool) -> Markup {
+    html! {
+        label {
+            (label)
+            select name=(name) required[is_required] {
+                @for (other, text) in choices { option value=(other) selected[*other == value] { (text) } }
+                @if !value.is_empty() && choices.iter().all(|(other, _)| *other != value) { option selected { (value) } }
+            }
+        }
+    }
+}
+
+/// The choices of a list of families, after those in `first`.
+pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec<(&'a str, &'a str)> {
+    let named = config.policy.families().map(|family| (family.name, family.name));
+    first.iter().copied().chain(named).collect()
+}
+
+/// The filter by family.
+pub(super) fn family_filter(config: &Config, given: &Fields) -> Markup {
+    let choices = families(config, &[("", "All families")]);
+    select("Family", "family", &choices, given.get("family"), false)
+}

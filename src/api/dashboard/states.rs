@@ -1,0 +1,86 @@
+//! A mail's state as one coloured word, and as a sentence.
+
+use maud::Markup;
+use serde_json::Value;
+
+use super::members::Members as _;
+use super::parts::{Tone, badge};
+
+/// Each state with its name and colour, in the order of the filter.
+pub(super) const STATES: [(&str, &str, Tone); 14] = [
+    ("waiting", "Waiting", Tone::Warn),
+    ("sent", "Sent", Tone::Info),
+    ("delayed", "Delayed", Tone::Warn),
+    ("delivered", "Delivered", Tone::Good),
+    ("bounced", "Bounced", Tone::Bad),
+    ("complained", "Marked as spam", Tone::Bad),
+    ("failed", "Failed", Tone::Bad),
+    ("suppressed", "Suppressed", Tone::Plain),
+    ("expired", "Expired", Tone::Plain),
+    ("canceled", "Canceled", Tone::Plain),
+    ("dead_letter", "Dead letter", Tone::Bad),
+    ("unknown", "Unknown", Tone::Bad),
+    ("external", "Sent elsewhere", Tone::Plain),
+    ("shadowed", "Only counted", Tone::Plain),
+];
+
+/// The state of a mail with this status and delivery.
+pub(super) fn state_of<'a>(status: &'a str, delivery: &'a str) -> &'a str {
+    match (status, delivery) {
+        ("pending" | "enqueued" | "processing" | "retry", _) => "waiting",
+        ("sent", "" | "scheduled") => "sent",
+        ("sent", delivery) => delivery,
+        (status, _) => status,
+    }
+}
+
+pub(super) fn state_badge(state: &str) -> Markup {
+    let known = STATES.iter().find(|(other, ..)| *other == state);
+    known.map_or_else(|| badge(state, Tone::Plain), |(_, name, tone)| badge(name, *tone))
+}
+
+/// The colour of a step in a mail's timeline.
+pub(super) fn step_tone(step: &str) -> Tone {
+    match step {
+        "opened" | "clicked" => Tone::Good,
+        "attempt_failed" => Tone::Warn,
+        _ => STATES
+            .iter()
+            .find(|(state, ..)| *state == step)
+            .map_or(Tone::Plain, |(.., tone)| *tone),
+    }
+}
+
+/// Says where a mail stands, from the answer of `explain`. Its own text is replaced where it refers to members of the API.
+pub(super) fn standing(explained: &Value) -> &str {
+    match explained.text("why") {
+        "being_sent" => "It is being sent at this moment.",
+        "claim_lost" => {
+            "Its Worker stopped while sending it. Sealpost tries again by itself, without sending it twice."
+        }
+        "stopped" => "It must not be sent any more, and will end at its next turn.",
+        "too_early" => "It is scheduled for later.",
+        "waits_for_try" => "It has not gone out yet. Sealpost tries again by itself.",
+        "will_expire" => "It is held back for longer than it may wait, so it will expire unless that changes.",
+        "paused" => "Sending is paused. It goes out when the pause ends or is lifted.",
+        "waits_for_pace" => "It is due, and waits for its turn under the rate limit.",
+        "to_be_published" | "queued" => "It is due, and about to be sent.",
+        "taken" => "The provider has accepted it, and has not reported a delivery yet.",
+        "delivered" => "The recipient's mail server has accepted it.",
+        "unwanted" => "It was delivered, and the recipient marked it as spam.",
+        "not_delivered" => "The provider accepted it, but it did not reach the recipient.",
+        "refused" => "It was not sent, and will not be tried again.",
+        "suppressed" => "It was not sent, because its recipient must not get it.",
+        "expired" => "It was not sent, because its time ran out first.",
+        "canceled" => "It was canceled before it went out.",
+        "dead" => "It was not sent, and cannot go on by itself. Fix the cause and retry it, or cancel it.",
+        "incomplete" => {
+            "It was not sent, because its data do not fit its template. Have the app send a corrected mail with a higher revision, and cancel this one."
+        }
+        "unknown" => {
+            "Nobody knows whether it went out, and Sealpost does not send it again by itself. Find out at the provider, and record the answer here."
+        }
+        "sent_again" => "Nobody knows whether it went out. An operator had it sent again.",
+        _ => explained.text("text"),
+    }
+}

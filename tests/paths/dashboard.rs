@@ -1,0 +1,359 @@
+//! The dashboard, used as a browser without scripts uses it. `tests/browser/` looks at it in a real one.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use sealpost::operate::catalogue::OPERATIONS;
+use sealpost_testkit::{
+    Request, TestWorld, file, hear, look, message_ids, notice_with_key, one_sent, post_event, unknown_row, without,
+};
+use serde_json::{Value as Json, json};
+
+const MINUTE: Duration = Duration::from_secs(60);
+
+/// An operator's browser: it keeps cookies, follows redirects and sends forms.
+struct Browser<'a> {
+    world: &'a TestWorld,
+    cookies: BTreeMap<String, String>,
+    url: String,
+    status: u16,
+    page: String,
+}
+
+impl<'a> Browser<'a> {
+    async fn sign_in(world: &'a TestWorld) -> Self {
+        let mut browser = Self {
+            world,
+            cookies: BTreeMap::new(),
+            url: String::new(),
+            status: 0,
+            page: String::new(),
+        };
+        browser.send("/dashboard/sign-in", Some("token=operator")).await;
+        browser
+    }
+
+    async fn send(&mut self, url: &str, mut form: Option<&str>) -> &str {
+        self.url = url.to_owned();
+        loop {
+            let (path, query) = self.url.split_once('?').unwrap_or((&self.url, ""));
+            let cookies: Vec<String> = self
+                .cookies
+                .iter()
+                .map(|(name, value)| format!("{name}={value}"))
+                .collect();
+            let request = Request {
+                method: if form.is_some() { "POST" } else { "GET" },
+                path,
+                query: Some(query),
+                cookie: Some(&cookies.join("; ")),
+                body: form.take().map(str::as_bytes),
+                ..Request::default()
+            };
+            let answer = self.world.ask(&request).await;
+            let header = |name| answer.headers.iter().find(|(other, _)| *other == name);
+            if let Some((_, cookie)) = header("set-cookie") {
+                let (name, value) = cookie.split(';').next().unwrap().split_once('=').unwrap();
+                self.cookies.insert(name.to_owned(), value.to_owned());
+            }
+            let Some((_, location)) = header("location") else {
+                (self.status, self.page) = (answer.status, answer.page.unwrap().into());
+                return &self.page;
+            };
+            assert!(!location.contains("%40") && !location.contains('@'), "{location}");
+            self.url = location.clone();
+        }
+    }
+
+    async fn open(&mut self, url: &str) -> &str {
+        self.send(url, None).await
+    }
+
+    /// Follows the first link with this text.
+    async fn click(&mut self, text: &str) -> &str {
+        let (before, _) = self.page.split_once(&format!(">{text}</a>")).expect(text);
+        let url = attributes(before, " href").pop().unwrap();
+        self.open(&url).await
+    }
+
+    /// Sends the form that has this button, with its hidden fields and those that were typed.
+    async fn submit(&mut self, button: &str, typed: &[(&str, &str)]) -> &str {
+        let (before, _) = self.page.split_once(&format!(">{button}</button>")).expect(button);
+        let (_, form) = before.rsplit_once("<form").unwrap();
+        let mut fields = form_urlencoded::Serializer::new(String::new());
+        for input in form.split("<input type=\"hidden\"").skip(1) {
+            fields.append_pair(&attributes(input, " name")[0], &attributes(input, " value")[0]);
+        }
+        let (action, fields) = (
+            attributes(form, " action").remove(0),
+            fields.extend_pairs(typed).finish(),
+        );
+        self.send(&action, Some(&fields)).await
+    }
+}
+
+/// The values of all attributes with this name.
+fn attributes(page: &str, name: &str) -> Vec<String> {
+    let start = format!("{name}=\"");
+    let values = page.split(&start).skip(1).map(|rest| rest.split('"').next().unwrap());
+    values.map(|value| value.replace("&amp;", "&")).collect()
+}
+
+/// The action and the note of each entry of the operator log, oldest first.
+async fn logged(world: &TestWorld) -> Vec<Json> {
+    let log = look(world, "/v1/audit?first=oldest").await.body;
+    let entries = log["items"].as_array().unwrap().iter();
+    entries.map(|entry| json!([entry["action"], entry["note"]])).collect()
+}
+
+/// A world with something on every page.
+async fn troubled() -> TestWorld {
+    let mut world = TestWorld::with(crate::webhook::config()).await;
+    world.run_webhook().await;
+    unknown_row(&world).await;
+    let named = |keys: &[&str]| keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>();
+    world.record(&named(&["silent", "delivered", "bounced"])).await;
+    world.deliver().await;
+    let mut messages = message_ids(&world);
+    let bounce = json!({ "bounce": { "type": "Permanent" } });
+    hear(&world, "e1", &messages.pop().unwrap(), "email.bounced", bounce).await;
+    hear(&world, "e2", &messages.pop().unwrap(), "email.delivered", Json::Null).await;
+    post_event(&world, "e3", "not an event").await;
+    world.lose_mails(1).await;
+    world.clock.advance(25 * 60 * MINUTE);
+    world.tick().await;
+    let known = world.config.clone();
+    world.record(&named(&["dead"])).await;
+    world.config = without("notice", &known);
+    world.deliver().await;
+    world.config = known;
+    world.record(&named(&["failing"])).await;
+    world.mailer.fault("service_unavailable", 1);
+    world.deliver().await;
+    world.record(&named(&["due"])).await;
+    world.pause("campaign", 60 * MINUTE).await;
+    world.app.answers(|_| Ok(500));
+    world.run_webhook().await;
+    world
+}
+
+#[tokio::test]
+async fn each_operation_has_a_page_under_its_name() {
+    let (world, id, _) = one_sent().await;
+    let mut browser = Browser::sign_in(&world).await;
+    for operation in OPERATIONS {
+        for query in [String::new(), format!("?id={id}")] {
+            browser.open(&format!("/dashboard/{}{query}", operation.name)).await;
+            assert_eq!(browser.status, 200, "give {} a list or an action", operation.name);
+        }
+    }
+}
+
+#[tokio::test]
+async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_done() {
+    let world = troubled().await;
+    let mut browser = Browser::sign_in(&world).await;
+    browser.open("/dashboard/mails").await;
+    browser.submit("Show recipients and subjects", &[]).await;
+    let (mut seen, mut offered) = (BTreeSet::new(), BTreeSet::new());
+    let mut waiting = vec!["/dashboard".to_owned()];
+    while let Some(url) = waiting.pop() {
+        if !url.starts_with("/dashboard") || url.ends_with(".css") || !seen.insert(url.clone()) {
+            continue;
+        }
+        let page = browser.open(&url).await.to_owned();
+        assert_eq!(browser.status, 200, "{url}");
+        assert!(!url.contains("%40"), "{url}");
+        if let Some((_, sheet)) = page.split_once("class=\"card sheet\"") {
+            assert!(
+                sheet.contains("</button>") && !sheet.contains("role=\"alert\""),
+                "{url}: {sheet}"
+            );
+            offered.insert(url["/dashboard/".len()..].split('?').next().unwrap().to_owned());
+        }
+        // Each view adds to the operator log, which would get ever more pages.
+        waiting.extend(
+            attributes(&page, " href")
+                .into_iter()
+                .filter(|url| !url.contains("after=")),
+        );
+    }
+    let changing = OPERATIONS
+        .iter()
+        .filter(|one| one.schema()["properties"]["dryRun"].is_object());
+    let missing: Vec<_> = changing
+        .map(|one| one.name)
+        .filter(|name| !offered.contains(*name))
+        .collect();
+    assert_eq!(missing, ["discard_many"], "only one input is parked");
+}
+
+#[tokio::test]
+async fn markup_in_every_field_of_a_mail_stays_text() {
+    let world = TestWorld::new().await;
+    let marked = |field: &str| format!("'><x-{field}>&amp;");
+    let mailbox = |field: &str| json!({ "email": format!("o'{field}&amp@example.com"), "name": marked(field) });
+    let mail = json!({
+        "family": "report",
+        "key": { "reportId": marked("key"), "period": "1", "readerId": "1" },
+        "to": mailbox("to"), "cc": [mailbox("cc")], "bcc": [mailbox("bcc")],
+        "content": {
+            "subject": format!("\"{}", marked("subject")), "text": format!("</pre>{}", marked("text")),
+            "html": format!("\"></iframe>{}", marked("html")), "from": mailbox("from"), "replyTo": mailbox("reply"),
+        },
+        "attachments": [file(&format!("{}.pdf", marked("file")), 10)],
+    });
+    let id = world.record(&[mail]).await.remove(0);
+    world.deliver().await;
+    post_event(&world, "e1", &marked("event")).await;
+    let mut browser = Browser::sign_in(&world).await;
+    browser.open(&format!("/dashboard/mail/{id}")).await;
+    let mut pages = browser
+        .submit("Show the mail", &[("note", &marked("note"))])
+        .await
+        .to_owned();
+    for link in [
+        "Send again",
+        "Mails",
+        "Logs",
+        "Needs attention",
+        "Unreadable",
+        "Event of the provider",
+    ] {
+        pages += browser.click(link).await;
+    }
+    let query: String = form_urlencoded::byte_serialize(format!("\"{}", marked("query")).as_bytes()).collect();
+    pages += browser
+        .open(&format!("/dashboard/mails?q={query}&family={query}"))
+        .await;
+    assert!(!pages.contains("<x-"));
+    let fields = [
+        "to", "cc", "bcc", "from", "reply", "subject", "text", "html", "file", "note", "event", "query",
+    ];
+    for field in fields {
+        assert!(
+            pages.contains(&format!("&lt;x-{field}&gt;&amp;amp;")),
+            "{field} is not shown"
+        );
+    }
+}
+
+#[tokio::test]
+async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
+    let (world, id, message_id) = one_sent().await;
+    let is_personal = |page: &str| {
+        ["n0@", "Subject of", "Good news"]
+            .iter()
+            .any(|text| page.contains(text))
+    };
+    let mut browser = Browser::sign_in(&world).await;
+    for text in [&id, &message_id, "n0", " n0@example.com"] {
+        let page = browser.submit("Search", &[("q", text)]).await;
+        assert!(page.contains(&id) && !is_personal(page), "{text}");
+    }
+    assert!(logged(&world).await.is_empty());
+
+    let list = browser.url.clone();
+    let page = browser
+        .submit("Show recipients and subjects", &[("note", "ticket 7")])
+        .await;
+    assert!(page.contains("Mails to <bdi>n0@example.com"));
+    assert_eq!(browser.url, list);
+    assert!(browser.click("<bdi>Subject of n0</bdi>").await.contains("Good news."));
+    let views = ["mails_revealed", "message_revealed"].map(|action| json!([action, "ticket 7"]));
+    assert_eq!(logged(&world).await, views);
+
+    world.clock.advance(MINUTE);
+    let mut other = Browser::sign_in(&world).await;
+    other
+        .cookies
+        .insert("sealpost_reveal".to_owned(), browser.cookies["sealpost_reveal"].clone());
+    assert!(!is_personal(other.open(&list).await), "the step counts for one session");
+    assert!(is_personal(
+        other.submit("Search", &[("q", &id), ("reveal", "true")]).await
+    ));
+    assert!(!is_personal(other.submit("Hide personal data", &[]).await));
+    world.clock.advance(14 * MINUTE);
+    assert!(!is_personal(browser.open(&list).await), "and for a quarter of an hour");
+}
+
+#[tokio::test]
+async fn a_bounced_mail_goes_to_a_corrected_address_once() {
+    let (world, id, message_id) = one_sent().await;
+    hear(
+        &world,
+        "e1",
+        &message_id,
+        "email.bounced",
+        json!({ "bounce": { "type": "Permanent" } }),
+    )
+    .await;
+    let mut browser = Browser::sign_in(&world).await;
+    assert!(
+        !browser
+            .open(&format!("/dashboard/mail/{id}"))
+            .await
+            .contains(">Send again<")
+    );
+    browser.click("Send to another address").await;
+    let page = browser.submit("Preview", &[("to", "n0.example.com")]).await;
+    assert!(page.contains("Enter one email address"));
+    let preview = browser
+        .submit("Preview", &[("to", "right@example.com")])
+        .await
+        .to_owned();
+    browser.submit("Send the mail to another address", &[]).await;
+    assert!(browser.click("Open the new mail").await.contains(&id));
+    browser.page = preview;
+    assert!(
+        browser
+            .submit("Send the mail to another address", &[])
+            .await
+            .contains("This was done before")
+    );
+    world.deliver().await;
+    let sent = world.mailer.messages();
+    assert_eq!((sent.len(), &sent[1]["to"]), (2, &json!(["right@example.com"])));
+}
+
+#[tokio::test]
+async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
+    let world = TestWorld::new().await;
+    world.notices(2).await;
+    let mut browser = Browser::sign_in(&world).await;
+    let preview = browser.open("/dashboard/purge").await;
+    assert!(preview.contains("2 mails will be canceled"));
+    let proof = attributes(preview, "name=\"confirm\" value").remove(0);
+    browser
+        .open(&format!("/dashboard/purge?note=why&confirm={proof}"))
+        .await;
+    let button = "Cancel waiting mails";
+    assert!(browser.submit(button, &[]).await.contains("Enter a reason"));
+    assert!(
+        browser
+            .submit(button, &[("note", "for a@example.com")])
+            .await
+            .contains("Leave email addresses out")
+    );
+    world.record(&[notice_with_key("third")]).await;
+    assert!(
+        browser
+            .submit(button, &[("note", "why")])
+            .await
+            .contains("3 mails will be canceled")
+    );
+    assert_eq!(world.count("canceled").await, 0);
+    assert!(
+        browser
+            .submit(button, &[("note", "a mistake")])
+            .await
+            .contains("3 mails were canceled")
+    );
+    assert_eq!(logged(&world).await, [(); 3].map(|()| json!(["purged", "a mistake"])));
+    assert!(
+        !browser
+            .open("/dashboard/purge")
+            .await
+            .contains(&format!(">{button}</button>"))
+    );
+}
