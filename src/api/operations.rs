@@ -111,6 +111,7 @@ pub(super) async fn operate<W: World>(
         },
         operator,
         value,
+        order_id: options.id.as_deref(),
     };
     let answer = match handle(operation, context).await {
         Ok(answer) | Err(Failure::Refused(answer)) => answer.with_header("cache-control", "no-store"),

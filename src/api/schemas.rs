@@ -11,8 +11,8 @@ use crate::extras::flows::schema as flow_request;
 use crate::http::answers::{Items, Paged, ProblemDocument};
 use crate::mail::intent::schema as intent_request;
 use crate::operate::{
-    self, cancel, causes, explain, forget, mails, pauses, purge, queues, reveal, story, suppressions, try_now, unknown,
-    unreadable, watch, webhook,
+    self, cancel, causes, explain, forget, mails, message, pauses, purge, queues, rates, reveal, search, send_again,
+    story, suppressions, timeline, try_now, unknown, unreadable, watch, webhook,
 };
 
 /// The bodies of a route or an operation, by its method and path. The request of an operation follows from its arguments.
@@ -66,6 +66,12 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "GET /v1/intents/{id}" => json::<story::Story>(),
         "POST /v1/intents/{id}/cancel" => json::<cancel::Canceled>(),
         "POST /v1/intents/{id}/reveal" => json::<reveal::Revealed>(),
+        "GET /v1/intents/{id}/timeline" => json::<timeline::Timeline>(),
+        "POST /v1/intents/{id}/message" => json::<message::ShownMessage>(),
+        "POST /v1/intents/{id}/send-again" => json::<send_again::NewCopy>().also(202),
+        "POST /v1/mails/search" => json::<search::FoundMails>(),
+        "POST /v1/mails/reveal" => json::<Items<reveal::RevealedMail>>(),
+        "GET /v1/rates" => json::<rates::Rates>(),
         "GET /v1/unknown" => json::<Paged<unknown::UnknownMail>>(),
         "POST /v1/unknown/{id}/resolve" => json::<unknown::Resolved>().also(202),
         "POST /v1/unknown/{id}/look-up" => json::<unknown::LookedUp>(),

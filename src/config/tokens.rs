@@ -47,6 +47,11 @@ impl TokenList {
         Ok(Self(tokens))
     }
 
+    /// The names of the holders; a holder with several tokens is named several times.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().map(|token| token.name.as_str())
+    }
+
     /// Whether the role has no token, so that its endpoints are closed.
     pub fn is_closed(&self) -> bool {
         self.0.is_empty()

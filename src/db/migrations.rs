@@ -92,6 +92,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0010_fewer_writes.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 11,
+        name: "0011_support",
+        script: include_str!("../../migrations/0011_support.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

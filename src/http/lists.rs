@@ -35,16 +35,21 @@ impl Page {
     /// # Errors
     /// The answer to give: 422 where one of them is invalid.
     pub(crate) fn of(request: &Request<'_>) -> Result<Self, Response> {
-        let limit = match request.parameter("limit") {
-            None => LIMIT_DEFAULT,
-            Some(text) => text
-                .parse()
-                .ok()
-                .filter(|limit| (1..=LIMIT_MAX).contains(limit))
-                .ok_or_else(query_invalid)?,
-        };
-        let after = request.parameter("after").filter(|cursor| !cursor.is_empty());
-        if after.as_ref().is_some_and(|cursor| cursor.len() > CURSOR_BYTES_MAX) {
+        let limit = request.parameter("limit").map(|text| text.parse());
+        Self::new(
+            limit.transpose().map_err(|_| query_invalid())?,
+            request.parameter("after"),
+        )
+    }
+
+    /// Checks `limit` and `after` of a body.
+    ///
+    /// # Errors
+    /// As [`Page::of`].
+    pub(crate) fn new(limit: Option<usize>, after: Option<String>) -> Result<Self, Response> {
+        let limit = limit.unwrap_or(LIMIT_DEFAULT);
+        let after = after.filter(|cursor| !cursor.is_empty());
+        if !(1..=LIMIT_MAX).contains(&limit) || after.as_ref().is_some_and(|cursor| cursor.len() > CURSOR_BYTES_MAX) {
             return Err(query_invalid());
         }
         Ok(Self { after, limit })

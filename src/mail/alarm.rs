@@ -42,11 +42,15 @@ pub enum Alarm {
     RowsMissing,
     /// The app's endpoint has not accepted these events for too long.
     WebhookFails,
+    /// So many mails bounce that the provider may soon stop the account.
+    BouncesHigh,
+    /// The same for complaints.
+    ComplaintsHigh,
 }
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 12] = [
+    pub const ALL: [Self; 14] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -59,6 +63,8 @@ impl Alarm {
         Self::MailsDropped,
         Self::RowsMissing,
         Self::WebhookFails,
+        Self::BouncesHigh,
+        Self::ComplaintsHigh,
     ];
 
     /// The alarm of this name.
@@ -81,6 +87,8 @@ impl Alarm {
             Self::MailsDropped => "mails_dropped",
             Self::RowsMissing => "rows_missing",
             Self::WebhookFails => "webhook_fails",
+            Self::BouncesHigh => "bounces_high",
+            Self::ComplaintsHigh => "complaints_high",
         }
     }
 
@@ -122,6 +130,12 @@ impl Alarm {
             }
             Self::WebhookFails => {
                 "The app's endpoint does not accept events. Mail is not affected. Run sealpost undelivered-events to see why, and retry-events when it works again."
+            }
+            Self::BouncesHigh => {
+                "At least 3% of the recent mails have bounced, and Resend may stop an account at 4%. Run sealpost rates to see which family it is, and check where its addresses come from."
+            }
+            Self::ComplaintsHigh => {
+                "At least 0.06% of the recent mails were marked as spam, and Resend may stop an account at 0.08%. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
             }
         }
     }

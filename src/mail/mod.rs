@@ -18,6 +18,7 @@ pub mod next_step;
 pub mod problem;
 pub mod proof;
 pub mod providers;
+pub mod rates;
 pub mod state_changes;
 pub mod status;
 pub mod time;

@@ -35,6 +35,24 @@ pub enum Status {
     Unknown,
 }
 
+/// The words for a mail's state and its delivery together, as people look for mails. All open states are `waiting`.
+pub const STATES: &[&str] = &[
+    "waiting",
+    "sent",
+    "delayed",
+    "delivered",
+    "bounced",
+    "complained",
+    "failed",
+    "suppressed",
+    "expired",
+    "canceled",
+    "dead_letter",
+    "unknown",
+    "external",
+    "shadowed",
+];
+
 /// What a state means for the work that is left.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {

@@ -15,6 +15,8 @@ pub(crate) struct Context<'a, W> {
     pub(crate) operator: &'a Operator,
     /// The value of the path's placeholder, as it was sent; empty where the operation's path has none.
     pub(crate) value: &'a str,
+    /// The id under which the operation runs at most once, if the request has one.
+    pub(crate) order_id: Option<&'a str>,
 }
 
 /// Why a request failed.

@@ -1,10 +1,13 @@
 //! `GET /metrics`: the figures as Prometheus collects them (text format 0.0.4). No label names a person or a mail.
 
 use core::fmt::Write as _;
+use std::collections::BTreeMap;
 
 use crate::config::Config;
 use crate::db::watch::metrics::{Figures, Tally, metrics};
+use crate::db::watch::rates::RateRow;
 use crate::http::message::Response;
+use crate::mail::rates::{Counts, WAIT_BOUNDS_MS};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -20,12 +23,12 @@ const MS: i64 = 1_000;
 /// [`DatabaseError`].
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.clock().now();
-    let (figures, tallies) = metrics(world.database(), now, config.policy.held_families()).await?;
+    let (figures, tallies, rates) = metrics(world.database(), now, config.policy.held_families()).await?;
     let age_of = |since: Option<i64>| since.map_or(0, |at| now.get().saturating_sub(at).max(0));
     let ages_ms = [age_of(figures.waiting_since), age_of(figures.bulk_waiting_since)];
     Ok(Response {
         content_type: CONTENT_TYPE,
-        page: Some(text(&figures, &tallies, ages_ms).into()),
+        page: Some((text(&figures, &tallies, ages_ms) + &rates_text(&rates)).into()),
         ..Response::json(200, serde_json::Value::Null).with_header("cache-control", "no-store")
     })
 }
@@ -88,6 +91,71 @@ fn text(figures: &Figures, tallies: &[Tally], [age_ms, bulk_age_ms]: [i64; 2]) -
     text.tallies("sealpost_shadow_would_suppress_total", "reason", &SHADOW, tallies);
     text.0
 }
+
+/// What became of each family's mails since the beginning, and how long they took.
+fn rates_text(rows: &[RateRow]) -> String {
+    let mut families: BTreeMap<&str, Counts> = BTreeMap::new();
+    for row in rows {
+        families.entry(&row.family).or_default().add(&row.counts);
+    }
+    let mut text = Exposition(String::new());
+    for (metric, kind, count, help) in OUTCOMES {
+        text.metric(metric, kind, help);
+        for (family, counts) in &families {
+            text.sample(metric, &[("family", family)], &count(counts).to_string());
+        }
+    }
+    text.metric(
+        "sealpost_accept_seconds",
+        "histogram",
+        "The time from the 202, or from the time for which a mail was scheduled, until the provider accepted it.",
+    );
+    for (family, counts) in &families {
+        let family = ("family", *family);
+        let buckets = WAIT_BOUNDS_MS.map(seconds).into_iter().zip(counts.within);
+        for (bound, mails) in buckets.chain([("+Inf".to_owned(), counts.timed)]) {
+            text.sample(
+                "sealpost_accept_seconds_bucket",
+                &[family, ("le", &bound)],
+                &mails.to_string(),
+            );
+        }
+        text.sample("sealpost_accept_seconds_sum", &[family], &seconds(counts.waited_ms));
+        text.sample("sealpost_accept_seconds_count", &[family], &counts.timed.to_string());
+    }
+    text.0
+}
+
+/// A metric of the rates: its name, its type, its count and its help.
+type Outcome = (&'static str, &'static str, fn(&Counts) -> i64, &'static str);
+
+/// Prometheus takes a counter that falls for one that has begun anew, so those that a later event can lower are gauges.
+const OUTCOMES: [Outcome; 4] = [
+    (
+        "sealpost_sent_total",
+        "counter",
+        |counts| counts.sent,
+        "Mails that the provider has accepted.",
+    ),
+    (
+        "sealpost_delivered",
+        "gauge",
+        |counts| counts.delivered,
+        "Mails that were delivered. A later bounce takes one back.",
+    ),
+    (
+        "sealpost_bounced",
+        "gauge",
+        |counts| counts.bounced,
+        "Mails that bounced. A later delivery takes a passing bounce back.",
+    ),
+    (
+        "sealpost_complained",
+        "gauge",
+        |counts| counts.complained,
+        "Mails that a recipient marked as spam.",
+    ),
+];
 
 /// Names of tallies with the label that each becomes.
 const DUPLICATES: [(&str, &str); 2] = [("duplicate", "key"), ("send_id_duplicate", "send_id")];

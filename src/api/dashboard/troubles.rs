@@ -315,7 +315,7 @@ fn other(code: &str, html: &mut Html) {
         Alarm::OutcomesUnknown => Some("unknown"),
         Alarm::InputParked => Some("parking"),
         Alarm::DeadLetters => Some("dead_letters"),
-        Alarm::MailsDropped => Some("mails?which=unreached"),
+        Alarm::MailsDropped | Alarm::BouncesHigh | Alarm::ComplaintsHigh => Some("mails?which=unreached"),
         Alarm::RowsMissing => Some("reconciliation"),
         Alarm::WebhookFails => Some("undelivered_events"),
         Alarm::LettersLate => None,

@@ -2,14 +2,14 @@
 
 use super::pauses::Pause;
 use crate::db::row::row;
-use crate::db::transaction::TransactionBuilder;
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// The most attempts and events that one answer shows: the newest ones.
-const STORY_ROWS_MAX: i64 = 200;
+pub(super) const STORY_ROWS_MAX: i64 = 200;
 
 /// A mail's row, without personal data.
 #[derive(Clone, Debug)]
@@ -47,12 +47,20 @@ pub struct IntentRow {
     pub app: Option<String>,
     pub recipients: usize,
     pub recipients_left_out: usize,
+    pub pruned_at: Option<i64>,
+    /// One of `STATES`.
+    pub state: String,
+    /// When its recipient used its link to unsubscribe.
+    pub unsubscribed_at: Option<i64>,
 }
 
 row!(IntentRow {
     app,
     recipients,
     recipients_left_out,
+    pruned_at,
+    state,
+    unsubscribed_at,
     id,
     seq,
     family,
@@ -168,20 +176,39 @@ pub struct Story {
 /// [`DatabaseError`].
 pub async fn story(database: &impl Database, id: &str) -> Result<Option<Story>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
-    let intent = transaction.fetch(query!("operate/intent", id = id));
-    let attempts = transaction.fetch(attempts_of(id));
-    let events = transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX));
-    let receipts = transaction.fetch(query!("operate/receipts", id = id, rows_max = STORY_ROWS_MAX));
-    let results = transaction.run(database).await?;
-    let Some(intent) = results.first(&intent)? else {
-        return Ok(None);
-    };
-    Ok(Some(Story {
-        intent,
-        attempts: results.all(&attempts)?,
-        events: results.all(&events)?,
-        receipts: results.all(&receipts)?,
-    }))
+    let story = StoryRead::add(&mut transaction, id);
+    story.read(&transaction.run(database).await?)
+}
+
+/// The statements of a transaction that read one mail's history.
+pub(super) struct StoryRead {
+    intent: Handle<IntentRow>,
+    attempts: Handle<AttemptRow>,
+    events: Handle<EventRow>,
+    receipts: Handle<ReceiptRow>,
+}
+
+impl StoryRead {
+    pub(super) fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
+        Self {
+            intent: transaction.fetch(query!("operate/intent", id = id)),
+            attempts: transaction.fetch(attempts_of(id)),
+            events: transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX)),
+            receipts: transaction.fetch(query!("operate/receipts", id = id, rows_max = STORY_ROWS_MAX)),
+        }
+    }
+
+    pub(super) fn read(&self, results: &Results) -> Result<Option<Story>, DatabaseError> {
+        let Some(intent) = results.first(&self.intent)? else {
+            return Ok(None);
+        };
+        Ok(Some(Story {
+            intent,
+            attempts: results.all(&self.attempts)?,
+            events: results.all(&self.events)?,
+            receipts: results.all(&self.receipts)?,
+        }))
+    }
 }
 
 /// The attempts of a row, oldest first.

@@ -1,8 +1,13 @@
-//! Shows an operator who a mail is for, and logs that.
+//! Shows an operator who mails are for, and logs that.
 
 use super::operator_log::Attribution;
+use crate::db::query::json;
+use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Statement};
+
+/// A list reads the template data of letters up to this size, in bytes, so that a hundred of them stay below 4 MB.
+const LISTED_DATA_BYTES_MAX: i64 = 40_000;
 
 /// Returns the stored letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
 ///
@@ -10,13 +15,61 @@ use crate::ports::database::{Database, DatabaseError};
 /// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reveal(database: &impl Database, id: &str, by: &Attribution<'_>) -> Result<Option<String>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    transaction.add(query!(
+    transaction.add(reveal_line("recipient_revealed", id, by));
+    let letter = transaction.fetch(query!("operate/reveal", id = id));
+    transaction.run(database).await?.first(&letter)
+}
+
+/// Logs this action, if the mail has a letter.
+pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) -> Statement {
+    query!(
         "operate/reveal_line",
+        action = action,
         id = id,
         now = by.now,
         operator = by.operator,
         note = by.note
+    )
+}
+
+/// A mail with as much of its letter as a list needs. It has no `Debug`, because it is personal data.
+#[allow(missing_docs, reason = "the fields are the columns of operate/reveal_mails")]
+pub struct ListedLetter {
+    pub id: String,
+    pub template: Option<String>,
+    pub letter: Option<String>,
+    /// Whether its template data, if it has any, were too large to be read.
+    pub is_cut: Option<bool>,
+}
+
+row!(ListedLetter {
+    id,
+    template,
+    letter,
+    is_cut
+});
+
+/// Returns those of the mails that exist, and logs one line if any has a letter.
+///
+/// # Errors
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
+pub async fn reveal_mails(
+    database: &impl Database,
+    ids: &[String],
+    by: &Attribution<'_>,
+) -> Result<Vec<ListedLetter>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!(
+        "operate/reveal_mails_line",
+        ids = json(&ids),
+        now = by.now,
+        operator = by.operator,
+        note = by.note
     ));
-    let letter = transaction.fetch(query!("operate/reveal", id = id));
-    transaction.run(database).await?.first(&letter)
+    let letters = transaction.fetch(query!(
+        "operate/reveal_mails",
+        ids = json(&ids),
+        data_bytes_max = LISTED_DATA_BYTES_MAX
+    ));
+    transaction.run(database).await?.all(&letters)
 }

@@ -7,7 +7,7 @@ use crate::db::operate::pauses;
 use crate::db::receipts::{events, reconciliations};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::watch::alarms::{AlarmCheck, Raised, Watch};
-use crate::db::watch::samples;
+use crate::db::watch::{rates, samples};
 use crate::mail::alarm::Alarm;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -48,8 +48,8 @@ pub struct TickSeen {
     pub unlinked: Vec<Linked>,
 }
 
-/// Overwrites the relay's health row. It also links waiting receipts, prunes old mails and idle buckets, wakes mails
-/// that nothing holds back any more, takes a sample and checks the alarms.
+/// Overwrites the relay's health row. It also links waiting receipts, counts the rates, prunes old mails and idle buckets,
+/// wakes mails that nothing holds back any more, takes a sample and checks the alarms.
 ///
 /// Repeatable: it writes the same row, and prunes the next ones.
 ///
@@ -77,6 +77,7 @@ pub async fn record_tick(
     if !tick.has_webhook {
         transaction.add(query!("app_events/stop_webhook"));
     }
+    rates::count(&mut transaction);
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
     transaction.add(pauses::wake(None, now));
     transaction.add(kept_back::released(&tick.sender, now));

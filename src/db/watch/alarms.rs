@@ -6,6 +6,7 @@ use crate::db::row::{row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX};
 use crate::mail::app_event::FAILING_FOR;
+use crate::mail::rates::alarm_rules;
 use crate::mail::time::Millis;
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -114,6 +115,7 @@ impl AlarmCheck {
             failing_since = now.minus(FAILING_FOR),
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,
+            rate_rules = json(&alarm_rules(now)),
             no_queue = BrokerError::NotConfigured.code(),
             passing = passing(),
             several_providers = watch.several_providers,

@@ -1,5 +1,6 @@
 //! The figures that a monitoring system collects: one round trip, and a bounded number of rows.
 
+use super::rates::{self, RateRow};
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
@@ -49,7 +50,7 @@ pub struct Tally {
 
 row!(Tally { name, family, value });
 
-/// Reads the figures and the tallies. `held` is a JSON object of the known families, with 1 for a family that waits on
+/// Reads the figures, the tallies and the rates of all days. `held` is a JSON object of the known families, with 1 for a family that waits on
 /// purpose.
 ///
 /// # Errors
@@ -58,7 +59,7 @@ pub async fn metrics(
     database: &impl Database,
     now: Millis,
     held: &str,
-) -> Result<(Figures, Vec<Tally>), DatabaseError> {
+) -> Result<(Figures, Vec<Tally>, Vec<RateRow>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let figures = transaction.fetch(query!(
         "watch/metrics",
@@ -67,6 +68,7 @@ pub async fn metrics(
         held_families = held
     ));
     let tallies = transaction.fetch(query!("watch/tallies", rows_max = METRIC_ROWS_MAX));
+    let rates = transaction.fetch(rates::of_all_days());
     let results = transaction.run(database).await?;
-    Ok((results.one(&figures)?, results.all(&tallies)?))
+    Ok((results.one(&figures)?, results.all(&tallies)?, results.all(&rates)?))
 }

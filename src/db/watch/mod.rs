@@ -4,4 +4,5 @@ pub mod alarms;
 pub mod causes;
 pub mod figures;
 pub mod metrics;
+pub mod rates;
 pub mod samples;

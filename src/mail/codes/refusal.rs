@@ -57,6 +57,15 @@ codes! {
             LetterGone = "letter_gone",
             LetterUnreadable = "letter_unreadable",
             ProofExists = "proof_exists";
+        /// Wait for the mail or cancel it; resolve an unknown one.
+        409 => NotFinished = "not_finished";
+        /// Send it to a corrected address, or lift the suppression.
+        409 => RecipientSuppressed = "recipient_suppressed";
+        /// The app has to send a new mail: the time of this one is over, its one-time codes go to no other address, or it no longer fits its family.
+        409 =>
+            WindowClosed = "window_closed",
+            SecretForOtherRecipient = "secret_for_other_recipient",
+            NotSendable = "not_sendable";
         /// Check the message id: it belongs to another mail.
         409 => MessageIdConflict = "message_id_conflict";
         /// Nothing: the operation with this `orderId` was carried out before.

@@ -1,4 +1,4 @@
-//! The order in which the command and the dashboard show an entry's members.
+//! The order in which the command and the dashboard show, and the labels that they give, an entry's members.
 
 /// The members that identify an entry come first.
 const NAMES: [&str; 9] = [
@@ -28,6 +28,52 @@ pub fn place(name: &str) -> (usize, &str) {
     let others = NAMES.len().saturating_add(STORY.len());
     let place = known.unwrap_or(if name == LAST { others.saturating_add(1) } else { others });
     (place, name)
+}
+
+/// The members whose names do not say in plain words what they hold.
+const LABELS: [(&str, &str); 24] = [
+    ("acceptMeanMs", "Mean wait"),
+    ("acceptP50Ms", "Half within"),
+    ("acceptP95Ms", "95% within"),
+    ("at", "Time"),
+    ("attemptCount", "Tries"),
+    ("bouncePercent", "Bounce rate"),
+    ("claimCount", "Claims"),
+    ("complaintPercent", "Complaint rate"),
+    ("createdAt", "Recorded"),
+    ("doubts", "Unclear attempts"),
+    ("html", "HTML"),
+    ("httpStatus", "HTTP status"),
+    ("id", "ID"),
+    ("may", "You may"),
+    ("news", "Event"),
+    ("next", "Next page"),
+    ("providerMessageId", "Provider's ID"),
+    ("publishCount", "Times queued"),
+    ("recipientHash", "Recipient (hash)"),
+    ("resendOf", "Repeats"),
+    ("seq", "Number"),
+    ("settledAt", "Finished"),
+    ("toldAt", "Reported"),
+    ("was", "Before"),
+];
+
+/// What a member is called for people: its own label, or else the words of its name. The value shows the unit.
+pub fn label(name: &str) -> String {
+    if let Some((_, label)) = LABELS.iter().find(|(known, _)| *known == name) {
+        return (*label).to_owned();
+    }
+    let stem = ["Ms", "Percent"].iter().find_map(|unit| name.strip_suffix(unit));
+    let mut label = String::new();
+    for letter in stem.unwrap_or(name).chars() {
+        match letter {
+            _ if label.is_empty() => label.push(letter.to_ascii_uppercase()),
+            'A'..='Z' => label.extend([' ', letter.to_ascii_lowercase()]),
+            '_' => label.push(' '),
+            _ => label.push(letter),
+        }
+    }
+    label
 }
 
 #[cfg(test)]

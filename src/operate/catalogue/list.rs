@@ -14,10 +14,11 @@ use super::parts::{
 };
 use super::{ArgumentType, Operation};
 use crate::http::message::Response;
+use crate::mail::status::STATES;
 use crate::operate::handler::{Context, Failure};
 use crate::operate::{
-    cancel, explain, forget, mails, pauses, purge, queues, replays, reveal, story, suppressions, try_now, unknown,
-    unreadable, watch, webhook,
+    cancel, explain, forget, mails, message, pauses, purge, queues, rates, replays, reveal, search, send_again, story,
+    suppressions, timeline, try_now, unknown, unreadable, watch, webhook,
 };
 use crate::ports::World;
 
@@ -45,6 +46,26 @@ operations! {
             optional("settledFrom", ArgumentType::Time, "Sent, or ended, at or after this time"),
             optional("settledUntil", ArgumentType::Time, "Sent, or ended, at or before this time"),
             LIMIT, AFTER,
+        ]),
+    shows("search", "/v1/mails/search", search::answer,
+        "Finds mails by an address, our id, the provider's id or a key, or lists all mails; the newest first.",
+        [
+            optional("q", ArgumentType::Text,
+                "An address or its hash, an id, an idempotency key, or the values of a family's key in their order"),
+            FAMILY,
+            optional("state", ArgumentType::Word(STATES), "In this state alone"),
+            optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time"),
+            optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time"),
+            LIMIT, AFTER,
+        ]).by_post(),
+    shows("reveal_mails", "/v1/mails/reveal", reveal::list,
+        "Shows the recipients and subjects of up to 100 mails, and writes down who asked.",
+        [required("ids", ArgumentType::Texts(100), "These mails"), NOTE]).by_post().reveals(),
+    shows("rates", "/v1/rates", rates::answer,
+        "Counts the mails that were sent, delivered, bounced and complained about, by family and day.",
+        [
+            optional("days", ArgumentType::Number(1, rates::DAYS_MAX), "So many days, today included; 7 where it is left out"),
+            FAMILY,
         ]),
     shows("dead_letters", "/v1/queues/{queue}/dead-letters", queues::dead_letters,
         "Lists the mails that cannot go on by themselves, oldest first.",
@@ -84,6 +105,15 @@ operations! {
     shows("reveal", "/v1/intents/{id}/reveal", reveal::answer,
         "Shows who a mail is for, and writes down who asked.",
         [INTENT, NOTE]).by_post().reveals(),
+    shows("timeline", "/v1/intents/{id}/timeline", timeline::answer,
+        "Tells in plain words what happened to a mail, and what the app was told.",
+        [INTENT]),
+    shows("message", "/v1/intents/{id}/message", message::answer,
+        "Shows a mail's text, files and timeline with its one-time codes hidden, and writes down who asked.",
+        [INTENT, NOTE]).by_post().reveals(),
+    changes("send_again", "/v1/intents/{id}/send-again", send_again::answer,
+        "Sends a finished mail again as a new one, to the same recipients or to a corrected address.",
+        [INTENT, optional("to", ArgumentType::Text, "A corrected address; the mail then goes to it alone"), NOTE]),
     shows("unknown", "/v1/unknown", unknown::list,
         "Lists the mails of which nobody knows whether they went out.",
         [LIMIT, AFTER]),

@@ -11,7 +11,7 @@ use core::fmt::Write as _;
 
 use serde_json::{Map, Value, json};
 
-pub use columns::{names_entry, place};
+pub use columns::{label, names_entry, place};
 pub use list::OPERATIONS;
 pub(crate) use list::handle;
 

@@ -1,0 +1,163 @@
+//! Reads all that is known of one mail: its course, and after a line in the operator log its letter.
+
+use super::inspect::{STORY_ROWS_MAX, Story, StoryRead};
+use super::operator_log::Attribution;
+use super::reveal::reveal_line;
+use crate::db::row::row;
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::mail::status::Status;
+use crate::ports::database::{Database, DatabaseError};
+
+/// A mail with its letter. It has no `Debug`, because it is personal data.
+#[allow(missing_docs, reason = "the fields are the columns of the outbox")]
+pub struct Original {
+    pub family: String,
+    pub template: Option<String>,
+    pub template_version: Option<String>,
+    pub status: Status,
+    pub cause: String,
+    pub app: Option<String>,
+    pub recipient_hash: String,
+    pub not_before: Option<i64>,
+    pub not_after: Option<i64>,
+    pub letter_bytes: usize,
+    /// The letter as it is stored, unless it is gone.
+    pub letter: Option<String>,
+}
+
+row!(Original {
+    family,
+    template,
+    template_version,
+    status,
+    cause,
+    app,
+    recipient_hash,
+    not_before,
+    not_after,
+    letter_bytes,
+    letter
+});
+
+/// A mail as which another was sent again.
+#[derive(Clone, Debug)]
+#[allow(missing_docs, reason = "the fields are the columns of the outbox")]
+pub struct CopyRow {
+    pub id: String,
+    pub seq: i64,
+    pub status: Status,
+    pub recipient_hash: String,
+    pub idempotency_key: String,
+    pub created_at: i64,
+}
+
+row!(CopyRow {
+    id,
+    seq,
+    status,
+    recipient_hash,
+    idempotency_key,
+    created_at
+});
+
+/// A file without its content. It has no `Debug`, because it is personal data.
+#[allow(missing_docs, reason = "the fields are the columns of operate/files")]
+pub struct FileRow {
+    pub name: String,
+    pub content_type: Option<String>,
+    pub bytes: Option<i64>,
+    pub inline: bool,
+}
+
+row!(FileRow {
+    name,
+    content_type,
+    bytes,
+    inline
+});
+
+/// An event for the app, and how far the webhook has come with it.
+#[derive(Clone, Debug)]
+#[allow(missing_docs, reason = "the fields are the columns of operate/app_events")]
+pub struct AppEventRow {
+    pub word: String,
+    pub is_news: bool,
+    pub at: i64,
+    pub is_for_webhook: bool,
+    pub is_done: bool,
+    pub is_given_up: bool,
+    pub last_error: Option<String>,
+}
+
+row!(AppEventRow {
+    word,
+    is_news,
+    at,
+    is_for_webhook,
+    is_done,
+    is_given_up,
+    last_error
+});
+
+/// All that happened to a mail, without personal data.
+#[derive(Clone, Debug)]
+pub struct Course {
+    /// Its row, attempts, changes of state and receipts.
+    pub story: Story,
+    /// The events for the app, the newest first.
+    pub app_events: Vec<AppEventRow>,
+    /// The mails as which it was sent again.
+    pub copies: Vec<CopyRow>,
+}
+
+struct CourseRead(StoryRead, Handle<AppEventRow>, Handle<CopyRow>);
+
+impl CourseRead {
+    fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
+        Self(
+            StoryRead::add(transaction, id),
+            transaction.fetch(query!("operate/app_events", id = id, rows_max = STORY_ROWS_MAX)),
+            transaction.fetch(query!("operate/copies", id = id)),
+        )
+    }
+
+    fn read(&self, results: &Results) -> Result<Option<Course>, DatabaseError> {
+        let (app_events, copies) = (results.all(&self.1)?, results.all(&self.2)?);
+        Ok(self.0.read(results)?.map(|story| Course {
+            story,
+            app_events,
+            copies,
+        }))
+    }
+}
+
+/// Reads a mail's course; `None` if there is no such mail.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn course(database: &impl Database, id: &str) -> Result<Option<Course>, DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    let course = CourseRead::add(&mut transaction, id);
+    course.read(&transaction.run(database).await?)
+}
+
+/// Logs the access if there is a letter to show, and reads the mail; `None` if there is no such mail.
+///
+/// # Errors
+/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
+pub async fn message(
+    database: &impl Database,
+    id: &str,
+    by: &Attribution<'_>,
+) -> Result<Option<(Original, Vec<FileRow>, Course)>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(reveal_line("message_revealed", id, by));
+    let original = transaction.fetch(query!("operate/original", id = id));
+    let files = transaction.fetch(query!("operate/files", id = id));
+    let course = CourseRead::add(&mut transaction, id);
+    let results = transaction.run(database).await?;
+    let (files, mail) = (results.all(&files)?, results.first(&original)?);
+    Ok(mail
+        .zip(course.read(&results)?)
+        .map(|(mail, course)| (mail, files, course)))
+}

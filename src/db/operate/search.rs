@@ -1,0 +1,123 @@
+//! Finds mails by what a person knows of them, or lists the newest.
+
+use crate::db::query::json;
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
+
+/// Mails that one page of the newest looks through. No index knows the filters, because each would cost every mail a row.
+const WINDOW_ROWS: i64 = 100_000;
+
+/// One mail.
+#[derive(Clone, Debug)]
+#[allow(missing_docs, reason = "the fields are the columns of the fragment found_mail")]
+pub struct FoundRow {
+    pub id: String,
+    pub seq: i64,
+    pub family: String,
+    pub state: String,
+    pub status: Status,
+    pub cause: String,
+    pub delivery: Option<String>,
+    pub created_at: i64,
+    pub settled_at: Option<i64>,
+    pub resend_of: Option<String>,
+}
+
+row!(FoundRow {
+    id,
+    seq,
+    family,
+    state,
+    status,
+    cause,
+    delivery,
+    created_at,
+    settled_at,
+    resend_of
+});
+
+/// Which mails a page has.
+#[derive(Clone, Copy, Debug)]
+pub struct Filter<'a> {
+    /// Of this family alone.
+    pub family: Option<&'a str>,
+    /// In this one of `STATES` alone.
+    pub state: Option<&'a str>,
+    /// Recorded at or after this time.
+    pub from: Millis,
+    /// Recorded at or before this time.
+    pub until: Millis,
+    /// With a lower `seq` than this.
+    pub before: i64,
+    /// So many at most.
+    pub rows_max: i64,
+}
+
+/// All that a text may stand for.
+#[derive(Clone, Debug)]
+pub struct Sought<'a> {
+    /// Our id, or the provider's.
+    pub text: &'a str,
+    /// The providers whose id it may be.
+    pub providers: Vec<&'static str>,
+    /// A recipient.
+    pub recipient_hash: Option<&'a str>,
+    /// Business keys.
+    pub keys: Vec<String>,
+}
+
+/// The mails that are sought, the newest first.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn find(
+    database: &impl Database,
+    sought: &Sought<'_>,
+    filter: Filter<'_>,
+) -> Result<Vec<FoundRow>, DatabaseError> {
+    let statement = query!(
+        "operate/find_mails",
+        text = sought.text,
+        providers = json(&sought.providers),
+        recipient_hash = sought.recipient_hash,
+        keys = json(&sought.keys),
+        family = filter.family,
+        state = filter.state,
+        from = filter.from,
+        until = filter.until,
+        before = filter.before,
+        rows_max = filter.rows_max
+    );
+    read_all(database, statement).await
+}
+
+/// The newest mails, and the cursor behind all that were looked through, unless those were the last.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn newest(
+    database: &impl Database,
+    filter: Filter<'_>,
+) -> Result<(Vec<FoundRow>, Option<i64>), DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    let mails = transaction.fetch(query!(
+        "operate/newest_mails",
+        window = WINDOW_ROWS,
+        family = filter.family,
+        state = filter.state,
+        from = filter.from,
+        until = filter.until,
+        before = filter.before,
+        rows_max = filter.rows_max
+    ));
+    let end = transaction.fetch::<i64>(query!(
+        "operate/window_end",
+        before = filter.before,
+        window = WINDOW_ROWS
+    ));
+    let results = transaction.run(database).await?;
+    Ok((results.all(&mails)?, results.first(&end)?.filter(|seq| *seq > 1)))
+}

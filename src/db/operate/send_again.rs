@@ -1,0 +1,55 @@
+//! Records a mail that repeats another, with the intake's own statements.
+
+use super::message::{CopyRow, Original};
+use super::operator_log::{Attribution, line};
+use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::query::json;
+use crate::db::transaction::TransactionBuilder;
+use crate::ports::database::{Database, DatabaseError, Guard};
+
+/// Refuses the copy of a letter that was erased since it was read. A letter and its files go together, so it also keeps the copy
+/// from naming an object that the sweep may take.
+pub const LETTER_THERE: Guard = Guard("letter_there");
+/// Refuses a mail to somebody who is suppressed.
+pub const NOT_SUPPRESSED: Guard = Guard("not_suppressed");
+
+/// Reads a mail with its letter, and the mails as which it was sent again; `None` if there is no such mail.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Original, Vec<CopyRow>)>, DatabaseError> {
+    let mut transaction = TransactionBuilder::read();
+    let original = transaction.fetch(query!("operate/original", id = id));
+    let copies = transaction.fetch(query!("operate/copies", id = id));
+    let results = transaction.run(database).await?;
+    Ok(results.first(&original)?.zip(Some(results.all(&copies)?)))
+}
+
+/// Records the new mail with the files of the mail `id`, and logs it with this result.
+///
+/// # Errors
+/// [`DatabaseError`], also where [`LETTER_THERE`] or [`NOT_SUPPRESSED`] refuses.
+pub async fn record_copy(
+    database: &impl Database,
+    id: &str,
+    new: &NewIntent,
+    result: &str,
+    by: &Attribution<'_>,
+) -> Result<Vec<RecordedIntent>, DatabaseError> {
+    let options = Options {
+        skips_tallies: true,
+        ..Options::default()
+    };
+    let recording = Recording::new(core::slice::from_ref(new), by.now, options);
+    let mut transaction = TransactionBuilder::write();
+    transaction.guard(LETTER_THERE, query!("receipts/letter_there", id = id));
+    transaction.guard(
+        NOT_SUPPRESSED,
+        query!("operate/not_suppressed", intents = json(&[new]), now = by.now),
+    );
+    recording.insert(&mut transaction);
+    transaction.add(query!("operate/name_original", id = id, new_id = new.id.as_str()));
+    transaction.add(query!("receipts/copy_attachments", id = id, new_id = new.id.as_str()));
+    transaction.add(line(by, "mail_sent_again", id, result));
+    Ok(recording.commit(transaction, database).await?.0)
+}

@@ -1,0 +1,163 @@
+//! `GET /v1/rates`: what became of the mails of the last days, by family and by day.
+
+use std::collections::BTreeMap;
+
+use super::handler::{Context, Failure};
+use crate::db::watch::rates::of_days;
+use crate::http::answers::answers;
+use crate::http::lists::refuse_unknown_family;
+use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
+use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, first_day};
+use crate::mail::time::Millis;
+use crate::ports::{Clock as _, World};
+
+/// The days of an answer where the request names no number.
+const DAYS_DEFAULT: i64 = 7;
+/// The most days of an answer.
+pub(crate) const DAYS_MAX: i64 = 366;
+
+type ByDay = BTreeMap<i64, Counts>;
+
+/// Answers with the rates.
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let Context {
+        world, config, request, ..
+    } = context;
+    let days = request.parameter("days").map_or(Ok(DAYS_DEFAULT), |text| text.parse());
+    let Some(days) = days.ok().filter(|days| (1..=DAYS_MAX).contains(days)) else {
+        return Ok(Response::problem(RefusalCode::QueryInvalid, "Send days as 1 to 366."));
+    };
+    let family = request.parameter("family");
+    let is_meant = |name: &str| family.as_deref().is_none_or(|family| family == name);
+    let now = world.clock().now();
+    let (first, today) = (first_day(now, days), first_day(now, 1));
+    let mut rows = of_days(world.database(), first, today).await?;
+    rows.retain(|row| is_meant(&row.family));
+    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), !rows.is_empty()) {
+        return Ok(refusal);
+    }
+    let known = config.policy.families().filter(|known| is_meant(known.name));
+    let mut families: BTreeMap<&str, ByDay> = known.map(|known| (known.name, ByDay::new())).collect();
+    let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).collect();
+    for row in &rows {
+        for by_day in [families.entry(&row.family).or_default(), &mut total] {
+            by_day.entry(row.day).or_default().add(&row.counts);
+        }
+    }
+    let of_family = |(family, by_day)| FamilyRates {
+        family,
+        period: period(&by_day),
+    };
+    Ok(Response::json(
+        200,
+        Rates {
+            from: date(first),
+            until: date(today),
+            items: families.into_iter().map(of_family).collect(),
+            total: period(&total),
+            limits: RateLimits {
+                bounce_percent: as_percent(BOUNCES.per_10000),
+                complaint_percent: as_percent(COMPLAINTS.per_10000),
+                bounce_alarm_percent: as_percent(BOUNCES.alarm_per_10000),
+                complaint_alarm_percent: as_percent(COMPLAINTS.alarm_per_10000),
+            },
+        },
+    ))
+}
+
+fn period(by_day: &ByDay) -> PeriodRates {
+    let mut sum = Counts::default();
+    by_day.values().for_each(|counts| sum.add(counts));
+    let of_day = |(day, counts): (&i64, &Counts)| DayRates {
+        day: date(*day),
+        counts: shown(counts),
+    };
+    PeriodRates {
+        counts: shown(&sum),
+        days: by_day.iter().map(of_day).collect(),
+    }
+}
+
+fn shown(counts: &Counts) -> RateCounts {
+    let percent = |mails: i64| mails.saturating_mul(10_000).checked_div(counts.sent).map(as_percent);
+    RateCounts {
+        sent: counts.sent,
+        delivered: counts.delivered,
+        bounced: counts.bounced,
+        complained: counts.complained,
+        bounce_percent: percent(counts.bounced),
+        complaint_percent: percent(counts.complained),
+        accept_mean_ms: counts.waited_ms.checked_div(counts.timed),
+        accept_p50_ms: counts.accepted_within_ms(50),
+        accept_p95_ms: counts.accepted_within_ms(95),
+    }
+}
+
+fn as_percent(per_10000: i64) -> f64 {
+    f64::from(u32::try_from(per_10000).unwrap_or_default()) / 100.0
+}
+
+/// A day since 1970 as `2026-12-24`.
+fn date(day: i64) -> String {
+    let midnight = Millis::new(day.saturating_mul(DAY_MS)).to_string();
+    midnight.split('T').next().unwrap_or_default().to_owned()
+}
+
+answers! {
+    /// What became of some mails. Each counts on the UTC day on which the provider accepted it.
+    struct RateCounts {
+        sent: i64,
+        /// Those that were complained about are among them.
+        delivered: i64,
+        bounced: i64,
+        complained: i64,
+        /// Of the sent mails; null without any.
+        bounce_percent: Option<f64>,
+        complaint_percent: Option<f64>,
+        /// From the 202, or from the time for which a mail was scheduled, until the provider accepted it.
+        accept_mean_ms: Option<i64>,
+        /// Half of the mails took at most so long; null without mails, or above a day.
+        accept_p50_ms: Option<i64>,
+        /// The same for 95 of 100 mails.
+        accept_p95_ms: Option<i64>,
+    }
+
+    /// The counts of one day.
+    struct DayRates {
+        day: String,
+        #[serde(flatten)]
+        counts: RateCounts,
+    }
+
+    /// The counts of the whole period, and of its days, the oldest first.
+    struct PeriodRates {
+        #[serde(flatten)]
+        counts: RateCounts,
+        days: Vec<DayRates>,
+    }
+
+    /// One family's counts. Days without mails are left out.
+    struct FamilyRates<'a> {
+        family: &'a str,
+        #[serde(flatten)]
+        period: PeriodRates,
+    }
+
+    /// From which shares on Resend may stop an account, and from which on Sealpost raises an alarm.
+    struct RateLimits {
+        bounce_percent: f64,
+        complaint_percent: f64,
+        bounce_alarm_percent: f64,
+        complaint_alarm_percent: f64,
+    }
+
+    /// What became of the mails of some days, today included.
+    struct Rates<'a> {
+        from: String,
+        until: String,
+        items: Vec<FamilyRates<'a>>,
+        total: PeriodRates,
+        limits: RateLimits,
+    }
+}

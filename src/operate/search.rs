@@ -1,0 +1,215 @@
+//! `POST /v1/mails/search`: finds mails by an address, an id or a key. It is a POST so that no address stands in a URL.
+
+use serde::Deserialize;
+use serde_json::{Map, Value};
+
+use super::handler::{Context, Failure};
+use super::story::time;
+use crate::config::Config;
+use crate::db::operate::search::{Filter, FoundRow, Sought, find, newest};
+use crate::http::answers::{Time, answers};
+use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
+use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
+use crate::mail::family::Family;
+use crate::mail::message::address;
+use crate::mail::proof::identity::{Identity, KEY_TEXT_BYTES_MAX, KeyValue};
+use crate::mail::proof::keys::{business_keys, recipient_hash};
+use crate::mail::status::{STATES, Status};
+use crate::mail::time::Millis;
+use crate::ports::World;
+use crate::provider;
+
+/// A key is only stored as a hash with its revision, so each revision is a guess. These many are tried, from 0.
+const REVISIONS: u32 = 10;
+/// The most keys that one search tries. Low revisions come first.
+const KEYS_MAX: usize = 1_000;
+/// The most ways in which one text is read as one family's key: each field of digits may be a text or a number.
+const READINGS_MAX: usize = 16;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+struct SearchArguments {
+    q: Option<String>,
+    family: Option<String>,
+    state: Option<String>,
+    recorded_from: Option<String>,
+    recorded_until: Option<String>,
+    limit: Option<usize>,
+    after: Option<String>,
+}
+
+/// Answers with a page of mails.
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let Context { world, config, .. } = context;
+    let arguments: SearchArguments = context.request.json_body()?;
+    let page = Page::new(arguments.limit, arguments.after.clone())?;
+    let filter = filter(&arguments, &page)?;
+    let text = arguments.q.as_deref().unwrap_or_default().trim();
+    if text.len() > KEY_TEXT_BYTES_MAX {
+        return Ok(Response::problem(
+            RefusalCode::QueryInvalid,
+            "Send q with at most 2048 bytes.",
+        ));
+    }
+    let hash = match address::parse(text) {
+        Ok(address) => Some(recipient_hash(&config.recipient_secret, &address)),
+        Err(_) => is_sha256(text).then(|| text.to_ascii_lowercase()),
+    };
+    let (mut rows, rest) = if text.is_empty() {
+        newest(world.database(), filter).await?
+    } else {
+        let sought = Sought {
+            text,
+            providers: provider::ALL.iter().map(|provider| provider.name()).collect(),
+            recipient_hash: hash.as_deref(),
+            keys: keys(config, text, filter.family),
+        };
+        (find(world.database(), &sought, filter).await?, None)
+    };
+    if let Some(refusal) = refuse_unknown_family(config, filter.family, !rows.is_empty()) {
+        return Ok(refusal);
+    }
+    let has_more = rows.len() > page.limit;
+    rows.truncate(page.limit);
+    let next = rows.last().filter(|_| has_more).map(|last| last.seq).or(rest);
+    Ok(Response::json(
+        200,
+        FoundMails {
+            items: rows.iter().map(shown).collect(),
+            next: next.map(|seq| seq.to_string()),
+            recipient_hash: hash,
+        },
+    ))
+}
+
+fn filter<'a>(arguments: &'a SearchArguments, page: &Page) -> Result<Filter<'a>, Response> {
+    let time = |text: &Option<String>, otherwise: i64| {
+        let at = text
+            .as_deref()
+            .map_or(Ok(Millis::new(otherwise)), Millis::parse_rfc3339);
+        at.map_err(|_| {
+            Response::problem(
+                RefusalCode::QueryInvalid,
+                "Send recordedFrom and recordedUntil as RFC 3339 times with an offset.",
+            )
+        })
+    };
+    let state = arguments.state.as_deref();
+    if state.is_some_and(|state| !STATES.contains(&state)) {
+        return Err(Response::problem(
+            RefusalCode::QueryInvalid,
+            "Send state as a mail of this list has it, such as waiting, delivered or bounced.",
+        ));
+    }
+    let before = page.after.as_deref().map_or(Ok(i64::MAX), str::parse);
+    Ok(Filter {
+        family: arguments.family.as_deref(),
+        state,
+        from: time(&arguments.recorded_from, 0)?,
+        until: time(&arguments.recorded_until, i64::MAX)?,
+        before: before.ok().filter(|seq| *seq > 0).ok_or_else(query_invalid)?,
+        rows_max: page.rows_max(),
+    })
+}
+
+/// The business keys that a text may stand for, in every family and for every app.
+fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
+    // Resend's API has no revisions. Of a batch, its key finds the first mail.
+    let of_emails = Identity::Caller(format!("0 key {text}"));
+    let apps = config.producers.names();
+    let mut readings: Vec<_> = apps.map(|app| (format!("{app}/"), of_emails.clone(), 1)).collect();
+    let families = config.policy.families();
+    for family in families.filter(|family| only.is_none_or(|name| name == family.name)) {
+        let own = config.apps_kept_apart().into_iter();
+        let own = own.map(|app| format!("{app}/{}", family.name));
+        let identities = identities(family, text);
+        for space in own.chain([family.name.to_owned()]) {
+            readings.extend(identities.iter().map(|one| (space.clone(), one.clone(), REVISIONS)));
+        }
+    }
+    let mut keys = Vec::new();
+    for revision in 0..REVISIONS {
+        for (space, identity, _) in readings.iter().filter(|(.., revisions)| revision < *revisions) {
+            if keys.len() >= KEYS_MAX {
+                return keys;
+            }
+            let secrets = config.keys.accepted();
+            keys.extend(secrets.flat_map(|secret| business_keys(secret, space, identity, revision)));
+        }
+    }
+    keys
+}
+
+/// A text as a caller's own key, and as the family's key fields: a JSON object, or the values in their order.
+fn identities(family: &Family, text: &str) -> Vec<Identity> {
+    let fields = family.key_fields;
+    let values: Vec<String> = match serde_json::from_str::<Map<String, Value>>(text) {
+        Ok(members) => {
+            let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+            fields
+                .iter()
+                .filter_map(|field| members.get(*field).map(plain))
+                .collect()
+        }
+        Err(_) if fields.len() == 1 => vec![text.to_owned()],
+        Err(_) => {
+            let words = text.split([' ', ',']).filter(|word| !word.is_empty());
+            words.map(str::to_owned).collect()
+        }
+    };
+    let mut tuples = vec![Vec::new(); usize::from(!fields.is_empty() && values.len() == fields.len())];
+    for (field, value) in fields.iter().zip(values) {
+        let number = value.parse().ok().filter(|number: &i64| number.to_string() == value);
+        let mut longer = Vec::new();
+        for part in [KeyValue::Text(value)].into_iter().chain(number.map(KeyValue::Integer)) {
+            let member = [((*field).to_owned(), part)];
+            longer.extend(tuples.iter().map(|tuple| [tuple.as_slice(), &member].concat()));
+        }
+        longer.truncate(READINGS_MAX);
+        tuples = longer;
+    }
+    let tuples = tuples.into_iter().map(Identity::Tuple);
+    tuples.chain([Identity::Caller(text.to_owned())]).collect()
+}
+
+fn shown(row: &FoundRow) -> FoundMail<'_> {
+    FoundMail {
+        id: &row.id,
+        seq: row.seq,
+        family: &row.family,
+        state: &row.state,
+        status: row.status,
+        cause: &row.cause,
+        delivery: row.delivery.as_deref(),
+        created_at: time(row.created_at),
+        settled_at: row.settled_at.map(time),
+        resend_of: row.resend_of.as_deref(),
+    }
+}
+
+answers! {
+    /// A mail that a search has found.
+    struct FoundMail<'a> {
+        id: &'a str,
+        seq: i64,
+        family: &'a str,
+        /// One word for `status` and `delivery` together.
+        state: &'a str,
+        status: Status,
+        cause: &'a str,
+        delivery: Option<&'a str>,
+        created_at: Time,
+        settled_at: Option<Time>,
+        resend_of: Option<&'a str>,
+    }
+
+    /// One page of a search, the newest mail first.
+    struct FoundMails<'a> {
+        items: Vec<FoundMail<'a>>,
+        /// Send it as `after` for the next page; null on the last one. Without `q`, even an empty page may have one.
+        next: Option<String>,
+        /// If `q` names a recipient: the hash, which finds the same mails and names nobody.
+        recipient_hash: Option<String>,
+    }
+}

@@ -1,0 +1,260 @@
+//! `POST /v1/intents/{id}/send-again`: records a new mail with the letter and the files of one that is finished.
+
+use serde::Deserialize;
+
+use super::handler::{Context, Failure};
+use super::story::{intent_id, no_such_intent};
+use crate::config::Config;
+use crate::db::intake::record::NewIntent;
+use crate::db::operate::message::{CopyRow, Original};
+use crate::db::operate::send_again::{LETTER_THERE, NOT_SUPPRESSED, original, record_copy};
+use crate::http::answers::{ProblemDocument, answers};
+use crate::http::lists::note;
+use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
+use crate::mail::family::Family;
+use crate::mail::id::request_id;
+use crate::mail::intent::{FamilyLookup as _, Intent, Window};
+use crate::mail::message::address::{self, Address};
+use crate::mail::message::headers::MESSAGE_ID;
+use crate::mail::message::letter::Letter;
+use crate::mail::proof::identity::{Identity, KeyValue};
+use crate::mail::proof::keys::{business_key, recipient_hash};
+use crate::mail::status::{Standing, Status};
+use crate::mail::time::Millis;
+use crate::pipeline::intake::{Families, build_answer, new_intents};
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, World};
+
+/// Why a mail is not sent again.
+pub(super) type Obstacle = (RefusalCode, &'static str);
+
+const WAITS: Obstacle = (
+    RefusalCode::NotFinished,
+    "This mail is still on its way. Wait for it, or cancel it first.",
+);
+const UNKNOWN: Obstacle = (
+    RefusalCode::NotFinished,
+    "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
+);
+const GONE: Obstacle = (
+    RefusalCode::LetterGone,
+    "The text of this mail is no longer stored. The app has to send it anew.",
+);
+const UNREADABLE: Obstacle = (
+    RefusalCode::LetterUnreadable,
+    "The stored text of this mail cannot be read. The app has to send it anew.",
+);
+const TOO_LATE: Obstacle = (
+    RefusalCode::WindowClosed,
+    "The time in which this mail could be sent is over. The app has to send a new one.",
+);
+const NOT_SENDABLE: Obstacle = (
+    RefusalCode::NotSendable,
+    "This mail no longer fits its family, its template, its provider or the rules of its app. The app has to send it anew.",
+);
+const HAS_SECRET: Obstacle = (
+    RefusalCode::SecretForOtherRecipient,
+    "This mail has a one-time code or link, which goes to no other address. The app has to send a new one.",
+);
+const SUPPRESSED: Obstacle = (
+    RefusalCode::RecipientSuppressed,
+    "This recipient must not be written to. Send it to a corrected address, or lift the suppression first.",
+);
+const OTHER_ADDRESS: Obstacle = (
+    RefusalCode::OrderKnown,
+    "With this orderId the mail was sent to another address. Nothing was changed now; choose a new orderId.",
+);
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct SendAgainArguments {
+    to: Option<String>,
+    note: Option<String>,
+}
+
+/// Sends a mail again.
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let Context { world, config, .. } = context;
+    let id = intent_id(context.value)?;
+    let arguments: SendAgainArguments = context.request.json_body()?;
+    let note = note(arguments.note)?;
+    let to = arguments.to.as_deref().map(address::parse).transpose().map_err(|_| {
+        Response::problem(
+            RefusalCode::AddressInvalid,
+            "Send one address as to, or leave it out for the same recipients.",
+        )
+    })?;
+    let Some((first, copies)) = original(world.database(), id).await? else {
+        return Ok(no_such_intent());
+    };
+    let refused = |(code, detail): Obstacle| -> Response {
+        let problem = ProblemDocument::new(code, detail);
+        problem.of_mail(first.status, &first.cause).into()
+    };
+    let order = context
+        .order_id
+        .map_or_else(|| request_id(world.random()), str::to_owned);
+    // No family can declare a key field with a space, so no app's key is ever this one.
+    let identity = Identity::Tuple(vec![(format!("again {id}"), KeyValue::Text(order))]);
+    let hash = to.as_ref().map(|to| recipient_hash(&config.recipient_secret, to));
+    if let Some(copy) = copy_with(&identity, &first, &copies, config) {
+        if copy.recipient_hash != *hash.as_ref().unwrap_or(&first.recipient_hash) {
+            return Ok(refused(OTHER_ADDRESS));
+        }
+        return Ok(Response::json(
+            200,
+            sent_again(id, Some((&copy.id, copy.seq)), copy.status, true),
+        ));
+    }
+    let now = world.clock().now();
+    let (family, mut letter) = sendable(world, config, &first, now).map_err(refused)?;
+    let is_other = to.is_some_and(|to| readdress(&mut letter, to));
+    if is_other && !letter.secret.is_empty() {
+        return Ok(refused(HAS_SECRET));
+    }
+    let new = new_row(
+        world,
+        config,
+        &first,
+        intent(&first, family, identity, letter, now),
+        now,
+    )?;
+    let result = if is_other { "other_address" } else { "same_address" };
+    let attribution = context.operator.attribution(note.as_deref(), now);
+    let recorded = match record_copy(world.database(), id, &new, result, &attribution).await {
+        Err(error) if error.refused_by() == Some(LETTER_THERE) => return Ok(refused(GONE)),
+        Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Ok(refused(SUPPRESSED)),
+        other => other?,
+    };
+    let new = [new];
+    let accepted = build_answer(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
+    let mail = accepted.receipts.first().ok_or(DatabaseError::Shape)?;
+    let named = (!world.is_dry_run()).then_some((mail.id.as_str(), mail.seq));
+    Ok(Response {
+        to_publish: accepted.to_publish,
+        ..Response::json(202, sent_again(id, named, mail.status, false))
+    })
+}
+
+/// The copy that an earlier request with this identity has made. Its key at the provider holds its business key.
+fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], config: &Config) -> Option<&'a CopyRow> {
+    config.keys.accepted().find_map(|secret| {
+        let key = business_key(secret, &first.family, identity, 0);
+        copies.iter().find(|copy| copy.idempotency_key.contains(&key))
+    })
+}
+
+/// The family and the letter of a mail that may be sent again, unless its recipient is suppressed.
+pub(super) fn sendable<'a, W: World>(
+    world: &W,
+    config: &'a Config,
+    first: &Original,
+    now: Millis,
+) -> Result<(&'a Family, Letter), Obstacle> {
+    if first.status.standing() == Standing::Open {
+        return Err(WAITS);
+    }
+    if first.status == Status::Unknown {
+        return Err(UNKNOWN);
+    }
+    let letter = Letter::from_json(first.letter.as_deref().ok_or(GONE)?).map_err(|_| UNREADABLE)?;
+    if first.not_after.is_some_and(|end| end <= now.get()) {
+        return Err(TOO_LATE);
+    }
+    let family = config.policy.family(&first.family).ok_or(NOT_SENDABLE)?;
+    let of_app = first.app.as_deref().map(|app| config.for_app(app));
+    let families = Families::of(world, of_app.as_ref().unwrap_or(config));
+    let shape = families.shape(family.name).ok_or(NOT_SENDABLE)?;
+    let fits = shape.has_template == first.template.is_some()
+        && !shape.is_forbidden
+        && families.allows_sender(shape, &letter.head)
+        && families.invalid_data(shape, &letter, &[]).is_none();
+    if fits { Ok((family, letter)) } else { Err(NOT_SENDABLE) }
+}
+
+/// Addresses a letter to this recipient alone. Returns whether they were not among its recipients.
+fn readdress(letter: &mut Letter, to: Address) -> bool {
+    let is_other = letter
+        .recipients
+        .iter()
+        .all(|(_, one)| one.hash_input() != to.hash_input());
+    letter.recipients = to.into();
+    is_other
+}
+
+fn intent(first: &Original, family: &Family, identity: Identity, mut letter: Letter, now: Millis) -> Intent {
+    // A mailbox drops a mail whose Message-ID it has already.
+    letter
+        .head
+        .headers
+        .retain(|name, _| !name.eq_ignore_ascii_case(MESSAGE_ID));
+    let window = Window {
+        opens: first.not_before.map(Millis::new).filter(|at| *at > now),
+        closes: first.not_after.map(Millis::new),
+    };
+    Intent {
+        family: family.name.to_owned(),
+        prefix: family.prefix.to_owned(),
+        identity,
+        revision: 0,
+        letter,
+        meant: None,
+        further: None,
+        emails_request: None,
+        attachments: Vec::new(),
+        not_before: window.opens,
+        not_after: window.closes,
+        window,
+        delay: None,
+        send_id: None,
+        invalid_data: None,
+    }
+}
+
+/// The intake's row for the intent. It belongs to the app of the first mail, and has its files, which the database copies.
+fn new_row<W: World>(
+    world: &W,
+    config: &Config,
+    first: &Original,
+    intent: Intent,
+    now: Millis,
+) -> Result<NewIntent, DatabaseError> {
+    let row = new_intents(world, config, &[intent], now).pop();
+    let row = row.ok_or(DatabaseError::Shape)?;
+    let file_bytes = first
+        .letter_bytes
+        .saturating_sub(first.letter.as_ref().map_or(0, String::len));
+    Ok(NewIntent {
+        app: first.app.clone(),
+        letter_bytes: row.letter_bytes.saturating_add(file_bytes),
+        // No revision follows that would repeat its codes.
+        facts: Vec::new(),
+        ..row
+    })
+}
+
+fn sent_again<'a>(first: &'a str, new: Option<(&'a str, i64)>, status: Status, duplicate: bool) -> NewCopy<'a> {
+    let (id, seq) = new.unzip();
+    NewCopy {
+        id,
+        seq,
+        status,
+        duplicate,
+        resend_of: first,
+    }
+}
+
+answers! {
+    /// The mail that repeats another.
+    struct NewCopy<'a> {
+        /// Null in a dry run.
+        id: Option<&'a str>,
+        seq: Option<i64>,
+        status: Status,
+        /// Whether an earlier request with this `orderId` has recorded it.
+        duplicate: bool,
+        /// The first mail.
+        resend_of: &'a str,
+    }
+}

@@ -1,0 +1,222 @@
+//! `GET /v1/intents/{id}/timeline`: what happened to a mail, in one list of plain sentences without personal data.
+
+use super::handler::{Context, Failure};
+use super::story::{intent_id, no_such_intent, time};
+use crate::config::Config;
+use crate::db::operate::inspect::{AttemptRow, Story};
+use crate::db::operate::message::{AppEventRow, Course, course};
+use crate::http::answers::{Time, answers};
+use crate::http::message::Response;
+use crate::mail::app_event::AppEventType;
+use crate::mail::attempt::Outcome;
+use crate::mail::delivery::EventKind;
+use crate::mail::status::{Standing, Status};
+use crate::ports::World;
+
+/// A step with its time in Unix ms.
+type Timed<'a> = (i64, TimelineStep<'a>);
+
+/// Answers with the timeline.
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+    let course = course(context.world.database(), intent_id(context.value)?).await?;
+    let course = course.ok_or_else(no_such_intent)?;
+    Ok(Response::json(200, timeline(&course, context.config)))
+}
+
+/// Puts a mail's attempts, states, receipts and events for the app into one order. Of steps with the same time, the cause comes first.
+pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> {
+    let (story, row) = (&course.story, &course.story.intent);
+    let recorded = match &row.resend_of {
+        Some(first) => format!("An operator had the mail {first} sent again as this one."),
+        None => "Sealpost recorded the mail.".to_owned(),
+    };
+    let mut steps = vec![step(row.created_at, "recorded", &recorded, None)];
+    if row.not_before > Some(row.created_at) {
+        let text = "It was scheduled for later.";
+        steps.push(step(row.created_at, "waiting", text, None));
+    }
+    steps.extend(story.attempts.iter().filter_map(failed_attempt));
+    steps.extend(states(story));
+    steps.extend(deliveries(story));
+    let has_endpoint = has_endpoint(config, row.app.as_deref());
+    let app_events = course.app_events.iter().rev();
+    steps.extend(app_events.filter_map(|event| app_event(event, has_endpoint)));
+    steps.extend(course.copies.iter().map(|copy| {
+        let text = format!("An operator had it sent again as {}.", copy.id);
+        step(copy.created_at, "sent_again", &text, None)
+    }));
+    let pruned = "Its retention ended: the text, the addresses and the details of its way were removed.";
+    steps.extend(row.pruned_at.map(|at| step(at, "pruned", pruned, None)));
+    // The clocks of two Workers may differ.
+    steps.sort_by_key(|(at, _)| *at.max(&row.created_at));
+    let mut timeline: Vec<_> = steps.into_iter().map(|(_, step)| step).collect();
+    timeline.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
+    Timeline {
+        id: &row.id,
+        family: &row.family,
+        state: &row.state,
+        resend_of: row.resend_of.as_deref(),
+        sent_again_as: course.copies.iter().map(|copy| copy.id.as_str()).collect(),
+        timeline,
+    }
+}
+
+/// Whether the webhook posts this app's events: to its own endpoint, or to the common one unless it is kept apart.
+fn has_endpoint(config: &Config, app: Option<&str>) -> bool {
+    let is_apart = app.is_some_and(|app| config.apps_kept_apart().contains(&app));
+    let mut names = config.app_endpoints.iter().map(|endpoint| endpoint.name.as_str());
+    names.any(|name| Some(name) == app || (name.is_empty() && !is_apart))
+}
+
+fn step<'a>(at: i64, step: &'static str, text: &str, code: Option<&'a str>) -> Timed<'a> {
+    let shown = TimelineStep {
+        at: time(at),
+        step,
+        text: text.to_owned(),
+        code,
+    };
+    (at, shown)
+}
+
+fn failed_attempt(attempt: &AttemptRow) -> Option<Timed<'_>> {
+    let text = match attempt.outcome? {
+        Outcome::Accepted => return None,
+        Outcome::Refused => "The provider refused an attempt to send it.",
+        Outcome::Throttled => "The provider asked to wait.",
+        Outcome::NotSent => "An attempt to send it did not reach the provider.",
+        Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict => {
+            "An attempt to send it got no clear answer, so the provider may have accepted it."
+        }
+    };
+    let at = attempt.closed_at.unwrap_or(attempt.opened_at);
+    Some(step(at, "attempt_failed", text, attempt.error.as_deref()))
+}
+
+/// The changes of state that matter to a person. Once the retention has taken them, the mail's row still has the last.
+fn states(story: &Story) -> Vec<Timed<'_>> {
+    let row = &story.intent;
+    let is_change = |from, to| from != Some(to) || to == Status::Retry;
+    let changes = story
+        .events
+        .iter()
+        .filter(|one| is_change(one.from_status, one.to_status));
+    let mut changes: Vec<_> = changes.map(|one| (one.at, one.to_status, one.cause.as_str())).collect();
+    if row.status.standing() != Standing::Open && changes.last().is_none_or(|(_, to, _)| *to != row.status) {
+        changes.push((row.settled_at.unwrap_or(row.updated_at), row.status, &row.cause));
+    }
+    let steps = changes.into_iter().filter_map(|(at, status, cause)| {
+        let is_open = status.standing() == Standing::Open;
+        let name = if is_open { "waiting" } else { status.as_str() };
+        Some(step(at, name, state_text(status, cause)?, Some(cause)))
+    });
+    steps.collect()
+}
+
+fn state_text(status: Status, cause: &str) -> Option<&'static str> {
+    Some(match (status, cause) {
+        (Status::Pending | Status::Retry, "held") => "It waited, because its family was on hold.",
+        (Status::Retry, "paused") => "It waited, because sending was paused.",
+        (Status::Retry, "paced") => "It waited for its turn under the rate limit.",
+        (Status::Retry, "outside_hours") => "It waited for the end of the recipient's quiet hours.",
+        (Status::Retry, "files_unavailable") => "It waited, because its files could not be read.",
+        (Status::Retry, "retried_by_operator") => "An operator gave it new tries.",
+        (Status::Pending | Status::Enqueued | Status::Processing | Status::Retry, _) => return None,
+        (Status::Sent, "verdict_sent") => "An operator found that the provider had accepted it.",
+        (Status::Sent, "proved_by_receipt" | "look_up_found") => "The provider turned out to have accepted it.",
+        (Status::Sent, _) => "The provider accepted it.",
+        (Status::Failed, "verdict_not_sent") => "An operator found that it had not gone out.",
+        (Status::Failed, _) => "It was not sent, because the provider refused it for good.",
+        (Status::Suppressed, "recipient_not_allowed") => {
+            "It was not sent, because this deployment may not write to the recipient."
+        }
+        (Status::Suppressed, "unsubscribed") => "It was not sent, because the recipient unsubscribed.",
+        (Status::Suppressed, _) => "It was not sent, because the recipient is on the suppression list.",
+        (Status::Expired, _) => "It was not sent, because its time had run out.",
+        (Status::Canceled, "canceled_by_producer") => "The app canceled it.",
+        (Status::Canceled, "canceled_by_operator" | "purged" | "discarded") => "An operator canceled it.",
+        (Status::Canceled, _) => "It was canceled.",
+        (Status::External, _) => "Another system sent it.",
+        (Status::Shadowed, _) => "It was not sent, because its family was in shadow mode.",
+        (Status::DeadLetter, _) => "It could not be sent, and was set aside for an operator.",
+        (Status::Unknown, _) => "Nobody could tell whether it went out, so it was set aside for an operator.",
+    })
+}
+
+/// What the provider told of the mail. Once the retention has taken the receipts, the mail's row still has their result.
+fn deliveries(story: &Story) -> Vec<Timed<'_>> {
+    let row = &story.intent;
+    let receipts = story.receipts.iter();
+    let mut told: Vec<_> = receipts
+        .map(|one| (one.at.min(one.received_at), one.news.as_str(), one.detail.as_deref()))
+        .collect();
+    if let (true, Some(at), Some(delivery)) = (told.is_empty(), row.delivery_at, &row.delivery) {
+        told.push((at, delivery, row.delivery_detail.as_deref()));
+    }
+    let steps = told.into_iter().filter_map(|(at, news, detail)| {
+        let kind = EventKind::of(news)?;
+        let text = match (kind, detail) {
+            (EventKind::Scheduled | EventKind::Sent, _) => return None,
+            (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
+            (EventKind::Delivered, _) => "It was delivered to the recipient's mail server.",
+            (EventKind::Opened, _) => "It was opened.",
+            (EventKind::Clicked, _) => "A link in it was clicked.",
+            (EventKind::Failed, _) => "The provider could not send it after all.",
+            (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
+            (EventKind::Bounced, Some("permanent")) => "It bounced: the address takes no mail.",
+            (EventKind::Bounced, Some("transient")) => {
+                "It bounced for a passing reason, such as a full mailbox or an out-of-office reply."
+            }
+            (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
+            (EventKind::Complained, _) => "The recipient marked it as spam.",
+        };
+        // The provider has its own clock, and nothing is delivered before it is accepted.
+        Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), text, detail))
+    });
+    let unsubscribed = "The recipient used its link to unsubscribe.";
+    let unsubscribed = row
+        .unsubscribed_at
+        .map(|at| step(at, "unsubscribed", unsubscribed, None));
+    steps.chain(unsubscribed).collect()
+}
+
+/// An event for the app, at the time when it was made: when the endpoint took it is not stored.
+fn app_event(event: &AppEventRow, has_endpoint: bool) -> Option<Timed<'_>> {
+    let name = AppEventType::of(&event.word, event.is_news)?.as_str();
+    let text = match &event.last_error {
+        Some(error) if event.is_given_up => {
+            format!("The app's endpoint did not accept the event {name} ({error}), and it is not tried again.")
+        }
+        Some(error) => format!("The app's endpoint has not accepted the event {name} ({error}). It is tried again."),
+        None if !(has_endpoint && event.is_for_webhook) => format!("The app can read the event {name} in its feed."),
+        None if event.is_done => format!("The app's endpoint accepted the event {name}."),
+        None => format!("The event {name} is on its way to the app's endpoint."),
+    };
+    Some(step(event.at, "app_event", &text, Some(name)))
+}
+
+answers! {
+    /// One thing that happened to a mail.
+    struct TimelineStep<'a> {
+        at: Time,
+        /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
+        /// `unsubscribed`, `app_event`, `sent_again` or `pruned`.
+        step: &'static str,
+        /// The same for a person.
+        text: String,
+        /// The cause, the provider's code, the kind of a bounce, or the type of an event for the app.
+        code: Option<&'a str>,
+    }
+
+    /// What happened to a mail, the oldest step first.
+    struct Timeline<'a> {
+        id: &'a str,
+        family: &'a str,
+        /// One word for its status and its delivery together.
+        state: &'a str,
+        /// The mail that this one repeats.
+        resend_of: Option<&'a str>,
+        /// The mails that repeat this one.
+        sent_again_as: Vec<&'a str>,
+        timeline: Vec<TimelineStep<'a>>,
+    }
+}
