@@ -276,5 +276,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::MailsDropped => ("The provider dropped mails", "mails?which=unreached"),
         Alarm::RowsMissing => ("Mails are missing from the database", "reconciliation"),
         Alarm::WebhookFails => ("The app does not accept events", "undelivered_events"),
+        Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
+        Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),
     }
 }
