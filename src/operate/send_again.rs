@@ -27,7 +27,7 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
 /// Why a mail is not sent again.
-pub(super) type Obstacle = (RefusalCode, &'static str);
+pub(crate) type Obstacle = (RefusalCode, &'static str);
 
 const WAITS: Obstacle = (
     RefusalCode::NotFinished,
@@ -146,7 +146,7 @@ fn copy_with<'a>(identity: &Identity, first: &Original, copies: &'a [CopyRow], c
 }
 
 /// The family and the letter of a mail that may be sent again, unless its recipient is suppressed.
-pub(super) fn sendable<'a, W: World>(
+pub(crate) fn sendable<'a, W: World>(
     world: &W,
     config: &'a Config,
     first: &Original,

@@ -45,6 +45,7 @@ fn deed(entry: &Value) -> (String, Markup) {
         "purged" => ("Canceled a mail, with others", mail()),
         "dead_letter_retried" if result == "retried" => ("Retried a dead letter", mail()),
         "dead_letter_retried" => ("Retried a dead letter, which could not go out", mail()),
+        "mail_sent_again" if result == "other_address" => ("Sent a mail again, to another address", mail()),
         "mail_sent_again" => ("Sent a mail again", mail()),
         "recipient_revealed" => ("Viewed a mail's recipient", mail()),
         "message_revealed" => ("Viewed a mail's content", mail()),
@@ -72,9 +73,13 @@ fn deed(entry: &Value) -> (String, Markup) {
     (text.to_owned(), about)
 }
 
-/// Shows the mails whose recipients and subjects were viewed.
+/// Says how many mails' recipients and subjects were viewed.
 fn revealed(entry: &Value) -> Markup {
-    plain(entry.text("subject"))
+    let selection: Value = serde_json::from_str(entry.text("selection")).unwrap_or_default();
+    match i64::try_from(selection.list("seqs").len()) {
+        Ok(count @ 1..) => plain(&counted(count, "mail")),
+        Ok(_) | Err(_) => plain("A list of mails"),
+    }
 }
 
 pub(super) fn days(listed: &Listed<'_>) -> Markup {

@@ -12,10 +12,33 @@ use super::parts::{alert, button, buttons, facts, foreign, link, mail_link, plai
 use super::states::{standing, state_badge, step_tone};
 use super::words::{moment, phrase, refusal, when};
 use super::{lists, message, personal};
+use crate::db::operate::send_again::original;
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
+use crate::operate::send_again::sendable;
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};
+
+/// Whether a mail can be sent again, unless its recipient is suppressed.
+#[derive(Clone, Copy)]
+pub(super) enum Again {
+    ToAnybody,
+    /// It has a one-time code.
+    ToItsRecipients,
+    No(&'static str),
+}
+
+/// Asks the rule of `send_again`. A dry run would tell the same, but it would copy the mail's files.
+pub(super) async fn again<W: World>(context: &PageContext<'_, W>, id: &str) -> Again {
+    let Ok(Some((mail, _))) = original(context.world.database(), id).await else {
+        return Again::No("");
+    };
+    match sendable(context.world, context.visit.config, &mail, context.visit.now) {
+        Ok((_, letter)) if letter.secret.is_empty() => Again::ToAnybody,
+        Ok(_) => Again::ToItsRecipients,
+        Err((_, why)) => Again::No(why),
+    }
+}
 
 /// Shows one mail.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
@@ -38,28 +61,30 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
             &body,
         );
     }
+    let again = again(context, id).await;
     let mut actions = Vec::new();
-    for (name, fields, text) in candidates(visit, explained, told) {
+    for (name, fields, text) in candidates(visit, explained, again) {
         // The answers above do not tell whether these would work, and a dry run does.
         let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
         if !is_doubtful || has_effect(name, &context.read(name, &fields.with("note", TRIAL_NOTE)).await) {
             actions.push(button(&fields.url(name), text));
         }
     }
-    render(visit, [explained, story, told], &actions)
+    render(visit, [explained, story, told], again, &actions)
 }
 
 /// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
-fn candidates(visit: &Visit<'_>, explained: &Value, told: &Value) -> Vec<(&'static str, Fields, &'static str)> {
+fn candidates(visit: &Visit<'_>, explained: &Value, again: Again) -> Vec<(&'static str, Fields, &'static str)> {
     let id = explained.text("id");
     let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
     let suppressed = explained.text("suppressedFor");
     let mut all = Vec::new();
-    let again = told.member("sendAgain");
-    if again.flag("possible") && suppressed.is_empty() {
+    // A dead letter is retried instead, and a copy of a mail that this deployment may not send would end the same way.
+    let is_futile = explained.text("status") == "dead_letter" || explained.text("cause") == "recipient_not_allowed";
+    if !matches!(again, Again::No(_)) && suppressed.is_empty() && !is_futile {
         all.push(("send_again", mail.clone(), "Send again"));
     }
-    if again.flag("toAnotherAddress") {
+    if matches!(again, Again::ToAnybody) {
         all.push(("send_again", mail.with("elsewhere", "true"), "Send to another address"));
     }
     for name in explained.texts("may") {
@@ -104,7 +129,7 @@ fn can_be_asked(visit: &Visit<'_>, family: &str) -> bool {
     })
 }
 
-fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], actions: &[Markup]) -> Response {
+fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again, actions: &[Markup]) -> Response {
     let (id, state, family) = (explained.text("id"), told.text("state"), explained.text("family"));
     let title = match told.text("subject") {
         "" => html! { "Mail " span.id { (id) } },
@@ -121,7 +146,6 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], actions: &[M
         "recorded" | "published" | "claimed" => String::new(),
         code => phrase(code),
     };
-    let again = told.member("sendAgain");
     let body = html! {
         div.card {
             p.standing { (state_badge(state)) " " (standing(explained)) }
@@ -135,8 +159,8 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], actions: &[M
                 ("Sent again as", html! { @for id in told.texts("sentAgainAs") { div { (mail_link(id)) } } }),
             ]))
             (buttons(actions))
-            @if explained.text("status") == "sent" && !again.flag("possible") && !again.text("why").is_empty() {
-                p { small { (again.text("why")) } }
+            @if let (Again::No(why), Some(_)) = (again, story.time("settledAt")) {
+                p { small { "It cannot be sent again. " (why) } }
             }
         }
         div.columns {
@@ -164,6 +188,9 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], actions: &[M
                     @for step in told.list("timeline") {
                         li class=(step_tone(step.text("step")).class()) {
                             (step.text("text"))
+                            @if matches!(step.text("step"), "attempt_failed" | "failed" | "dead_letter") && !step.text("code").is_empty() {
+                                " Reason: " (phrase(step.text("code"))) "."
+                            }
                             small { time datetime=(step.text("at")) { (moment(step.text("at"))) } }
                         }
                     }

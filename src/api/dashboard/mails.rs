@@ -60,7 +60,7 @@ impl<'a> MailTable<'a> {
                 recipients(&personal.texts("to")),
                 html! {
                     @match personal.text("subject") {
-                        "" => { (mail_link(id)) @if is_revealed { small { "Its text is not stored any more." } } }
+                        "" => { (mail_link(id)) @if is_revealed && personal.list("to").is_empty() { small { "Its text is not stored any more." } } }
                         subject => a href=(mail_url(id)) { (foreign(subject)) },
                     }
                     @if !mail.text("resendOf").is_empty() { small { "Repeats an earlier mail" } }

@@ -6,6 +6,7 @@ use serde_json::Value;
 use super::controls;
 use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit, redirect};
+use super::mail::{Again, again};
 use super::mails::MailTable;
 use super::members::Members as _;
 use super::parts::{alert, button, buttons, family_filter, hidden, input, link, mail_url, paging, plain, select};
@@ -17,6 +18,8 @@ use crate::ports::World;
 
 /// The fields of the filter.
 const FILTERS: [&str; 4] = ["state", "family", "recordedFrom", "recordedUntil"];
+/// How many of a recipient's newest mails get a button to send them again. Each costs a round trip; any mail's page has one.
+const SEND_AGAIN_ROWS_MAX: usize = 10;
 
 /// Answers the search box with a redirect to what it found. An address is replaced by its hash, so that it gets into no URL.
 pub(super) async fn find<W: World>(context: &PageContext<'_, W>, is_posted: bool) -> Response {
@@ -74,10 +77,20 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
         "" => Value::Null,
         hash => context.read("recipient", &Fields::of(&[("recipientHash", hash)])).await,
     };
-    render(visit, &found, &revealed, &recipient)
+    let mut sendable = Vec::new();
+    if !recipient.is_null() && !recipient.list("entries").iter().any(|entry| entry.flag("inForce")) {
+        for mail in found.items().iter().take(SEND_AGAIN_ROWS_MAX) {
+            let id = mail.text("id");
+            let is_shown = mail.text("status") == "sent" && !of_mail(&revealed, id).list("to").is_empty();
+            if is_shown && !matches!(again(context, id).await, Again::No(_)) {
+                sendable.push(id);
+            }
+        }
+    }
+    render(visit, &found, &revealed, &recipient, &sendable)
 }
 
-fn render(visit: &Visit<'_>, found: &Value, revealed: &Value, recipient: &Value) -> Response {
+fn render(visit: &Visit<'_>, found: &Value, revealed: &Value, recipient: &Value, sendable: &[&str]) -> Response {
     let (given, hash) = (&visit.given, found.text("recipientHash"));
     let title = match (hash, controls::address_of(visit, revealed.items(), hash)) {
         ("", _) if given.has("q") => plain("Search results"),
@@ -91,10 +104,9 @@ fn render(visit: &Visit<'_>, found: &Value, revealed: &Value, recipient: &Value)
         "" => "There are no mails here yet.",
         _ => "None of the mails that were looked through matches. The next page looks further back.",
     };
-    let is_open = !hash.is_empty() && !recipient.list("entries").iter().any(|entry| entry.flag("inForce"));
     let again = |mail: &Value| {
         let id = mail.text("id");
-        html! { @if is_open && of_mail(revealed, id).flag("maySendAgain") { (button(&url("send_again", &[("id", id)]), "Send again")) } }
+        html! { @if sendable.contains(&id) { (button(&url("send_again", &[("id", id)]), "Send again")) } }
     };
     let mails = MailTable {
         action: &again,

@@ -153,6 +153,7 @@ pub(super) fn refusal(problem: &Value) -> &str {
         "note_names_somebody" => "Leave email addresses out of the reason: the operator log is kept for ever.",
         "family_unknown" => "There is no family of this name. Choose one from the list.",
         "query_invalid" | "selection_invalid" | "order_invalid" => "This selection is not valid. Choose again.",
+        "not_finished" => "This mail is still on its way, or its outcome is unknown. Its page says what can be done.",
         "no_such_intent" => "There is no mail with this id.",
         "no_such_day" => "This day has not been checked.",
         "not_unknown" => "The outcome of this mail is known by now, so there is nothing to decide.",
