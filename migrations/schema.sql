@@ -101,7 +101,8 @@ CREATE TABLE outbox (
   kept_until INTEGER NOT NULL DEFAULT 0,
   app TEXT,
   via_emails INTEGER NOT NULL DEFAULT 0,
-  batch_of TEXT, left_out TEXT,
+  batch_of TEXT,
+  left_out TEXT, copy_of TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -130,6 +131,8 @@ CREATE INDEX outbox_claimed ON outbox (claim_token) WHERE claim_token IS NOT NUL
 
 CREATE INDEX outbox_closing ON outbox (not_after)
   WHERE relay_at IS NOT NULL AND bulk = 1 AND doubts = 0 AND status IN ('pending', 'retry') AND not_after IS NOT NULL;
+
+CREATE INDEX outbox_copies ON outbox (copy_of) WHERE copy_of IS NOT NULL;
 
 CREATE INDEX outbox_dead ON outbox (seq) WHERE status = 'dead_letter';
 
@@ -205,6 +208,19 @@ END;
 CREATE INDEX outbox_paused ON outbox (family, seq) WHERE status = 'retry' AND cause = 'paused';
 
 CREATE INDEX outbox_prunable ON outbox (settled_at) WHERE settled_at IS NOT NULL AND pruned_at IS NULL;
+
+CREATE TRIGGER outbox_rates_taken_back AFTER UPDATE OF status, delivery ON outbox
+WHEN OLD.status = 'sent' AND (NEW.status <> 'sent'
+  OR (OLD.delivery IN ('delivered', 'bounced', 'complained') AND OLD.delivery IS NOT NEW.delivery))
+BEGIN
+  INSERT INTO outbox_rates (day, family, sent, delivered, bounced, complained)
+  SELECT day, OLD.family, -(NEW.status <> 'sent'), -(OLD.delivery IS 'delivered' OR OLD.delivery IS 'complained'),
+    -(OLD.delivery IS 'bounced'), -(OLD.delivery IS 'complained')
+  FROM (SELECT OLD.settled_at / 86400000 AS day UNION ALL SELECT -1)
+  WHERE true
+  ON CONFLICT (day, family) DO UPDATE SET sent = sent + excluded.sent, delivered = delivered + excluded.delivered,
+    bounced = bounced + excluded.bounced, complained = complained + excluded.complained;
+END;
 
 CREATE INDEX outbox_recipient ON outbox (recipient_hash, seq);
 
@@ -841,3 +857,34 @@ CREATE TABLE outbox_deliveries (
 CREATE INDEX outbox_deliveries_due ON outbox_deliveries (endpoint, next_try_at);
 
 CREATE INDEX outbox_deliveries_failing ON outbox_deliveries (since) WHERE last_error IS NOT NULL;
+
+CREATE TABLE outbox_rates (
+  -- The UTC day on which the provider accepted the mails, in days since 1970. The day -1 has the sums of all days.
+  day INTEGER NOT NULL,
+  family TEXT NOT NULL,
+  sent INTEGER NOT NULL DEFAULT 0,
+  -- Those that were complained about are among them.
+  delivered INTEGER NOT NULL DEFAULT 0,
+  bounced INTEGER NOT NULL DEFAULT 0,
+  complained INTEGER NOT NULL DEFAULT 0,
+  -- The mails whose time until acceptance is known, the sum of those times, and how many took at most so long.
+  timed INTEGER NOT NULL DEFAULT 0,
+  waited_ms INTEGER NOT NULL DEFAULT 0,
+  in_250ms INTEGER NOT NULL DEFAULT 0,
+  in_500ms INTEGER NOT NULL DEFAULT 0,
+  in_1s INTEGER NOT NULL DEFAULT 0,
+  in_2s INTEGER NOT NULL DEFAULT 0,
+  in_5s INTEGER NOT NULL DEFAULT 0,
+  in_15s INTEGER NOT NULL DEFAULT 0,
+  in_1m INTEGER NOT NULL DEFAULT 0,
+  in_5m INTEGER NOT NULL DEFAULT 0,
+  in_1h INTEGER NOT NULL DEFAULT 0,
+  in_1d INTEGER NOT NULL DEFAULT 0,
+  PRIMARY KEY (day, family)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE outbox_rates_position (
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  -- outbox_rates has counted the rows of `events` up to this seq. Each tick adds the new ones, so a mail writes no row for it.
+  counted INTEGER NOT NULL
+) STRICT;

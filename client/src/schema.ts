@@ -244,6 +244,8 @@ export type AnswerCode =
   | 'no_such_replay'
   | 'no_such_suppression'
   | 'not_allowed'
+  | 'not_finished'
+  | 'not_sendable'
   | 'not_unknown'
   | 'note_names_somebody'
   | 'note_required'
@@ -258,8 +260,10 @@ export type AnswerCode =
   | 'receipt_door_closed'
   | 'receipt_secret_invalid'
   | 'recipient_required'
+  | 'recipient_suppressed'
   | 'redirect_not_allowed'
   | 'schema_mismatch'
+  | 'secret_for_other_recipient'
   | 'selection_invalid'
   | 'setting_invalid'
   | 'setting_missing'
@@ -276,6 +280,7 @@ export type AnswerCode =
   | 'too_many_for_address'
   | 'too_many_forms'
   | 'until_invalid'
+  | 'window_closed'
   | 'worker_busy';
 
 /** Codes of refused fields: docs/errors.md. */

@@ -31,6 +31,7 @@ const ELSEWHERE = {
   'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
   'events are kept for an hour at least: tests/paths/feed.rs': 'cursor_expired',
+  'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable',
   'other large requests hold the memory for a minute': 'worker_busy',
   'a letter or a body goes after an hour at the earliest (RETENTION_MS)': 'letter_gone body_gone',
   'a database that somebody changed by hand, or an error of the service': 'letter_unreadable database_constraint database_statement_failed database_row_shape',
@@ -143,6 +144,13 @@ describe('the HTTP surface', () => {
     await done(`GET /v1/intents?ids=${[mail.sent, mail.waiting, intents[0].id]}`);
     await done(`POST /v1/intents/${mail.sent}/reveal`, { note: NOTE });
     await done(`POST /v1/intents/${mail.canceled}/cancel`, { note: NOTE });
+    await done('POST /v1/mails/search', { q: known.to });
+    await done('POST /v1/mails/reveal', { ids: [mail.sent] });
+    await done(`GET /v1/intents/${mail.sent}/timeline`);
+    await done(`POST /v1/intents/${mail.sent}/message`, { note: NOTE });
+    const again = { to: 'surface-again@example.org', orderId: `surface-${randomUUID()}` };
+    for (const status of [202, 200]) await done(`POST /v1/intents/${mail.sent}/send-again`, again, status);
+    await done('GET /v1/rates');
     await done('GET /v1/mails?family=notice');
   });
 
@@ -334,6 +342,8 @@ describe('the HTTP surface', () => {
       ['method_not_allowed', 'DELETE /v1/intents'],
       ['being_sent', `POST /v1/intents/${held}/cancel`, {}],
       ['too_late', `POST /v1/intents/${mail.sent}/cancel`, {}],
+      ['not_finished', `POST /v1/intents/${held}/send-again`, {}],
+      ['recipient_suppressed', `POST /v1/intents/${mail.sent}/send-again`, {}],
       ['nothing_missing', 'POST /v1/reconciliation/2020-01-01/accept', order()],
       ['not_unknown', ...resolve(mail.sent, 'not_sent')],
       ['message_id_conflict', ...resolve(unknown, 'sent', { messageId: mail.messageId })],

@@ -40,7 +40,7 @@ describe('tools of the Model Context Protocol', () => {
         { readOnly: annotations.readOnlyHint, needs: required, takes: Object.fromEntries(Object.entries(properties).map(([member, { type }]) => [member, type])) },
       ]);
       assertReleased('mcp', Object.fromEntries(tree));
-      assert.ok(!tools.some(({ name }) => ['parked', 'reveal'].includes(name)), 'what shows people is no tool');
+      assert.ok(!tools.some(({ name }) => ['parked', 'reveal', 'reveal_mails', 'message'].includes(name)), 'what shows people is no tool');
     }
   });
 

@@ -27,6 +27,10 @@ const NAMES: &[&str] = &[
     "after",
     "source",
     "createdAt",
+    "q",
+    "to",
+    "state",
+    "recordedFrom",
 ];
 
 fn config() -> Config {
@@ -57,6 +61,9 @@ fn path() -> impl Strategy<Value = String> {
             "/v1/parking",
             "/v1/parking/discard",
             "/metrics",
+            "/v1/rates",
+            "/v1/mails/search",
+            "/v1/mails/reveal",
             "/v1/queues/outbox/stats",
             "/v1/queues/outbox/dead-letters",
             "/v1/queues/outbox/retry-dead",
@@ -71,6 +78,9 @@ fn path() -> impl Strategy<Value = String> {
                 "/v1/parking/@/replay",
                 "/v1/queues/@/stats",
                 "/v1/replays/@",
+                "/v1/intents/@/message",
+                "/v1/intents/@/timeline",
+                "/v1/intents/@/send-again",
                 "/v1/queues/outbox/@",
             ])
         )
@@ -86,7 +96,7 @@ fn query() -> impl Strategy<Value = Option<String>> {
         "[0-9]{0,20}\\.[0-9a-z*]{0,70}"
     ];
     let parameter = (
-        prop::sample::select(vec!["after", "limit", "all", "state", "class", "family"]),
+        prop::sample::select(vec!["after", "limit", "all", "state", "class", "family", "days"]),
         value,
     )
         .prop_map(|(name, value)| format!("{name}={value}"));
@@ -103,6 +113,8 @@ fn body() -> impl Strategy<Value = Vec<u8>> {
         json!({ "recipientHash": "0".repeat(64) }),
         json!({ "note": "n" }),
         json!({ "seq": 1 }),
+        json!({ "to": "a@b.example", "note": "n" }),
+        json!({ "q": "1, 2 x", "state": "sent", "recordedFrom": "2026-01-01T00:00:00Z", "limit": 3, "after": "7" }),
         json!({ "ids": ["ntc_0123456789"], "note": "n" }),
         json!({ "class": "pipeline", "family": "notice", "limit": 3, "after": 2, "note": "n" }),
         json!({ "source": "receipts", "reason": "receipt_unreadable", "limit": 3, "note": "n" }),

@@ -40,6 +40,9 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
     world.suppress("gone@example.com").await;
     let pause = json!({ "scope": "report", "until": in_an_hour(&world), "reason": "manual" });
     assert_eq!(order(&world, "/v1/pauses", &pause).await.status, 200);
+    let canceled = world.record(&[notice_with_key("canceled")]).await.remove(0);
+    world.cancel(&canceled).await;
+    world.broker.take();
     let before = world.everything().await;
     for (path, body) in [
         ("/v1/queues/main/retry-dead".to_owned(), json!({ "limit": 100 })),
@@ -50,6 +53,10 @@ async fn an_operation_that_is_only_tried_leaves_nothing() {
             json!({ "verdict": "send_again" }),
         ),
         (format!("/v1/unknown/{unknown}/look-up"), json!({})),
+        (
+            format!("/v1/intents/{canceled}/send-again"),
+            json!({ "to": "new@example.com" }),
+        ),
         ("/v1/suppressions".to_owned(), json!({ "address": "new@example.com" })),
         (
             "/v1/recipients/forget".to_owned(),
@@ -266,9 +273,9 @@ async fn an_explanation_says_what_will_happen() {
     );
 }
 
-/// Shown to operators are hashes and ids. The one route that shows an address writes down who asked.
+/// Shown to operators are hashes and ids. A route that shows an address writes down who asked.
 #[tokio::test]
-async fn only_one_route_shows_who_a_mail_is_for() {
+async fn whoever_asks_who_a_mail_is_for_is_written_down() {
     let world = TestWorld::new().await;
     let id = world.record(&[notice_with_key("needle")]).await.remove(0);
     let shown = order(

@@ -350,6 +350,7 @@ impl Tour {
             "/v1/pauses",
             "/v1/queues/main/stats",
             "/v1/queues/main/dead-letters",
+            "/v1/rates",
             "/v1/replays",
             "/v1/replays/b",
             "/v1/suppressions",
@@ -362,6 +363,12 @@ impl Tour {
         }
         self.order(&format!("/v1/intents/{waits}/reveal"), json!({})).await;
         self.order(&format!("/v1/intents/{waits}/cancel"), json!({})).await;
+        self.order(&format!("/v1/intents/{waits}/message"), json!({})).await;
+        self.order(&format!("/v1/intents/{waits}/send-again"), json!({})).await;
+        self.order("/v1/mails/reveal", json!({ "ids": [waits] })).await;
+        for search in [json!({}), json!({ "q": "w0@example.com" })] {
+            assert_eq!(order(&self.world, "/v1/mails/search", &search).await.status, 200);
+        }
         self.order(&format!("{day}/accept"), json!({})).await;
         self.order("/v1/queues/main/try-now", json!({})).await;
         self.order("/v1/recipients/forget", json!({ "address": "w0@example.com" }))
@@ -482,6 +489,9 @@ async fn cost(others: i64) -> [u64; 4] {
     let keys = "INSERT INTO intent_keys (key, secret_id, outbox_id)
       SELECT 'k' || seq, 'k1', id FROM outbox WHERE id LIKE 'ntc_bulk%'";
     world.sql(keys, vec![]).await;
+    // Their events came all at once, and the rates count each once.
+    let counted = "UPDATE outbox_rates_position SET counted = (SELECT max(seq) FROM events)";
+    world.sql(counted, vec![]).await;
     let mut before = world.transport.rows_read();
     let mut visited = || {
         let now = world.transport.rows_read();

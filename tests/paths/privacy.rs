@@ -173,11 +173,35 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
     for path in ["/v1/suppressions", "/v1/suppressions/look-up", "/v1/suppressions/lift"] {
         shown.push(order(&world, path, &who).await.body.to_string());
     }
+    for q in ["", "needle@example.com"] {
+        let found = order(&world, "/v1/mails/search", &json!({ "q": q })).await.body;
+        assert!(found["items"][0].is_object(), "{found}");
+        shown.push(found.to_string());
+    }
 
     for mail in world.sql("SELECT id FROM outbox", vec![]).await {
         let id = text(&mail[0]);
         shown.push(world.intent(&id).await.to_string());
         shown.push(look(&world, &format!("/v1/explain/{id}")).await.body.to_string());
+        let again = json!({ "to": "other.needle@example.com" });
+        shown.push(
+            order(&world, &format!("/v1/intents/{id}/send-again"), &again)
+                .await
+                .body
+                .to_string(),
+        );
+        shown.push(
+            look(&world, &format!("/v1/intents/{id}/timeline"))
+                .await
+                .body
+                .to_string(),
+        );
+        // These two show it, and must leave it nowhere.
+        crate::message::message(&world, &id).await;
+        assert_eq!(
+            order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.status,
+            200
+        );
     }
     for path in [
         "/health",
@@ -189,6 +213,7 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
         "/v1/parking",
         "/v1/queues/main/stats",
         "/v1/queues/main/dead-letters",
+        "/v1/rates",
         "/v1/suppressions?all=true",
         "/v1/unknown",
     ] {

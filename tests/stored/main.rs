@@ -193,6 +193,30 @@ async fn everything_that_was_stored_is_answered_as_before() {
 }
 
 #[tokio::test]
+async fn the_rates_count_the_mails_that_a_release_has_sent() {
+    for record in records() {
+        let program = open_whole(&record).await;
+        let sent = program.get("/v1/mails?which=sent&limit=100").await;
+        let count = |words: &[&str]| {
+            let mails = list(&sent["items"]).iter();
+            mails
+                .filter(|mail| words.iter().any(|word| mail["delivery"] == *word))
+                .count()
+        };
+        let (delivered, bounced) = (count(&["delivered", "complained"]), count(&["bounced"]));
+        let total = program.get("/v1/rates?days=366").await["total"].clone();
+        assert!(
+            delivered > 0 && bounced > 0 && total["acceptMeanMs"].is_i64(),
+            "{total}"
+        );
+        assert_eq!(
+            json!([total["sent"], total["delivered"], total["bounced"], total["complained"]]),
+            json!([list(&sent["items"]).len(), delivered, bounced, count(&["complained"])])
+        );
+    }
+}
+
+#[tokio::test]
 async fn a_migration_that_loses_a_column_is_told_by_name() {
     for record in records() {
         let changes: Vec<&str> = LOSSES.iter().map(|(change, _)| *change).collect();

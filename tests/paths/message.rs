@@ -1,0 +1,170 @@
+//! What an operator sees of one mail: its text without its codes, its files, and its timeline.
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{
+    PRODUCER, TestWorld, click, file, hear, look, message_ids, notice_with_key, one_sent, order, refusal, report,
+};
+
+const SECOND: Duration = Duration::from_secs(1);
+
+pub async fn message(world: &TestWorld, id: &str) -> Json {
+    let answer = order(world, &format!("/v1/intents/{id}/message"), &json!({})).await;
+    assert_eq!(answer.status, 200, "{}", answer.body);
+    answer.body
+}
+
+/// A mail from a template with a one-time link, which its data repeat.
+pub fn with_link() -> Json {
+    let link = "https://example.com/cancel?a=1&token=s3cr3t";
+    json!({
+        "family": "renewal_notice", "idempotencyKey": "renewal", "to": "ada@example.com",
+        "businessAt": "2026-01-03T12:00:00Z",
+        "data": { "customerName": "<b>Ada</b>", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 19.00", "manageUrl": link },
+        "secret": { "cancelUrl": link },
+    })
+}
+
+/// Records a bulk mail and lets it go out.
+pub async fn send(world: &TestWorld, intent: Json) -> String {
+    let id = world.record(&[intent]).await.remove(0);
+    world.tick().await;
+    world.deliver().await;
+    assert_eq!(world.status(&id).await, "sent");
+    id
+}
+
+fn column<'a>(mail: &'a Json, name: &str) -> Vec<&'a str> {
+    let steps = mail["timeline"].as_array().unwrap().iter();
+    steps.map(|step| step[name].as_str().unwrap()).collect()
+}
+
+#[tokio::test]
+async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
+    let world = TestWorld::new().await.with_file_store();
+    let mut intent = report("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
+    intent["cc"] = json!("eve@example.com");
+    intent["content"]["html"] = json!("<p>Hello</p>");
+    intent["content"]["from"] = json!("Reports <reports@example.com>");
+    let id = world.record(&[intent]).await.remove(0);
+    let path = format!("/v1/intents/{id}/message");
+    assert_eq!(world.post(&path, PRODUCER, &json!({})).await.status, 401);
+    world.transport.take_requests();
+    let mail = message(&world, &id).await;
+    assert_eq!(world.transport.take_requests(), 1);
+    let pdf = |name, bytes| json!({ "name": name, "contentType": "application/pdf", "bytes": bytes, "inline": false });
+    for (name, wanted) in [
+        ("content", json!("stored")),
+        ("from", json!("Reports <reports@example.com>")),
+        ("to", json!(["Ada <ada@example.com>"])),
+        ("cc", json!(["eve@example.com"])),
+        ("subject", json!("Report of w1")),
+        ("html", json!("<p>Hello</p>")),
+        ("text", json!("See the attachments.")),
+        ("files", json!([pdf("small.pdf", 4), pdf("large.pdf", 70_000)])),
+    ] {
+        assert_eq!(mail[name], wanted, "{name}");
+    }
+    let line = look(&world, "/v1/audit").await.body["items"][0].clone();
+    assert_eq!(
+        (&line["action"], &line["subject"]),
+        (&json!("message_revealed"), &json!(id))
+    );
+    let nobody = order(&world, "/v1/intents/ntc_nobody123/message", &json!({})).await;
+    assert_eq!(refusal(&nobody), (404, "no_such_intent"));
+}
+
+#[tokio::test]
+async fn a_template_is_rendered_as_it_was_sent_but_for_its_secrets_and_says_if_it_has_changed() {
+    let world = TestWorld::new().await;
+    let id = send(&world, with_link()).await;
+    let mail = message(&world, &id).await;
+    assert!(!mail.to_string().contains("s3cr3t"), "{mail}");
+    let link = with_link()["secret"]["cancelUrl"].as_str().unwrap().to_owned();
+    let [subject, text] = ["subject", "text"].map(|name| mail[name].as_str().unwrap());
+    assert_eq!(
+        world.mailer.mails()[0].replace(&link, "https://hidden.invalid/"),
+        format!("ada@example.com\n{subject}\n{text}")
+    );
+    assert!(mail["html"].as_str().unwrap().contains("&lt;b&gt;Ada"));
+    assert_eq!(
+        (&mail["content"], &mail["hidden"]),
+        (&json!("rendered"), &json!(["cancelUrl"]))
+    );
+    let listed = order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.body;
+    assert_eq!(listed["items"][0]["subject"], subject);
+
+    world.sql("UPDATE outbox SET template_version = 'older'", vec![]).await;
+    let changed = message(&world, &id).await;
+    assert_eq!(
+        (&changed["content"], &changed["text"]),
+        (&json!("template_changed"), &mail["text"])
+    );
+    assert!(changed["notice"].as_str().unwrap().contains("template has changed"));
+    world.sql("UPDATE outbox SET template = 'retired'", vec![]).await;
+    let retired = message(&world, &id).await;
+    assert_eq!(
+        (&retired["content"], &retired["to"]),
+        (&json!("unreadable"), &mail["to"])
+    );
+}
+
+#[tokio::test]
+async fn the_timeline_tells_attempts_news_and_events_for_the_app_in_their_order() {
+    let world = TestWorld::with(crate::webhook::config()).await;
+    world.run_webhook().await;
+    let mut intent = notice_with_key("news");
+    intent["family"] = json!("announcement");
+    let id = world.record(&[intent]).await.remove(0);
+    world.mailer.fault("rate_limit", 1);
+    world.run_for(180 * SECOND, 60 * SECOND).await;
+    world.run_webhook().await;
+    let message_id = message_ids(&world).remove(0);
+    world.app.answers(|_| Ok(500));
+    hear(&world, "e1", &message_id, "email.delivered", json!({})).await;
+    world.run_webhook().await;
+    world.clock.advance(SECOND);
+    hear(&world, "e2", &message_id, "email.opened", json!({})).await;
+    world.clock.advance(SECOND);
+    click(&world, &id).await;
+    let told = look(&world, &format!("/v1/intents/{id}/timeline")).await.body;
+    assert_eq!(
+        column(&told, "text"),
+        [
+            "Sealpost recorded the mail.",
+            "The provider asked to wait.",
+            "The provider accepted it.",
+            "The app's endpoint accepted the event email.sent.",
+            "It was delivered to the recipient's mail server.",
+            "The app's endpoint has not accepted the event email.delivered (http_500). It is tried again.",
+            "It was opened.",
+            "The event email.opened is on its way to the app's endpoint.",
+            "The recipient used its link to unsubscribe.",
+            "The event sealpost.unsubscribed is on its way to the app's endpoint.",
+        ]
+    );
+    let mail = message(&world, &id).await;
+    assert_eq!(
+        (&mail["timeline"], &mail["state"]),
+        (&told["timeline"], &json!("delivered"))
+    );
+    assert!(world.mailer.messages()[0].to_string().contains("/v1/unsubscribe/"));
+    assert!(!mail.to_string().contains("/v1/unsubscribe/"));
+}
+
+#[tokio::test]
+async fn after_the_retention_it_says_that_the_text_is_gone_and_still_tells_what_became_of_the_mail() {
+    let (world, id, message_id) = one_sent().await;
+    hear(&world, "e1", &message_id, "email.delivered", json!({})).await;
+    world.clock.advance(8 * 86_400 * SECOND);
+    world.tick().await;
+    let mail = message(&world, &id).await;
+    assert_eq!(
+        (&mail["content"], &mail["to"], &mail["text"]),
+        (&json!("gone"), &json!([]), &Json::Null)
+    );
+    assert!(mail["notice"].as_str().unwrap().contains("retention"));
+    assert_eq!(column(&mail, "step"), ["recorded", "sent", "delivered", "pruned"]);
+}

@@ -1,0 +1,186 @@
+//! The rates: each mail counts once, whatever is repeated, lost or taken back, and also after its retention.
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use sealpost_testkit::{
+    TestWorld, Wire, hear, look, message_ids, notice_with_key, one_sent, order, refusal, report, unknown_rows,
+};
+
+const DAY: Duration = Duration::from_secs(86_400);
+
+fn counts(of: &Json) -> [i64; 4] {
+    ["sent", "delivered", "bounced", "complained"].map(|name| of[name].as_i64().unwrap())
+}
+
+async fn rates(world: &TestWorld, query: &str) -> Json {
+    let answer = look(world, &format!("/v1/rates?{query}")).await;
+    assert_eq!(answer.status, 200, "{}", answer.body);
+    answer.body
+}
+
+/// The counts of all families, which must be the same before a tick has added them and after it.
+async fn total(world: &TestWorld) -> [i64; 4] {
+    let before = rates(world, "days=30").await;
+    world.tick().await;
+    assert_eq!(rates(world, "days=30").await, before);
+    counts(&before["total"])
+}
+
+fn bounce(kind: &str) -> Json {
+    json!({ "bounce": { "type": kind, "subType": "General", "message": "No." } })
+}
+
+#[tokio::test]
+async fn mails_count_by_family_on_the_day_of_their_acceptance_and_outlast_the_retention() {
+    let world = TestWorld::new().await;
+    world.notices(4).await;
+    world.deliver().await;
+    world.clock.advance(DAY);
+    world.record(&[report("w1", json!(null))]).await;
+    world.deliver().await;
+    let ids = message_ids(&world);
+    for _ in 0..2 {
+        hear(&world, "e0", &ids[0], "email.delivered", json!({})).await;
+        hear(&world, "e1", &ids[0], "email.opened", json!({})).await;
+        hear(&world, "e2", &ids[1], "email.bounced", bounce("Permanent")).await;
+        hear(&world, "e3", &ids[2], "email.delivered", json!({})).await;
+        hear(&world, "e4", &ids[2], "email.complained", json!({})).await;
+        assert_eq!(total(&world).await, [5, 2, 1, 1]);
+    }
+    let all = rates(&world, "").await;
+    let days: Vec<_> = all["total"]["days"].as_array().unwrap().iter().map(counts).collect();
+    assert_eq!(days, [[[0; 4]; 5].as_slice(), &[[4, 2, 1, 1], [1, 0, 0, 0]]].concat());
+    assert_eq!(all["total"]["days"][6]["day"], all["until"]);
+    assert_eq!(counts(&rates(&world, "days=1").await["total"]), [1, 0, 0, 0]);
+
+    world.clock.advance(9 * DAY);
+    world.tick().await;
+    assert_eq!(world.sql("SELECT 1 FROM letters", vec![]).await.len(), 0);
+    hear(&world, "e5", &ids[3], "email.delivered", json!({})).await;
+    let notice = rates(&world, "days=30&family=notice").await["items"].clone();
+    assert_eq!(
+        (notice.as_array().unwrap().len(), counts(&notice[0])),
+        (1, [4, 3, 1, 1])
+    );
+    assert_eq!(notice[0]["bouncePercent"], 25.0);
+    let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
+    for (metric, value) in [("sent_total", 4), ("delivered", 3), ("bounced", 1), ("complained", 1)] {
+        let line = format!("\nsealpost_{metric}{{family=\"notice\"}} {value}\n");
+        assert!(metrics.contains(&line), "{line} in {metrics}");
+    }
+    for (query, code) in [
+        ("days=0", "query_invalid"),
+        ("days=367", "query_invalid"),
+        ("family=notices", "family_unknown"),
+    ] {
+        assert_eq!(refusal(&look(&world, &format!("/v1/rates?{query}")).await), (422, code));
+    }
+}
+
+#[tokio::test]
+async fn a_later_event_takes_a_count_back_and_a_repeated_tick_adds_nothing() {
+    let (world, _, message_id) = one_sent().await;
+    hear(&world, "e1", &message_id, "email.bounced", bounce("Transient")).await;
+    world.transport.next_with("outbox_rates_position", Wire::LoseAnswer);
+    world.tick().await;
+    assert_eq!(total(&world).await, [1, 0, 1, 0]);
+    hear(&world, "e2", &message_id, "email.delivered", json!({})).await;
+    assert_eq!(total(&world).await, [1, 1, 0, 0]);
+    hear(&world, "e3", &message_id, "email.bounced", bounce("Permanent")).await;
+    assert_eq!(total(&world).await, [1, 0, 1, 0]);
+}
+
+#[tokio::test]
+async fn a_verdict_that_is_disproved_is_taken_back_from_its_own_day() {
+    let world = TestWorld::new().await;
+    let ids = unknown_rows(&world, 2).await;
+    assert_eq!(total(&world).await, [0; 4]);
+    let of_the_other = message_ids(&world).remove(1);
+    let verdict = json!({ "verdict": "sent", "messageId": of_the_other, "note": "found" });
+    let resolved = order(&world, &format!("/v1/unknown/{}/resolve", ids[0]), &verdict).await;
+    assert_eq!(resolved.status, 200);
+    world.clock.advance(DAY);
+    hear(&world, "e1", &of_the_other, "email.delivered", json!({})).await;
+    assert_eq!(world.statuses(&ids).await, ["unknown", "sent"]);
+    assert_eq!(total(&world).await, [1, 1, 0, 0]);
+    let today = rates(&world, "days=1").await["total"].clone();
+    assert_eq!((counts(&today), &today["acceptMeanMs"]), ([1, 1, 0, 0], &Json::Null));
+}
+
+#[tokio::test]
+async fn the_time_until_acceptance_counts_from_the_202_or_the_scheduled_time() {
+    let world = TestWorld::new().await;
+    world.mailer.latency.set(Duration::ZERO);
+    let mut later = notice_with_key("later");
+    later["notBefore"] = json!(world.clock.now().plus(Duration::from_secs(20)).to_string());
+    let ids = world.record(&[notice_with_key("a"), notice_with_key("b"), later]).await;
+    for (id, wait_ms) in ids.iter().zip([400, 9_600, 11_000]) {
+        world.clock.advance(Duration::from_millis(wait_ms));
+        world.deliver_ids(&[id]).await;
+    }
+    assert_eq!(total(&world).await, [3, 0, 0, 0]);
+    let all = rates(&world, "").await["total"].clone();
+    let times = ["acceptMeanMs", "acceptP50Ms", "acceptP95Ms"].map(|name| all[name].as_i64());
+    assert_eq!(times, [Some(3_800), Some(1_000), Some(15_000)]);
+    let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
+    for line in [
+        r#"_bucket{family="notice",le="0.250"} 0"#,
+        r#"_bucket{family="notice",le="5.000"} 2"#,
+        r#"_bucket{family="notice",le="+Inf"} 3"#,
+        r#"_sum{family="notice"} 11.400"#,
+    ] {
+        assert!(
+            metrics.contains(&format!("\nsealpost_accept_seconds{line}\n")),
+            "{line}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_mail_writes_nothing_for_the_rates_and_reading_them_visits_no_mail() {
+    let world = TestWorld::new().await;
+    let visited = async || {
+        world.tick().await;
+        let before = world.transport.rows_read();
+        rates(&world, "").await;
+        world.transport.rows_read() - before
+    };
+    world.record(&[notice_with_key("first")]).await;
+    world.deliver().await;
+    hear(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    assert_eq!(world.sql("SELECT 1 FROM outbox_rates", vec![]).await.len(), 0);
+    let few = visited().await;
+    world.notices(100).await;
+    world.deliver().await;
+    assert_eq!(visited().await, few);
+}
+
+#[tokio::test]
+async fn an_alarm_comes_before_the_limits_of_the_provider_and_ends_with_its_week() {
+    let world = TestWorld::new().await;
+    world.notices(100).await;
+    world.deliver().await;
+    let ids = message_ids(&world);
+    let alarms = async || {
+        world.tick().await;
+        let raised = look(&world, "/v1/alarms").await.body["items"].clone();
+        let raised = raised.as_array().unwrap().iter();
+        let mut names: Vec<_> = raised.map(|one| one["alarm"].as_str().unwrap().to_owned()).collect();
+        names.sort();
+        names
+    };
+    for id in &ids[..2] {
+        hear(&world, id, id, "email.bounced", bounce("Permanent")).await;
+    }
+    hear(&world, &ids[2], &ids[2], "email.complained", json!({})).await;
+    assert_eq!(alarms().await, [""; 0], "2% bounced, and one complaint may be chance");
+    hear(&world, &ids[3], &ids[3], "email.bounced", bounce("Permanent")).await;
+    assert_eq!(alarms().await, ["bounces_high"]);
+    hear(&world, &ids[4], &ids[4], "email.complained", json!({})).await;
+    world.clock.advance(6 * DAY);
+    assert_eq!(alarms().await, ["bounces_high", "complaints_high"]);
+    world.clock.advance(DAY);
+    assert_eq!(alarms().await, [""; 0]);
+}

@@ -1,0 +1,206 @@
+//! An operator sends a mail again: a new mail, once for each order, and under all the rules of the first.
+
+use std::time::Duration;
+
+use sealpost::http::Response;
+use serde_json::{Value as Json, json};
+
+use crate::message::{message, send, with_link};
+use sealpost_testkit::{
+    PRODUCER, TestWorld, Wire, config_with, file, look, notice_with_key, one_sent, order, refusal, report, tokens_of,
+    unknown_row,
+};
+
+const DAY: Duration = Duration::from_secs(86_400);
+
+async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
+    order(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
+}
+
+/// Sends a mail again, lets the new one go its way, and returns its id.
+async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
+    let answer = again(world, id, arguments).await;
+    assert_eq!(answer.status, 202, "{}", answer.body);
+    world.deliver().await;
+    answer.body["id"].as_str().unwrap().to_owned()
+}
+
+/// For each mail that went out, whether its addresses or headers have this text.
+fn mentions(world: &TestWorld, text: &str) -> Vec<bool> {
+    let mails = world.mailer.messages();
+    mails.iter().map(|mail| mail.to_string().contains(text)).collect()
+}
+
+#[tokio::test]
+async fn each_order_makes_one_new_mail_that_names_the_first_even_if_its_answer_is_lost() {
+    let (world, id, _) = one_sent().await;
+    let path = format!("/v1/intents/{id}/send-again");
+    assert_eq!(world.post(&path, PRODUCER, &json!({})).await.status, 401);
+    let once = json!({ "orderId": "ticket-0001" });
+    world.transport.next(Wire::Pass);
+    world.transport.next(Wire::LoseAnswer);
+    assert_eq!(
+        refusal(&again(&world, &id, once.clone()).await),
+        (503, "database_ambiguous")
+    );
+    world.run_for(Duration::from_secs(120), Duration::from_secs(60)).await;
+    // Longer than the ids of other operations are kept.
+    world.clock.advance(3 * DAY);
+    world.tick().await;
+    let repeated = again(&world, &id, once).await;
+    assert_eq!((repeated.status, &repeated.body["duplicate"]), (200, &json!(true)));
+    let second = repeated.body["id"].as_str().unwrap();
+    let elsewhere = json!({ "orderId": "ticket-0001", "to": "eve@example.com" });
+    assert_eq!(refusal(&again(&world, &id, elsewhere).await), (409, "order_known"));
+    let third = sent_again(&world, &id, json!({ "orderId": "ticket-0002" })).await;
+    let of_another = again(&world, second, json!({ "orderId": "ticket-0002" })).await;
+    assert_eq!(refusal(&of_another), (409, "order_known"));
+
+    let mails = world.mailer.mails();
+    assert_eq!(mails, [mails[0].as_str(); 3]);
+    assert_eq!(world.intent(second).await["resendOf"], id);
+    assert_eq!(message(&world, &id).await["sentAgainAs"], json!([second, third]));
+    let log = look(&world, "/v1/audit?first=oldest").await.body["items"].clone();
+    let actions = [0, 1, 2].map(|at| log[at]["action"].as_str().unwrap());
+    assert_eq!(actions, ["mail_sent_again", "mail_sent_again", "message_revealed"]);
+    assert_eq!(
+        world.record(&[notice_with_key("n0")]).await,
+        [id],
+        "the key stays with the first"
+    );
+}
+
+#[tokio::test]
+async fn a_corrected_address_gets_it_alone_with_files_that_outlast_the_first_mail() {
+    let world = TestWorld::new().await.with_file_store();
+    let mut intent = report("w1", json!([file("small.pdf", 4), file("large.pdf", 70_000)]));
+    intent["cc"] = json!("eve@example.com");
+    let id = send(&world, intent).await;
+    world.pause("report", 9 * DAY).await;
+    let new = sent_again(&world, &id, json!({ "to": "ada@example.org" })).await;
+    let forget = async |address: &str| order(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
+    assert_eq!(forget("ada@example.com").await.body["removed"]["attachments"], 2);
+    world.clock.advance(8 * DAY);
+    world.tick().await;
+    world.lift("report").await;
+    world.deliver().await;
+    assert_eq!(world.status(&new).await, "sent");
+    let mails = world.mailer.messages();
+    assert_eq!(mails[1]["to"], json!(["ada@example.org"]));
+    assert_eq!(mails[1]["attachments"].as_array().unwrap().len(), 2);
+    assert_eq!(mails[1]["attachments"], mails[0]["attachments"]);
+    assert_eq!(mentions(&world, "eve@example.com"), [true, false]);
+    assert_eq!(forget("ada@example.org").await.body["removed"]["letters"], 1);
+    assert_eq!(world.files.as_ref().unwrap().keys(), [""; 0]);
+}
+
+#[tokio::test]
+async fn nobody_gets_it_who_is_suppressed_or_not_allowed() {
+    let (mut world, id, _) = one_sent().await;
+    for address in ["n0@example.com", "eve@example.com"] {
+        world.suppress(address).await;
+    }
+    for arguments in [json!({}), json!({ "to": "Eve@example.com" }), json!({ "dryRun": true })] {
+        assert_eq!(
+            refusal(&again(&world, &id, arguments).await),
+            (409, "recipient_suppressed")
+        );
+    }
+    world.config = config_with(&[("ALLOWED_RECIPIENTS", "team@example.com")]);
+    let new = sent_again(&world, &id, json!({ "to": "stranger@example.com" })).await;
+    assert_eq!(world.state(&new).await.1, "recipient_not_allowed");
+    assert_eq!(world.mailer.accepted(), 1);
+}
+
+#[tokio::test]
+async fn a_one_time_link_goes_to_no_other_address_and_no_mail_after_its_window() {
+    let world = TestWorld::new().await;
+    let id = send(&world, with_link()).await;
+    let may = message(&world, &id).await["sendAgain"].clone();
+    assert_eq!(may, json!({ "possible": true, "toAnotherAddress": false, "why": null }));
+    let elsewhere = again(&world, &id, json!({ "to": "eve@example.com" })).await;
+    assert_eq!(refusal(&elsewhere), (409, "secret_for_other_recipient"));
+    sent_again(&world, &id, json!({ "to": "ada@example.com" })).await;
+    world.tick().await;
+    world.deliver().await;
+    let mails = world.mailer.mails();
+    assert_eq!(mails, [mails[0].as_str(); 2]);
+    world.clock.advance(2 * DAY);
+    assert_eq!(refusal(&again(&world, &id, json!({})).await), (409, "window_closed"));
+}
+
+#[tokio::test]
+async fn a_mail_that_is_not_finished_or_whose_text_is_gone_is_refused() {
+    let world = TestWorld::new().await;
+    let unknown = unknown_row(&world).await;
+    let ids = world.record(&["waits", "forgotten", "old"].map(notice_with_key)).await;
+    world.deliver_ids(&[&ids[1], &ids[2]]).await;
+    order(
+        &world,
+        "/v1/recipients/forget",
+        &json!({ "address": "forgotten@example.com" }),
+    )
+    .await;
+    let wrong = again(&world, &ids[2], json!({ "to": "a@example.com\r\nBcc: b@example.com" })).await;
+    assert_eq!(refusal(&wrong), (422, "address_invalid"));
+    world.clock.advance(8 * DAY);
+    world.tick().await;
+    for (id, code) in [
+        (&unknown, "not_finished"),
+        (&ids[0], "not_finished"),
+        (&ids[1], "letter_gone"),
+        (&ids[2], "letter_gone"),
+    ] {
+        let answer = again(&world, id, json!({})).await;
+        assert_eq!(refusal(&answer), (409, code));
+        assert_eq!(message(&world, id).await["sendAgain"]["why"], answer.body["detail"]);
+    }
+}
+
+#[tokio::test]
+async fn a_person_who_is_forgotten_between_the_read_and_the_write_gets_no_copy() {
+    let (world, id, _) = one_sent().await;
+    world.transport.take_requests();
+    world.transport.next(Wire::Pass);
+    world.transport.next(Wire::Refuse);
+    again(&world, &id, json!({})).await;
+    let write = world.transport.bodies().pop().unwrap();
+    order(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await;
+    let before = world.everything().await;
+    assert!(write.contains("copy_of = "));
+    world.transport.arrives_late(&write);
+    assert_eq!(world.everything().await, before);
+    assert_eq!(world.sql("SELECT 1 FROM outbox", vec![]).await.len(), 1);
+}
+
+#[tokio::test]
+async fn the_new_mail_belongs_to_the_app_of_the_first_and_keeps_to_its_rules() {
+    let tokens = tokens_of(&["shop", "blog"]);
+    let with = |rules| config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", rules)]);
+    let mut world = TestWorld::with(with("shop: mails=own; blog: mails=own")).await;
+    let email = world
+        .post("/emails", "Bearer shop", &crate::emails::email("ada"))
+        .await
+        .body;
+    let id = email["id"].as_str().unwrap();
+    world.deliver().await;
+    let new = sent_again(&world, id, json!({})).await;
+    assert_eq!(world.status(&new).await, "sent");
+    for (token, status) in [("Bearer shop", 200), ("Bearer blog", 404)] {
+        assert_eq!(world.get(&format!("/v1/intents/{new}"), token).await.status, status);
+    }
+    world.config = with("shop: families=notice");
+    assert_eq!(refusal(&again(&world, id, json!({})).await), (409, "not_sendable"));
+}
+
+#[tokio::test]
+async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
+    let world = TestWorld::new().await;
+    let mut email = crate::emails::email("ada");
+    email["headers"] = json!({ "Message-Id": "<own@example.com>", "X-Order": "order-7" });
+    let email = world.post("/emails", PRODUCER, &email).await.body;
+    world.deliver().await;
+    sent_again(&world, email["id"].as_str().unwrap(), json!({})).await;
+    assert_eq!(mentions(&world, "own@example.com"), [true, false]);
+    assert_eq!(mentions(&world, "order-7"), [true, true]);
+}
