@@ -185,7 +185,7 @@ async fn every_link_leads_to_a_page_and_every_button_to_something_that_can_be_do
         .map(|one| one.name)
         .filter(|name| !offered.contains(*name))
         .collect();
-    assert_eq!(missing, ["discard_many"], "only one input is parked");
+    assert_eq!(missing, ["replay_parked"], "the parked event is still no event");
 }
 
 #[tokio::test]
@@ -216,7 +216,7 @@ async fn markup_in_every_field_of_a_mail_stays_text() {
         "Send again",
         "Mails",
         "Logs",
-        "Needs attention",
+        "Attention",
         "Unreadable",
         "Event of the provider",
     ] {
@@ -265,6 +265,10 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
 
     world.clock.advance(MINUTE);
     let mut other = Browser::sign_in(&world).await;
+    other.cookies.clear();
+    other.open(&list).await;
+    other.submit("Sign in", &[("token", "operator")]).await;
+    assert_eq!(other.url, list, "a colleague's link leads to its page");
     other
         .cookies
         .insert("sealpost_reveal".to_owned(), browser.cookies["sealpost_reveal"].clone());
@@ -272,7 +276,7 @@ async fn personal_data_shows_after_a_deliberate_step_and_each_view_is_logged() {
     assert!(is_personal(
         other.submit("Search", &[("q", &id), ("reveal", "true")]).await
     ));
-    assert!(!is_personal(other.submit("Hide personal data", &[]).await));
+    assert!(!is_personal(other.submit("Hide", &[]).await));
     world.clock.advance(14 * MINUTE);
     assert!(!is_personal(browser.open(&list).await), "and for a quarter of an hour");
 }

@@ -20,17 +20,17 @@ use crate::ports::World;
 
 /// The views: name, path, meaning, and a JSON pointer into the answers to its count or its list.
 const VIEWS: [(&str, &str, &str, &str); 7] = [
-    ("Unknown", "unknown", "may or may not have gone out", "/stats/unknown"),
+    ("Unknown", "unknown", "may have gone out", "/stats/unknown"),
     (
         "Dead letters",
         "dead_letters?class=pipeline",
-        "cannot be sent as they are",
+        "cannot be sent",
         "/stats/dead/pipeline",
     ),
     (
         "Declined",
         "dead_letters?class=recipient",
-        "by the provider, at every try",
+        "by the provider",
         "/stats/dead/recipient",
     ),
     (
@@ -39,12 +39,12 @@ const VIEWS: [(&str, &str, &str, &str); 7] = [
         "in the last 24 hours",
         "/stats/unreached",
     ),
-    ("Undelivered", "undelivered", "no report after 24 hours", "/undelivered"),
-    ("Unreadable", "parking", "input that was set aside", "/stats/parked"),
+    ("Undelivered", "undelivered", "no report for a day", "/undelivered"),
+    ("Unreadable", "parking", "input, set aside", "/stats/parked"),
     (
-        "Events for the app",
+        "App events",
         "undelivered_events",
-        "not accepted by its endpoint",
+        "refused by the app",
         "/undelivered_events",
     ),
 ];
@@ -130,8 +130,8 @@ pub(super) fn waiting(listed: &Listed<'_>) -> Markup {
         actions.push(button(&url("try_now", &[("family", family)]), "Try failed mails now"));
     }
     // A purge cannot filter by cause, so it would cancel more than this list shows.
-    if cause.is_empty() && items.iter().any(|mail| mail.text("status") != "processing") {
-        actions.push(button(&url("purge", &[("family", family)]), "Cancel all these"));
+    if cause.is_empty() && !items.is_empty() {
+        actions.push(listed.tried("purge", Fields::of(&[("family", family)]), "Cancel all these"));
     }
     html! {
         @if !cause.is_empty() {
@@ -169,7 +169,7 @@ pub(super) fn dead_letters(listed: &Listed<'_>) -> Markup {
         actions.push(button(&chosen.url("retry_dead"), "Retry all these"));
     }
     if !items.is_empty() {
-        actions.push(button(&chosen.with("scope", "dead").url("purge"), "Cancel all these"));
+        actions.push(listed.tried("purge", chosen.with("scope", "dead"), "Cancel all these"));
     }
     let each = |mail: &Value| {
         html! {
@@ -207,13 +207,13 @@ fn source(entry: &Value) -> &str {
 }
 
 /// The buttons of an unreadable input. A dead letter has its own on its page.
-fn parked_actions(entry: &Value) -> Markup {
+fn parked_actions(listed: &Listed<'_>, entry: &Value) -> Markup {
     let hash = [("hash", entry.text("hash"))];
     html! {
         @if entry.text("source") == "outbox" {
             (button(&mail_url(entry.text("origin")), "Open the mail"))
         } @else if entry.text("state") == "parked" {
-            @if !entry.flag("bodyGone") { (button(&url("replay_parked", &hash), "Read again")) }
+            (listed.tried("replay_parked", Fields::of(&hash), "Read again"))
             (button(&url("discard_parked", &hash), "Discard"))
         }
     }
@@ -223,7 +223,7 @@ pub(super) fn parking(listed: &Listed<'_>) -> Markup {
     let (visit, items) = (listed.visit, listed.answer.items());
     let states = [
         ("parked", "Open"),
-        ("replayed", "Read again"),
+        ("replayed", "Processed"),
         ("discarded", "Discarded"),
     ];
     let cells = |entry: &Value| {
@@ -232,7 +232,7 @@ pub(super) fn parking(listed: &Listed<'_>) -> Markup {
             plain(&phrase(entry.text("reason"))),
             plain(&counted(entry.number("times"), "time")),
             when(entry, "lastSeenAt", visit.now),
-            parked_actions(entry),
+            parked_actions(listed, entry),
         ]
     };
     html! {
@@ -260,7 +260,7 @@ pub(super) fn parked(listed: &Listed<'_>) -> Markup {
                 ]))
                 @if entry.flag("bodyGone") { p { "Its content is not stored any more." } } @else { pre { (entry.text("body")) } }
             }
-            (buttons(&[parked_actions(entry)]))
+            (buttons(&[parked_actions(listed, entry)]))
         }
     }
 }

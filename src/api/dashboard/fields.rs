@@ -61,6 +61,17 @@ impl Fields {
         format!("/dashboard{slash}{page}{mark}{query}")
     }
 
+    /// The page that posted the form; the overview if the form names anything but a page of the dashboard.
+    pub(super) fn back(&self) -> &str {
+        let back = self.get("back");
+        let is_plain = back.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'@');
+        if is_plain && back.starts_with("/dashboard/") && !back.contains("..") {
+            back
+        } else {
+            "/dashboard"
+        }
+    }
+
     /// Converts the fields that the operation knows to its arguments.
     pub(super) fn arguments(&self, operation: &Operation) -> Map<String, Value> {
         let mut arguments = Map::new();

@@ -28,7 +28,7 @@ const MENU: [(&str, &[(&str, &str)]); 6] = [
     ("Overview", &[("", "")]),
     ("Mails", &[("/mails", "")]),
     (
-        "Needs attention",
+        "Attention",
         &[
             ("/attention", "Summary"),
             ("/unknown", "Unknown"),
@@ -37,7 +37,7 @@ const MENU: [(&str, &[(&str, &str)]); 6] = [
             ("/mails?which=unreached", "Not reached"),
             ("/undelivered", "Undelivered"),
             ("/parking", "Unreadable"),
-            ("/undelivered_events", "Events for the app"),
+            ("/undelivered_events", "App events"),
         ],
     ),
     ("Rates", &[("/rates", "")]),
@@ -124,14 +124,23 @@ impl Visit<'_> {
         let current = MENU.iter().find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == tab));
         let (section, tabs) = current.copied().unwrap_or(("Dashboard", &[]));
         let header = html! {
-            search { (self.form("search", "find", &html! {
-                input type="search" name="q" required autocomplete="off" spellcheck="false" aria-label="Search mails"
-                    placeholder="Email address, mail id, provider's id or key";
-                button { "Search" }
-                @if self.reveals.is_none() {
-                    label { input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)" }
+            search {
+                (self.form("search", "find", &html! {
+                    input type="search" name="q" required autocomplete="off" spellcheck="false" aria-label="Search mails"
+                        placeholder="Email address, id or key";
+                    button { "Search" }
+                    @if self.reveals.is_none() {
+                        label { input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)" }
+                    }
+                }))
+                @if self.reveals.is_some() {
+                    (self.form("hide", "visible warn", &html! {
+                        (hidden("back", &self.here))
+                        span { "Personal data is visible; views are logged." }
+                        button.quiet { "Hide" }
+                    }))
                 }
-            })) }
+            }
             (self.form("sign-out", "out", &html! { button.quiet { "Sign out" } }))
             nav aria-label="Main" {
                 @for (name, tabs) in MENU {
@@ -142,13 +151,6 @@ impl Visit<'_> {
             }
         };
         let main = html! {
-            @if self.reveals.is_some() {
-                (self.form("hide", "note warn line", &html! {
-                    span { "Personal data is visible, and each view goes into the operator log." }
-                    (hidden("back", &self.here))
-                    button.quiet { "Hide personal data" }
-                }))
-            }
             @if tabs.len() > 1 {
                 nav.tabs aria-label=(section) {
                     @for (path, name) in tabs {

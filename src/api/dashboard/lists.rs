@@ -1,16 +1,23 @@
 //! The pages that show what one operation answers: where each stands in the menu, and how it introduces itself.
 
+use core::cell::RefCell;
+
 use maud::{Markup, html};
 use serde_json::Value;
 
 use super::fields::Fields;
+use super::forms::TRIAL_NOTE;
 use super::frame::{PageContext, Visit};
 use super::members::Members as _;
-use super::parts::{alert, link, paging, plain};
+use super::outcomes::has_effect;
+use super::parts::{alert, button, link, paging, plain};
 use super::words::refusal;
 use super::{attention, controls, logs, personal, rates};
 use crate::http::message::Response;
 use crate::ports::World;
+
+/// The most dry runs for the buttons of one page. Each costs a round trip or two.
+const TRIALS_MAX: usize = 10;
 
 /// What a list shows.
 pub(super) struct Listed<'a> {
@@ -18,6 +25,18 @@ pub(super) struct Listed<'a> {
     pub(super) answer: &'a Value,
     /// The recipients and subjects of the entries' mails; null while personal data is hidden.
     pub(super) revealed: &'a Value,
+    /// The actions that the page would like to offer, and the URLs of those whose dry run has an effect.
+    wanted: RefCell<Vec<(&'static str, Fields)>>,
+    working: Vec<String>,
+}
+
+impl Listed<'_> {
+    /// The button of an action of which only a dry run can tell whether it works. It is empty until that has run, and if it fails.
+    pub(super) fn tried(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
+        let url = fields.url(name);
+        self.wanted.borrow_mut().push((name, fields));
+        html! { @if self.working.contains(&url) { (button(&url, text)) } }
+    }
 }
 
 /// One such page.
@@ -103,7 +122,7 @@ const LISTS: [List; 19] = [
         only: None,
         tab: "/parking",
         title: "Unreadable input",
-        about: "Sealpost keeps every queue message, provider event and letter that it cannot understand. Fix the cause and have it read again, or discard it.",
+        about: "Sealpost keeps every queue message, provider event and letter that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it.",
         mail: "",
         render: attention::parking,
     },
@@ -230,12 +249,28 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         name => context.read(name, &visit.given).await,
     };
     let revealed = personal::of_mails(context, answer.items(), list.mail).await;
-    let listed = Listed {
+    let mut listed = Listed {
         visit,
         answer: &answer,
         revealed: &revealed,
+        wanted: RefCell::default(),
+        working: Vec::new(),
     };
-    render(list, &listed)
+    let page = render(list, &listed);
+    for (name, fields) in listed.wanted.take().into_iter().take(TRIALS_MAX) {
+        // A purge would cancel a thousand mails only to roll that back.
+        let trial = fields
+            .with("note", TRIAL_NOTE)
+            .with("limit", if name == "purge" { "1" } else { "" });
+        if has_effect(name, &context.read(name, &trial).await) {
+            listed.working.push(fields.url(name));
+        }
+    }
+    if listed.working.is_empty() {
+        page
+    } else {
+        render(list, &listed)
+    }
 }
 
 fn render(list: &List, listed: &Listed<'_>) -> Response {

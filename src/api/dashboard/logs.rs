@@ -3,11 +3,11 @@
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::fields::url;
+use super::fields::{Fields, url};
 use super::lists::Listed;
 use super::mails::MailTable;
 use super::members::Members as _;
-use super::parts::{Tone, badge, button, foreign, link, mail_link, plain, recipient_link, switch, table};
+use super::parts::{Tone, badge, button, buttons, foreign, link, mail_link, plain, recipient_link, switch, table};
 use super::words::{counted, date, grouped, phrase, scope, short, when};
 
 pub(super) fn audit(listed: &Listed<'_>) -> Markup {
@@ -87,7 +87,7 @@ pub(super) fn days(listed: &Listed<'_>) -> Markup {
         let chosen = [("day", day.text("day"))];
         let missing = day.number("missing");
         let findings = [
-            (day.number("owed"), "mail", " still waiting"),
+            (day.number("owed"), "mail", " not finished"),
             (day.number("notHeardOf"), "mail", " without a report"),
             (day.number("newsWithoutMail"), "report", " without a mail"),
         ];
@@ -135,9 +135,9 @@ pub(super) fn differences(listed: &Listed<'_>) -> Markup {
                 }
                 "."
             }
-            p.buttons { (button(&url("accept_missing", &[("day", day.text("day"))]), "Accept the loss")) }
+            (buttons(&[listed.tried("accept_missing", Fields::of(&[("day", day.text("day"))]), "Accept the loss")]))
         }
-        @for (part, title) in [("owed", "Mails that were still waiting"), ("notHeardOf", "Mails without a report from the provider")] {
+        @for (part, title) in [("owed", "Mails that were not finished"), ("notHeardOf", "Mails without a report from the provider")] {
             @if !day.list(part).is_empty() { h2 { (title) } (MailTable::of(day.list(part), &Value::Null, "").show(visit)) }
         }
         @if !day.list("newsWithoutMail").is_empty() {

@@ -171,6 +171,22 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
                 } @else {
                     (personal::offer(visit, "The recipient and the content are hidden.", "Show the mail"))
                 }
+            }
+            section {
+                h2 { "Timeline" }
+                ol.card.timeline {
+                    @for step in told.list("timeline") {
+                        li class=(step_tone(step.text("step")).class()) data-step=(step.text("step")) {
+                            (step.text("text"))
+                            @if matches!(step.text("step"), "attempt_failed" | "failed" | "dead_letter") && !step.text("code").is_empty() {
+                                " Reason: " (phrase(step.text("code"))) "."
+                            }
+                            small { time datetime=(step.text("at")) { (moment(step.text("at"))) } }
+                        }
+                    }
+                }
+            }
+            section {
                 h2 { "Details" }
                 div.card { (facts(&[
                     ("Id", html! { span.id { (id) } }),
@@ -181,20 +197,6 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
                     ("Not after", when(story, "notAfter", visit.now)),
                     ("Revision", html! { @if story.number("revision") > 1 { (story.number("revision")) } }),
                 ])) }
-            }
-            section {
-                h2 { "Timeline" }
-                ol.card.timeline {
-                    @for step in told.list("timeline") {
-                        li class=(step_tone(step.text("step")).class()) {
-                            (step.text("text"))
-                            @if matches!(step.text("step"), "attempt_failed" | "failed" | "dead_letter") && !step.text("code").is_empty() {
-                                " Reason: " (phrase(step.text("code"))) "."
-                            }
-                            small { time datetime=(step.text("at")) { (moment(step.text("at"))) } }
-                        }
-                    }
-                }
             }
         }
     };

@@ -56,15 +56,20 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         return notice(403, "The dashboard is closed", text);
     }
     let (given, is_posted) = (Fields::read(request), request.method == "POST");
+    let here = if is_posted {
+        url("", &[])
+    } else {
+        given.url(&rest.join("/"))
+    };
     if is_posted && rest == ["sign-in"] {
-        return sign_in(config, given.get("token"), now);
+        return sign_in(config, &given, now);
     }
     let Some(session) = Session::of(config, request, now) else {
-        return sign_in_page(None);
+        return sign_in_page(&here, None);
     };
     match once::is_over(world.database(), &session.end_id()).await {
         Ok(false) => {}
-        Ok(true) => return sign_in_page(None),
+        Ok(true) => return sign_in_page(&here, None),
         // Without the database, it is unknown whether this session was signed out.
         Err(_) => {
             let text = "What is recorded is safe, and nothing was changed. Try again in a moment.";
@@ -75,11 +80,6 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         let text = "Nothing was changed. Open the page again, and send the form once more.";
         return notice(403, "This form is too old", text);
     }
-    let here = if is_posted {
-        url("", &[])
-    } else {
-        given.url(&rest.join("/"))
-    };
     let (name, given) = match rest {
         [] => ("", given),
         [name] => (*name, given),
@@ -130,7 +130,8 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str, is_posted: bo
     }
 }
 
-fn sign_in(config: &Config, token: &str, now: Millis) -> Response {
+fn sign_in(config: &Config, given: &Fields, now: Millis) -> Response {
+    let token = given.get("token");
     let authorization = format!("Bearer {token}");
     let shown = Request {
         authorization: Some(&authorization),
@@ -141,18 +142,21 @@ fn sign_in(config: &Config, token: &str, now: Millis) -> Response {
         config.operators.hash_of(token),
     ) {
         (Ok(operator), Some(hash)) => {
-            redirect("/dashboard").with_header("set-cookie", Session::begin(config, &operator, &hash, now))
+            redirect(given.back()).with_header("set-cookie", Session::begin(config, &operator, &hash, now))
         }
-        (Ok(_) | Err(_), _) => sign_in_page(Some(
-            "This is not an operator token. An app's token does not open the dashboard.",
-        )),
+        (Ok(_) | Err(_), _) => sign_in_page(
+            given.back(),
+            Some("This is not an operator token. An app's token does not open the dashboard."),
+        ),
     }
 }
 
-fn sign_in_page(error: Option<&str>) -> Response {
+/// Asks for the token, and leads to `back` afterwards.
+fn sign_in_page(back: &str, error: Option<&str>) -> Response {
     let form = html! {
         form.stack method="post" action="/dashboard/sign-in" {
             @if let Some(error) = error { (parts::alert(error)) }
+            (parts::hidden("back", back))
             label { "Operator token" input name="token" type="password" autocomplete="current-password" required autofocus; }
             button { "Sign in" }
             small { "You stay signed in for eight hours, in this browser only." }

@@ -112,7 +112,7 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
             "resolve" if answer.flag("duplicate") => "This decision was recorded before.",
             "resolve" => @match given.get("verdict") {
                 "sent" => { "The mail " (be) " marked as sent." }
-                "not_sent" => { "The mail " (be) " marked as failed." }
+                "not_sent" => { "The mail " (be) " marked as not sent, and counts as failed." }
                 _ => { "A new mail " (be) " queued for the same recipients." (new_mail) }
             },
             "suppress" | "lift_suppression" => {
@@ -129,9 +129,8 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
                 @let removed = answer.member("removed");
                 @let kinds: Vec<String> = ERASED.iter().filter(|(member, _)| removed.number(member) > 0)
                     .map(|(member, thing)| counted(removed.number(member), thing)).collect();
-                @if kinds.is_empty() { "Nothing can be erased of " } @else { "This " (be) " erased of " }
-                b { (foreign(given.get("address"))) }
-                @if !kinds.is_empty() { ": " (kinds.join(", ")) }
+                "Of the data about " b { (foreign(given.get("address"))) } ", "
+                @if kinds.is_empty() { "nothing can be erased" } @else { "the following " (be) " erased: " (kinds.join(", ")) }
                 ". " (answer.text("warning"))
             }
             "replay_parked" => { "This version understands the input. It " (be) " processed." }

@@ -77,7 +77,7 @@ pub(super) fn button(address: &str, text: &str) -> Markup {
 }
 
 pub(super) fn buttons(all: &[Markup]) -> Markup {
-    html! { @if !all.is_empty() { p.buttons { @for one in all { (one) } } } }
+    html! { @if all.iter().any(|one| !one.0.is_empty()) { p.buttons { @for one in all { (one) } } } }
 }
 
 pub(super) fn mail_url(id: &str) -> String {

@@ -37,22 +37,15 @@ pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
 pub(super) fn show(session: &Session, visit: &Visit<'_>) -> Response {
     let reason: String = visit.given.get("note").chars().take(NOTE_CHARS_MAX).collect();
     if let Err(problem) = note(Some(reason.clone())) {
-        let body = html! { (alert(refusal(&problem.body))) p { (link(back(visit), "Go back")) } };
+        let body = html! { (alert(refusal(&problem.body))) p { (link(visit.given.back(), "Go back")) } };
         return visit.page(422, "/mails", &plain("Show personal data"), &body);
     }
-    redirect(back(visit)).with_header("set-cookie", session.reveal(visit.config, &reason, visit.now))
+    redirect(visit.given.back()).with_header("set-cookie", session.reveal(visit.config, &reason, visit.now))
 }
 
 /// Hides personal data again.
 pub(super) fn hide(visit: &Visit<'_>) -> Response {
-    redirect(back(visit)).with_header("set-cookie", Session::hide(visit.config))
-}
-
-/// The page that posted the form; the overview if the form names anything but a page of the dashboard.
-fn back<'a>(visit: &'a Visit<'_>) -> &'a str {
-    let back = visit.given.get("back");
-    let is_ours = back.starts_with("/dashboard/") && back.bytes().all(|byte| byte.is_ascii_graphic());
-    if is_ours { back } else { "/dashboard" }
+    redirect(visit.given.back()).with_header("set-cookie", Session::hide(visit.config))
 }
 
 /// Returns the recipients and subjects of the mails whose ids the entries have in `member`; null while personal data is hidden.

@@ -18,6 +18,8 @@ use crate::ports::World;
 
 /// The fields of the filter.
 const FILTERS: [&str; 4] = ["state", "family", "recordedFrom", "recordedUntil"];
+/// Results of a search that are few enough to be shown without the filter.
+const UNFILTERED_ROWS_MAX: usize = 10;
 /// How many of a recipient's newest mails get a button to send them again. Each costs a round trip; any mail's page has one.
 const SEND_AGAIN_ROWS_MAX: usize = 10;
 
@@ -114,7 +116,9 @@ fn render(visit: &Visit<'_>, found: &Value, revealed: &Value, recipient: &Value,
     };
     let body = html! {
         @if !hash.is_empty() { (controls::suppressions_of(visit, recipient)) }
-        (filters(visit))
+        @if !given.has("q") || found.items().len() > UNFILTERED_ROWS_MAX || FILTERS.iter().any(|name| given.has(name)) {
+            (filters(visit))
+        }
         @if found.is_refusal() {
             (alert(refusal(found)))
         } @else {

@@ -155,7 +155,7 @@ fn line(visit: &Visit<'_>, cause: &Value) -> Markup {
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let why = cause.member("pauseReason").as_str().unwrap_or(cause.text("cause"));
     html! {
-        (link(&mails_of(cause), &(counted(mails, "mail") + more)))
+        @if mails == 0 { "No waiting mails" } @else { (link(&mails_of(cause), &(counted(mails, "mail") + more))) }
         @if !family.is_empty() { " of the family " (family) }
         " · " (phrase(why))
         " · began " (when(cause, "since", visit.now))

@@ -38,6 +38,7 @@ pub(super) fn percent(value: f64) -> String {
 pub(super) fn duration(ms: i64) -> String {
     match ms {
         1..1_000 => format!("{ms} ms"),
+        1_000..10_000 if ms % 1_000 >= 100 => format!("{}.{} s", ms / 1_000, ms / 100 % 10),
         ..120_000 => format!("{} s", ms / 1_000),
         120_000..7_200_000 => format!("{} min", ms / 60_000),
         7_200_000..172_800_000 => format!("{} h", ms / 3_600_000),
@@ -81,8 +82,9 @@ pub(super) fn when(entry: &Value, name: &str, now: Millis) -> Markup {
     let (ago, ahead) = (whole_ms(now.since(at)), whole_ms(at.since(now)));
     let shown = match ago.max(ahead) {
         DAY_MS.. => format!("{}, {}", date(text), text.get(11..16).unwrap_or_default()),
-        _ if ahead >= 1_000 => format!("in {}", duration(ahead)),
-        ..5_000 => "just now".to_owned(),
+        _ if ahead >= 1_000 => format!("in {}", duration(ahead / 1_000 * 1_000)),
+        ..10_000 => "just now".to_owned(),
+        60_000..120_000 => "1 min ago".to_owned(),
         _ => format!("{} ago", duration(ago)),
     };
     html! { time datetime=(text) title=(moment(text)) { (shown) } }
@@ -130,6 +132,8 @@ pub(super) fn phrase(code: &str) -> String {
         "provider_day_quota" => "The provider's daily quota is used up",
         "provider_month_quota" => "The provider's monthly quota is used up",
         "complained" => "Marked as spam",
+        "webhook_fails" => "The endpoint fails",
+        "receipt_unreadable" => "Not an event that this version knows",
         "manual" => "Set by an operator",
         _ => "",
     };
@@ -178,8 +182,8 @@ mod tests {
             ["0%", "<0.01%", "0.08%", "2.35%", "100%"]
         );
         assert_eq!(
-            [0, 250, 119_999, 120_000, 7_200_000, 172_800_000].map(duration),
-            ["0 s", "250 ms", "119 s", "2 min", "2 h", "2 days"]
+            [0, 250, 1_250, 119_999, 120_000, 7_200_000, 172_800_000].map(duration),
+            ["0 s", "250 ms", "1.2 s", "119 s", "2 min", "2 h", "2 days"]
         );
         assert_eq!(moment("2026-01-03T09:00:05.123Z"), "3 Jan 2026, 09:00:05 UTC");
     }
