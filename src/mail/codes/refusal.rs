@@ -57,6 +57,15 @@ codes! {
             LetterGone = "letter_gone",
             LetterUnreadable = "letter_unreadable",
             ProofExists = "proof_exists";
+        /// The mail has not ended yet. Wait for it or cancel it. If its outcome is unknown, resolve it.
+        409 => NotFinished = "not_finished";
+        /// The recipient is suppressed. Send the mail to a corrected address, or lift the suppression.
+        409 => RecipientSuppressed = "recipient_suppressed";
+        /// The app has to send a new mail: the time of this one is over, its one-time codes go to no other address, or it no longer fits its family.
+        409 =>
+            WindowClosed = "window_closed",
+            SecretForOtherRecipient = "secret_for_other_recipient",
+            NotSendable = "not_sendable";
         /// Check the provider's message id that you gave. It belongs to another mail.
         409 => MessageIdConflict = "message_id_conflict";
         /// Do nothing. The operation with this `orderId` has been carried out already.
