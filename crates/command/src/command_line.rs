@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use serde_json::{Map, Value};
 
 use super::exit::EXIT_CODES;
+use super::groups::grouped;
 use super::tools::{TOKEN, URL, tools};
 use super::values;
 use sealpost::mail::time::Millis;
@@ -23,6 +24,8 @@ const WATCH: &str = "watch";
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
+/// The text of a search.
+const SOUGHT: &str = "q";
 
 /// Builds the whole command. `variable` reads the environment, whose values are the defaults of the arguments that name them.
 pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
@@ -34,13 +37,14 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
         }
     };
     let verbs = tools().into_iter().chain(OPERATIONS.iter().map(verb));
-    Command::new(NAME)
+    let command = Command::new(NAME)
         .version(env!("CARGO_PKG_VERSION"))
         .about(env!("CARGO_PKG_DESCRIPTION"))
         .after_help(EXIT_CODES)
         .subcommand_required(true)
         .arg_required_else_help(true)
-        .subcommands(verbs.map(|verb| verb.mut_args(known)))
+        .subcommands(verbs.map(|verb| verb.mut_args(known)));
+    grouped(command)
 }
 
 fn verb(operation: &'static Operation) -> Command {
@@ -150,8 +154,10 @@ fn arg(operation: &'static Operation, argument: &'static Argument) -> Arg {
         Need::Optional => arg,
         Need::Default(text) => arg.default_value(text),
     };
-    // A required argument of the path is positional; all others are options.
-    let arg = if argument.is_in(operation.path) && argument.need == Need::Required {
+    // The text of a search and a required argument of the path are positional; all others are options.
+    let arg = if argument.name == SOUGHT {
+        arg.value_name("TEXT")
+    } else if argument.is_in(operation.path) && argument.need == Need::Required {
         arg
     } else {
         arg.long(kebab_case(argument.name))

@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use comfy_table::presets::NOTHING;
 use comfy_table::{ContentArrangement, Table};
 
-use sealpost::operate::catalogue::place;
+use super::show::printable;
+use sealpost::operate::catalogue::{self, place};
 
 /// A name and its value as text.
 pub(super) type Fact = (String, String);
@@ -36,6 +37,12 @@ pub(super) fn facts(facts: &[Fact], width: Option<usize>) -> String {
     block(facts, longest_name(facts.iter()), width)
 }
 
+/// What people call a member; `dead.pipeline` is a member of a member.
+pub(super) fn label(name: &str) -> String {
+    let labels: Vec<String> = name.split('.').map(catalogue::label).collect();
+    printable(&labels.join(": "))
+}
+
 fn table(entries: &[Vec<Fact>]) -> Table {
     let mut seen = HashSet::new();
     let all = entries.iter().flatten().map(|(name, _)| name.as_str());
@@ -45,7 +52,7 @@ fn table(entries: &[Vec<Fact>]) -> Table {
     table
         .load_style(NOTHING)
         .set_content_arrangement(ContentArrangement::Disabled)
-        .set_header(&names);
+        .set_header(names.iter().map(|name| label(name)));
     for facts in entries {
         let value = |wanted: &&str| facts.iter().find(|(name, _)| name == wanted);
         table.add_row(names.iter().map(|name| value(name).map_or("", |(_, value)| value)));
@@ -61,12 +68,15 @@ fn block(facts: &[Fact], names: usize, width: Option<usize>) -> String {
             Some(room) if SENTENCES.contains(&name.as_str()) => wrapped(value, room.max(SENTENCE_COLUMNS_MIN)),
             Some(_) | None => value.clone(),
         };
-        format!(" {name:<names$}  {}", value.replace('\n', &next_line))
+        format!(" {:<names$}  {}", label(name), value.replace('\n', &next_line))
     }))
 }
 
 fn longest_name<'a>(facts: impl Iterator<Item = &'a Fact>) -> usize {
-    facts.map(|(name, _)| name.chars().count()).max().unwrap_or_default()
+    facts
+        .map(|(name, _)| label(name).chars().count())
+        .max()
+        .unwrap_or_default()
 }
 
 /// Joins lines without their trailing spaces.
@@ -107,11 +117,11 @@ mod tests {
             vec![fact("id", "ntc_1"), fact("lastError", "none")],
             vec![fact("id", "ntc_2")],
         ];
-        let table = " id     lastError\n ntc_1  none\n ntc_2";
+        let table = " ID     Last error\n ntc_1  none\n ntc_2";
         assert_eq!(entries(&two, None), table);
-        assert_eq!(entries(&two, Some(17)), table);
-        let blocks = " id         ntc_1\n lastError  none\n\n id         ntc_2";
-        assert_eq!(entries(&two, Some(16)), blocks);
+        assert_eq!(entries(&two, Some(18)), table);
+        let blocks = " ID          ntc_1\n Last error  none\n\n ID          ntc_2";
+        assert_eq!(entries(&two, Some(17)), blocks);
     }
 
     #[test]
@@ -120,7 +130,7 @@ mod tests {
             vec![fact("to", "pending")],
             vec![fact("from", "pending"), fact("to", "sent")],
         ];
-        assert_eq!(entries(&two, None), " from     to\n          pending\n pending  sent");
+        assert_eq!(entries(&two, None), " From     To\n          pending\n pending  sent");
     }
 
     #[test]
@@ -133,7 +143,7 @@ mod tests {
         ];
         let shown = facts(&all, Some(30));
         let wanted = format!(
-            " hash  {hash}\n note  two words, and three more\n text  Look each up at the\n       provider, and decide."
+            " Hash  {hash}\n Note  two words, and three more\n Text  Look each up at the\n       provider, and decide."
         );
         assert_eq!(shown, wanted);
         assert_eq!(facts(&all, None).lines().count(), 3);
@@ -141,6 +151,6 @@ mod tests {
 
     #[test]
     fn the_lines_of_a_value_stand_below_each_other() {
-        assert_eq!(facts(&[fact("note", "a\nb")], None), " note  a\n       b");
+        assert_eq!(facts(&[fact("note", "a\nb")], None), " Note  a\n       b");
     }
 }

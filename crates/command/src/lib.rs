@@ -5,6 +5,7 @@ mod audit;
 mod client;
 mod command_line;
 mod exit;
+mod groups;
 mod host;
 mod layout;
 mod migrate;
@@ -14,6 +15,7 @@ mod settings;
 mod show;
 mod tools;
 mod values;
+mod views;
 
 use clap::error::Error;
 use clap::{ArgMatches, Command};
@@ -78,6 +80,6 @@ fn explain(host: &impl Host, error: &Error) -> u8 {
         Some(_) => text.ansi().to_string(),
         None => text.to_string(),
     };
-    host.write(stream, &format!("{}\n", text.trim_end()));
+    host.write(stream, &format!("{}\n", text.trim_end().replace(show::turns_text, "")));
     u8::try_from(error.exit_code()).unwrap_or(FAILED)
 }

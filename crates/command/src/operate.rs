@@ -9,7 +9,7 @@ use super::client::{Client, Response};
 use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED, REFUSED};
 use super::host::{Host, Stream};
 use super::send::{Outcome, send};
-use super::{audit, command_line, settings, show};
+use super::{audit, command_line, settings, show, views};
 use sealpost::api::confirmed_part;
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
 
@@ -32,7 +32,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         if is_dry_run || !matches.get_flag(command_line::YES) {
             let dry_run = ask(&client, operation, &with_dry_run(&arguments)).await?;
             if is_dry_run || dry_run.is_refused() {
-                return Ok(outcome(host, &dry_run, json));
+                return Ok(outcome(host, operation, &dry_run, json));
             }
             if !is_confirmed(host, &dry_run).await {
                 return Ok(NOT_CONFIRMED);
@@ -48,7 +48,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             }
         }
         return Ok(match send(&client, operation, &arguments).await? {
-            Outcome::Answered(response) => outcome(host, &response, json),
+            Outcome::Answered(response) => outcome(host, operation, &response, json),
             Outcome::Done => {
                 say(
                     host,
@@ -59,7 +59,12 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
         });
     }
     let Some(seconds) = command_line::watch(operation, matches) else {
-        return Ok(answer(host, &ask(&client, operation, &arguments).await?, json));
+        return Ok(answer(
+            host,
+            operation,
+            &ask(&client, operation, &arguments).await?,
+            json,
+        ));
     };
     loop {
         let response = ask(&client, operation, &arguments).await?;
@@ -67,7 +72,7 @@ pub(super) async fn run(host: &impl Host, operation: &Operation, matches: &ArgMa
             // Clears the screen, so that each answer replaces the previous one.
             host.write(Stream::Output, "\x1b[H\x1b[2J");
         }
-        if !print(host, &response, json) || response.is_refused() {
+        if !print(host, operation, &response, json) || response.is_refused() {
             return Ok(code(&response));
         }
         host.sleep(Duration::from_secs(seconds)).await;
@@ -107,8 +112,8 @@ async fn is_confirmed(host: &impl Host, dry_run: &Response) -> bool {
 }
 
 /// Prints an operation's answer and returns the exit code, which also tells whether it had any effect.
-fn outcome(host: &impl Host, response: &Response, json: bool) -> u8 {
-    let code = answer(host, response, json);
+fn outcome(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
+    let code = answer(host, operation, response, json);
     if !response.is_refused() && had_no_effect(&response.body) {
         NO_EFFECT
     } else {
@@ -116,22 +121,28 @@ fn outcome(host: &impl Host, response: &Response, json: bool) -> u8 {
     }
 }
 
-fn answer(host: &impl Host, response: &Response, json: bool) -> u8 {
-    print(host, response, json);
+fn answer(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> u8 {
+    print(host, operation, response, json);
     code(response)
 }
 
 /// Prints the Worker's answer, and returns whether the output is still open.
-fn print(host: &impl Host, response: &Response, json: bool) -> bool {
+fn print(host: &impl Host, operation: &Operation, response: &Response, json: bool) -> bool {
     if json {
-        return host.write(Stream::Output, &format!("{}\n", response.body));
+        return host.write(Stream::Output, &format!("{}\n", show::json(&response.body)));
     }
     if response.is_refused() {
         let text = |name: &str| response.body.get(name).and_then(Value::as_str).unwrap_or_default();
-        say(host, &format!("{} ({})", text("detail"), text("code")));
+        say(
+            host,
+            &show::printable(&format!("{} ({})", text("detail"), text("code"))),
+        );
         return true;
     }
-    let shown = show::text(&response.body, width(host, Stream::Output));
+    let shown = show::text(
+        &views::for_people(operation, &response.body),
+        width(host, Stream::Output),
+    );
     host.write(Stream::Output, &format!("{shown}\n"))
 }
 

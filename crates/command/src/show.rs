@@ -1,8 +1,9 @@
-//! Answers for people: lists as tables, everything else as names and values.
+//! Answers for people: lists as tables, everything else as labels and values.
 
+use jiff::SignedDuration;
 use serde_json::{Map, Value};
 
-use super::layout::{self, Fact};
+use super::layout::{self, Fact, label};
 use sealpost::operate::catalogue::{names_entry, place};
 
 /// An answer's main list, which is printed without a heading.
@@ -30,7 +31,7 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         let heading = if name == ITEMS {
             String::new()
         } else {
-            format!("{name}:\n")
+            format!("{}:\n", label(name))
         };
         list(&heading, items, width, &mut parts);
     }
@@ -56,7 +57,7 @@ fn list(heading: &str, items: &[Value], width: Option<usize>, parts: &mut Vec<St
             .map(|(_, value)| format!(" of {value}"))
             .unwrap_or_default();
         for (name, items) in lists {
-            list(&format!("{name}{owner}:\n"), items, width, parts);
+            list(&format!("{}{owner}:\n", label(&name)), items, width, parts);
         }
     }
 }
@@ -84,7 +85,10 @@ impl<'a> Object<'a> {
                 self.lists.push((name, items));
             }
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) => {
-                let text = plain(value);
+                let text = match value.as_i64() {
+                    Some(ms) if name.ends_with("Ms") => duration(ms),
+                    Some(_) | None => plain(value),
+                };
                 // Empty values get no line or column.
                 if !text.is_empty() {
                     self.facts.push((name, text));
@@ -97,11 +101,50 @@ impl<'a> Object<'a> {
 fn plain(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
-        // A note may hold control characters that would move the terminal's cursor.
-        Value::String(text) => text.replace(|c: char| c.is_control() && c != '\n', "\u{fffd}"),
+        Value::String(text) => printable(text),
+        Value::Bool(flag) => if *flag { "yes" } else { "no" }.to_owned(),
         Value::Array(items) => items.iter().map(plain).collect::<Vec<_>>().join(", "),
-        Value::Bool(_) | Value::Number(_) | Value::Object(_) => value.to_string(),
+        Value::Number(_) | Value::Object(_) => json(value),
     }
+}
+
+/// Milliseconds as `250ms` or `1h 5m`; from a second on, in whole seconds.
+fn duration(ms: i64) -> String {
+    let length = match ms / 1_000 {
+        0 => SignedDuration::from_millis(ms),
+        seconds => SignedDuration::from_secs(seconds),
+    };
+    format!("{length:#}")
+}
+
+/// Whether a character changes the direction of text, so that a terminal shows what follows in another order.
+pub(super) const fn turns_text(character: char) -> bool {
+    matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+}
+
+/// A text from outside, without what would move the terminal's cursor or turn its text.
+pub(super) fn printable(text: &str) -> String {
+    let shown = text.chars().filter_map(|character| match character {
+        '\n' => Some('\n'),
+        '\t' => Some(' '),
+        _ if character == '\r' || turns_text(character) => None,
+        _ if character.is_control() => Some('\u{fffd}'),
+        _ => Some(character),
+    });
+    shown.collect()
+}
+
+/// A value as JSON, with those characters as escapes. A program reads the same value from it.
+pub(super) fn json(value: &Value) -> String {
+    let mut text = String::new();
+    for character in value.to_string().chars() {
+        if character.is_control() || turns_text(character) {
+            text.push_str(&format!("\\u{:04x}", u32::from(character)));
+        } else {
+            text.push(character);
+        }
+    }
+    text
 }
 
 #[cfg(test)]
@@ -116,25 +159,34 @@ mod tests {
             { "id": "ntc_1", "seq": 1, "lastError": null },
             { "id": "ntc_2", "seq": 20, "lastError": null },
         ], "next": null });
-        assert_eq!(text(&body, None), " id     seq\n ntc_1  1\n ntc_2  20");
+        assert_eq!(text(&body, None), " ID     Number\n ntc_1  1\n ntc_2  20");
         assert_eq!(text(&json!({ "items": [], "next": null }), None), "nothing");
     }
 
     #[test]
-    fn facts_are_names_and_values() {
-        let body = json!({ "ready": 3, "dead": { "pipeline": 1, "recipient": 0 }, "pendingAgeMs": null });
+    fn facts_are_labels_and_values() {
+        let body = json!({ "ready": 3, "dead": { "pipeline": 1, "recipient": 0 }, "pendingAgeMs": 61_200, "paused": false, "cause": null });
         assert_eq!(
             text(&body, None),
-            " dead.pipeline   1\n dead.recipient  0\n ready           3"
+            " Dead: Pipeline   1\n Dead: Recipient  0\n Paused           no\n Pending age      1m 1s\n Ready            3"
         );
+    }
+
+    #[test]
+    fn no_character_turns_the_text_or_moves_the_cursor() {
+        let body =
+            json!({ "note": "a\u{202e}b\u{2067}\u{200f}\u{61c}c\u{1b}\u{9b}", "x\u{202e}": [{ "id": "\u{202d}d" }] });
+        assert_eq!(text(&body, None), " Note  abc\u{fffd}\u{fffd}\n\nX:\n ID\n d");
+        assert!(json(&body).is_ascii());
+        assert_eq!(serde_json::from_str::<Value>(&json(&body)).unwrap(), body);
     }
 
     #[test]
     fn what_names_an_entry_comes_first() {
         let entry = json!({ "action": "pause_set", "chain": "15", "seq": 1 });
-        assert_eq!(text(&entry, None), " seq     1\n action  pause_set\n chain   15");
+        assert_eq!(text(&entry, None), " Number  1\n Action  pause_set\n Chain   15");
         let shown = text(&json!({ "items": [entry] }), None);
-        assert_eq!(shown, " seq  action     chain\n 1    pause_set  15");
+        assert_eq!(shown, " Number  Action     Chain\n 1       pause_set  15");
     }
 
     #[test]
@@ -147,12 +199,12 @@ mod tests {
         });
         assert_eq!(
             text(&body, None),
-            " day  2026-12-16\n\nmissing:\n firstSeq  lastSeq\n 3         4\n\nowed:\n id\n ntc_1"
+            " Day  2026-12-16\n\nMissing:\n First number  Last number\n 3             4\n\nOwed:\n ID\n ntc_1"
         );
         let nothing = json!({ "day": "2026-12-16", "missing": [], "owed": [] });
-        assert_eq!(text(&nothing, None), " day  2026-12-16\n\nnothing");
+        assert_eq!(text(&nothing, None), " Day  2026-12-16\n\nnothing");
         // An empty list gets no line beside other values.
-        assert_eq!(text(&json!({ "may": [], "status": "sent" }), None), " status  sent");
+        assert_eq!(text(&json!({ "may": [], "status": "sent" }), None), " Status  sent");
     }
 
     #[test]
@@ -160,7 +212,7 @@ mod tests {
         let body = json!({ "items": [{ "families": [{ "name": "notice" }], "name": "outbox" }, { "name": "dead" }] });
         assert_eq!(
             text(&body, None),
-            " name\n outbox\n dead\n\nfamilies of outbox:\n name\n notice"
+            " Name\n outbox\n dead\n\nFamilies of outbox:\n Name\n notice"
         );
     }
 }

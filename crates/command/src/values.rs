@@ -5,15 +5,17 @@ use jiff::{Span, Timestamp};
 
 use sealpost::operate::catalogue::{Argument, ArgumentType};
 
-/// The only time argument that also takes a duration from now. For "recorded until", "3d" could count forwards or backwards, and
-/// the wrong reading would cancel mails.
+/// The only time that lies ahead, so a duration counts from now on. For the others it counts back.
 const UNTIL: &str = "until";
+/// The time that names an entry, which no duration would hit.
+const CREATED_AT: &str = "createdAt";
 
 /// What the help says of an argument.
 pub(super) fn help(argument: &Argument) -> String {
     let form = match argument.kind {
         ArgumentType::Time if argument.name == UNTIL => " [as 2026-12-24T16:00:00Z, or from now on: 90m, 2h, 3d]",
-        ArgumentType::Time => " [as 2026-12-24T16:00:00Z]",
+        ArgumentType::Time if argument.name == CREATED_AT => " [as 2026-12-24T16:00:00Z]",
+        ArgumentType::Time => " [as 2026-12-24T16:00:00Z, or so long ago: 90m, 2h, 7d]",
         ArgumentType::Texts(_) => " [with commas or spaces between]",
         ArgumentType::Text | ArgumentType::Number(_, _) | ArgumentType::Flag | ArgumentType::Word(_) => "",
     };
@@ -22,16 +24,17 @@ pub(super) fn help(argument: &Argument) -> String {
 
 /// Converts a duration to a time. Any other text is passed on as typed, and the Worker checks it.
 pub(super) fn time(argument: &Argument, typed: &str, now: Timestamp) -> String {
-    let ends = (argument.name == UNTIL).then(|| after(typed, now)).flatten();
-    ends.unwrap_or_else(|| typed.to_owned())
+    let at = (argument.name != CREATED_AT).then(|| shifted(typed, now, argument.name == UNTIL));
+    at.flatten().unwrap_or_else(|| typed.to_owned())
 }
 
-fn after(typed: &str, now: Timestamp) -> Option<String> {
+fn shifted(typed: &str, now: Timestamp, is_ahead: bool) -> Option<String> {
     // A user means a time of day by 16:00:00, but the parser would read sixteen hours.
     if typed.contains(':') {
         return None;
     }
     let length = typed.parse::<Span>().ok().filter(|length| length.is_positive())?;
+    let length = if is_ahead { length } else { length.negate() };
     let end = now.to_zoned_datetime(TimeZone::UTC).checked_add(length).ok()?;
     Some(format!("{:.0}", end.timestamp()))
 }
@@ -81,13 +84,24 @@ mod tests {
         ] {
             assert_eq!(time(until, typed, now), typed);
         }
-        // A duration is ambiguous for this argument.
-        assert_eq!(time(argument("purge", "recordedUntil"), "3d", now), "3d");
+    }
+
+    #[test]
+    fn every_other_time_may_be_so_long_ago() {
+        let now: Timestamp = "2026-12-17T14:30:00Z".parse().unwrap();
+        for (operation, name) in [
+            ("purge", "recordedUntil"),
+            ("mails", "settledFrom"),
+            ("search", "recordedFrom"),
+        ] {
+            assert_eq!(time(argument(operation, name), "7d", now), "2026-12-10T14:30:00Z");
+        }
+        assert_eq!(time(argument("lift_suppression", "createdAt"), "7d", now), "7d");
     }
 
     #[test]
     fn the_help_names_the_form_of_a_value() {
-        assert!(help(argument("purge", "recordedUntil")).ends_with(" [as 2026-12-24T16:00:00Z]"));
+        assert!(help(argument("purge", "recordedUntil")).ends_with("or so long ago: 90m, 2h, 7d]"));
         assert!(help(argument("suppress", "until")).contains("90m, 2h, 3d"));
         assert!(help(argument("retry_dead", "ids")).contains("commas or spaces"));
     }

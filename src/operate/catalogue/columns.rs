@@ -13,7 +13,26 @@ const NAMES: [&str; 9] = [
     "seq",
 ];
 /// The members that say what happened come next.
-const STORY: [&str; 8] = ["at", "action", "subject", "was", "result", "note", "family", "status"];
+const STORY: [&str; 18] = [
+    "at",
+    "action",
+    "from",
+    "to",
+    "cc",
+    "bcc",
+    "replyTo",
+    "subject",
+    "was",
+    "result",
+    "note",
+    "family",
+    "state",
+    "status",
+    "sent",
+    "delivered",
+    "bounced",
+    "complained",
+];
 /// The hash chain, which only programs compare, comes last.
 const LAST: &str = "chain";
 
@@ -31,7 +50,7 @@ pub fn place(name: &str) -> (usize, &str) {
 }
 
 /// The members whose names do not say in plain words what they hold.
-const LABELS: [(&str, &str); 24] = [
+const LABELS: [(&str, &str); 26] = [
     ("acceptMeanMs", "Mean wait"),
     ("acceptP50Ms", "Half within"),
     ("acceptP95Ms", "95% within"),
@@ -42,9 +61,11 @@ const LABELS: [(&str, &str); 24] = [
     ("complaintPercent", "Complaint rate"),
     ("createdAt", "Recorded"),
     ("doubts", "Unclear attempts"),
+    ("firstSeq", "First number"),
     ("html", "HTML"),
     ("httpStatus", "HTTP status"),
     ("id", "ID"),
+    ("lastSeq", "Last number"),
     ("may", "You may"),
     ("news", "Event"),
     ("next", "Next page"),

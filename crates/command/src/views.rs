@@ -1,0 +1,106 @@
+//! Cuts the widest answers down to what fits a terminal. `--json` has all of them.
+
+use serde_json::{Map, Value, json};
+
+use sealpost::operate::catalogue::Operation;
+
+/// The answer of an operation as people are shown it.
+pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
+    match operation.name {
+        "rates" => rates(body),
+        "search" => {
+            let row = |mail| Value::Object(pick(mail, &["id", "family", "state", "createdAt"]));
+            json!({ "items": list(body, "items").map(row).collect::<Vec<_>>(), "next": body.get("next") })
+        }
+        "timeline" => Value::Object(course(body)),
+        "message" => {
+            let head = [
+                "from", "to", "cc", "bcc", "replyTo", "subject", "notice", "hidden", "files",
+            ];
+            let mut shown = course(body);
+            shown.extend(pick(body, &head));
+            let part = ["text", "html"].iter().find_map(|name| body.get(name)?.as_str());
+            shown.insert("wording".to_owned(), part.into());
+            Value::Object(shown)
+        }
+        _ => body.clone(),
+    }
+}
+
+fn course(body: &Value) -> Map<String, Value> {
+    let mut shown = pick(body, &["id", "family", "state"]);
+    let steps = list(body, "timeline").map(|step| Value::Object(pick(step, &["at", "text"])));
+    shown.insert("timeline".to_owned(), steps.collect());
+    shown
+}
+
+/// A table of the families that have sent mails, with their sum, and a table of the days.
+fn rates(body: &Value) -> Value {
+    let row = |name: &str, value: Option<&Value>, counts: &Value| {
+        let mut row = pick(counts, &["sent", "delivered", "acceptP95Ms"]);
+        row.insert(name.to_owned(), value.cloned().unwrap_or_default());
+        for (name, share) in [("bounced", "bouncePercent"), ("complained", "complaintPercent")] {
+            let mails = counts.get(name).and_then(Value::as_i64).unwrap_or_default();
+            let text = match counts.get(share).and_then(Value::as_f64) {
+                Some(percent) if mails > 0 => format!("{mails} ({percent}%)"),
+                Some(_) | None => mails.to_string(),
+            };
+            row.insert(name.to_owned(), text.into());
+        }
+        Value::Object(row)
+    };
+    let total = body.get("total").unwrap_or(&Value::Null);
+    let active = list(body, "items").filter(|family| family.get("sent") != Some(&json!(0)));
+    let families = active.map(|family| row("family", family.get("family"), family));
+    let families: Vec<_> = families.chain([row("family", Some(&json!("(all)")), total)]).collect();
+    let days: Vec<_> = list(total, "days").map(|day| row("day", day.get("day"), day)).collect();
+    json!({ "byFamily": families, "byDay": days })
+}
+
+fn pick(object: &Value, names: &[&str]) -> Map<String, Value> {
+    let member = |name: &&str| Some(((*name).to_owned(), object.get(name)?.clone()));
+    names.iter().filter_map(member).collect()
+}
+
+fn list<'a>(object: &'a Value, name: &str) -> impl Iterator<Item = &'a Value> {
+    object.get(name).and_then(Value::as_array).into_iter().flatten()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shown(operation: &str, body: &Value) -> String {
+        crate::show::text(&for_people(Operation::named(operation).unwrap(), body), Some(80))
+    }
+
+    #[test]
+    fn rates_are_two_tables_without_the_families_that_sent_nothing() {
+        let counts = |name: &str, value: &str| {
+            json!({ name: value, "sent": 200, "delivered": 190, "bounced": 5, "complained": 0,
+                "bouncePercent": 2.5, "complaintPercent": 0.0, "acceptP95Ms": 2_000 })
+        };
+        let mut total = counts("", "");
+        total["days"] = json!([counts("day", "2026-12-24")]);
+        let body = json!({ "items": [counts("family", "notice"), { "family": "report", "sent": 0 }], "total": total });
+        let wanted = [
+            "By day:",
+            " Day         Sent  Delivered  Bounced   Complained  95% within",
+            " 2026-12-24  200   190        5 (2.5%)  0           2s",
+            "",
+            "By family:",
+            " Family  Sent  Delivered  Bounced   Complained  95% within",
+            " notice  200   190        5 (2.5%)  0           2s",
+            " (all)   200   190        5 (2.5%)  0           2s",
+        ];
+        assert_eq!(shown("rates", &body), wanted.join("\n"));
+    }
+
+    #[test]
+    fn a_mail_is_shown_with_its_plain_text_and_its_lines() {
+        let body = json!({ "id": "ntc_1", "to": ["ada@example.com"], "from": "shop@example.com", "subject": "Hello",
+            "text": "Dear Ada,\r\nthanks.", "html": "<p>Dear Ada</p>", "timeline": [] });
+        let wanted = " ID       ntc_1\n From     shop@example.com\n To       ada@example.com\n Subject  Hello\n Wording  Dear Ada,\n          thanks.";
+        assert_eq!(shown("message", &body), wanted);
+    }
+}
