@@ -1,8 +1,9 @@
 // The whole of Sealpost on this machine, until Ctrl-C.
 import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { exchange } from './http.mjs';
 import { ensureFreePort } from './part.mjs';
-import { stackHome } from './paths.mjs';
+import { project, stackHome } from './paths.mjs';
 import { watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
@@ -56,7 +57,7 @@ export async function runStack({ build, example }) {
     await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
     sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
     sayPart('database', await migrate(settings.databaseUrl));
-    await up(() => startProvider({ home, port: settings.providerPort }));
+    await up(() => startProvider({ home, port: settings.providerPort, more: ['--file', join(home, 'inbox.db'), '--project', project] }));
     sayPart('provider', `${settings.providerUrl} (inbox: ${settings.inboxUrl})`);
     await up(() => startWorker({ home, port: settings.workerPort, variables }));
     await refuseWrongSetting(settings.workerUrl);

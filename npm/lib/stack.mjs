@@ -37,9 +37,9 @@ export async function migrate(databaseUrl, token) {
   return said.join('').trim();
 }
 
-/** The same for the provider model. `ratePerSecond` undefined leaves the model's own limit. */
-export async function startProvider({ home, port = 0, ratePerSecond }) {
-  return startServer('provider', { home, port }, ratePerSecond === undefined ? [] : ['--rate-per-second', String(ratePerSecond)]);
+/** The same for the provider model. `ratePerSecond` undefined leaves the model's own limit. `more` has further words for its verb. */
+export async function startProvider({ home, port = 0, ratePerSecond, more = [] }) {
+  return startServer('provider', { home, port }, [...more, ...(ratePerSecond === undefined ? [] : ['--rate-per-second', String(ratePerSecond)])]);
 }
 
 /** Starts one of the servers by its verb. */

@@ -16,6 +16,7 @@ export function printWelcome(settings, secrets, endpoints) {
   };
   say('');
   say(`Inbox      ${settings.inboxUrl}`);
+  say(`Templates  ${settings.providerUrl}/preview`);
   say(`Worker     ${settings.workerUrl}`);
   if (settings.appUrl) say(`App        ${settings.appUrl} (in a moment)`);
   say(`Dashboard  ${settings.workerUrl}/dashboard (token ${secrets.operatorToken})`);

@@ -19,8 +19,8 @@ export async function runDatabase({ listen = '', file, 'latency-ms': latencyMs, 
   await untilEnded(server);
 }
 
-export async function runProvider({ listen = '', 'rate-per-second': rate, 'latency-ms': latencyMs, 'allow-example-domains': domains }: Options): Promise<void> {
-  const options = { listen, ratePerSecond: Number(rate), latencyMs: Number(latencyMs), exampleDomains: domains === 'true' };
+export async function runProvider({ listen = '', file, project, 'rate-per-second': rate, 'latency-ms': latencyMs, 'allow-example-domains': domains }: Options): Promise<void> {
+  const options = { listen, ratePerSecond: Number(rate), latencyMs: Number(latencyMs), exampleDomains: domains === 'true', file, project };
   const server = await listening(listen, startProvider(options));
   say(`provider model: ${server.url} (inbox page, API and faults under /_/)`);
   await untilEnded(server);

@@ -16,6 +16,7 @@ interface Answer {
 interface Program {
   Provider: new (ratePerSecond: number, latencyMs: number, exampleDomains: boolean) => {
     answer(method: string, url: string, headers: string[], body: Uint8Array): Promise<Answer>;
+    takeChange(): string | undefined;
   };
 }
 

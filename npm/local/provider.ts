@@ -1,6 +1,9 @@
 // The provider model behind a port. Its rules are the ones that the simulation runs, compiled to Wasm.
 import { bodyOf, serve, type Running } from './serve.ts';
+import { Inbox } from './inbox/index.ts';
+import { Preview } from './preview.ts';
 import { program } from './program.ts';
+import { answerSite, isForSite } from './site.ts';
 
 export interface Options {
   listen: string;
@@ -10,14 +13,30 @@ export interface Options {
   latencyMs: number;
   /** Whether recipients at example.com and test.com are accepted; the real provider refuses them. */
   exampleDomains: boolean;
+  /** Where the inbox keeps its mails. */
+  file?: string;
+  /** The folder whose templates the preview shows. */
+  project?: string;
 }
 
 /** Starts it. */
-export function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains }: Options): Promise<Running> {
+export async function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains, file, project }: Options): Promise<Running> {
   const provider = new (program().Provider)(ratePerSecond, latencyMs, exampleDomains);
-  return serve(listen, async (request, response) => {
+  const get = async (path: string): Promise<unknown> => {
+    const answer = await provider.answer('GET', path, [], new Uint8Array());
+    const pieces = [];
+    for (let piece; (piece = await answer.piece()); ) pieces.push(piece);
+    answer.free();
+    return JSON.parse(Buffer.concat(pieces).toString());
+  };
+  const inbox = new Inbox({ takeChange: () => provider.takeChange(), get }, file);
+  const preview = project === undefined ? undefined : new Preview(project);
+  const server = await serve(listen, async (request, response) => {
     const body = await bodyOf(request);
+    if (isForSite(request)) return answerSite(inbox, preview, request, response);
     const answer = await provider.answer(request.method ?? '', request.url ?? '', request.rawHeaders, body);
+    if (request.url?.split('?')[0] === '/_/reset' && answer.status === 200) inbox.empty();
+    inbox.keepUp();
     try {
       // A fault wants the connection closed without a word.
       if (answer.status === undefined) return response.destroy();
@@ -31,4 +50,5 @@ export function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains
       answer.free();
     }
   });
+  return { url: server.url, close: () => server.close().then(() => inbox.close()) };
 }

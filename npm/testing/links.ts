@@ -14,7 +14,8 @@ export function linksOf(html = '', text = ''): string[] {
   return [...new Set([...inHtml, ...inText])].filter((link) => /^https?:/i.test(link));
 }
 
-function unescaped(text: string): string {
+/** A text of HTML with its character references read. */
+export function unescaped(text: string): string {
   return text.replace(/&(?:#(x[\da-f]+|\d+)|(amp|quot|apos|lt|gt));/gi, (whole, number?: string, name = '') => {
     const point = Number(`0${number}`);
     return NAMED[name] ?? (point <= CODE_POINT_MAX ? String.fromCodePoint(point) : whole);

@@ -1,4 +1,4 @@
-// Every page of the example app, and a mail in the inbox: nobody is kept out, nothing sticks out.
+// Every page of the example app: nobody is kept out, nothing sticks out.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { look, pages, ready } from './browser.mjs';
@@ -61,25 +61,4 @@ test('every page of the example app, in both colour schemes and widths', async (
     await act?.(page);
     await look(page, name);
   }
-});
-
-test('an invoice in the inbox shows its inline logo, and its PDF can be saved', async () => {
-  const baseURL = pages.stack.settings.providerUrl;
-  const logo = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
-  const filename = `Übersicht-${ODD_NAMES[0]}.pdf`;
-  const invoice = {
-    from: 'shop@acme.test',
-    to: 'invoice@acme.test',
-    cc: ODD_NAMES.map((name) => `${name} <copy@acme.test>`),
-    bcc: 'books@acme.test',
-    subject: 'Your invoice',
-    html: '<img src="cid:logo" alt="Logo">',
-    attachments: [{ filename: 'logo.png', content: logo, content_id: 'logo' }, { filename, content: btoa('%PDF') }],
-  };
-  const answer = await fetch(`${baseURL}/emails`, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(invoice) });
-  const page = await pages.visit(`/inbox/${(await answer.json()).id}`, { baseURL });
-  assert.equal(await page.frameLocator('iframe').getByAltText('Logo').evaluate((image) => image.naturalWidth), 1);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: filename }).click()]);
-  assert.equal(download.suggestedFilename(), filename);
-  await look(page, 'inbox-mail');
 });

@@ -34,8 +34,8 @@ pub(super) fn tools() -> [Command; 9] {
                     .value_parser(["resend", "cloudflare"])
                     .help("What the mails go out through; Cloudflare Email Service needs no other account"),
             ),
-        Command::new("dev").about("Runs Worker, queues, database and inbox on this machine until Ctrl-C"),
-        Command::new("build").about("Checks families and templates, and writes the Worker and their types"),
+        Command::new("dev").about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C"),
+        Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new("deploy")
             .about("Leads through a deployment to Cloudflare; run it again at any point")
             .arg(environment())
@@ -160,6 +160,18 @@ fn provider() -> Command {
     Command::new("provider")
         .about("Runs the provider model: answers like Resend and shows an inbox page")
         .arg(listen("127.0.0.1:8025"))
+        .arg(
+            Arg::new("file")
+                .long("file")
+                .value_name("FILE")
+                .help("Where the inbox keeps its mails; without it, they are gone when the server ends"),
+        )
+        .arg(
+            Arg::new("project")
+                .long("project")
+                .value_name("FOLDER")
+                .help("The folder with families.toml, whose templates the preview shows"),
+        )
         .arg(
             Arg::new("rate-per-second")
                 .long("rate-per-second")

@@ -11,12 +11,12 @@ use wasm_bindgen_futures::spawn_local;
 
 use sealpost_provider_model::cut::Cut;
 use sealpost_provider_model::model::Settings;
-use sealpost_provider_model::{Options, server};
+use sealpost_provider_model::{Feed, Options, server};
 
 /// The provider model: answers like Resend, and posts its events to the Worker.
 #[wasm_bindgen]
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
-pub struct Provider(Router);
+pub struct Provider(Router, Feed);
 
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "JavaScript reaches it")]
@@ -24,7 +24,7 @@ impl Provider {
     /// Starts a model with a rate limit per second (0 for none) and a least latency for each request.
     #[wasm_bindgen(constructor)]
     pub fn new(per_second: u32, latency_ms: u32, example_domains_allowed: bool) -> Self {
-        let (app, rounds) = server(Options {
+        let (app, feed, rounds) = server(Options {
             settings: Settings {
                 per_second,
                 example_domains_allowed,
@@ -33,7 +33,13 @@ impl Provider {
             webhook: None,
         });
         spawn_local(async move { match rounds.await {} });
-        Self(app)
+        Self(app, feed)
+    }
+
+    /// The next mail or event that the inbox does not have yet, as JSON.
+    #[wasm_bindgen(js_name = takeChange)]
+    pub fn take_change(&self) -> Option<String> {
+        self.1.take()
     }
 
     /// Answers one request. `headers` alternates names and values.

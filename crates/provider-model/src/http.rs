@@ -18,11 +18,12 @@ use super::answer::{ErrorName, Refusal, Reply};
 use super::binding::{request_of, result_of};
 use super::cut::Cut;
 use super::effect::{Wire, half};
+use super::feed::Feed;
 use super::list::{MAILS_MAX, VALIDATION_HEADER, Validation, id_at};
 use super::model::{Call, Next, Outcome};
 use super::read::PageQuery;
 use super::shared::{Options, Shared};
-use super::{control, page, platform, postman};
+use super::{control, platform, postman};
 
 /// Resend's limit on a mail with its attachments in base64, in bytes.
 const BODY_BYTES_MAX: usize = 40 * 1024 * 1024;
@@ -40,7 +41,7 @@ pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::R
 
     use super::wire::CutListener;
 
-    let (app, rounds) = server(options);
+    let (app, _, rounds) = server(options);
     let with_cut = async |ConnectInfo(cut): ConnectInfo<Cut>, mut request: Request, handler: Handler| {
         request.extensions_mut().insert(cut);
         handler.run(request).await
@@ -53,21 +54,20 @@ pub async fn serve(listener: tokio::net::TcpListener, options: Options) -> io::R
     }
 }
 
-/// The provider model as a service, and what brings its news for as long as it is polled. Each request has a [`Cut`] among its
-/// extensions.
-pub fn server(options: Options) -> (Router, impl Future<Output = Infallible>) {
+/// The provider model as a service, its mails for an inbox, and what brings its news for as long as it is polled. Each request
+/// has a [`Cut`] among its extensions.
+pub fn server(options: Options) -> (Router, Feed, impl Future<Output = Infallible>) {
     let shared = Shared::new(options);
     let app = Router::new()
         .route("/emails", post(send).get(list))
         .route("/emails/batch", post(send_list))
         .route("/binding", post(send_bound))
         .route("/emails/{id}", get(read))
-        .merge(page::routes())
         .nest("/_", control::routes())
         .fallback(unknown)
         .method_not_allowed_fallback(wrong_method)
         .with_state(Arc::clone(&shared));
-    (app, postman::rounds(shared))
+    (app, Feed(Arc::clone(&shared)), postman::rounds(shared))
 }
 
 /// The headers that the rules look at, as text; bytes that are none become marks, which no rule takes for a key.

@@ -1,6 +1,6 @@
 //! What the model remembers for the test that asks: every request it saw and every mail it accepted.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use serde::{Serialize, Serializer};
 
@@ -85,7 +85,7 @@ pub struct Sent {
 /// A mail in the list of accepted ones.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct SentLine<'a> {
+pub(super) struct SentLine<'a> {
     id: &'a str,
     idempotency_key: Option<&'a str>,
     body_sha256: &'a str,
@@ -102,6 +102,15 @@ struct SentLine<'a> {
     attachments: &'a [Attached],
     #[serde(serialize_with = "rfc3339")]
     accepted_at: Millis,
+}
+
+/// What an inbox does not know yet.
+#[derive(Debug)]
+pub(super) enum Change<'a> {
+    /// A new mail.
+    Accepted(&'a Sent),
+    /// A mail that it has, with another `last_event`.
+    Event(&'a Sent),
 }
 
 /// How full the lists are.
@@ -129,6 +138,10 @@ pub struct Ledger {
     position: BTreeMap<String, u64>,
     counts: Counts,
     sent_bytes: usize,
+    /// Position of the first mail that no inbox has taken.
+    taken: u64,
+    /// Positions of the mails that have had an event since an inbox took them.
+    changed: BTreeSet<u64>,
 }
 
 impl Default for Ledger {
@@ -148,6 +161,8 @@ impl Ledger {
             position: BTreeMap::new(),
             counts: Counts::default(),
             sent_bytes: 0,
+            taken: 0,
+            changed: BTreeSet::new(),
         }
     }
 
@@ -213,7 +228,24 @@ impl Ledger {
     /// A mail by its id, to write down delivery news.
     pub fn find_mut(&mut self, id: &str) -> Option<&mut Sent> {
         let index = self.index_of(id)?;
+        self.changed
+            .extend(self.position.get(id).filter(|position| **position < self.taken));
         self.sent.get_mut(index)
+    }
+
+    /// The next thing that an inbox does not know yet; each is given once.
+    pub(super) fn take_change(&mut self) -> Option<Change<'_>> {
+        let dropped = self.counts.accepted_dropped;
+        let at = |position: u64| self.sent.get(usize::try_from(position.checked_sub(dropped)?).ok()?);
+        while let Some(position) = self.changed.pop_first() {
+            if let Some(sent) = at(position) {
+                return Some(Change::Event(sent));
+            }
+        }
+        let position = self.taken.max(dropped);
+        let sent = at(position)?;
+        self.taken = position.saturating_add(1);
+        Some(Change::Accepted(sent))
     }
 
     /// How full the lists are.
@@ -230,7 +262,7 @@ impl Ledger {
 }
 
 impl<'a> SentLine<'a> {
-    fn of(sent: &'a Sent) -> Self {
+    pub(super) fn of(sent: &'a Sent) -> Self {
         Self {
             id: &sent.id,
             idempotency_key: sent.idempotency_key.as_deref(),

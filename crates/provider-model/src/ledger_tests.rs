@@ -119,3 +119,26 @@ fn files_count_towards_the_memory() {
     }
     assert!(ledger.find("a").is_none() && ledger.find("b").is_some());
 }
+
+#[test]
+fn an_inbox_gets_each_listed_mail_once_and_then_its_events() {
+    let mut ledger = Ledger::with_limits(2, 1_000);
+    let changes = |ledger: &mut Ledger| {
+        let next = || match ledger.take_change()? {
+            Change::Accepted(sent) => Some(format!("new {}", sent.id)),
+            Change::Event(sent) => Some(format!("{} {}", sent.last_event, sent.id)),
+        };
+        core::iter::from_fn(next).collect::<Vec<_>>()
+    };
+    for id in ["a", "b", "c"] {
+        ledger.accept(sent(id, 1));
+    }
+    ledger.find_mut("c").unwrap().last_event = "delivered".into();
+    assert_eq!(changes(&mut ledger), ["new b", "new c"]);
+    for id in ["b", "c"] {
+        ledger.find_mut(id).unwrap().last_event = "bounced".into();
+    }
+    ledger.accept(sent("d", 1));
+    assert_eq!(changes(&mut ledger), ["bounced c", "new d"]);
+    assert!(changes(&mut ledger).is_empty());
+}

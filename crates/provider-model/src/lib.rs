@@ -10,8 +10,8 @@
 //! - [`webhook`]: delivery news and their signature; [`courier`]: which follow a mail by themselves, and their tries.
 //! - [`answer`]: answers and error bodies; [`binding`]: the same as Cloudflare Email Service.
 //!
-//! The other half is the server, [`serve`]: Resend's endpoints, the endpoints under `/_/` that only a model has, an inbox page
-//! for a person, and connections that can be closed without an answer.
+//! The other half is the server, [`serve`]: Resend's endpoints, the endpoints under `/_/` that only a model has, the mails for
+//! the inbox ([`Feed`]), and connections that can be closed without an answer.
 
 pub mod access;
 pub mod answer;
@@ -24,6 +24,7 @@ pub mod cut;
 mod deliver;
 pub mod effect;
 pub mod fault;
+mod feed;
 mod http;
 pub mod keys;
 pub mod kind;
@@ -31,7 +32,6 @@ pub mod ledger;
 pub mod list;
 pub mod mail;
 pub mod model;
-mod page;
 mod platform;
 mod postman;
 pub mod rate;
@@ -41,6 +41,7 @@ pub mod webhook;
 #[cfg(not(target_arch = "wasm32"))]
 mod wire;
 
+pub use feed::Feed;
 #[cfg(not(target_arch = "wasm32"))]
 pub use http::serve;
 pub use http::server;

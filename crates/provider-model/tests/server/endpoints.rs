@@ -1,4 +1,4 @@
-//! The endpoints, the clock, delivery news, the inbox page and the command.
+//! The endpoints, the clock and delivery news.
 
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -135,53 +135,4 @@ fn delivery_news_are_posted_with_their_signature() {
         .ask("GET", &format!("/emails/{}", id.as_str().unwrap()), &sending("x"), "")
         .unwrap();
     assert_eq!(mail.json()["last_event"], "bounced");
-}
-
-#[test]
-fn the_inbox_page_shows_mail_and_lets_none_of_it_out_of_its_frame() {
-    let provider = Provider::start();
-    let page = |path: &str| provider.ask("GET", path, "", "").unwrap();
-    assert!(page("/").body.contains("No mail yet."));
-    let id = provider.send("k").unwrap().json()["id"].as_str().unwrap().to_owned();
-    let list = page("/");
-    assert!(list.body.contains(&format!("href=\"/inbox/{id}\"")));
-    assert!(list.body.contains("Hi &lt;b&gt;"));
-    assert!(!list.body.contains("Hi <b>"));
-    let one = page(&format!("/inbox/{id}"));
-    assert!(
-        !one.body.contains("<p>\"Hi\"</p>"),
-        "the mail's own HTML stands in the page"
-    );
-    assert!(one.body.contains("&lt;p&gt;&quot;Hi&quot;&lt;"), "{}", one.body);
-    assert!(
-        one.body
-            .contains("sandbox=\"allow-popups allow-popups-to-escape-sandbox\"")
-    );
-    for answer in [&list, &one] {
-        let policy = answer.header("content-security-policy").unwrap();
-        assert!(policy.starts_with("default-src 'none';"), "{policy}");
-        assert!(!policy.contains("script-src 'unsafe-inline'"), "{policy}");
-    }
-    assert_eq!(page("/inbox/nobody").status, 404);
-    assert_eq!(
-        page("/inbox.js").header("content-type"),
-        Some("text/javascript; charset=utf-8")
-    );
-}
-
-#[test]
-fn the_list_has_pages_and_the_page_shows_the_rules_that_are_active() {
-    let provider = Provider::start();
-    for n in 0..51 {
-        assert_eq!(provider.send(&format!("k{n}")).unwrap().status, 200);
-    }
-    provider.fault(json!({ "kind": "stall", "match": { "key": "never" } }));
-    let first = provider.ask("GET", "/", "", "").unwrap().body;
-    assert!(first.contains("1 fault rule is active"));
-    let list = provider.control("GET", "/_/accepted", &Value::Null);
-    let oldest = list[0]["id"].as_str().unwrap();
-    let next = format!("/?before={}", list[1]["id"].as_str().unwrap());
-    assert!(first.contains(&next));
-    assert!(!first.contains(oldest));
-    assert!(provider.ask("GET", &next, "", "").unwrap().body.contains(oldest));
 }

@@ -1,4 +1,4 @@
-//! The whole message through both providers: what is kept of it, what the binding refuses, and its files in the inbox.
+//! The whole message through both providers: what is kept of it, and what the binding refuses.
 
 use serde_json::{Value, json};
 
@@ -79,36 +79,4 @@ fn the_binding_refuses_what_cloudflare_cannot_carry() {
             "case {place}"
         );
     }
-}
-
-#[test]
-fn the_inbox_keeps_markup_as_text_and_gives_files_only_to_save() {
-    let provider = Provider::start();
-    let (mark, person) = ("\"><x-mark>", "\"<x-mark>\" <bob@acme.test>");
-    let fields = json!({
-        "cc": person, "bcc": person, "reply_to": person, "html": "<img src=\"cid:logo\">",
-        "attachments": [
-            { "filename": "ä\r\n.html", "content": "PGI+", "content_type": "text/html", "content_id": "logo" },
-            { "filename": mark, "content": "QUJD", "content_type": mark, "content_id": mark },
-            { "filename": mark, "path": mark },
-        ],
-    });
-    let id = post(&provider, "/emails", &fields).json()["id"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    let get = |rest: &str| provider.ask("GET", &format!("/inbox/{id}{rest}"), "", "").unwrap();
-    let page = get("").body;
-    assert!(!page.contains("<x-mark"), "{page}");
-    assert_eq!(page.matches("&lt;x-mark&gt;").count(), 8, "{page}");
-    assert!(page.contains(";base64,PGI+&quot;"), "{page}");
-    assert!(page.contains(&format!("href=\"/inbox/{id}/files/1\"")) && !page.contains("/files/2"));
-    let file = get("/files/0");
-    assert_eq!(file.body, "<b>");
-    assert_eq!(file.header("content-type"), Some("application/octet-stream"));
-    assert_eq!(
-        file.header("content-disposition"),
-        Some("attachment; filename*=UTF-8''%C3%A4%0D%0A%2E%68%74%6D%6C")
-    );
-    assert_eq!([get("/files/2").status, get("/files/3").status], [404, 404]);
 }

@@ -1,0 +1,70 @@
+// `/_/mails`: the inbox as JSON, for an app's end-to-end tests.
+import { linksOf } from '../../testing/links.ts';
+import { json, type Reply } from '../pages/html.ts';
+import { filesPath } from './files.ts';
+import type { Filter, Mail, Store } from './store.ts';
+
+const LIMIT_MAILS = { usual: 50, most: 1_000 };
+const WAIT_MS_MAX = 120_000;
+
+const FILTERS = ['to', 'subject', 'search', 'since'];
+const OF_A_LIST = ['before', 'limit', 'waitMs'];
+
+class Refusal extends Error {}
+
+/** Resolves when the inbox has changed, or when the signal says so. */
+export type UntilChanged = (signal: AbortSignal) => Promise<unknown>;
+
+/** Answers `GET` and `DELETE`, for the mails that the query names or for the one with this id. */
+export async function answerJson(store: Store, untilChanged: UntilChanged, method: string, url: URL, id?: string): Promise<Reply> {
+  if (method !== 'GET' && method !== 'DELETE') return json({ error: 'use GET or DELETE' }, 405);
+  if (id !== undefined) {
+    const mail = store.find(id);
+    if (!mail) return json({ error: 'the inbox has no mail with this id; GET /_/mails lists its mails' }, 404);
+    return json(method === 'GET' ? whole(store, url, mail) : { deleted: store.delete({ id }) });
+  }
+  try {
+    if (method === 'DELETE') return json({ deleted: store.delete(filterOf(url, FILTERS)) });
+    const filter = filterOf(url, [...FILTERS, ...OF_A_LIST]);
+    const limit = number(url, 'limit', 1, LIMIT_MAILS.most) ?? LIMIT_MAILS.usual;
+    const waitMs = number(url, 'waitMs', 0, WAIT_MS_MAX);
+    const over = waitMs ? AbortSignal.timeout(waitMs) : AbortSignal.abort();
+    while (!over.aborted && store.list(filter, 1).length === 0) await untilChanged(over);
+    return json(store.list(filter, limit).map((mail) => whole(store, url, mail)));
+  } catch (error) {
+    if (error instanceof Refusal) return json({ error: error.message }, 400);
+    throw error;
+  }
+}
+
+function whole(store: Store, { origin }: URL, mail: Mail) {
+  const { snippet: _, attachments = [], ...head } = mail;
+  const { html, text } = store.body(mail);
+  return {
+    ...head,
+    url: `${origin}/inbox/${mail.id}`,
+    html,
+    text,
+    links: linksOf(html ?? '', text ?? ''),
+    attachments: attachments.map((file, place) => ({ ...file, url: file.bytes === null ? null : origin + filesPath(mail) + place })),
+  };
+}
+
+/** A misspelt or empty filter would otherwise mean all mails. */
+function filterOf({ searchParams }: URL, known: string[]): Filter {
+  if ([...searchParams].some(([name, value]) => !known.includes(name) || !value.trim())) {
+    throw new Refusal(`the query takes ${known.join(', ')}, each with a value`);
+  }
+  const { to, subject, search, since, before } = Object.fromEntries(searchParams);
+  const sinceMs = since === undefined ? undefined : /^\d+$/.test(since) ? Number(since) : Date.parse(since);
+  if (Number.isNaN(sinceMs)) throw new Refusal('since is a time such as 2027-01-08T09:30:00Z, or Unix milliseconds');
+  // An address has no space: this is the plus of ada+one@example.com, which was not encoded.
+  return { to: to?.includes('<') ? to : to?.trim().replaceAll(' ', '+'), subject, search, sinceMs, before };
+}
+
+function number({ searchParams }: URL, name: string, least: number, most: number): number | undefined {
+  if (!searchParams.has(name)) return undefined;
+  const value = Number(searchParams.get(name));
+  if (!Number.isInteger(value) || value < least || value > most) throw new Refusal(`${name} is a whole number from ${least} to ${most}`);
+  return value;
+}

@@ -1,0 +1,99 @@
+// The inbox: takes what the provider model accepted, and answers the requests of its pages and its JSON.
+import { EventEmitter, once } from 'node:events';
+import { mkdirSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { Failure } from '../../lib/say.mjs';
+import { changed, counted, json, type Reply } from '../pages/html.ts';
+import type { Page } from '../pages/shell.ts';
+import { framed } from '../pages/viewer.ts';
+import { answerJson } from './api.ts';
+import { fileReply, filesPath, withImages } from './files.ts';
+import { inboxPage } from './page.ts';
+import { type Change, Store } from './store.ts';
+
+/** How often mails and events are collected that no answer of the model went with. */
+const COLLECT_MS = 250;
+
+/** What the inbox asks of the provider model. */
+export interface Model {
+  takeChange(): string | undefined;
+  get(path: string): Promise<unknown>;
+}
+
+export class Inbox {
+  readonly #model: Model;
+  readonly #store: Store;
+  readonly #changes = new EventEmitter().setMaxListeners(0);
+  readonly #timer = setInterval(() => this.keepUp(), COLLECT_MS).unref();
+  /** Without a file, the mails stay with the model until somebody looks: tests and the bench pay nothing for the inbox. */
+  #isUsed: boolean;
+
+  constructor(model: Model, file?: string) {
+    this.#model = model;
+    this.#isUsed = file !== undefined;
+    try {
+      if (file) mkdirSync(dirname(file), { recursive: true });
+      this.#store = new Store(file);
+    } catch (error) {
+      throw new Failure(`The inbox cannot open ${file} (${(error as Error).message}): delete it to start with an empty inbox.`);
+    }
+  }
+
+  /** Collects what is new. The model goes on answering where the disk is full. */
+  keepUp(): void {
+    if (!this.#isUsed) return;
+    try {
+      if (this.#store.collect(() => JSON.parse(this.#model.takeChange() ?? 'null') as Change | undefined)) this.#changes.emit('change');
+    } catch (error) {
+      console.error(`error: the inbox could not store a mail: ${(error as Error).message}`);
+    }
+  }
+
+  empty(): void {
+    this.#store.delete({});
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+    this.keepUp();
+    this.#store.close();
+  }
+
+  /** Answers a request for `/`, or below `/inbox` or `/_/mails`. */
+  async answer(method: string, url: URL): Promise<Reply | Page> {
+    this.#isUsed = true;
+    this.keepUp();
+    const store = this.#store;
+    const [, first, second, ...rest] = url.pathname.split('/');
+    if (first === '_') {
+      const untilChanged = (signal: AbortSignal) => once(this.#changes, 'change', { signal }).catch(() => {});
+      return answerJson(store, untilChanged, method, url, rest.length > 0 ? rest.join('/') : undefined);
+    }
+    const below = rest.join('/');
+    if (method === 'POST' && (below || second) === 'delete') {
+      store.delete(below ? { id: second } : { search: url.searchParams.get('search') ?? '' });
+      return { status: 303, headers: { location: changed(url, below ? {} : { search: undefined }, '/') }, body: '' };
+    }
+    if (method !== 'GET') return json({ error: 'use GET' }, 405);
+    if (!below) return inboxPage(store, url, await this.#notes(), second || undefined);
+
+    const mail = store.find(second ?? '');
+    const body = mail && below === 'html' && store.body(mail).html;
+    if (body) return framed(url, withImages(mail, body).html, { key: mail.id, sources: url.origin + filesPath(mail) });
+    const place = Number(/^files\/(\d+)$/.exec(below)?.[1]);
+    const file = mail?.attachments?.[place];
+    const content = file && store.file(mail, place);
+    return content ? fileReply(file, content, url.searchParams.has('download')) : json({ error: 'the inbox has no such mail, or the mail no such part' }, 404);
+  }
+
+  /** Why a mail may be missing, or its event. */
+  async #notes(): Promise<string[]> {
+    const { rules } = (await this.#model.get('/_/faults')) as { rules: { count: number; hits: number }[] };
+    const { news } = (await this.#model.get('/_/state')) as { news: { givenUp: number } };
+    const active = rules.filter(({ count, hits }) => count < 0 || hits < count).length;
+    return [
+      ...(active > 0 ? [`${counted(active, 'fault rule')} ${active === 1 ? 'is' : 'are'} active: some requests will fail on purpose.`] : []),
+      ...(news.givenUp > 0 ? [`The provider gave up on ${counted(news.givenUp, 'event')}: the receiver of the webhook did not answer 2xx.`] : []),
+    ];
+  }
+}

@@ -1,0 +1,147 @@
+// The inbox for a person: the list of mails, and one of them.
+import { linksOf } from '../../testing/links.ts';
+import { type Content, changed, counted, html, type Markup, size } from '../pages/html.ts';
+import { facts, link, type Page } from '../pages/shell.ts';
+import { choice, chosen, clipping, linked, outward, SANDBOX, schemeOf, switches } from '../pages/viewer.ts';
+import { filesPath, shownAs, withImages } from './files.ts';
+import type { Attachment, Mail, Store } from './store.ts';
+
+/** Mails on one page. */
+const PAGE_MAILS = 50;
+
+/** Events after which a mail has not arrived, or was not welcome. */
+const BAD_EVENTS = ['bounced', 'complained', 'failed', 'suppressed'];
+
+const SEARCH_HELP = 'Words, "a phrase", -without, to:, from:, subject:, tag:, file:, is:bounced';
+
+/** In the time zone of this machine. */
+const TIME = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
+const DAY = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium' });
+
+/** Without an id it shows the newest mail of the list, whichever that is. `notes` are about the provider model. */
+export function inboxPage(store: Store, url: URL, notes: string[], id?: string): Page {
+  const search = url.searchParams.get('search') ?? '';
+  const before = url.searchParams.get('before') ?? undefined;
+  const found = store.list({ search, before }, PAGE_MAILS + 1);
+  const mails = found.slice(0, PAGE_MAILS);
+  const mail = id === undefined ? mails[0] : store.find(id);
+  const count = store.count({ search });
+  const [doing, question] = search.trim() ? ['Delete these', 'Delete the mails that were found?'] : ['Delete all', 'Delete all mails?'];
+  const side = html`<form class="pad" role="search" action="/">
+<input id="search" type="search" name="search" value="${search}" aria-label="Search" placeholder="Search" title="${SEARCH_HELP}" autocomplete="off">
+</form>
+<div id="mails" data-live>
+<div class="row pad"><span class="soft">${counted(count, 'mail')}${search.trim() && ' found'}</span>
+${count > 0 && html`<form method="post" action="${changed(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${doing}</button></form>`}</div>
+${notes.map((note) => html`<p class="note">${note}</p>`)}
+<ol class="list">${mails.map((each) => html`<li>${link(changed(url, {}, `/inbox/${each.id}`), line(each), each.id === mail?.id, `m-${each.id}`)}</li>`)}</ol>
+<p class="row pad">${before && html`<a href="${changed(url, { before: undefined }, '/')}">Newest mails</a>`}
+${found.length > PAGE_MAILS && html`<a href="${changed(url, { before: mails.at(-1)?.id }, '/')}">Older mails</a>`}</p>
+</div>`;
+  if (id === undefined) return { title: `Inbox (${count})`, kind: 'listing', side, main: mail ? reading(store, url, mail) : nothing(url, search) };
+  if (mail) return { title: mail.subject, kind: 'reading', side, main: reading(store, url, mail) };
+  const gone = html`<div class="sheet"><h1>No such mail</h1><p>It was deleted, or it never was in this <a href="/">inbox</a>.</p></div>`;
+  return { title: 'No such mail', kind: 'reading', side, main: gone, status: 404 };
+}
+
+function line({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attachments = [] }: Mail): Markup {
+  const at = new Date(acceptedAt);
+  const isToday = at.toDateString() === new Date().toDateString();
+  const files = attachments.filter(({ contentId }) => !contentId).length;
+  const copies = [cc.length > 0 && html` · Cc ${mailboxes(cc)}`, bcc.length > 0 && html` · Bcc ${mailboxes(bcc)}`];
+  return html`<span class="row"><strong dir="auto">${subject}</strong> <time class="soft" datetime="${acceptedAt}">${written(at, isToday ? TIME : DAY)}</time></span>
+<span>To ${mailboxes(to)}${copies}</span>
+<span class="row"><span class="line soft" style="flex:1" dir="auto">${snippet}</span> ${files > 0 && html`<span class="chip">${counted(files, 'file')}</span>`}
+<span class="chip${BAD_EVENTS.includes(lastEvent) && ' bad'}">${lastEvent}</span></span>`;
+}
+
+/** The provider's clock can be set beyond any calendar. */
+function written(at: Date, format: Intl.DateTimeFormat): string {
+  return Number.isNaN(at.getTime()) ? '' : format.format(at);
+}
+
+/** A list of mailboxes in which no name reorders the address behind it. */
+function mailboxes(list: string[]): Content {
+  const shown = list.map((mailbox, place) => {
+    const [, name, address] = /^(.*) (<[^<>]*>)$/.exec(mailbox) ?? [];
+    return html`${place > 0 && ', '}${name ? html`<bdi>${name}</bdi> ${address}` : html`<bdi>${mailbox}</bdi>`}`;
+  });
+  return list.length > 0 && shown;
+}
+
+function reading(store: Store, url: URL, mail: Mail): Markup {
+  const { html: body, text } = store.body(mail);
+  const links = linksOf(body ?? '', text ?? '');
+  const labels = {
+    ...(body && { html: 'HTML' }),
+    ...(text && { text: 'Text' }),
+    ...(body && { source: 'Source' }),
+    ...(links.length > 0 && { links: `Links (${links.length})` }),
+    details: 'Details',
+  };
+  const parts = {
+    html: () => frame(url, mail, body ?? ''),
+    text: () => linked(text ?? ''),
+    source: () => html`<pre class="sheet">${body}</pre>`,
+    links: () => html`<ol class="sheet links">${links.map((address) => html`<li>${outward(address)}</li>`)}</ol>`,
+    details: () => details(mail, body, text),
+  };
+  const part = chosen(url, 'part', Object.keys(labels) as (keyof typeof parts)[]) ?? 'details';
+  const people = { From: [mail.from], To: mail.to, Cc: mail.cc, Bcc: mail.bcc, 'Reply-To': mail.replyTo };
+  return html`<div class="head">
+<a class="back" href="${changed(url, {}, '/')}">All mails</a>
+<div class="row"><h1 dir="auto">${mail.subject}</h1>
+<form method="post" action="${changed(url, {}, `/inbox/${mail.id}/delete`)}"><button>Delete</button></form></div>
+${facts(Object.entries(people).map(([name, list]) => [name, mailboxes(list)]))}
+${mail.attachments && html`<ul class="files" aria-label="Files">${mail.attachments.map((file, place) => html`<li>${attachment(file, filesPath(mail) + place)}</li>`)}</ul>`}
+</div>
+<div class="tools">${choice(url, 'part', Object.entries(labels), 'tabs')}
+${part === 'html' && [switches(url, body ?? '', mail.id), choice(url, 'width', Object.entries({ desktop: 'Desktop', phone: 'Phone' }), 'choice wide')]}</div>
+${parts[part]()}`;
+}
+
+function frame(url: URL, mail: Mail, body: string): Markup {
+  const { missing } = withImages(mail, body);
+  const source = changed(url, { search: undefined, before: undefined, width: undefined }, `/inbox/${mail.id}/html`);
+  const style = `${schemeOf(url)} ${chosen(url, 'width', ['desktop', 'phone'])}`;
+  return html`${clipping(body)}${missing.length > 0 && html`<p class="note">The mail has no file for ${missing.map((id) => `cid:${id}`).join(', ')}. Give an attachment this content id.</p>`}
+<iframe class="${style}" title="The HTML of this mail" sandbox="${SANDBOX}" src="${source}"></iframe>`;
+}
+
+function attachment(file: Attachment, path: string): Markup {
+  if (file.bytes === null) return html`<bdi>${file.filename}</bdi> <span class="soft">not fetched: <bdi>${file.path}</bdi></span>`;
+  const opens = shownAs(file) !== undefined;
+  return html`<a dir="auto" href="${path}"${opens && html` target="_blank"`}>${file.filename}</a>
+<span class="soft">${size(file.bytes)}${file.contentId && ', inline'}</span>
+${opens && html`<a href="${path}?download" aria-label="Save ${file.filename}">Save</a>`}`;
+}
+
+function details(mail: Mail, body: string | null, text: string | null): Markup {
+  const at = new Date(mail.acceptedAt);
+  const kind = ({ contentType, contentId }: Attachment) => [contentType ?? 'no type', contentId && `cid:${contentId}`].filter(Boolean).join(', ');
+  return html`<div class="sheet">${facts([
+    ['Accepted', `${written(at, DAY)}, ${written(at, TIME)}`],
+    ['Scheduled for', mail.scheduledAt],
+    ['Last event', mail.lastEvent],
+    ['HTML', body && size(Buffer.byteLength(body))],
+    ['Text', text && size(Buffer.byteLength(text))],
+    ...(mail.attachments ?? []).map((file): [string, Content] => ['File', html`<bdi>${file.filename}</bdi> (<bdi>${kind(file)}</bdi>)`]),
+    ...Object.entries(mail.headers).map(([name, value]): [string, Content] => [name, html`<bdi>${value}</bdi>`]),
+    ['Tags', mail.tags.map(({ name, value }) => `${name}=${value}`).join(', ')],
+    ['Message id', mail.id],
+    ['Idempotency key', mail.idempotencyKey],
+    ['Body SHA-256', mail.bodySha256],
+    ['JSON', html`<a href="/_/mails/${mail.id}">/_/mails/${mail.id}</a>`],
+  ])}</div>`;
+}
+
+function nothing({ origin }: URL, search: string): Markup {
+  if (search.trim()) return html`<div class="sheet first"><h1>No mail was found</h1><p>A search takes: ${SEARCH_HELP}</p></div>`;
+  const mail = { from: 'Shop <shop@mail.example.com>', to: 'ada@example.com', subject: 'Hello', html: '<p>Hello, Ada.</p>' };
+  return html`<div class="sheet first"><h1>No mail yet</h1>
+<p>Each mail that Sealpost sends shows up here by itself; nothing leaves this machine. To try this page, send one straight to the provider model:</p>
+<pre>curl ${origin}/emails \\
+  -H 'Authorization: Bearer re_local' \\
+  -H 'Content-Type: application/json' \\
+  -d '${JSON.stringify(mail)}'</pre></div>`;
+}

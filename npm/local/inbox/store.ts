@@ -1,0 +1,209 @@
+// The mails of the inbox, in a file or in memory, and the search in them.
+import Database from 'libsql';
+import { unescaped } from '../../testing/links.ts';
+
+/** Beyond either bound the oldest mails are deleted. */
+const MAILS_MAX = 10_000;
+const BYTES_MAX = 512 * 2 ** 20;
+
+/** Words of one search. */
+const TERMS_MAX = 32;
+
+/** What the list shows of a mail's text, in characters. */
+const SNIPPET_CHARS = 140;
+
+/** The columns from `sender` on are what is searched, in lower case. Bodies lie apart, so that a search does not read them. */
+const SCHEMA = `
+PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF; PRAGMA foreign_keys = ON;
+CREATE TABLE IF NOT EXISTS mails (
+  seq INTEGER PRIMARY KEY AUTOINCREMENT, id TEXT NOT NULL UNIQUE, at INTEGER NOT NULL, bytes INTEGER NOT NULL, last_event TEXT NOT NULL,
+  head TEXT NOT NULL, snippet TEXT NOT NULL, sender TEXT NOT NULL, recipients TEXT NOT NULL, addresses TEXT NOT NULL, subject TEXT NOT NULL,
+  tags TEXT NOT NULL, files TEXT NOT NULL, words TEXT NOT NULL
+);
+CREATE TABLE IF NOT EXISTS bodies (seq INTEGER PRIMARY KEY REFERENCES mails ON DELETE CASCADE, body TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS files (seq INTEGER REFERENCES mails ON DELETE CASCADE, place INTEGER, base64 TEXT NOT NULL, PRIMARY KEY (seq, place));
+CREATE INDEX IF NOT EXISTS sizes ON mails (bytes);`;
+
+/** The prefixes of a search, and their columns. */
+const FIELDS: Record<string, string> = { from: 'sender', to: 'recipients', subject: 'subject', tag: 'tags', file: 'files', is: 'last_event' };
+
+export interface Attachment {
+  filename: string;
+  contentType: string | null;
+  contentId?: string;
+  path?: string;
+  /** Unknown where the mail only has a `path`. */
+  bytes: number | null;
+}
+
+/** A mail as `/_/accepted` lists it. */
+interface Head {
+  id: string;
+  idempotencyKey: string | null;
+  bodySha256: string;
+  from: string;
+  to: string[];
+  cc: string[];
+  bcc: string[];
+  replyTo: string[];
+  subject: string;
+  headers: Record<string, string>;
+  tags: { name: string; value: string }[];
+  scheduledAt: string | null;
+  attachments?: Attachment[];
+  acceptedAt: string;
+}
+
+export interface Body {
+  html: string | null;
+  text: string | null;
+}
+
+export type Mail = Head & { lastEvent: string; snippet: string };
+
+/** What `crates/provider-model/src/feed.rs` hands over. */
+export type Change = { id: string; lastEvent: string } & ({ mail?: undefined } | (Body & { mail: Head; contents: (string | null)[] }));
+
+/** Which mails are meant; all that is given must hold. */
+export interface Filter {
+  id?: string;
+  /** A whole address in To, Cc or Bcc. */
+  to?: string;
+  /** A part of the subject. */
+  subject?: string;
+  search?: string;
+  sinceMs?: number;
+  /** Only mails older than the one with this id. One that is gone leaves out none. */
+  before?: string;
+}
+
+export class Store {
+  readonly #database: InstanceType<typeof Database>;
+  readonly #limits: { mails: number; bytes: number };
+
+  constructor(file = ':memory:', limits = { mails: MAILS_MAX, bytes: BYTES_MAX }) {
+    this.#database = new Database(file);
+    this.#database.exec(SCHEMA);
+    this.#limits = limits;
+  }
+
+  /** Takes all changes that `next` has; returns whether there was one. */
+  collect(next: () => Change | undefined): boolean {
+    let change = next();
+    if (!change) return false;
+    this.#database.transaction(() => {
+      for (; change; change = next()) {
+        if (change.mail) this.#add(change);
+        else this.#run('UPDATE mails SET last_event = ? WHERE id = ?', [change.lastEvent, change.id]);
+      }
+      this.#prune();
+    })();
+    return true;
+  }
+
+  /** Newest first. */
+  list(filter: Filter, limit: number): Mail[] {
+    const [where, values] = conditions(filter);
+    const rows = this.#rows<[string, string, string]>(`SELECT head, last_event, snippet FROM mails WHERE ${where} ORDER BY seq DESC LIMIT ${limit}`, values);
+    return rows.map(([head, lastEvent, snippet]) => ({ ...(JSON.parse(head) as Head), lastEvent, snippet }));
+  }
+
+  find(id: string): Mail | undefined {
+    return this.list({ id }, 1)[0];
+  }
+
+  count(filter: Filter): number {
+    const [where, values] = conditions(filter);
+    return this.#rows<[number]>(`SELECT count(*) FROM mails WHERE ${where}`, values)[0]?.[0] ?? 0;
+  }
+
+  body({ id }: Mail): Body {
+    return JSON.parse(this.#rows<[string]>('SELECT body FROM bodies JOIN mails USING (seq) WHERE id = ?', [id])[0]?.[0] ?? '{}') as Body;
+  }
+
+  file({ id }: Mail, place: number): Buffer | undefined {
+    const [row] = this.#rows<[string]>('SELECT base64 FROM files JOIN mails USING (seq) WHERE id = ? AND place = ?', [id, place]);
+    return row && Buffer.from(row[0], 'base64');
+  }
+
+  /** Returns how many mails were deleted. */
+  delete(filter: Filter): number {
+    const [where, values] = conditions(filter);
+    return this.#run(`DELETE FROM mails WHERE ${where}`, values).changes;
+  }
+
+  close(): void {
+    this.#database.close();
+  }
+
+  #add({ id, lastEvent, mail, html, text, contents }: Extract<Change, { mail: Head }>): void {
+    const body = JSON.stringify({ html, text });
+    const recipients = [...mail.to, ...mail.cc, ...mail.bcc];
+    const tags = mail.tags.map(({ name, value }) => `${name}=${value}`);
+    const files = (mail.attachments ?? []).map(({ filename }) => filename);
+    const visible = visibleText(html ?? '');
+    const words = [id, mail.from, ...recipients, ...mail.replyTo, mail.subject, ...tags, ...files, ...Object.values(mail.headers), visible, text ?? ''];
+    const searched = [[mail.from], recipients, ['', ...recipients.map(addressOf), ''], [mail.subject], tags, files, words].map((texts) =>
+      texts.map(folded).join('\n'),
+    );
+    const bytes = contents.reduce((sum, content) => sum + (content?.length ?? 0), Buffer.byteLength(body));
+    const snippet = (visible || plain(text ?? '')).slice(0, SNIPPET_CHARS).toWellFormed();
+    const values = [id, Date.parse(mail.acceptedAt) || 0, bytes, lastEvent, JSON.stringify(mail), snippet, ...searched];
+    const seq = Number(this.#run(`INSERT INTO mails VALUES (NULL${', ?'.repeat(values.length)})`, values).lastInsertRowid);
+    this.#run('INSERT INTO bodies VALUES (?, ?)', [seq, body]);
+    for (const [place, content] of contents.entries()) if (content) this.#run('INSERT INTO files VALUES (?, ?, ?)', [seq, place, content]);
+  }
+
+  /** The newest mail stays, however large it is. */
+  #prune(): void {
+    for (;;) {
+      const [[mails, bytes] = [0, 0]] = this.#rows<[number, number]>('SELECT count(*), total(bytes) FROM mails', []);
+      if (mails <= 1 || (mails <= this.#limits.mails && bytes <= this.#limits.bytes)) return;
+      this.#run(`DELETE FROM mails WHERE seq IN (SELECT seq FROM mails ORDER BY seq LIMIT ${Math.max(1, mails - this.#limits.mails)})`, []);
+    }
+  }
+
+  #rows<Row>(sql: string, values: unknown[]): Row[] {
+    return this.#database.prepare(sql).raw().all(values) as Row[];
+  }
+
+  #run(sql: string, values: unknown[]) {
+    return this.#database.prepare(sql).run(values);
+  }
+}
+
+function conditions({ id, to, subject, search = '', sinceMs, before }: Filter): [string, unknown[]] {
+  const found: [string, unknown][] = [];
+  if (id !== undefined) found.push(['id = ?', id]);
+  if (to !== undefined) found.push(['instr(addresses, ?)', `\n${folded(addressOf(to))}\n`]);
+  if (subject !== undefined) found.push(['instr(subject, ?)', folded(subject)]);
+  if (sinceMs !== undefined) found.push(['at >= ?', sinceMs]);
+  if (before !== undefined) found.push(['coalesce(seq < (SELECT seq FROM mails WHERE id = ?), 1)', before]);
+  const terms = folded(search).matchAll(new RegExp(`(-?)(?:(${Object.keys(FIELDS).join('|')}):)?(?:"([^"]*)"?|(\\S+))`, 'g'));
+  for (const [, not, field = '', phrase, word] of [...terms].slice(0, TERMS_MAX)) {
+    found.push([`${not && 'NOT '}instr(${FIELDS[field] ?? 'words'}, ?)`, phrase ?? word]);
+  }
+  return [found.map(([condition]) => condition).join(' AND ') || '1', found.map(([, value]) => value)];
+}
+
+function addressOf(mailbox: string): string {
+  return /<([^<>]*)>\s*$/.exec(mailbox)?.[1] ?? mailbox.trim();
+}
+
+function visibleText(html: string): string {
+  const inline = /<\/?(?:a|b|bdi|em|i|span|strong|u)\b[^<>]*>/gi;
+  const shown = html.replace(/<!--.*?(?:-->|$)|<(style|script|title)\b.*?(?:<\/\1>|$)/gis, ' ').replace(inline, '');
+  return plain(unescaped(shown.replace(/<[^<>]*>|&(?:nbsp|zwnj|shy);/g, ' ')));
+}
+
+/** On one line, and without the characters that nobody sees or types. */
+function plain(text: string): string {
+  return text
+    .replace(/\p{Cf}|\u034f/gu, '')
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
+}
+
+function folded(text: string): string {
+  return plain(text).normalize().toLowerCase().toWellFormed();
+}

@@ -1,0 +1,53 @@
+// Markup in which every value stays text, and the answers that carry it.
+
+/** HTML of our own. */
+export class Markup {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
+/** What may stand in markup; `false` and nothing leave nothing. */
+export type Content = Markup | string | number | false | null | undefined | readonly Content[];
+
+/** A template tag that escapes each value, unless it is markup. Attributes must have quotes. */
+export function html(texts: TemplateStringsArray, ...values: Content[]): Markup {
+  return new Markup(texts.map((text, place) => text + written(values[place])).join(''));
+}
+
+function written(value: Content): string {
+  if (value instanceof Markup) return value.text;
+  if (Array.isArray(value)) return value.map(written).join('');
+  return value === false ? '' : String(value ?? '').replace(/[&<>"']/g, (mark) => `&#${mark.charCodeAt(0)};`);
+}
+
+export interface Reply {
+  status: number;
+  headers: Record<string, string>;
+  body: string | Uint8Array;
+}
+
+export function json(value: unknown, status = 200): Reply {
+  return { status, headers: { 'content-type': 'application/json' }, body: JSON.stringify(value) };
+}
+
+/** The address of a page with other parameters, without its origin; those without a value are removed. */
+export function changed(url: URL, parameters: Record<string, string | undefined>, path = url.pathname): string {
+  const query = new URLSearchParams(url.search);
+  for (const [name, value] of Object.entries(parameters)) {
+    if (value) query.set(name, value);
+    else query.delete(name);
+  }
+  return query.size > 0 ? `${path}?${query}` : path;
+}
+
+export function counted(count: number, thing: string): string {
+  return `${count} ${thing}${count === 1 ? '' : 's'}`;
+}
+
+export function size(bytes: number): string {
+  if (bytes < 2 ** 10) return counted(bytes, 'byte');
+  return bytes < 2 ** 20 ? `${(bytes / 2 ** 10).toFixed(1)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
+}

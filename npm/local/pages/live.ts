@@ -1,0 +1,68 @@
+/// <reference lib="dom" />
+// The script of the inbox and the preview. It is sent to the browser as its own source, so it can use nothing from outside its body.
+
+/** Keeps a page up to date: asks for it again and again, and exchanges those parts with `data-live` that have changed. */
+export function live(): void {
+  const INTERVAL_MS = 700;
+  const partsOf = (page: Document) => [...page.querySelectorAll('[data-live]')];
+  const drawn = new Map(partsOf(document).map((part) => [part.id, part.outerHTML]));
+  let asked = 0;
+
+  async function look() {
+    const mine = ++asked;
+    let text = '';
+    try {
+      text = await (await fetch(location.href)).text();
+    } catch {
+      // The server is away; a later look may find it again.
+    }
+    if (mine !== asked) return;
+    document.getElementById('away')?.toggleAttribute('hidden', text !== '');
+    const fresh = new DOMParser().parseFromString(text, 'text/html');
+    const focused = document.activeElement;
+    for (const part of partsOf(fresh)) {
+      const old = document.getElementById(part.id);
+      if (!old || drawn.get(part.id) === part.outerHTML) continue;
+      drawn.set(part.id, part.outerHTML);
+      // Until they have loaded, the frames keep their heights, and so the reader keeps the place.
+      const heights = [...old.querySelectorAll('iframe')].map((frame) => frame.style.height);
+      for (const [place, frame] of [...part.querySelectorAll('iframe')].entries()) frame.style.height = heights[place] ?? '';
+      old.replaceWith(part);
+    }
+    if (focused?.id && !focused.isConnected) document.getElementById(focused.id)?.focus({ preventScroll: true });
+    if (fresh.title) document.title = fresh.title;
+  }
+
+  /** Makes each frame that may be measured as high as its mail. */
+  function fit() {
+    for (const frame of document.querySelectorAll<HTMLIFrameElement>('iframe.whole')) {
+      if (frame.contentDocument?.readyState !== 'complete' || frame.contentDocument.URL === 'about:blank') continue;
+      const mail = frame.contentDocument.documentElement;
+      frame.style.height = `${Math.ceil(mail.getBoundingClientRect().height)}px`;
+      // What sticks out of the document, and a scroll bar of a mail that is too wide.
+      frame.style.height = `${mail.scrollHeight + frame.clientHeight - mail.clientHeight}px`;
+    }
+  }
+
+  async function round() {
+    if (document.visibilityState === 'visible') await look();
+    setTimeout(round, INTERVAL_MS);
+  }
+
+  setTimeout(round, INTERVAL_MS);
+  fit();
+  document.addEventListener('load', fit, true);
+  addEventListener('resize', fit);
+  document.getElementById('search')?.addEventListener('input', ({ target }) => {
+    const url = new URL(location.href);
+    url.searchParams.set('search', (target as HTMLInputElement).value);
+    url.searchParams.delete('before');
+    history.replaceState(null, '', url);
+    look();
+  });
+  document.addEventListener('submit', (event) => {
+    const question = (event.target as HTMLElement).dataset.confirm;
+    if (question && !confirm(question)) event.preventDefault();
+  });
+  document.querySelector('.list [aria-current]')?.scrollIntoView({ block: 'nearest' });
+}

@@ -1,0 +1,59 @@
+// What is around each page of the inbox and the preview.
+import { type Content, html, Markup, type Reply } from './html.ts';
+import { live } from './live.ts';
+import { STYLE } from './style.ts';
+
+/** Nothing from elsewhere, and no script but our own. A mail's frame has a policy of its own. */
+const POLICY =
+  "default-src 'none'; style-src 'unsafe-inline'; script-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+export const SCRIPT_PATH = '/inbox.js';
+
+export const script: Reply = { status: 200, headers: { 'content-type': 'text/javascript; charset=utf-8' }, body: `(${live})();\n` };
+
+export interface Page {
+  title: string;
+  /** On a phone, the inbox shows either its list or a mail. */
+  kind: 'listing' | 'reading' | 'preview';
+  side: Content;
+  main: Content;
+  status?: number;
+}
+
+export function page({ title, kind, side, main, status = 200 }: Page, hasPreview: boolean): Reply {
+  const isPreview = kind === 'preview';
+  const { text } = html`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>${title} · Sealpost</title>
+<link rel="icon" href="data:,">
+<style>${new Markup(STYLE)}</style>
+<script src="${SCRIPT_PATH}" defer></script>
+</head>
+<body class="${kind}">
+<header>
+<strong>Sealpost</strong>
+<nav class="tabs" aria-label="Pages">${link('/', 'Inbox', !isPreview)}${hasPreview && link('/preview', 'Templates', isPreview)}</nav>
+<p id="away" class="note" role="status" hidden>The local stack does not answer. This page goes on when it is started again.</p>
+</header>
+<section class="side" aria-label="${isPreview ? 'Templates' : 'Mails'}">${side}</section>
+<main tabindex="0"><div id="mail" data-live>${main}</div></main>
+</body>
+</html>
+`;
+  // Under `no-referrer` a browser would not name our origin when it sends a form.
+  return { status, headers: { 'content-type': 'text/html; charset=utf-8', 'content-security-policy': POLICY, 'referrer-policy': 'same-origin' }, body: text };
+}
+
+/** One of several links, of which one leads to where the reader is. */
+export function link(href: string, content: Content, isCurrent: boolean, id?: string): Markup {
+  return html`<a${id && html` id="${id}"`} href="${href}"${isCurrent && html` aria-current="true"`}>${content}</a>`;
+}
+
+/** Names and values; those without a value are left out. */
+export function facts(rows: [string, Content][]): Markup {
+  return html`<dl>${rows.map(([name, value]) => Boolean(value) && html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
+}

@@ -1,0 +1,69 @@
+// A mail's HTML in a frame, and the switches above it. Their state is in the page's address.
+import { changed, html, type Markup, type Reply, size } from './html.ts';
+import { link } from './shell.ts';
+
+/** A mail may open windows, and nothing else. */
+export const SANDBOX = 'allow-popups allow-popups-to-escape-sandbox';
+
+/** Gmail cuts off what a mail's HTML has beyond this, in bytes. */
+const CLIPPED_BYTES = 102 * 1024;
+
+/** A picture, font or style sheet that is not in the mail itself. */
+const REMOTE = /(?:\s(?:src|srcset|background)\s*=|url\(|@import\s(?!\s*url))(?!(?:[\s"']|&[#\w]+;)*(?:cid:|data:|#))|<link\b[^<>]*stylesheet/i;
+
+/** Links that set a parameter to one of these values, by their labels. Without the parameter, the first one holds. */
+export function choice(url: URL, name: string, labels: [value: string, label: string][], style = 'choice'): Markup {
+  const values = labels.map(([value]) => value);
+  const current = chosen(url, name, values);
+  const links = labels.map(([value, label]) => link(changed(url, { [name]: value }), label, value === current));
+  return html`<nav class="${style}" aria-label="${name}">${links}</nav>`;
+}
+
+export function chosen<Value extends string>(url: URL, name: string, values: Value[]): Value | undefined {
+  return values.find((value) => value === url.searchParams.get(name)) ?? values[0];
+}
+
+/** The switches for dark mode and for remote pictures. Pictures are loaded where the parameter is `key`, and so for no other mail. */
+export function switches(url: URL, body: string, key: string): Markup {
+  const loads = url.searchParams.get('pictures') === key;
+  const pictures = html`<a class="button" href="${changed(url, { pictures: loads ? undefined : key })}">${loads ? 'Block' : 'Load'} remote pictures</a>`;
+  return html`${REMOTE.test(body) && pictures}${choice(url, 'scheme', Object.entries({ light: 'Light', dark: 'Dark' }))}`;
+}
+
+export function clipping(body: string): Markup | false {
+  const bytes = Buffer.byteLength(body);
+  return bytes > CLIPPED_BYTES && html`<p class="note">This HTML has ${size(bytes)}. Gmail cuts a mail off at about ${size(CLIPPED_BYTES)}.</p>`;
+}
+
+export function schemeOf(url: URL): 'light' | 'dark' {
+  return url.searchParams.get('scheme') === 'dark' ? 'dark' : 'light';
+}
+
+/** What a frame loads: a mail's HTML, which runs no script and loads only what `sources` and the reader allow. */
+export function framed(url: URL, body: string, { key, sources = '', sandbox = SANDBOX }: { key: string; sources?: string; sandbox?: string }): Reply {
+  const remote = url.searchParams.get('pictures') === key ? 'http: https:' : '';
+  const loads = `img-src data: ${sources} ${remote}; font-src data: ${remote}; style-src 'unsafe-inline' ${remote}`;
+  // Not every browser hands a frame's `color-scheme` on to the media queries within it.
+  const decided = (_: string, before: string, scheme: string) => before + (scheme.toLowerCase() === schemeOf(url) ? '(min-width:0)' : '(max-width:0)');
+  const shown = body.replace(/(@media[^{}<@]*)\(\s*prefers-color-scheme\s*:\s*(light|dark)\s*\)/gi, decided);
+  return {
+    status: 200,
+    headers: {
+      'content-type': 'text/html; charset=utf-8',
+      'content-security-policy': `default-src 'none'; ${loads}; base-uri 'none'; form-action 'none'; frame-ancestors 'self'; sandbox ${sandbox}`,
+      'x-dns-prefetch-control': 'off',
+    },
+    body: `<!doctype html><base target="_blank">${shown}`,
+  };
+}
+
+/** A text part in which addresses can be followed. */
+export function linked(text: string): Markup {
+  const pieces = text.split(/(https?:\/\/[^\s<>"\p{Cf}]*[^\s<>"\p{Cf}.,;:!?)\]])/u);
+  return html`<pre class="sheet">${pieces.map((piece, place) => (place % 2 ? outward(piece) : piece))}</pre>`;
+}
+
+/** A link to an address that begins with http. */
+export function outward(address: string): Markup {
+  return html`<a href="${address}" target="_blank" rel="noreferrer">${address}</a>`;
+}

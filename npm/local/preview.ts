@@ -1,0 +1,138 @@
+// The preview: each template of a project with its samples, in each language, as the files are at this moment.
+import { createHash } from 'node:crypto';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { compileProject } from '../lib/project.mjs';
+import { type Content, changed, html, json, type Markup, type Reply } from './pages/html.ts';
+import { link, type Page } from './pages/shell.ts';
+import { choice, chosen, clipping, framed, linked, SANDBOX, schemeOf, switches } from './pages/viewer.ts';
+
+/** The page may measure its frames: they have the project's own HTML, and still run no script. */
+const MEASURED = `${SANDBOX} allow-same-origin`;
+
+/** Once remote pictures are asked for, every template has them. */
+const PICTURES = 'all';
+
+/** One sample of one family in one language. */
+interface Rendered {
+  family: string;
+  template: string;
+  sample: string;
+  isPlaceholder: boolean;
+  lang: string;
+  dir: string;
+  subject: string;
+  html: string;
+  text: string;
+  error?: string;
+}
+
+export class Preview {
+  readonly #folder: string;
+  #stamp: string | undefined;
+  /** As they were when the project last had no mistake. */
+  #compiled: { previews: Rendered[]; warnings: string[] } = { previews: [], warnings: [] };
+  #mistakes = '';
+
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
+
+  /** Answers `/preview`, `/preview/{family}` and the frames' `/preview/{family}/html`. */
+  answer(url: URL): Page | Reply {
+    this.#compile();
+    const { previews, warnings } = this.#compiled;
+    const [, , named, part] = url.pathname.split('/');
+    const family = named || previews[0]?.family;
+    const own = previews.filter((each) => each.family === family);
+    const mail = pick(url, own);
+    if (part) return mail && part === 'html' ? framed(url, mail.html, { key: PICTURES, sandbox: MEASURED }) : json({ error: 'there is no such preview' }, 404);
+
+    const families = [...Map.groupBy(previews, (each) => each.family)].map(([name, all]) => {
+      const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${pick(url, all)?.subject}</span>`;
+      return html`<li>${link(changed(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
+    });
+    const mistakes = html`<div class="sheet bad" role="alert"><p><strong>The templates do not build.</strong>
+${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre></div>`;
+    const none = html`<div class="sheet"><h1>No template</h1><p>${named ? 'No family of this name' : 'No family'} in families.toml has a <code>template</code>.</p></div>`;
+    return {
+      title: family ?? 'Templates',
+      kind: 'preview',
+      side: html`<ul id="templates" class="list" data-live>${families}</ul>`,
+      main: [
+        this.#mistakes && mistakes,
+        warnings.map((warning) => html`<pre class="note">${warning}</pre>`),
+        mail ? shown(url, mail, own) : !this.#mistakes && none,
+      ],
+      status: mail || !named || this.#mistakes ? 200 : 404,
+    };
+  }
+
+  /** Compiles where a file has changed. An open page asks again and again, so no watcher is needed. */
+  #compile(): void {
+    const stamp = stampOf(this.#folder);
+    if (stamp === this.#stamp) return;
+    this.#stamp = stamp;
+    try {
+      this.#compiled = compileProject(this.#folder);
+      this.#mistakes = '';
+    } catch (error) {
+      this.#mistakes = (error as Error).message;
+    }
+  }
+}
+
+/** A text that is another after each change of the project's files. */
+function stampOf(folder: string): string {
+  const orCode = <Result>(look: () => Result): Result | string => {
+    try {
+      return look();
+    } catch (error) {
+      // The compiler says what is wrong with it.
+      return String((error as { code?: string }).code);
+    }
+  };
+  const names = [orCode(() => readdirSync(join(folder, 'templates'), { recursive: true, encoding: 'utf8' }))].flat();
+  const stamps = ['families.toml', 'wrangler.toml', ...names.map((name) => join('templates', name))].map((path) =>
+    orCode(() => {
+      const { ino, size, ctimeMs } = statSync(join(folder, path));
+      return [path, ino, size, ctimeMs];
+    }),
+  );
+  return JSON.stringify(stamps);
+}
+
+/** The sample and the language that the address names, as far as the family has them. */
+function pick(url: URL, all: Rendered[]): Rendered | undefined {
+  const [sample, lang] = (['sample', 'lang'] as const).map((name) => chosen(url, name, values(all, name)));
+  return all.find((each) => each.sample === sample && each.lang === lang);
+}
+
+function values(all: Rendered[], name: 'sample' | 'lang'): string[] {
+  return [...new Set(all.map((each) => each[name]))];
+}
+
+function shown(url: URL, mail: Rendered, all: Rendered[]): Markup {
+  const folder = `templates/${mail.template}/`;
+  const choices = (['lang', 'sample'] as const).map((name) => {
+    const labels = values(all, name).map((value): [string, string] => [value, value]);
+    return labels.length > 1 && choice(url, name, labels, name === 'lang' ? 'tabs' : 'choice');
+  });
+  const placeholder = html`<p class="note">${mail.error ?? 'The data are placeholders.'} Write your own into <code>${folder}sample.json</code>: <code>{ "data": { … } }</code></p>`;
+  return html`<div class="head"><h1 dir="${mail.dir}" lang="${mail.lang}">${mail.subject || mail.family}</h1><p class="soft">${folder}</p></div>
+<div class="tools">${choices[0] || html`<span class="tabs"></span>`}${choices[1]}${mail.html && switches(url, mail.html, PICTURES)}</div>
+${mail.isPlaceholder && placeholder}${mail.html && frames(url, mail)}
+${mail.text && html`<section class="part"><h2>Text</h2>${linked(mail.text)}</section>`}`;
+}
+
+function frames(url: URL, mail: Rendered): Content {
+  // With another HTML the page is another, and its frames are loaded anew.
+  const version = createHash('sha256').update(mail.html).digest('base64url');
+  const source = changed(url, { version }, `/preview/${mail.family}/html`);
+  const frame = (width: string, style: string) =>
+    html`<h2>${width}</h2><iframe class="whole ${style} ${schemeOf(url)}" title="${width}" sandbox="${MEASURED}" src="${source}"></iframe>`;
+  return [
+    clipping(mail.html),
+    html`<div class="widths"><section class="wide">${frame('Desktop', '')}</section><section>${frame('Phone', 'phone')}</section></div>`,
+  ];
+}

@@ -1,0 +1,36 @@
+// What the provider's port has besides the model: the inbox and the preview.
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Inbox } from './inbox/index.ts';
+import { json, type Reply } from './pages/html.ts';
+import { page, SCRIPT_PATH, script } from './pages/shell.ts';
+import type { Preview } from './preview.ts';
+
+const PATHS = /^\/(?:(?:inbox\.js|(?:inbox|preview|_\/mails)(?:\/[^?]*)?)?(?:\?|$))/;
+
+const HEADERS = { 'cache-control': 'no-store', 'referrer-policy': 'no-referrer', 'x-content-type-options': 'nosniff' };
+
+export function isForSite({ url = '' }: IncomingMessage): boolean {
+  return PATHS.test(url);
+}
+
+export async function answerSite(inbox: Inbox, preview: Preview | undefined, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const { status, headers, body } = await reply(inbox, preview, request);
+  response.writeHead(status, { ...HEADERS, ...headers }).end(body);
+}
+
+async function reply(inbox: Inbox, preview: Preview | undefined, request: IncomingMessage): Promise<Reply> {
+  const { host = '127.0.0.1', origin } = request.headers;
+  const url = /^[\w.:[\]-]+$/.test(host) && URL.parse(`http://${host}${request.url}`);
+  if (!url) return json({ error: 'the Host header is no host' }, 400);
+  if (url.pathname === SCRIPT_PATH) return script;
+  const method = request.method === 'HEAD' ? 'GET' : (request.method ?? '');
+  const isPreview = url.pathname.startsWith('/preview');
+  // As under the model's own `/_/`: any site in the same browser could send this, or lead a name of its own here.
+  const isOurs = ['127.0.0.1', 'localhost', '[::1]'].includes(url.hostname) && (origin === undefined || origin === url.origin);
+  if (!isOurs && (method !== 'GET' || isPreview || url.pathname.startsWith('/_/'))) {
+    return json({ error: 'this is only answered at 127.0.0.1 or localhost, and not to a page of another origin' }, 403);
+  }
+  const answer = isPreview ? preview?.answer(url) : await inbox.answer(method, url);
+  if (!answer) return json({ error: 'there is no project to preview: run sealpost dev, or name one with --project' }, 404);
+  return 'body' in answer ? answer : page(answer, preview !== undefined);
+}

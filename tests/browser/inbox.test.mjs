@@ -1,0 +1,101 @@
+// The inbox and the preview, as somebody who designs a mail uses them.
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { root } from '../../npm/lib/paths.mjs';
+import { startProvider } from '../../npm/lib/stack.mjs';
+import { serve } from '../../npm/local/serve.ts';
+import { until } from '../e2e/harness.mjs';
+import { look, pages } from './browser.mjs';
+
+const PIXEL = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
+const LONG = 'W'.repeat(120);
+
+/** A provider model of the test's own, with a copy of the starter as its project. */
+async function started(context) {
+  const home = mkdtempSync(join(pages.stack.home, 'inbox-'));
+  cpSync(join(root, 'npm', 'starter'), home, { recursive: true });
+  const provider = await startProvider({ home, more: ['--project', home] });
+  context.after(() => provider.stop());
+  const send = async (fields) => {
+    const body = JSON.stringify({ from: 'shop@acme.test', to: 'ada@example.com', ...fields });
+    return (await (await fetch(`${provider.url}/emails`, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body })).json()).id;
+  };
+  return { home, send, visit: (path) => pages.visit(path, { baseURL: provider.url }) };
+}
+
+const widthOf = (image) => image.evaluate((each) => each.naturalWidth);
+
+test('a mail shows its inline logo, remote pictures on request, and its files', async (context) => {
+  const { send, visit } = await started(context);
+  const asked = [];
+  const pictures = await serve('127.0.0.1:0', async (request, answer) => {
+    asked.push(request.url);
+    answer.end(Buffer.from(PIXEL, 'base64'));
+  });
+  context.after(() => pictures.close());
+  const filename = `Übersicht-${LONG}.csv`;
+  const html = `<img src="cid:logo" alt="Logo"><img src="${pictures.url}/far.png" alt="Far"><script src="${pictures.url}/script"></script>`;
+  const attachments = [
+    { filename: 'logo', content: PIXEL, content_id: 'logo' },
+    { filename, content: btoa('a;b') },
+  ];
+  await send({ subject: 'Another', html });
+  const page = await visit(`/inbox/${await send({ subject: 'Your invoice', cc: `${LONG} <copy@acme.test>`, bcc: 'books@acme.test', html, attachments })}`);
+  const image = (name) => page.frameLocator('iframe').getByAltText(name);
+  const follow = async (name) => {
+    await page.getByRole('link', { name }).click();
+    await page.waitForLoadState();
+  };
+  assert.deepEqual([await widthOf(image('Logo')), await widthOf(image('Far')), asked], [1, 0, []]);
+  await follow('Load remote pictures');
+  assert.deepEqual([await widthOf(image('Far')), asked], [1, ['/far.png']]);
+
+  const [opened] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: filename, exact: true }).click()]);
+  await opened.getByText('a;b').waitFor();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: `Save ${filename}` }).click()]);
+  assert.equal(download.suggestedFilename(), filename);
+
+  await follow('Another');
+  assert.deepEqual([await widthOf(image('Far')), asked], [0, ['/far.png']]);
+  await follow('Your invoice');
+  await look(page, 'inbox-mail');
+});
+
+test('the inbox follows the newest mail, searches while one types, and deletes what it found', async (context) => {
+  const { send, visit } = await started(context);
+  const page = await visit('/');
+  for (const subject of ['Apples', 'Pears']) await send({ subject, text: 'Fresh' });
+  await page.getByRole('heading', { name: 'Pears' }).waitFor();
+  await page.getByRole('searchbox').fill('apple');
+  await page.getByRole('heading', { name: 'Apples' }).waitFor();
+  page.once('dialog', (dialog) => dialog.accept());
+  await page.getByRole('button', { name: 'Delete these' }).click();
+  await page.getByRole('heading', { name: 'Pears' }).waitFor();
+  assert.equal(await page.getByRole('listitem').count(), 1);
+  await look(page, 'inbox-list');
+});
+
+test('the preview has languages, widths and dark mode, and is redrawn on save and after a mistake', async (context) => {
+  const { home, visit } = await started(context);
+  const page = await visit('/preview');
+  await page.getByRole('link', { name: 'de', exact: true }).click();
+  await page.getByRole('link', { name: 'Dark' }).click();
+  await page.getByRole('link', { name: 'sign_in_code' }).click();
+  const [desktop, phone] = ['Desktop', 'Phone'].map((title) => page.frameLocator(`[title=${title}]`));
+  await desktop.getByRole('heading', { name: 'Ihr Anmeldecode' }).waitFor();
+  const seen = () => phone.locator('body').evaluate((body) => [innerWidth, getComputedStyle(body).backgroundColor]);
+  assert.deepEqual(await seen(), [375, 'rgb(17, 19, 24)']);
+  await until(() => phone.locator('html').evaluate((all) => all.scrollHeight === innerHeight), { what: 'the frame is as high as its mail' });
+
+  const path = join(home, 'templates', 'sign_in_code', 'body.de.html');
+  const before = readFileSync(path, 'utf8');
+  writeFileSync(path, before.replace('Ihr Anmeldecode', '{% <b>wrong %}'));
+  await page.getByRole('alert').filter({ hasText: 'templates/sign_in_code/body.de.html: line 3' }).filter({ hasText: '<b>wrong' }).waitFor();
+  writeFileSync(path, before.replace('Ihr Anmeldecode', 'Guten Tag'));
+  await phone.getByRole('heading', { name: 'Guten Tag' }).waitFor();
+  await page.getByRole('main').getByText('Guten Tag').waitFor();
+  assert.equal(await page.getByRole('alert').count(), 0);
+  await look(page, 'preview');
+});

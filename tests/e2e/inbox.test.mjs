@@ -1,0 +1,180 @@
+// The inbox without a browser: what it keeps and finds, its JSON, and what its pages let a mail do.
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, beforeEach, test } from 'node:test';
+import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
+import { Store } from '../../npm/local/inbox/store.ts';
+import { serve } from '../../npm/local/serve.ts';
+
+const home = mkdtempSync(join(tmpdir(), 'sealpost-inbox-'));
+const start = (file = join(home, 'inbox.db')) => startProvider({ home, ratePerSecond: 0, more: ['--file', file] });
+let provider = await start();
+
+const ask = (path, options) => fetch(provider.url + path, { redirect: 'manual', ...options });
+const post = (path, body) => ask(path, { method: 'POST', headers: { authorization: 'Bearer re_test' }, body: JSON.stringify(body) });
+const read = async (path, options) => (await ask(path, options)).json();
+const pageAt = async (path) => (await ask(path)).text();
+const subjects = async (query = '') => (await read(`/_/mails?${query}`)).map(({ subject }) => subject);
+const mail = (fields) => ({ from: 'Shop <shop@acme.test>', to: 'ada@example.com', subject: 'Hello', text: 'Hi', ...fields });
+
+async function send(fields) {
+  const answer = await (await post('/emails', mail(fields))).json();
+  assert.ok(answer.id, JSON.stringify(answer));
+  return answer.id;
+}
+
+beforeEach(() => post('/_/reset'));
+after(async () => {
+  await provider.stop();
+  rmSync(home, { recursive: true });
+});
+
+test('a mail has its bodies, links, files and last event, after a kill too', async (context) => {
+  const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.end());
+  context.after(() => receiver.close());
+  await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD' });
+  const html = '<a href="https://app.example/confirm?a=1&amp;b=2">Confirm</a>';
+  const attachments = [
+    { filename: 'far.png', path: `${receiver.url}/far.png` },
+    { filename: 'a.bin', content: 'AP8A' },
+  ];
+  await send({ subject: 'Deleted' });
+  const id = await send({ html, text: 'Or https://app.example/help.', cc: 'bob@example.com', attachments });
+  await post('/_/deliver', { id, type: 'email.bounced' });
+  assert.deepEqual(await read('/_/mails?subject=deleted', { method: 'DELETE' }), { deleted: 1 });
+  const accepted = (await read('/_/accepted'))[1];
+  await send({ subject: 'Last' });
+
+  await provider.kill();
+  provider = await start();
+  await send({ subject: 'New' });
+  assert.deepEqual(await subjects(), ['New', 'Last', 'Hello']);
+  const url = `${provider.url}/inbox/${id}`;
+  assert.deepEqual(await read(`/_/mails/${id}`), {
+    ...accepted,
+    lastEvent: 'bounced',
+    url,
+    html,
+    text: 'Or https://app.example/help.',
+    links: ['https://app.example/confirm?a=1&b=2', 'https://app.example/help'],
+    attachments: [
+      { ...accepted.attachments[0], url: null },
+      { ...accepted.attachments[1], url: `${url}/files/1` },
+    ],
+  });
+  assert.deepEqual([...(await (await fetch(`${url}/files/1`)).bytes())], [0, 255, 0]);
+});
+
+test('a search finds words that a reader sees, and a test finds a whole address', async () => {
+  await send({ subject: 'Grüße', to: 'Ada <ada@example.com>', html: '<style>p{color:red}</style><p>ÜBER <b>100</b>% Tee &amp; Milch</p>' });
+  await send({ subject: 'Order', to: 'nada@example.com', bcc: 'ada+shop@example.com', text: 'Tee', tags: [{ name: 'family', value: 'receipt' }] });
+  await send({ subject: 'Files', from: 'ada@acme.test', to: 'bob@example.com', attachments: [{ filename: 'plan.pdf', content: 'QUJD' }] });
+  const searches = {
+    tee: ['Order', 'Grüße'],
+    'über GRÜßE': ['Grüße'],
+    '"100% tee & milch"': ['Grüße'],
+    '"milch tee"': [],
+    color: [],
+    'tee -milch': ['Order'],
+    'from:ada': ['Files'],
+    'to:ada subject:order': ['Order'],
+    'tag:family=receipt': ['Order'],
+    'file:.pdf is:sent': ['Files'],
+    "_ ' \\ \0": [],
+  };
+  for (const [search, found] of Object.entries(searches)) assert.deepEqual(await subjects(new URLSearchParams({ search })), found, search);
+  assert.deepEqual(await subjects('to=ADA@example.com'), ['Grüße']);
+  assert.deepEqual(await subjects('to=ada+shop@example.com'), ['Order']);
+  const [newest] = await read('/_/mails?limit=1');
+  assert.deepEqual(await subjects(`before=${newest.id}&limit=1`), ['Order']);
+  await post('/_/clock', { nowMs: Date.parse('2100-01-01') });
+  await send({ subject: 'Later' });
+  assert.deepEqual(await subjects('since=2100-01-01T00:00:00Z'), ['Later']);
+});
+
+test('a test can wait for its mail', async () => {
+  const waiting = subjects('to=late@example.com&waitMs=60000');
+  assert.deepEqual(await subjects('waitMs=1'), []);
+  await send({ subject: 'Other' });
+  await send({ subject: 'Late', to: 'late@example.com' });
+  assert.deepEqual(await waiting, ['Late']);
+});
+
+test('nothing is deleted by a wrong query, or by a page of another origin', async () => {
+  const id = await send();
+  for (const query of ['too=ada@example.com', 'to=', 'since=soon', 'limit=1'])
+    assert.equal((await ask(`/_/mails?${query}`, { method: 'DELETE' })).status, 400, query);
+  const headers = { origin: 'http://127.0.0.1:1' };
+  assert.equal((await ask('/inbox/delete', { method: 'POST', headers })).status, 403);
+  assert.equal((await ask('/_/mails', { method: 'DELETE', headers })).status, 403);
+  const underAnotherName = await new Promise((answered) => get(`${provider.url}/_/mails`, { headers: { host: 'other.test' } }, answered));
+  assert.equal(underAnotherName.resume().statusCode, 403);
+  await ask(`/inbox/${id}/delete`);
+  assert.deepEqual(await subjects(), ['Hello']);
+});
+
+test('what a mail says stays text in the pages, and its HTML and its files stay in a sandbox', async () => {
+  assert.match(await pageAt('/'), /No mail yet/);
+  const [mark, person] = ['"><x-mark>', '"<x-mark>" <bob@acme.test>'];
+  const attachments = [
+    { filename: 'ä\r\n.html', content: 'PGI+', content_id: '<logo>' },
+    { filename: mark, content: 'QUJD', content_type: mark, content_id: mark },
+    { filename: mark, path: mark },
+    { filename: 'a.PDF', content: 'QUJD' },
+  ];
+  const html = `${mark}<img src="cid:logo"><img src=cid:logo2> Write cid:logo there. <a href='https://a.example/${mark}'>`;
+  const id = await send({ subject: mark, from: person, cc: person, bcc: person, reply_to: person, html, text: mark, headers: { [mark]: mark }, attachments });
+  for (const query of ['', 'part=text', 'part=source', 'part=links', 'part=details', `search=${mark}&scheme=${mark}`]) {
+    const answer = await ask(`/inbox/${id}?${query}`);
+    assert.match(answer.headers.get('content-security-policy'), /^default-src 'none';.* script-src 'self';/);
+    const page = await answer.text();
+    assert.deepEqual([page.includes('<x-mark'), page.includes('&#60;x-mark')], [false, true], query);
+  }
+  assert.match(await pageAt(`/inbox/${id}`), /no file for cid:logo2\..*sandbox="allow-popups allow-popups-to-escape-sandbox"/s);
+  const frame = await ask(`/inbox/${id}/html`);
+  assert.match(frame.headers.get('content-security-policy'), /^default-src 'none';.*; sandbox allow-popups allow-popups-to-escape-sandbox$/);
+  assert.ok((await frame.text()).endsWith(html.replace('cid:logo', `/inbox/${id}/files/0`)));
+
+  const file = async (rest) => {
+    const { headers } = await ask(`/inbox/${id}/files/${rest}`);
+    return [headers.get('content-type'), headers.get('content-disposition').split(';')[0], /sandbox$/.test(headers.get('content-security-policy'))];
+  };
+  assert.deepEqual(await Promise.all(['0', '1', '3', '3?download'].map(file)), [
+    ['text/html; charset=utf-8', 'inline', true],
+    ['application/octet-stream', 'attachment', true],
+    ['application/pdf', 'inline', false],
+    ['application/pdf', 'attachment', false],
+  ]);
+  for (const path of [`/inbox/${id}/files/2`, `/inbox/${id}/files/4`, '/inbox/nobody', '/_/mails/nobody', '/preview'])
+    assert.equal((await ask(path)).status, 404, path);
+});
+
+test('the list has pages, and names the fault rules that are active', async () => {
+  const { data } = await (await post('/emails/batch', Array(51).fill(mail()))).json();
+  await post('/_/faults', { kind: 'stall', match: { key: 'never' } });
+  const first = await pageAt('/');
+  const next = `/?before=${data[1].id}`;
+  assert.deepEqual([first.includes('1 fault rule is active'), first.includes(next), first.includes(data[0].id)], [true, true, false]);
+  assert.ok((await pageAt(next)).includes(data[0].id));
+});
+
+test('beyond its bounds the inbox deletes the oldest mails, and never the newest', () => {
+  const store = new Store(':memory:', { mails: 3, bytes: 1_000 });
+  const add = (bytes, ...ids) => {
+    const head = { from: '', to: [], cc: [], bcc: [], replyTo: [], subject: '', headers: {}, tags: [] };
+    const changes = ids.map((id) => ({ id, lastEvent: 'sent', mail: { ...head, id }, html: null, text: '', contents: ['A'.repeat(bytes)] }));
+    store.collect(() => changes.shift());
+    return store.list({}, 9).map(({ id }) => id);
+  };
+  assert.deepEqual(add(100, 'a', 'b', 'c', 'd', 'e'), ['e', 'd', 'c']);
+  assert.deepEqual(add(800, 'f'), ['f', 'e']);
+  assert.deepEqual(add(2_000, 'g'), ['g']);
+});
+
+test('a file that is no inbox is named, with what to do', async () => {
+  writeFileSync(join(home, 'other.db'), 'This is no database, and it is long enough to show that.');
+  await assert.rejects(start(join(home, 'other.db')), /cannot open .*other\.db.*delete it/);
+});
