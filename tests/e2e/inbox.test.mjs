@@ -8,6 +8,7 @@ import { after, beforeEach, test } from 'node:test';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
 import { Store } from '../../npm/local/inbox/store.ts';
 import { serve } from '../../npm/local/serve.ts';
+import { until } from './harness.mjs';
 
 const home = mkdtempSync(join(tmpdir(), 'sealpost-inbox-'));
 const start = (file = join(home, 'inbox.db')) => startProvider({ home, ratePerSecond: 0, more: ['--file', file] });
@@ -159,6 +160,17 @@ test('the list has pages, and names the fault rules that are active', async () =
   const next = `/?before=${data[1].id}`;
   assert.deepEqual([first.includes('1 fault rule is active'), first.includes(next), first.includes(data[0].id)], [true, true, false]);
   assert.ok((await pageAt(next)).includes(data[0].id));
+});
+
+test('the list has the events that follow by themselves, and says when they were given up', async (context) => {
+  const receiver = await serve('127.0.0.1:0', async (_, answer) => answer.writeHead(500).end());
+  context.after(() => receiver.close());
+  await connectWebhook(provider.url, { url: receiver.url, secret: 'whsec_QUJD', auto: true });
+  await send({ to: 'bounced@resend.dev' });
+  assert.doesNotMatch(await pageAt('/'), /gave up/);
+  const anHourLater = () => post('/_/clock', { advanceMs: 3_600_000 }).then(() => pageAt('/'));
+  await until(async () => (await anHourLater()).includes('gave up on 2 events'), { what: 'the page says so' });
+  assert.match(await pageAt('/'), />bounced<\/span>/);
 });
 
 test('beyond its bounds the inbox deletes the oldest mails, and never the newest', () => {

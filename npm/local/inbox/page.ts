@@ -48,9 +48,9 @@ function line({ subject, to, cc, bcc, snippet, acceptedAt, lastEvent, attachment
   const at = new Date(acceptedAt);
   const isToday = at.toDateString() === new Date().toDateString();
   const files = attachments.filter(({ contentId }) => !contentId).length;
-  const copies = [cc.length > 0 && html` · Cc ${mailboxes(cc)}`, bcc.length > 0 && html` · Bcc ${mailboxes(bcc)}`];
+  const people = Object.entries({ To: to, Cc: cc, Bcc: bcc }).filter(([, list]) => list.length > 0);
   return html`<span class="row"><strong dir="auto">${subject}</strong> <time class="soft" datetime="${acceptedAt}">${written(at, isToday ? TIME : DAY)}</time></span>
-<span>To ${mailboxes(to)}${copies}</span>
+${people.map(([name, list]) => html`<span class="who"><span class="soft">${name}</span> <span>${mailboxes(list)}</span></span>`)}
 <span class="row"><span class="line soft" style="flex:1" dir="auto">${snippet}</span> ${files > 0 && html`<span class="chip">${counted(files, 'file')}</span>`}
 <span class="chip${BAD_EVENTS.includes(lastEvent) && ' bad'}">${lastEvent}</span></span>`;
 }

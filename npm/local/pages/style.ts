@@ -43,6 +43,7 @@ header .note { padding: .125rem .5rem; border-radius: 4px; }
 .list a { display: block; padding: .625rem 1rem; border-top: 1px solid var(--line); color: inherit; text-decoration: none; }
 .preview .list li:first-child a { border-top: 0; }
 .list a[aria-current] { background: var(--chosen); box-shadow: inset 3px 0 var(--accent); }
+.who { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: .375rem; }
 .list time { flex: none; font-size: .75rem; }
 .list .line { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 

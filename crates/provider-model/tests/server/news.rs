@@ -112,7 +112,7 @@ fn until_news(provider: &Provider, sent: u64, refused: u64, given_up: u64, waiti
 }
 
 #[test]
-fn news_follow_a_mail_by_themselves_and_the_page_shows_the_last() {
+fn news_follow_a_mail_by_themselves() {
     let hook = Hook::open();
     let provider = with_auto(&hook.url);
     send(&provider, "Bo <bounced+today@resend.dev>");
@@ -121,9 +121,6 @@ fn news_follow_a_mail_by_themselves_and_the_page_shows_the_last() {
     assert!(events.iter().all(Event::is_signed));
     assert_ne!(events[0].id, events[1].id);
     until_news(&provider, 2, 0, 0, 0);
-    let page = provider.ask("GET", "/", "", "").unwrap().body;
-    assert!(page.contains(r#"<span class="event">bounced</span>"#), "{page}");
-    assert!(!page.contains("given up"));
 }
 
 #[test]
@@ -175,7 +172,7 @@ fn what_is_not_answered_2xx_comes_again_as_the_same_event() {
 }
 
 #[test]
-fn a_receiver_that_stays_away_is_given_up_and_the_page_says_so() {
+fn a_receiver_that_stays_away_is_given_up() {
     // A port that was free a moment ago, and that nobody listens at.
     let nobody = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     let provider = with_auto(&format!("http://{nobody}/"));
@@ -187,8 +184,6 @@ fn a_receiver_that_stays_away_is_given_up_and_the_page_says_so() {
         refused += 2;
     }
     until_news(&provider, 0, refused, 2, 0);
-    let page = provider.ask("GET", "/", "", "").unwrap().body;
-    assert!(page.contains("2 events were given up"), "{page}");
 }
 
 #[test]
