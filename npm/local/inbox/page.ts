@@ -31,7 +31,7 @@ export function inboxPage(store: Store, url: URL, notes: string[], id?: string):
 <input id="search" type="search" name="search" value="${search}" aria-label="Search" placeholder="Search" title="${SEARCH_HELP}" autocomplete="off">
 </form>
 <div id="mails" data-live>
-<div class="row pad"><span class="soft">${counted(count, 'mail')}${search.trim() && ' found'}</span>
+<div class="row pad"><h1 class="soft">${counted(count, 'mail')}${search.trim() && ' found'}</h1>
 ${count > 0 && html`<form method="post" action="${changed(url, { before: undefined }, '/inbox/delete')}" data-confirm="${question}"><button>${doing}</button></form>`}</div>
 ${notes.map((note) => html`<p class="note">${note}</p>`)}
 <ol class="list">${mails.map((each) => html`<li>${link(changed(url, {}, `/inbox/${each.id}`), line(each), each.id === mail?.id, `m-${each.id}`)}</li>`)}</ol>

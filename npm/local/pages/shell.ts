@@ -39,8 +39,10 @@ export function page({ title, kind, side, main, status = 200 }: Page, hasPreview
 <nav class="tabs" aria-label="Pages">${link('/', 'Inbox', !isPreview)}${hasPreview && link('/preview', 'Templates', isPreview)}</nav>
 <p id="away" class="note" role="status" hidden>The local stack does not answer. This page goes on when it is started again.</p>
 </header>
+<main>
 <section class="side" aria-label="${isPreview ? 'Templates' : 'Mails'}">${side}</section>
-<main tabindex="0"><div id="mail" data-live>${main}</div></main>
+<section class="pane" aria-label="Mail" tabindex="0"><div id="mail" data-live>${main}</div></section>
+</main>
 </body>
 </html>
 `;

@@ -9,9 +9,10 @@ export const STYLE = `
 }
 * { box-sizing: border-box; }
 [hidden] { display: none !important; }
-body { margin: 0; height: 100dvh; display: grid; grid-template: auto minmax(0, 1fr) / clamp(16rem, 25vw, 22rem) minmax(0, 1fr);
+body { margin: 0; height: 100dvh; display: grid; grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
   background: var(--sheet); color: var(--ink); font: 14px/1.45 system-ui, sans-serif; overflow-wrap: anywhere; }
-body.preview { grid-template-columns: 13rem minmax(0, 1fr); }
+main { display: grid; grid-template: minmax(0, 1fr) / clamp(16rem, 25vw, 22rem) minmax(0, 1fr); }
+.preview main { grid-template-columns: 13rem minmax(0, 1fr); }
 h1 { margin: 0; font-size: 1.25rem; line-height: 1.3; }
 h2 { margin: 0 0 .375rem; font-size: .8125rem; font-weight: 600; color: var(--soft); }
 p, ol, ul, dl, dd, pre, form { margin: 0; padding: 0; }
@@ -29,7 +30,7 @@ button:hover, .button:hover, .list a:hover, .choice a:hover { background: var(--
 .note { padding: .5rem 1rem; background: var(--warn); color: var(--warn-ink); }
 .bad { background: var(--bad); color: var(--bad-ink); }
 
-header { grid-column: 1 / -1; display: flex; flex-wrap: wrap; align-items: center; gap: 0 1.25rem; padding: 0 1rem; border-bottom: 1px solid var(--line); }
+header { display: flex; flex-wrap: wrap; align-items: center; gap: 0 1.25rem; padding: 0 1rem; border-bottom: 1px solid var(--line); }
 header .note { padding: .125rem .5rem; border-radius: 4px; }
 .tabs { display: flex; gap: 0 1rem; }
 .tabs a { padding: .625rem 0 .5rem; min-width: 1.5rem; border-bottom: 2px solid transparent; color: var(--soft); text-decoration: none; white-space: nowrap; }
@@ -39,6 +40,7 @@ header .note { padding: .125rem .5rem; border-radius: 4px; }
 .side { overflow-y: auto; border-right: 1px solid var(--line); }
 .side .row.pad, .side p.pad, .side form.pad { padding: .5rem 1rem; }
 .side form.pad { padding: .75rem 1rem 0; }
+.side h1 { font: inherit; }
 #search { width: 100%; padding: .375rem .625rem; }
 .list a { display: block; padding: .625rem 1rem; border-top: 1px solid var(--line); color: inherit; text-decoration: none; }
 .preview .list li:first-child a { border-top: 0; }
@@ -47,7 +49,7 @@ header .note { padding: .125rem .5rem; border-radius: 4px; }
 .list time { flex: none; font-size: .75rem; }
 .list .line { display: block; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 
-main { display: flex; flex-direction: column; overflow-y: auto; background: var(--ground); }
+.pane { display: flex; flex-direction: column; overflow-y: auto; background: var(--ground); }
 #mail { display: flex; flex-direction: column; flex: 1 0 auto; }
 .head { padding: .875rem 1.25rem 0; background: var(--sheet); }
 .back { display: none; }
@@ -80,13 +82,13 @@ iframe.phone { width: 375px; max-width: 100%; }
 .part .sheet { margin: 0; }
 
 @media (max-width: 48rem) {
-  body, body.preview { display: block; height: auto; }
+  body, main { display: block; height: auto; }
   .side { border: 0; }
-  .listing main, .reading .side, .wide { display: none; }
+  .listing .pane, .reading .side, .wide { display: none; }
   .back { display: inline-block; padding-bottom: .5rem; }
   .head, .tools { padding-inline: 1rem; }
   .sheet { margin: 1rem; }
-  .listing main:has(.first) { display: block; }
+  .listing .pane:has(.first) { display: block; }
   #mail > iframe { min-height: 85dvh; }
   .preview .list { display: flex; flex-wrap: wrap; border-bottom: 1px solid var(--line); }
   .preview .list a { border: 0; }
