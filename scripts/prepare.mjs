@@ -25,7 +25,6 @@ async function makePackage() {
   cpSync(join(root, 'npm', 'starter'), join(dist, 'starter'), { recursive: true });
   // What the flows send, for a project that wants them.
   for (const name of ['families.toml', 'templates']) cpSync(join(root, name), join(dist, 'flows', name), { recursive: true });
-  for (const name of ['layout.html', 'layout.txt']) cpSync(join(root, 'templates', name), join(dist, 'starter', 'templates', name));
 
   const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:sealpost', '--external:./npm/lib/*', '--log-level=warning'];
   for (const [source, bundle] of [['npm/local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy.mjs'], ['npm/testing/index.ts', 'testing.mjs']]) {

@@ -1,0 +1,54 @@
+// The mails that `sealpost init` writes, and what `sealpost build` says about their samples.
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { mustRun, run } from '../../npm/lib/run.mjs';
+import { command, env, folder } from './installed.mjs';
+
+/** Sends each family's sample in both languages, as an app would, and prints the mails. */
+const APP = `import { readFileSync } from 'node:fs';
+import { createTestClient } from 'sealpost/testing';
+const sealpost = await createTestClient({ vars: { COMPANY_NAME: 'Tea & Co' } });
+for (const [family, key] of Object.entries({ welcome: 'userId', sign_in_code: 'attemptId', password_reset: 'resetId', receipt: 'orderId' })) {
+  const sample = JSON.parse(readFileSync('templates/' + family + '/sample.json', 'utf8'));
+  for (const locale of [undefined, 'de-DE']) await sealpost.recordIntents([{ family, key: { [key]: locale ?? 1 }, to: 'ada@example.com', locale, ...sample }]);
+}
+console.log(JSON.stringify(sealpost.mails));`;
+
+/** Subject, links, and what both parts say. */
+const MAILS = [
+  ['Welcome to Tea & Co, Ada', ['https://example.com/start'], 'Get started'],
+  ['Willkommen bei Tea & Co, Ada', ['https://example.com/start'], 'Jetzt loslegen'],
+  ['Your sign-in code for Tea & Co', [], '482913', '10 minutes'],
+  ['Ihr Anmeldecode für Tea & Co', [], '482913', '10 Minuten'],
+  ['Reset your password for Tea & Co', ['https://example.com/reset?token=sample'], '30 minutes'],
+  ['Ihr Passwort bei Tea & Co zurücksetzen', ['https://example.com/reset?token=sample'], '30 Minuten'],
+  ['Your receipt 2027-0042 from Tea & Co', ['https://example.com/orders/2027-0042'], 'January 8, 2027', 'Extra seat', '€177.00', '€1,414.00'],
+  ['Ihr Beleg 2027-0042 von Tea & Co', ['https://example.com/orders/2027-0042'], '8. Januar 2027', 'Gesamt', '177,00\u00a0€', '1.414,00\u00a0€'],
+];
+
+test("a new project's mails go out in English and German with its logo, and a sample that does not fit fails the build", async () => {
+  const cwd = mkdtempSync(join(folder, 'starter-'));
+  const edit = (path, text, replacement) => writeFileSync(join(cwd, path), readFileSync(join(cwd, path), 'utf8').replace(text, replacement));
+  await mustRun('sealpost init', command, ['init'], { cwd, env });
+  const built = await mustRun('sealpost build', command, ['build'], { cwd, env });
+  assert.match(built.stdout, /^build +5 families.*samples: 8\n$/);
+
+  edit('templates/brand.html', 'logo = ""', 'logo = "https://example.com/logo.png"');
+  writeFileSync(join(cwd, 'app.js'), APP);
+  const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
+  assert.equal(mails.length, MAILS.length);
+  for (const [place, [subject, links, ...words]] of MAILS.entries()) {
+    const { html, text, ...mail } = mails[place];
+    assert.deepEqual([mail.subject, mail.links], [subject, links]);
+    for (const word of words) assert.ok(html.includes(word) && text.includes(word), `${subject}: ${word}`);
+    assert.match(html, new RegExp(`^<!DOCTYPE html>\n<html lang="${place % 2 ? 'de' : 'en'}`));
+    assert.match(html, /<img src="[^"]+logo\.png" alt="Tea &amp; Co"/);
+  }
+
+  edit('templates/receipt/sample.json', '"total"', '"sum"');
+  const refused = await run(command, ['build'], { cwd, env });
+  assert.deepEqual([refused.code, /templates\/receipt\/.*total/s.test(refused.stderr)], [1, true], refused.stderr);
+});
