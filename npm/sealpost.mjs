@@ -17,7 +17,7 @@ const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules'];
 const verbs = {
   init,
   build,
-  dev: async () => (await import('./lib/dev.mjs')).runStack({ build }),
+  dev: async () => (await import('./lib/dev.mjs')).runStack({ build: () => build({ isWatched: true }) }),
   deploy: async (options) => {
     await build();
     await (await import(pathToFileURL(deployVerbs).href)).deploy(options);
@@ -83,12 +83,15 @@ function buildClone(output) {
   if (status !== 0) throw new Failure('The build failed; the reason is above.');
 }
 
-async function build() {
+/** Whoever watches the project prints its warnings. */
+async function build({ isWatched = false } = {}) {
   if (!installed) return buildClone(1);
   if (!existsSync(join(project, 'families.toml'))) throw new Failure('There is no families.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
   const compiled = compileProject();
   mkdirSync(buildDir, { recursive: true });
   for (const name of ['index.js', 'worker.js', 'index_bg.wasm']) copyFileSync(join(dist, 'worker', name), join(buildDir, name));
   writeProject(compiled);
-  return say(`build      ${compiled.families.length} families, and their types in sealpost.d.ts`);
+  if (!isWatched) for (const warning of compiled.warnings) say(`warning    ${warning}`);
+  const samples = compiled.previews.filter(({ isPlaceholder }) => !isPlaceholder).length;
+  return say(`build      ${compiled.families.length} families, and their types in sealpost.d.ts${samples > 0 ? `; mails rendered from samples: ${samples}` : ''}`);
 }

@@ -73,9 +73,13 @@ export async function watchProject({ folder = project, out = buildDir, tell = sa
   let watcher;
   let timer;
   let mistake;
+  let warned = [];
   const compile = () => {
     try {
-      if (writeProject(compileProject(folder), out)) tell('templates  compiled; the Worker starts with them in a moment');
+      const compiled = compileProject(folder);
+      for (const warning of compiled.warnings) if (!warned.includes(warning)) tell(`warning    ${warning}`);
+      warned = compiled.warnings;
+      if (writeProject(compiled, out)) tell('templates  compiled; the Worker starts with them in a moment');
       else if (mistake) tell('templates  compiled; they are as the Worker has them');
       mistake = undefined;
     } catch (error) {

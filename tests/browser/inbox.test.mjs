@@ -95,7 +95,7 @@ test('the preview has languages, widths and dark mode, and is redrawn on save an
   await page.getByRole('alert').filter({ hasText: 'templates/sign_in_code/body.de.html: line 3' }).filter({ hasText: '<b>wrong' }).waitFor();
   writeFileSync(path, before.replace('Ihr Anmeldecode', 'Guten Tag'));
   await phone.getByRole('heading', { name: 'Guten Tag' }).waitFor();
-  await page.getByRole('main').getByText('Guten Tag').waitFor();
+  await page.locator('pre').getByText('Guten Tag').waitFor();
   assert.equal(await page.getByRole('alert').count(), 0);
   await look(page, 'preview');
 });

@@ -99,6 +99,7 @@ test('from an empty folder to a mail, a changed text and a new family', async (c
   const withWebhook = readFileSync(at('wrangler.toml'), 'utf8').replace(/^# APP_WEBHOOK_URL = .*$/m, `APP_WEBHOOK_URL = "app:http://localhost:${new URL(app.url).port}/hook"`);
   writeFileSync(at('wrangler.toml'), withWebhook.replace(/^# (?=\[\[services|binding = |service = )/gm, '').replace('"APP_WEBHOOK"', '"APP_WEBHOOK_APP"'));
   const first = await dev();
+  assert.match((await request(`${first.providerUrl}/preview/receipt?lang=de`)).body, /Ihr Beleg 2027-0042/);
   const { id, subject } = await mail(first, welcome(1));
   assert.equal(subject, 'Welcome to Acme, Ada');
   const isDelivered = async (id) => /^ why +delivered$/m.test((await run(command, ['explain', id], { cwd: folder, env })).stdout);
@@ -125,6 +126,8 @@ test('from an empty folder to a mail, a changed text and a new family', async (c
 
   const second = await dev();
   assert.equal(second.appWebhookSecret, first.appWebhookSecret);
+  const kept = await request(`${second.providerUrl}/_/mails?subject=Welcome`);
+  assert.deepEqual(kept.body.map(({ links, lastEvent }) => [links, lastEvent]), [[['https://example.com/start'], 'delivered']]);
   const known = await request(`${second.workerUrl}/v1/intents/${id}`, { headers: { authorization: `Bearer ${second.producerToken}` } });
   assert.deepEqual([known.body.status, known.body.app], ['sent', 'app']);
   await operate('lift-pause', 'reminder');
