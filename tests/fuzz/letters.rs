@@ -16,6 +16,7 @@ use crate::hostile::{self, MARK};
 
 pub const NAMES: &[&str] = &[
     "v", "to", "data", "content", "tags", "email", "name", "subject", "html", "from", "replyTo", "headers", "timeZone",
+    "locale",
 ];
 
 pub fn letter() -> impl Strategy<Value = Value> {
