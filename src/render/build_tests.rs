@@ -9,11 +9,11 @@ fn the_types_say_what_a_template_needs() {
     for (source, expected) in [
         (
             "{{ a }}{% if b %}{{ b }}{% endif %}{{ company }}",
-            "data: { a: Word; b?: Word | null; company?: Word | null }",
+            "data: { a: Word; b?: Word; company?: Word }",
         ),
         (
             "{% if a == 'de' %}{{ b }}{% else %}{{ b }}{{ c|link }}{% endif %}",
-            "data: { a?: unknown; b: Word; c?: string | null }",
+            "data: { a?: Word; b: Word; c?: string }",
         ),
         (
             "{% if a == 'x' %}{{ b }}{% elif a in ['y'] %}{{ b }}{% else %}{{ a|refuse }}{% endif %}",

@@ -51,7 +51,7 @@ fn text(source: &str, data: Json) -> Result<String, InvalidData> {
 
 #[test]
 fn a_template_gives_what_pythons_jinja_gives() {
-    let vectors: Json = serde_json::from_str(include_str!("../../tests/vectors/jinja.json")).unwrap();
+    let vectors: Json = serde_json::from_str(include_str!("jinja_cases.json")).unwrap();
     let shared = vectors["files"].as_object().unwrap().iter();
     let shared = Vec::from_iter(shared.map(|(name, text)| (name.as_str(), text.as_str().unwrap())));
     let mut differences = Vec::new();

@@ -93,7 +93,9 @@ fn every_room_and_file_that_a_document_names_exists() {
                 .iter()
                 .any(|folder| word.starts_with(folder));
             let is_one = word.bytes().all(|b| b.is_ascii_alphanumeric() || b"/._-".contains(&b));
-            if is_path && is_one {
+            // That page names the files of a project of its own.
+            let is_example = name == "docs/templates.md" && word.starts_with("templates/");
+            if is_path && is_one && !is_example {
                 assert!(root().join(word).exists(), "{name}: there is no {word}");
             }
         }

@@ -72,11 +72,11 @@ impl Shape {
         self.members.iter().map(declare).collect()
     }
 
-    /// The type of a member of `data`. An object also takes what earlier types took.
+    /// The type of a member of `data`. Programs rely on it: it is never null, and an object takes any members.
     pub(crate) fn top_type(&self) -> String {
         let is_object = self.kind < Kind::List && !self.members.is_empty() && !self.members.contains_key(ITEM);
         let released = if is_object { " | Record<string, unknown>" } else { "" };
-        self.member_type() + released
+        self.own_type() + released
     }
 
     fn member_type(&self) -> String {
@@ -108,6 +108,7 @@ impl Shape {
                     .collect::<Vec<_>>()
                     .join(" | ");
             }
+            Kind::Asked if !self.choices.is_empty() => "Word",
             Kind::Asked | Kind::Passed | Kind::Choice | Kind::List => "unknown",
             Kind::Word => "Word",
             Kind::Amount => "number | string",

@@ -62,7 +62,7 @@ fn each_broken_rule_is_named_with_file_and_family() {
         (
             "priority = 1",
             "priority = 1\ntemplate = '../secret'",
-            "snake_case folder",
+            "a folder below templates/",
         ),
         ("priority = 1", "priority = 1\nretries = 3", "unknown field `retries`"),
         ("priority = 1", "priority = 1\nquiet_hours = '21-7'", "HH:MM-HH:MM"),
