@@ -258,7 +258,11 @@ pub(super) fn parked(listed: &Listed<'_>) -> Markup {
                     ("First arrived", when(entry, "firstSeenAt", visit.now)),
                     ("Size", plain(&size(entry.number("bodyBytes")))),
                 ]))
-                @if entry.flag("bodyGone") { p { "Its content is not stored any more." } } @else { pre { (entry.text("body")) } }
+                @if entry.flag("bodyGone") {
+                    p { "Its content is not stored any more." }
+                } @else {
+                    pre { (entry.text("body")) }
+                }
             }
             (buttons(&[parked_actions(listed, entry)]))
         }

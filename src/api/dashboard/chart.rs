@@ -43,7 +43,9 @@ impl Chart<'_> {
                             title { (label) ": " (format(*value)) }
                         }
                     }
-                    @if let Some(y) = self.limit.map(|limit| HEIGHT - height(limit)) { line x2=(width) y1=(y) y2=(y) {} }
+                    @if let Some(y) = self.limit.map(|limit| HEIGHT - height(limit)) {
+                        line x2=(width) y1=(y) y2=(y) {}
+                    }
                 }
                 p.axis.each[is_short] {
                     @if is_short {

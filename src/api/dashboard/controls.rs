@@ -42,7 +42,11 @@ pub(super) fn suppressions(listed: &Listed<'_>) -> Markup {
                 Some(address) => html! { a href=(url("mails", &[("q", hash)])) { (address) } },
                 None => recipient_link(hash),
             },
-            html! { (phrase(entry.text("reason"))) @if !mail.is_empty() { small { (link(&mail_url(mail), "See the mail")) } } },
+            html! {
+                (phrase(entry.text("reason"))) @if !mail.is_empty() {
+                    small { (link(&mail_url(mail), "See the mail")) }
+                }
+            },
             plain(scope(entry.text("family"))),
             when(entry, "createdAt", visit.now),
             match entry.time("liftedAt") {

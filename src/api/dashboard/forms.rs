@@ -207,7 +207,9 @@ impl Form<'_> {
             Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, is_required),
             Input::Typed(kind) => input(label, name, kind, value, is_required),
             Input::Checkbox => {
-                html! { label.check { input type="checkbox" name=(name) value="true" checked[!value.is_empty()]; (label) } }
+                html! {
+                    label.check { input type="checkbox" name=(name) value="true" checked[!value.is_empty()]; (label) }
+                }
             }
             Input::Choice(choices) => select(label, name, choices, value, is_required),
             Input::Family(first) => select(label, name, &families(self.visit.config, first), value, is_required),
@@ -238,7 +240,9 @@ impl Form<'_> {
             @if let Some(warning) = warning { (alert(warning)) }
             p.outcome { (describe(name, &self.visit.given, answer, false)) }
             @if has_effect(name, answer) {
-                @if has_more(name, answer) { p { "More match than one step takes. You can go on with the rest afterwards." } }
+                @if has_more(name, answer) {
+                    p { "More match than one step takes. You can go on with the rest afterwards." }
+                }
                 (self.confirmation(proof.unwrap_or_default()))
             } @else {
                 (self.onward(answer))
@@ -253,7 +257,9 @@ impl Form<'_> {
             (hidden(CONFIRM, proof))
             (self.carried(&[NOTE]))
             @if let Some(is_required) = self.note().map(|need| need == Need::Required) {
-                @let label = if is_required { "Reason, for the operator log" } else { "Reason, for the operator log (optional)" };
+                @let label = if is_required {
+                    "Reason, for the operator log"
+                } else { "Reason, for the operator log (optional)" };
                 (input(label, NOTE, "text", self.visit.given.get(NOTE), is_required))
             }
             p.buttons { button { (self.action.title) } (link(&self.back(), "Go back without a change")) }

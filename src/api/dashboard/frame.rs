@@ -115,7 +115,9 @@ impl Visit<'_> {
     /// A form that posts to a page of the dashboard.
     pub(super) fn form(&self, page: &str, class: &str, content: &Markup) -> Markup {
         html! {
-            form class=(class) method="post" action={ "/dashboard/" (page) } { (hidden(CSRF_FIELD, &self.csrf_token)) (content) }
+            form class=(class) method="post" action={ "/dashboard/" (page) } {
+                (hidden(CSRF_FIELD, &self.csrf_token)) (content)
+            }
         }
     }
 
@@ -130,7 +132,9 @@ impl Visit<'_> {
                         placeholder="Email address, id or key";
                     button { "Search" }
                     @if self.reveals.is_none() {
-                        label { input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)" }
+                        label {
+                            input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)"
+                        }
                     }
                 }))
                 @if self.reveals.is_some() {

@@ -138,7 +138,9 @@ pub(super) fn differences(listed: &Listed<'_>) -> Markup {
             (buttons(&[listed.tried("accept_missing", Fields::of(&[("day", day.text("day"))]), "Accept the loss")]))
         }
         @for (part, title) in [("owed", "Mails that were not finished"), ("notHeardOf", "Mails without a report from the provider")] {
-            @if !day.list(part).is_empty() { h2 { (title) } (MailTable::of(day.list(part), &Value::Null, "").show(visit)) }
+            @if !day.list(part).is_empty() {
+                h2 { (title) } (MailTable::of(day.list(part), &Value::Null, "").show(visit))
+            }
         }
         @if !day.list("newsWithoutMail").is_empty() {
             h2 { "Reports that belong to no mail" }

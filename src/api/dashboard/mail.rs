@@ -153,7 +153,9 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
                 ("Reason", plain(&reason)),
                 ("Waits until", when(explained, "until", visit.now)),
                 ("Wrong data", html! {
-                    @for error in explained.list("errors") { div { code { (foreign(error.text("path"))) } " " (error.text("detail")) } }
+                    @for error in explained.list("errors") {
+                        div { code { (foreign(error.text("path"))) } " " (error.text("detail")) }
+                    }
                 }),
                 ("Repeats", mail_link(told.text("resendOf"))),
                 ("Sent again as", html! { @for id in told.texts("sentAgainAs") { div { (mail_link(id)) } } }),
@@ -190,7 +192,9 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
                 h2 { "Details" }
                 div.card { (facts(&[
                     ("Id", html! { span.id { (id) } }),
-                    ("Provider's id", html! { @if let Some(id) = story.member("providerMessageId").as_str() { span.id { (id) } } }),
+                    ("Provider's id", html! {
+                        @if let Some(id) = story.member("providerMessageId").as_str() { span.id { (id) } }
+                    }),
                     ("Family", link(&url("mails", &[("family", family)]), family)),
                     ("App", plain(story.text("app"))),
                     ("Recipient", link(&url("mails", &[("q", explained.text("recipientHash"))]), "All mails to this recipient")),

@@ -60,7 +60,11 @@ impl<'a> MailTable<'a> {
                 recipients(&personal.texts("to")),
                 html! {
                     @match personal.text("subject") {
-                        "" => { (mail_link(id)) @if is_revealed && personal.list("to").is_empty() { small { "Its text is not stored any more." } } }
+                        "" => {
+                            (mail_link(id)) @if is_revealed && personal.list("to").is_empty() {
+                                small { "Its text is not stored any more." }
+                            }
+                        }
                         subject => a href=(mail_url(id)) { (foreign(subject)) },
                     }
                     @if !mail.text("resendOf").is_empty() { small { "Repeats an earlier mail" } }
@@ -96,7 +100,7 @@ fn reason(visit: &Visit<'_>, mail: &Value, status: &str) -> Markup {
         @match mail.text("cause") {
             _ if matches!(status, "sent" | "external" | "shadowed") => {}
             "recorded" if is_later => small { "Scheduled: " (when(mail, "waitsUntil", visit.now)) },
-            "recorded" | "" => {}
+            "recorded" | "recipient_suppressed" | "" => {}
             cause => small { (phrase(cause)) @if is_later { ", next try " (when(mail, "waitsUntil", visit.now)) } },
         }
     }

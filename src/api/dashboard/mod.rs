@@ -157,7 +157,9 @@ fn sign_in_page(back: &str, error: Option<&str>) -> Response {
         form.stack method="post" action="/dashboard/sign-in" {
             @if let Some(error) = error { (parts::alert(error)) }
             (parts::hidden("back", back))
-            label { "Operator token" input name="token" type="password" autocomplete="current-password" required autofocus; }
+            label {
+                "Operator token" input name="token" type="password" autocomplete="current-password" required autofocus;
+            }
             button { "Sign in" }
             small { "You stay signed in for eight hours, in this browser only." }
         }

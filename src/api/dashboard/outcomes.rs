@@ -116,7 +116,11 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
                 _ => { "A new mail " (be) " queued for the same recipients." (new_mail) }
             },
             "suppress" | "lift_suppression" => {
-                @if given.has("address") { b { (foreign(given.get("address"))) } } @else { (recipient_link(answer.text("recipientHash"))) }
+                @if given.has("address") {
+                    b { (foreign(given.get("address"))) }
+                } @else {
+                    (recipient_link(answer.text("recipientHash")))
+                }
                 @if name == "suppress" {
                     " " (be) " suppressed for " (covered("family"))
                     @if answer.time("until").is_some() { ", until " (moment(answer.text("until"))) }
@@ -130,7 +134,11 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
                 @let kinds: Vec<String> = ERASED.iter().filter(|(member, _)| removed.number(member) > 0)
                     .map(|(member, thing)| counted(removed.number(member), thing)).collect();
                 "Of the data about " b { (foreign(given.get("address"))) } ", "
-                @if kinds.is_empty() { "nothing can be erased" } @else { "the following " (be) " erased: " (kinds.join(", ")) }
+                @if kinds.is_empty() {
+                    "nothing can be erased"
+                } @else {
+                    "the following " (be) " erased: " (kinds.join(", "))
+                }
                 ". " (answer.text("warning"))
             }
             "replay_parked" => { "This version understands the input. It " (be) " processed." }
@@ -138,8 +146,12 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
             "discard_many" => (some(answer.number("discarded"), "input", "discarded")),
             "pause" => {
                 "Sending " (be) " paused for " (covered("scope")) ", until " (moment(answer.text("until"))) "."
-                @if answer.flag("longerOneStays") { " That is the end of a longer pause, which stays. To shorten it, lift it first." }
-                @if answer.number("underWay") > 0 { " " (counted(answer.number("underWay"), "mail")) " may still go out in the next half minute." }
+                @if answer.flag("longerOneStays") {
+                    " That is the end of a longer pause, which stays. To shorten it, lift it first."
+                }
+                @if answer.number("underWay") > 0 {
+                    " " (counted(answer.number("underWay"), "mail")) " may still go out in the next half minute."
+                }
             }
             "lift_pause" => {
                 "The pause for " (covered("scope")) " " (be) " lifted."

@@ -52,7 +52,9 @@ fn render(visit: &Visit<'_>, answers: &Value, troubles: &Markup, samples: &[Samp
     };
     let body = html! {
         p #stale .note.bad role="alert" hidden {
-            "These figures are old: the Worker does not answer, or your session is over. " a href="/dashboard" { "Load the page again" }
+            "These figures are old: the Worker does not answer, or your session is over. " a href="/dashboard" {
+                "Load the page again"
+            }
         }
         div #live {
             div { (troubles) }
@@ -67,7 +69,9 @@ fn render(visit: &Visit<'_>, answers: &Value, troubles: &Markup, samples: &[Samp
                     (stage("Being sent", "inFlight", "by a Worker, at this moment"))
                     (tile("Longest wait", "", &duration(stats.number("pendingAgeMs")), "of a mail that is due", Tone::Info))
                 }
-                @if stats.flag("more") { p { small { "Counting stops at " (grouped(stats.number("countedTo"))) ", so there may be more." } } }
+                @if stats.flag("more") {
+                    p { small { "Counting stops at " (grouped(stats.number("countedTo"))) ", so there may be more." } }
+                }
             }
             div.charts {
                 (chart("Mails sent, every ten minutes", visit.now, samples, |sample| sample.sent, rates::count))

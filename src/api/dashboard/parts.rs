@@ -136,7 +136,11 @@ pub(super) fn table(columns: &[&str], entries: &[Value], empty: &str, cells: &dy
             } }
             tbody {
                 @for row in &rows {
-                    tr { @for (place, name) in &shown { td data-name=(name) { @if let Some(cell) = row.get(*place) { (cell) } } } }
+                    tr {
+                        @for (place, name) in &shown {
+                            td data-name=(name) { @if let Some(cell) = row.get(*place) { (cell) } }
+                        }
+                    }
                 }
             }
         }
@@ -186,7 +190,9 @@ pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &
             (label)
             select name=(name) required[is_required] {
                 @for (other, text) in choices { option value=(other) selected[*other == value] { (text) } }
-                @if !value.is_empty() && choices.iter().all(|(other, _)| *other != value) { option selected { (value) } }
+                @if !value.is_empty() && choices.iter().all(|(other, _)| *other != value) {
+                    option selected { (value) }
+                }
             }
         }
     }

@@ -34,7 +34,13 @@ pub(super) fn render(listed: &Listed<'_>) -> Markup {
     let cells = |first: Markup, counts: &Value| {
         let rate = |kind: &str, member: &str| {
             let (figure, tone) = rate(rates, counts, kind);
-            html! { @if tone == Tone::Good || tone == Tone::Plain { (figure) } @else { (badge(&figure, tone)) } " (" (grouped(counts.number(member))) ")" }
+            html! {
+                @if tone == Tone::Good || tone == Tone::Plain {
+                    (figure)
+                } @else {
+                    (badge(&figure, tone))
+                } " (" (grouped(counts.number(member))) ")"
+            }
         };
         vec![
             first,

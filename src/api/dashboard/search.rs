@@ -55,7 +55,9 @@ fn nothing_found(visit: &Visit<'_>, found: &Value) -> Response {
         ul {
             li { "A recipient's email address" }
             li { "The id that Sealpost gave the mail, or the id that the provider gave it" }
-            li { "The key that the app gave the mail. If the key has several fields, enter their values in order, with spaces." }
+            li {
+                "The key that the app gave the mail. If the key has several fields, enter their values in order, with spaces."
+            }
         }
         p { (link("/dashboard/mails", "See all mails")) }
     };
@@ -150,7 +152,9 @@ fn filters(visit: &Visit<'_>) -> Markup {
             (input("From (UTC)", "recordedFrom", "date", day("recordedFrom"), false))
             (input("Until (UTC)", "recordedUntil", "date", day("recordedUntil"), false))
             button.quiet { "Filter" }
-            @if FILTERS.iter().any(|name| given.has(name)) { (link(&url("mails", &[("q", given.get("q"))]), "Clear the filters")) }
+            @if FILTERS.iter().any(|name| given.has(name)) {
+                (link(&url("mails", &[("q", given.get("q"))]), "Clear the filters"))
+            }
         }
     }
 }

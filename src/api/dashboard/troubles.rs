@@ -81,11 +81,15 @@ fn render(visit: &Visit<'_>, answers: &Value, health: &Value, last_tick: Option<
     // The stopped relay explains the late mails.
     wrong.retain(|group| !(has_stopped && is(group, "queue")));
     html! {
-        @if !is_read { (alert("The database does not answer. What is recorded is safe, but this page cannot show all of it now.")) }
+        @if !is_read {
+            (alert("The database does not answer. What is recorded is safe, but this page cannot show all of it now."))
+        }
         @if has_stopped { (relay(silence.map(whole_ms), answers.member("stats"))) }
         @for group in &wrong { (cause(visit, group)) }
         @for code in &codes { (other(code)) }
-        @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() { p.note.good { "Mail is going out, and no alarm is raised." } }
+        @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() {
+            p.note.good { "Mail is going out, and no alarm is raised." }
+        }
         @for group in on_purpose { (cause(visit, group)) }
     }
 }
