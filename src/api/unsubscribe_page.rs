@@ -1,11 +1,11 @@
 //! The pages behind an unsubscribe link, in the reader's language. They name the sender and the kind of mail, and no person.
 
+use maud::{DOCTYPE, PreEscaped, html};
 use serde_json::Value;
 
 use crate::http::message::{Request, Response};
 use crate::mail::family::Family;
 use crate::mail::message::{address, locale};
-use crate::render::filters::escape;
 use crate::render::{Sender, template};
 
 /// Languages of `Accept-Language` that are looked at.
@@ -23,16 +23,21 @@ pub(super) enum Step {
     ResubscribingFailed,
 }
 
+enum Button {
+    None,
+    Unsubscribe,
+    Resubscribe,
+}
+
 pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request: &Request<'_>) -> Response {
-    const AGAIN: &str = " name=\"again\" value=\"yes\"";
     let (status, name, button) = match step {
-        Step::Ask => (200, "ask", Some("")),
-        Step::Done => (200, "done", Some(AGAIN)),
-        Step::Back => (200, "back", None),
-        Step::Blocked => (200, "blocked", None),
-        Step::Invalid => (404, "invalid", None),
-        Step::Failed => (503, "failed", Some("")),
-        Step::ResubscribingFailed => (503, "failed", Some(AGAIN)),
+        Step::Ask => (200, "ask", Button::Unsubscribe),
+        Step::Done => (200, "done", Button::Resubscribe),
+        Step::Back => (200, "back", Button::None),
+        Step::Blocked => (200, "blocked", Button::None),
+        Step::Invalid => (404, "invalid", Button::None),
+        Step::Failed => (503, "failed", Button::Unsubscribe),
+        Step::ResubscribingFailed => (503, "failed", Button::Resubscribe),
     };
     let (texts, lang) = template::unsubscribe_page(&languages(request), family.and_then(|family| family.locale));
     let find = |name: &str| texts?.get(name).cloned();
@@ -44,27 +49,35 @@ pub(super) fn page(step: Step, family: Option<&Family>, sender: &Sender, request
     let text = |suffix: &str| {
         let text = find(&format!("{name}{suffix}")).unwrap_or_default();
         let text = text.replace("{sender}", from.as_ref().unwrap_or(&sender.company));
-        escape(&text.replace("{title}", title.as_deref().unwrap_or_default()))
+        text.replace("{title}", title.as_deref().unwrap_or_default())
     };
-    let form = button.map(|attributes| {
-        format!(
-            "<form method=\"post\"><button type=\"submit\"{attributes}>{}</button></form>\n",
-            text("_button")
-        )
-    });
-    let html = format!(
-        "<!doctype html>\n<html lang=\"{lang}\" dir=\"{dir}\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta name=\"color-scheme\" content=\"light dark\">\n<meta name=\"robots\" content=\"noindex\">\n\
-         <title>{heading}</title>\n<style>\n{style}</style>\n</head>\n<body>\n<main>\n\
-         <h1>{heading}</h1>\n<p>{}</p>\n{}</main>\n</body>\n</html>\n",
-        text(""),
-        form.unwrap_or_default(),
-        dir = locale::direction(&lang),
-        heading = text("_heading"),
-        style = include_str!("page.css"),
-    );
-    Response::json(status, Value::Null).with_page(html)
+    let page = html! {
+        (DOCTYPE)
+        html lang=(lang) dir=(locale::direction(&lang)) {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta name="color-scheme" content="light dark";
+                meta name="robots" content="noindex";
+                title { (text("_heading")) }
+                style { (PreEscaped(include_str!("page.css"))) }
+            }
+            body {
+                main {
+                    h1 { (text("_heading")) }
+                    p { (text("")) }
+                    @match button {
+                        Button::None => {}
+                        Button::Unsubscribe => form method="post" { button type="submit" { (text("_button")) } },
+                        Button::Resubscribe => form method="post" {
+                            button type="submit" name="again" value="yes" { (text("_button")) }
+                        },
+                    }
+                }
+            }
+        }
+    };
+    Response::json(status, Value::Null).with_page(page.into_string())
 }
 
 /// The mail's language, from its link, and then the browser's, which it lists in the order of preference.

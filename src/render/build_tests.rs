@@ -24,6 +24,10 @@ fn the_types_say_what_a_template_needs() {
             "data: { currency: string; items: ReadonlyArray<{ cents: number, name: Word, note?: Word | null, [other: string]: any }> }",
         ),
         (
+            "{% for a in some|default([]) %}{{ a.b }}{% endfor %}{% for a in all|selectattr('b') %}{{ a.c }}{% endfor %}",
+            "data: { all: ReadonlyArray<{ c?: Word | null, [other: string]: any }>; some?: ReadonlyArray<{ b: Word, [other: string]: any }> }",
+        ),
+        (
             "{{ pot.size }}",
             "data: { pot: { size: Word, [other: string]: any } | Record<string, unknown> }",
         ),

@@ -91,23 +91,6 @@ fn has_direction(text: &str) -> bool {
     text.contains(|c| is_right_to_left(c) || is_direction_mark(c) || is_direction_control(c))
 }
 
-/// Isolates text, so that it runs in its own direction and cannot reorder the words around it. Left-to-right text stays as it is.
-///
-/// With `markup` it uses an element, because some mail programs do not know Unicode's isolates. It uses `dir`, which more of them
-/// know than `<bdi>`.
-pub fn isolated(text: Cow<'_, str>, markup: impl FnOnce() -> bool) -> Cow<'_, str> {
-    if !has_direction(&text) {
-        return text;
-    }
-    // A control character in the text could close our isolate.
-    let text = text.replace(is_direction_control, "");
-    if markup() {
-        format!("<span dir=\"auto\">{text}</span>").into()
-    } else {
-        format!("\u{2068}{text}\u{2069}").into()
-    }
-}
-
 /// Returns a link's URL as written, or normalised as a browser would send it. It accepts what people copy: outer spaces, other
 /// scripts, quotation marks and an upper-case scheme. It refuses characters that could change the target.
 pub(crate) fn link_to(text: &str) -> Option<Cow<'_, str>> {
@@ -138,7 +121,7 @@ fn is_legal_in_link(byte: u8) -> bool {
 }
 
 /// Escapes what HTML could read as markup, within an attribute, too.
-pub(crate) fn escape(text: &str) -> String {
+pub(super) fn escape(text: &str) -> String {
     let mut html = String::with_capacity(text.len());
     for character in text.chars() {
         match character {

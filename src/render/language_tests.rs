@@ -212,7 +212,7 @@ fn whatever_an_html_part_includes_is_escaped() {
 #[test]
 fn minified_css_opens_no_comment() {
     let css = "<style>@media print{#top a{color:red}}</style>";
-    let source = format!("{css}{{% raw %}}{css}{{% endraw %}}<p>a{{#note#}}b{{# {{{{ c }}}} #}}</p>");
+    let source = format!("{css}{{% raw %}}{css}{{% endraw %}}<p>a{{#note {{x}}#}}b{{# {{{{ c }}}} #}}</p>");
     let mail = fill("", &[("tea/body.html", &source)], &json!({}), None).unwrap();
     assert_eq!(
         (mail.html, mail.text),

@@ -37,9 +37,9 @@ impl Files {
             let saved = encoding::decode(&path, &bytes)?;
             let text = encoding::as_edited(&path, &saved)?;
             let is_data = name.ends_with(".json") || name.ends_with(".toml");
-            // An empty line around a subject is no part of it.
+            // The space around a subject is no part of it.
             let text = if name.contains("/subject.") {
-                text.trim_end().to_owned()
+                text.trim_end().trim_start_matches([' ', '\t']).to_owned()
             } else {
                 text
             };

@@ -10,6 +10,9 @@ const SOFT_BREAK: char = '\u{fdd0}';
 /// Keeps `{` and `#` apart. The Worker removes it.
 pub(crate) const NOTHING: char = '\u{fdd1}';
 
+/// The rules of CSS that hold other rules.
+const AT_RULES: [&str; 4] = ["@media", "@supports", "@container", "@layer"];
+
 /// Tags that print text from elsewhere, which may or may not end in a line break.
 const PRINTING_TAGS: [&str; 4] = ["include", "endcall", "endfilter", "block"];
 
@@ -56,8 +59,11 @@ pub(crate) fn protect_css(source: &str) -> String {
         let is_selector = |(selector, _): (&str, &str)| {
             selector.starts_with(|c: char| c.is_alphabetic() || c == '_') && !selector.contains(['}', '<'])
         };
+        // In CSS, only the block of an at-rule can begin with a selector.
+        let line = text.rsplit(['\n', '<']).next().unwrap_or_default();
+        let is_at_rule = AT_RULES.iter().any(|name| line.contains(name));
         text.push('{');
-        text.extend(rule.is_some_and(is_selector).then_some(NOTHING));
+        text.extend((is_at_rule && rule.is_some_and(is_selector)).then_some(NOTHING));
         text.push('#');
         text.push_str(piece);
     }

@@ -64,7 +64,6 @@ impl<'a> Usage<'a, '_> {
             self.needs.refuses = true;
         }
         match (name, value) {
-            ("sort", list @ Meaning::Data(_)) => list,
             ("first" | "last" | "min" | "max" | "attr", _) => Meaning::Unknown,
             ("sum" | "join", Meaning::Data(list)) => {
                 let attribute = filter.args.iter().find_map(|argument| match argument {

@@ -64,11 +64,13 @@ impl<'a> Usage<'a, '_> {
                 self.need(then.either(otherwise));
             }
             Stmt::ForLoop(each) => {
-                let item = match self.expression(&each.iter, Use::Looped, Kind::List) {
+                self.expression(&each.iter, Use::Looped, Kind::List);
+                let (list, is_filtered) = list_of(&each.iter);
+                let item = match self.meaning(list, Use::Asked, Kind::Asked) {
                     Meaning::Data(list) => Some([list, vec![ITEM.to_owned()]].concat()),
                     _ => None,
                 };
-                let was_skipped = replace(&mut self.may_be_skipped, each.filter_expr.is_some());
+                let was_skipped = replace(&mut self.may_be_skipped, is_filtered || each.filter_expr.is_some());
                 let needs = self.branch(|usage| {
                     usage.scoped(Scope::from([("loop", Meaning::Loop)]), |usage| {
                         usage.bind(&each.target, item.clone().map_or(Meaning::Unknown, Meaning::Data));
@@ -176,5 +178,19 @@ fn bodies<'a>(statement: &'a Stmt<'a>) -> Vec<&'a [Stmt<'a>]> {
         Stmt::Block(block) => vec![&block.body],
         Stmt::CallBlock(call) => vec![&call.macro_decl.body],
         _ => Vec::new(),
+    }
+}
+
+/// The list whose items a loop gets, and whether it may get only some of them.
+fn list_of<'a>(expression: &'a Expr<'a>) -> (&'a Expr<'a>, bool) {
+    match expression {
+        Expr::BinOp(either) if matches!(either.op, BinOpKind::ScOr) => list_of(&either.left),
+        Expr::Slice(slice) => (list_of(&slice.expr).0, true),
+        Expr::Filter(filter) => match (filter.name, &filter.expr) {
+            ("default" | "d" | "sort" | "reverse" | "list" | "unique", Some(list)) => list_of(list),
+            ("selectattr" | "rejectattr" | "select" | "reject", Some(list)) => (list_of(list).0, true),
+            _ => (expression, false),
+        },
+        _ => (expression, false),
     }
 }
