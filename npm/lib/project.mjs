@@ -37,7 +37,7 @@ export function compileProject(folder = project) {
 }
 
 /** The paths of the files below a folder, without hidden ones and installed packages. */
-function filesIn(folder, depth = 0) {
+export function filesIn(folder, depth = 0) {
   if (!existsSync(folder) || depth > FOLDER_DEPTH_MAX) return [];
   return readdirSync(folder)
     .filter((name) => !name.startsWith('.') && name !== 'node_modules')

@@ -1,8 +1,8 @@
 // The preview: each template of a project with its samples, in each language, as the files are at this moment.
 import { createHash } from 'node:crypto';
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { compileProject } from '../lib/project.mjs';
+import { compileProject, filesIn } from '../lib/project.mjs';
 import { type Content, changed, html, json, type Markup, type Reply } from './pages/html.ts';
 import { link, type Page } from './pages/shell.ts';
 import { choice, chosen, clipping, framed, linked, SANDBOX, schemeOf, switches } from './pages/viewer.ts';
@@ -52,7 +52,7 @@ export class Preview {
       const line = html`<strong>${name}</strong><span class="line soft" dir="auto">${pick(url, all)?.subject}</span>`;
       return html`<li>${link(changed(url, { sample: undefined }, `/preview/${name}`), line, name === family)}</li>`;
     });
-    const mistakes = html`<div class="sheet bad" role="alert"><p><strong>The templates do not build.</strong>
+    const mistakes = html`<div class="sheet bad" role="alert" tabindex="0"><p><strong>The templates do not build.</strong>
 ${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre></div>`;
     const none = html`<div class="sheet"><h1>No template</h1><p>${named ? 'No family of this name' : 'No family'} in families.toml has a <code>template</code>.</p></div>`;
     return {
@@ -84,22 +84,17 @@ ${mail && 'Below is the last version that did.'}</p><pre>${this.#mistakes}</pre>
 
 /** A text that is another after each change of the project's files. */
 function stampOf(folder: string): string {
-  const orCode = <Result>(look: () => Result): Result | string => {
-    try {
-      return look();
-    } catch (error) {
-      // The compiler says what is wrong with it.
-      return String((error as { code?: string }).code);
-    }
-  };
-  const names = [orCode(() => readdirSync(join(folder, 'templates'), { recursive: true, encoding: 'utf8' }))].flat();
-  const stamps = ['families.toml', 'wrangler.toml', ...names.map((name) => join('templates', name))].map((path) =>
-    orCode(() => {
-      const { ino, size, ctimeMs } = statSync(join(folder, path));
-      return [path, ino, size, ctimeMs];
-    }),
-  );
-  return JSON.stringify(stamps);
+  try {
+    const paths = ['families.toml', ...filesIn(join(folder, 'templates')).map((name: string) => join('templates', name))];
+    const stamps = paths.map((path) => {
+      const stats = statSync(join(folder, path), { throwIfNoEntry: false });
+      return [path, stats?.ino, stats?.size, stats?.ctimeMs];
+    });
+    return JSON.stringify(stamps);
+  } catch (error) {
+    // The compiler says what is wrong.
+    return (error as Error).message;
+  }
 }
 
 /** The sample and the language that the address names, as far as the family has them. */

@@ -1,9 +1,9 @@
-// The inbox without a browser: what it keeps and finds, its JSON, and what its pages let a mail do.
+// The inbox and the preview without a browser: what is kept and found, the JSON, and what the pages let a mail do.
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { after, beforeEach, test } from 'node:test';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
 import { Store } from '../../npm/local/inbox/store.ts';
@@ -189,4 +189,32 @@ test('beyond its bounds the inbox deletes the oldest mails, and never the newest
 test('a file that is no inbox is named, with what to do', async () => {
   writeFileSync(join(home, 'other.db'), 'This is no database, and it is long enough to show that.');
   await assert.rejects(start(join(home, 'other.db')), /cannot open .*other\.db.*delete it/);
+});
+
+test('the preview has each sample by its name, placeholders where there is none, and the warnings', async (context) => {
+  const project = join(home, 'project');
+  const write = (path, text) => {
+    mkdirSync(dirname(join(project, path)), { recursive: true });
+    writeFileSync(join(project, path), text);
+  };
+  const server = await startProvider({ home, more: ['--project', project] });
+  context.after(() => server.stop());
+  const shown = async (path) => (await fetch(`${server.url}/preview${path}`)).text();
+  assert.match(await shown(''), /families\.toml cannot be read/);
+
+  write('families.toml', '[family.tea]\nkey = ["id"]\ntemplate = "tea"\n');
+  write('templates/tea/subject.txt', 'Tea for {{ name }}');
+  write('templates/tea/body.txt', 'Only text');
+  const bare = await shown('/tea');
+  assert.match(bare, /placeholders.*templates\/tea\/sample\.json.*Only text/s);
+  assert.doesNotMatch(bare, /<iframe/);
+
+  write('templates/tea/sample.json', JSON.stringify(['Ada', '<Bo>'].map((name) => ({ name, data: { name } }))));
+  assert.match(await shown('/tea?sample=<Bo>'), /<h1[^>]*>Tea for &#60;Bo&#62;</);
+  assert.match(await shown('/tea?sample=gone'), /<h1[^>]*>Tea for Ada</);
+
+  write('templates/page.html', '{% block content %}Tea{% endblock %}');
+  write('templates/tea/body.html', '{% extends "page.html" %}{% block contnet %}Green{% endblock %}');
+  assert.match(await shown('/tea'), /class="note">templates\/tea\/body\.html.*contnet/);
+  assert.equal((await fetch(`${server.url}/preview/coffee`)).status, 404);
 });

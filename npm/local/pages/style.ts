@@ -65,7 +65,7 @@ dl { display: grid; grid-template-columns: fit-content(35%) minmax(0, 1fr); gap:
 .choice a { padding: .25rem .625rem; color: var(--soft); text-decoration: none; }
 .choice a[aria-current] { background: var(--chosen); color: var(--ink); }
 .sheet { margin: 1rem 1.25rem; padding: 1rem; background: var(--sheet); border: 1px solid var(--line); border-radius: 8px; }
-.sheet.bad { background: var(--bad); border-color: transparent; }
+.sheet.bad { position: sticky; top: .5rem; z-index: 1; max-height: 60dvh; overflow-y: auto; background: var(--bad); border-color: transparent; }
 .sheet > * + *, .links li + li { margin-top: .625rem; }
 .sheet dl { gap: .375rem 1rem; }
 iframe { display: block; width: 100%; border: 0; background: Canvas; color-scheme: light; }
@@ -75,7 +75,7 @@ iframe.phone { width: 375px; max-width: 100%; }
 #mail > iframe.phone { margin: 1rem auto; }
 #mail > iframe.phone, iframe.whole { border-radius: 8px; box-shadow: 0 0 0 1px var(--line); }
 .widths { display: flex; flex-wrap: wrap; align-items: flex-start; gap: 1.25rem; padding: 1rem 1.25rem 0; }
-.widths > :first-child { flex: 1 1 640px; min-width: 0; }
+.widths > :first-child { flex: 1 1 620px; min-width: 0; }
 .widths > * { max-width: 100%; }
 .part { padding: 1.25rem 1.25rem 0; }
 .part:last-child { padding-bottom: 1.25rem; }
