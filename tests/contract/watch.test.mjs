@@ -18,7 +18,8 @@ async function watched(context) {
     writeFileSync(at(path), text);
   };
   const template = (path, text) => {
-    for (const file of ['subject.txt', 'body.html', 'body.txt']) write(`${path}/${file}`, text);
+    for (const file of ['subject.txt', 'body.html']) write(`${path}/${file}`, text);
+    write(`${path}/body.txt`, '{% extends "layout.txt" %}');
   };
   const templates = (path, text) => {
     for (const layout of ['layout.html', 'layout.txt']) write(`${path}/${layout}`, 'Layout');
@@ -93,11 +94,11 @@ for (const [way, save] of Object.entries(WAYS)) {
     const project = await watched(context);
     for (const text of ['one', 'two']) {
       await save(project, text);
-      await project.shows(`{"Text":"${text}"}`);
+      await project.shows(`subject.txt":"${text}"`);
     }
     project.write('templates/layout.txt', '{% wrong %}');
     await project.shows('templates/layout.txt: line 1');
-    assert.match(readFileSync(project.at('build/project.js'), 'utf8'), /"Text":"two"/, 'a mistake leaves the Worker as it is');
+    assert.match(readFileSync(project.at('build/project.js'), 'utf8'), /subject\.txt":"two"/, 'a mistake leaves the Worker as it is');
   });
 }
 
@@ -106,7 +107,7 @@ test('a file in another encoding is named, and read once it is UTF-8 or UTF-16',
   write(SUBJECT, Buffer.from('Grüße', 'latin1'));
   await shows('templates/tea/subject.txt: line 1 is not in the encoding UTF-8');
   write(SUBJECT, Buffer.from('\ufeffGrüße\r\n', 'utf16le'));
-  await shows('{"Text":"Grüße"}');
+  await shows('subject.txt":"Grüße');
   remove('families.toml');
   await shows('families.toml cannot be read');
   write('families.toml', Buffer.from(`\ufeff${family('tea', 'chai')}`, 'utf16le').swap16());
