@@ -103,7 +103,7 @@ codes! {
             MessageIdInvalid = "message_id_invalid";
         /// Give a `note` that says why, in up to 1000 characters and without an `@`.
         422 => NoteRequired = "note_required", NoteTooLong = "note_too_long", NoteNamesSomebody = "note_names_somebody";
-        /// Wait, and send the form again. Five forms an hour may name one address, and each visitor may send ten forms a minute.
+        /// Wait, and send the form again. Five demo requests and pledges an hour may name one address, and each visitor may send ten forms a minute.
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
         /// Repeat the request. Nothing was written.
         503 =>
