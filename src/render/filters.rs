@@ -20,6 +20,7 @@ const LINK_SCHEMES: [&str; 2] = ["mailto", "tel"];
 pub(super) fn add_to(engine: &mut Environment<'static>) {
     engine.add_filter("_needed", needed);
     engine.add_filter("_looped", looped);
+    engine.add_filter("_number", number);
     engine.add_filter("link", link);
     engine.add_filter("paragraph", paragraph);
     engine.add_filter("isolate", isolate);
@@ -38,6 +39,14 @@ pub(super) fn needed(value: &Value, written: &str) -> Result<Value, Error> {
 fn looped(value: &Value, written: &str) -> Result<Value, Error> {
     let list = value.as_object().map(|_| value.clone());
     list.ok_or_else(|| refuse(RenderError::DataInvalid, value, written))
+}
+
+/// The same for what is calculated with. Twice the text `"105"` would be 105105.
+fn number(value: &Value, written: &str) -> Result<Value, Error> {
+    if value.as_str().is_some_and(|text| text.trim().parse::<f64>().is_ok()) {
+        return Err(refuse(RenderError::DataInvalid, value, written));
+    }
+    needed(value, written)
 }
 
 pub(super) fn is_html(state: &State<'_, '_>) -> bool {

@@ -77,7 +77,7 @@ fn a_template_gives_what_pythons_jinja_gives() {
 fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
     use RenderError::{DataIncomplete, DataInvalid};
     let data = json!({
-        "nothing": null, "word": "a", "user": {}, "tags": ["a", null], "bad": "javascript:a",
+        "nothing": null, "word": "a", "digits": "105", "user": {}, "tags": ["a", null], "bad": "javascript:a",
         "orders": [{ "items": [{ "cents": 1 }] }, { "items": [{ "cents": 1 }, { "note": "" }] }],
     });
     for (source, error, path) in [
@@ -123,6 +123,7 @@ fn a_value_that_would_leave_a_gap_is_refused_with_its_path() {
         ),
         ("{{ tags }}", DataInvalid, "tags"),
         ("{{ word - 1 }}", DataInvalid, "word"),
+        ("{{ 2 * digits }}", DataInvalid, "digits"),
         (
             "{% macro a(b) %}{{ word }}{{ b|link }}{% endmacro %}{{ a(bad) }}",
             DataInvalid,

@@ -41,7 +41,11 @@ impl<'a> Usage<'a, '_> {
         self.note(&meaning, is_needed, kind);
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
         if is_needed && !is_checked_within && matches!(meaning, Meaning::Data(_) | Meaning::Unknown) {
-            let check = if usage == Use::Looped { "_looped" } else { "_needed" };
+            let check = match (usage, kind) {
+                (Use::Looped, _) => "_looped",
+                (_, Kind::Number) => "_number",
+                _ => "_needed",
+            };
             let text = format!("|{check}({})", json!(written(expression)));
             self.edit(Edit::insert(expression.span().end_offset as usize, 0, text));
         }
