@@ -91,7 +91,7 @@ const INTENTS = [
   ['/notAfter', 'window_empty', { notBefore: '2030-01-02T00:00:00Z', notAfter: '2030-01-01T00:00:00Z' }],
   ['/businessAt', 'required', { ...link(), businessAt: undefined }],
   ...['', '+02:00', 'Etc/Unknown', 'Mars/Olympus', 'BST', 'GMT+5', 'SystemV/PST8'].map((timeZone) => ['/timeZone', 'time_zone_unknown', { timeZone }]),
-  ...['', '+02:00', 'Etc/Unknown', 'Mars/Olympus', 'BST', 'GMT+5', 'SystemV/PST8'].map((locale) => ['/locale', 'locale_invalid', { locale }]),
+  ...['', 'German', 'de-', 'de_DE.UTF-8', 'de,en'].map((locale) => ['/locale', 'locale_invalid', { locale }]),
   ['/secret', 'secret_needs_template', { secret: { code: '1' } }],
   ['/secret', 'secrets_count', link({})],
   ['/secret/cancelUrl', 'secret_invalid', link({ cancelUrl: '' })],
