@@ -39,7 +39,9 @@ pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, c
     loop {
         let own_request = usize::from(!plan.rounds.is_empty());
         let size = timing.connections().min(requests_left.saturating_sub(own_request));
-        let round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
+        let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
+        // Where a turn ends within a round, the urgent requests of the next turn still go first.
+        round.sort_by_key(|request| !request.is_urgent());
         if round.is_empty() {
             break;
         }
