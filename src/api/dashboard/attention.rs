@@ -36,7 +36,7 @@ const VIEWS: [(&str, &str, &str, &str); 7] = [
     (
         "Not reached",
         "mails?which=unreached",
-        "in the last 24 hours",
+        "bounced or stopped in 24 hours",
         "/stats/unreached",
     ),
     ("Undelivered", "undelivered", "no report for a day", "/undelivered"),

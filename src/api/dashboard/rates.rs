@@ -155,7 +155,12 @@ fn rate(rates: &Value, counts: &Value, kind: &str) -> (String, Tone) {
     } else {
         Tone::Good
     };
-    (percent(value), tone)
+    // The answer's figure is rounded down, and a few mails must not show as none.
+    let mails = counts.number(if kind == "bounce" { "bounced" } else { "complained" });
+    (
+        percent(if mails > 0 { value.max(f64::MIN_POSITIVE) } else { value }),
+        tone,
+    )
 }
 
 fn delivered(counts: &Value) -> String {
