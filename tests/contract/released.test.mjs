@@ -1,9 +1,17 @@
-// What the comparison with the released surface lets pass, and what it names.
+// What the comparison with the released surface lets pass, and what it names; and the released codes.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { broken, shape } from './released.mjs';
+import { assertReleased, broken, shape } from './released.mjs';
 
 const RELEASED = { 'GET /health': { 200: shape({ status: 'ok', troubles: [] }) }, purge: { flags: ['--yes', '--note'], default: 1000 } };
+
+test('every released code is still there, and a refusal has its status', () => {
+  const read = (path) => JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8'));
+  const { schemas } = read('../../docs/openapi.json').components;
+  const words = ['Alarm', 'AppEventType', 'Status', 'Trouble', 'Why'].map((name) => [name, schemas[name].enum]);
+  assertReleased('codes', { ...read('../docs/codes.json'), ...Object.fromEntries(words) });
+});
 
 test('additions pass', () => {
   const current = { 'GET /health': { 200: shape({ status: 'ok', troubles: [], since: 1 }), 503: {} }, purge: { flags: ['--note', '--all', '--yes'], default: 1000 }, more: 1 };

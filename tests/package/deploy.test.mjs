@@ -209,7 +209,7 @@ suite('a deployment', { concurrency: 2 }, () => {
   });
 
   test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {
-    const project = await newProject(context, { init: '', failsUploads: true });
+    const project = await newProject(context, { released: 'released-1770e08', failsUploads: true });
     const { account, says } = project;
     const resend = await project.ending(startProvider({ home: project.home }));
     const [edge, nothing] = [await project.edge('sealpost', resend.url), await project.edge('nobody')];

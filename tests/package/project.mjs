@@ -19,8 +19,8 @@ const UNSET = Object.fromEntries(
     .map((name) => [name, undefined]),
 );
 
-/** A new project. `init` is what follows that verb; without it, the project is the one that b0b31cb wrote. All ends with the test. */
-export async function newProject(context, { init, ...accountOptions }) {
+/** A new project. `init` is what follows that verb; without it, the project is a copy of the folder `released`. All ends with the test. */
+export async function newProject(context, { init, released = 'released', ...accountOptions }) {
   const home = mkdtempSync(join(folder, 'project-'));
   const ending = async (starting) => {
     const part = await starting;
@@ -86,7 +86,7 @@ export async function newProject(context, { init, ...accountOptions }) {
       }
     },
   };
-  if (init === undefined) cpSync(join(import.meta.dirname, 'released'), home, { recursive: true });
+  if (init === undefined) cpSync(join(import.meta.dirname, released), home, { recursive: true });
   else await project.says(`npx sealpost init ${init}`, 0);
   return project;
 }

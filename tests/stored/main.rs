@@ -10,6 +10,7 @@
     reason = "a test stops where something is not as expected, in its helpers too"
 )]
 
+mod apps;
 mod program;
 
 use std::collections::BTreeSet;
@@ -19,9 +20,10 @@ use program::{Mail, Program, unix_ms};
 use serde_json::{Map, Value as Json, json};
 
 /// Each release's tables, and its record.
-const RELEASES: [(&str, &str); 2] = [
+const RELEASES: [(&str, &str); 3] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
+    (include_str!("schema-11.sql"), include_str!("schema-11.json")),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -36,9 +38,22 @@ const ENDS: &[(&str, &str)] = &[
          frozen_other answer_lost retry waiting waiting_for_later waiting_for_admission waiting_with_attachment \
          waiting_with_code claimed published forgotten bound_sent bound_frozen",
     ),
-    ("unknown", "unknown unknown_then_sent_again bound_unknown"),
+    (
+        "sent",
+        "bare_intent bare_email bare_batch_one bare_batch_other bare_pledge bare_demo bare_demo_held bare_invited \
+         bare_renewal bare_renewal_waiting shop_intent shop_email shop_batch_one shop_batch_other shop_pledge shop_demo \
+         shop_demo_held shop_invited shop_renewal shop_renewal_waiting blog_intent blog_email blog_batch_one \
+         blog_batch_other blog_pledge blog_demo blog_demo_held blog_invited blog_renewal blog_renewal_waiting club_intent \
+         club_email page_pledge after_refused last_after_refused before_invalid after_invalid two_replies email_scheduled \
+         email_without_key several copy copy_of_dead shared_unknown_one large_file waiting_for_several waiting_batch_one \
+         waiting_batch_other",
+    ),
+    (
+        "unknown",
+        "unknown unknown_then_sent_again bound_unknown shared_unknown_other",
+    ),
     ("failed", "unknown_then_not_sent failed"),
-    ("dead_letter", "dead_recipient dead_pipeline"),
+    ("dead_letter", "dead_recipient dead_pipeline dead_recipient_copied"),
     ("suppressed", "suppressed unsubscribed waiting_to_suppressed"),
     ("expired", "expired"),
     ("canceled", "canceled"),
@@ -88,9 +103,14 @@ fn text(of: &Json) -> &str {
     of.as_str().unwrap_or_else(|| panic!("no text: {of}"))
 }
 
-/// Opens the stored tables, after `change` was done to them, with these secrets of the business keys.
-async fn open(record: &Json, change: &str, key_secrets: &Json) -> Program {
-    let mut settings = vec![("KEY_SECRETS", text(key_secrets))];
+/// The members of a part that older records lack.
+fn members_if_any(of: &Json) -> impl Iterator<Item = (&String, &Json)> {
+    of.as_object().into_iter().flatten()
+}
+
+/// Opens the stored tables and files, after `change` was done to the tables, with these settings over the recorded ones.
+async fn open(record: &Json, change: &str, settings: &[(&str, &str)]) -> Program {
+    let mut settings = settings.to_vec();
     // The first one of a name counts.
     settings.extend(
         members(&record["settings"])
@@ -98,11 +118,15 @@ async fn open(record: &Json, change: &str, key_secrets: &Json) -> Program {
             .map(|(name, value)| (name.as_str(), text(value))),
     );
     let tables = format!("{}{change};", text(&record["tables"]));
-    Program::open(&tables, &record["recordedAt"], &settings).await
+    let program = Program::open(&tables, &record["recordedAt"], &settings).await;
+    for (key, content) in members_if_any(&record["files"]) {
+        program.keep_file(key, text(content));
+    }
+    program
 }
 
 async fn open_whole(record: &Json) -> Program {
-    open(record, "", &record["settings"]["KEY_SECRETS"]).await
+    open(record, "", &[]).await
 }
 
 /// Tells what was there and is gone or changed. What is new passes, in lists too.
@@ -138,24 +162,29 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
                 ));
             }
         }
+        // The record has `0` where the Worker wrote `0.0`.
+        (Json::Number(was), Json::Number(is)) if was.as_f64() == is.as_f64() => {}
         _ if was == is => {}
         _ => faults.push(format!("{path}: {was}, now {is}")),
     }
 }
 
-/// Makes the request of each mail once more: it must find the same mail.
+/// Makes the request of each mail once more: it must find the same mail, and record no other.
 async fn repeat_all(program: &Program, record: &Json) -> Vec<String> {
+    let count = async || program.app("SELECT count(*) || '' FROM outbox".to_owned()).await;
     let mut faults = Vec::new();
     for (stage, mail) in members(&record["mails"])
         .iter()
         .filter(|(_, mail)| !mail["request"].is_null())
     {
-        let request = &mail["request"];
-        let (status, answer) = program.request(text(&request["path"]), &request["body"]).await;
-        if status >= 300 || !answer.to_string().contains(text(&mail["id"])) {
+        let (request, before) = (&mail["request"], count().await);
+        let (status, answer) = program.request(request).await;
+        if status >= 300 || !answer.to_string().contains(text(&mail["id"])) || count().await != before {
             faults.push(format!(
                 "{stage}: the same request makes another mail: {status} {answer}"
             ));
+        } else if !request["answer"].is_null() {
+            compare(&format!("{stage}/request"), &request["answer"], &answer, &mut faults);
         }
     }
     faults
@@ -181,6 +210,7 @@ async fn faults(program: &Program, record: &Json) -> Vec<String> {
         let answer = program.get(&format!("/v1/intents/{}", text(&mail["id"]))).await;
         compare(stage, &mail["answer"], &answer, &mut faults);
     }
+    faults.extend(apps::faults(program, record).await);
     faults.extend(repeat_all(program, record).await);
     faults
 }
@@ -219,10 +249,11 @@ async fn the_rates_count_the_mails_that_a_release_has_sent() {
 #[tokio::test]
 async fn a_migration_that_loses_a_column_is_told_by_name() {
     for record in records() {
-        let changes: Vec<&str> = LOSSES.iter().map(|(change, _)| *change).collect();
-        let program = open(&record, &changes.join(";\n"), &record["settings"]["KEY_SECRETS"]).await;
+        let losses = [LOSSES, if apps::has_apps(&record) { apps::LOSSES } else { &[] }].concat();
+        let changes: Vec<&str> = losses.iter().map(|(change, _)| *change).collect();
+        let program = open(&record, &changes.join(";\n"), &[]).await;
         let told = faults(&program, &record).await;
-        for (change, fault) in LOSSES {
+        for (change, fault) in losses {
             assert!(told.iter().any(|told| told.starts_with(fault)), "{change}: {told:#?}");
         }
     }
@@ -234,7 +265,7 @@ async fn the_later_key_secret_alone_finds_all_that_was_recorded_since_it_came() 
         let (later, _) = text(&record["settings"]["KEY_SECRETS"])
             .split_once(',')
             .expect("two secrets");
-        let faults = repeat_all(&open(&record, "", &json!(later)).await, &record).await;
+        let faults = repeat_all(&open(&record, "", &[("KEY_SECRETS", later)]).await, &record).await;
         assert!(
             faults.len() == 1 && faults[0].starts_with("past_retention:"),
             "{faults:#?}"
@@ -287,9 +318,9 @@ async fn every_mail_comes_to_its_end() {
                 .for_each(|taken| program.provider_took(&mail["frozen"], taken));
         }
         // The name of a send that waits: another fact under the same name records nothing.
-        let mut named = mails["waiting_for_later"]["request"]["body"].clone();
-        named["intents"][0]["idempotencyKey"] = "another fact".into();
-        let (_, answer) = program.request("/v1/intents", &named).await;
+        let mut named = mails["waiting_for_later"]["request"].clone();
+        named["body"]["intents"][0]["idempotencyKey"] = "another fact".into();
+        let (_, answer) = program.request(&named).await;
         assert_eq!(answer["intents"][0]["duplicateOf"], "id", "{answer}");
 
         program.run_for(8 * HOUR, HOUR / 2).await;
@@ -334,6 +365,9 @@ async fn every_mail_comes_to_its_end() {
             .is_none_or(|sent| !sent.text.contains("/cancel/first") || sent.text.contains("/cancel/second"))
         {
             faults.push("waiting_with_code: the link of the first mail is not in it".to_owned());
+        }
+        if apps::has_apps(&record) {
+            faults.extend(apps::faults_at_provider(&at_provider, &record));
         }
         // The event that nobody could tell whose it was, and the letter that nobody had read.
         let path = format!("/v1/intents?ids=letter-waiting,{}", text(&mails["answer_lost"]["id"]));
@@ -408,12 +442,17 @@ async fn what_is_only_counted_or_remembered_stays() {
             .map(|change| text(&change["change"]))
             .collect();
         assert_eq!(history, ["suppressed", "lifted"]);
-        for figure in [
-            r#"sealpost_expired_total{family="notice"}"#,
-            r#"sealpost_suppressed_total{family="announcement"}"#,
-            r#"sealpost_duplicates_suppressed_total{family="notice",by="key"}"#,
+        // One in a replay, and one of the app `club`.
+        let duplicates = if apps::has_apps(&record) { 2.0 } else { 1.0 };
+        for (figure, count) in [
+            (r#"sealpost_expired_total{family="notice"}"#, 1.0),
+            (r#"sealpost_suppressed_total{family="announcement"}"#, 1.0),
+            (
+                r#"sealpost_duplicates_suppressed_total{family="notice",by="key"}"#,
+                duplicates,
+            ),
         ] {
-            assert_eq!(program.figure(figure).await, Some(1.0), "{figure}");
+            assert_eq!(program.figure(figure).await, Some(count), "{figure}");
         }
     }
 }

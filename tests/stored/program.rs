@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use sealpost::db::migrations::MIGRATIONS;
 use sealpost::db::migrations::migrate;
+use sealpost::mail::message::attachment::Bytes;
 use sealpost::mail::proof::chain::{BEGINNING, Line, link};
 use sealpost::mail::time::Millis;
 use sealpost_provider_model::list::Validation;
@@ -23,8 +24,11 @@ pub struct Mail {
     /// The header that has our id: `Message-ID` with Resend, `X-Sealpost-Id` with Cloudflare.
     pub message_id: String,
     pub to: String,
+    /// Those in `cc` and `bcc`.
+    pub copies: Vec<String>,
     pub text: String,
     pub files: Vec<String>,
+    pub file_hashes: Vec<String>,
 }
 
 pub struct Program {
@@ -37,10 +41,14 @@ pub fn unix_ms(time: &Json) -> i64 {
     Millis::parse_rfc3339(text).expect("a time").get()
 }
 
+pub fn sha256(text: &str) -> String {
+    Bytes::from(text.as_bytes()).sha256_hex()
+}
+
 impl Program {
     /// Opens the stored tables as a new release does: at this moment, with the settings of then, after its own migrations.
     pub async fn open(tables: &str, at: &Json, settings: &[(&str, &str)]) -> Self {
-        let world = TestWorld::with(config_with(settings)).await;
+        let world = TestWorld::with(config_with(settings)).await.with_file_store();
         world.transport.start_anew(tables);
         let ahead = unix_ms(at) - world.clock.now().get();
         world
@@ -60,10 +68,42 @@ impl Program {
         self.world.get(path, token).await.body
     }
 
-    /// What an app is answered to a request: status and body.
-    pub async fn request(&self, path: &str, body: &Json) -> (u16, Json) {
-        let answer = self.world.post(path, PRODUCER, body).await;
+    /// The answer to a GET of the app with this token.
+    pub async fn get_as(&self, token: &str, path: &str) -> Json {
+        self.world.get(path, format!("Bearer {token}").as_str()).await.body
+    }
+
+    /// What an app is answered to a request as the record has it: status and body.
+    pub async fn request(&self, request: &Json) -> (u16, Json) {
+        let token = format!("Bearer {}", request["token"].as_str().unwrap_or("producer"));
+        let headers = request["headers"].as_object().into_iter().flatten();
+        let headers: Vec<(&str, &str)> = headers
+            .map(|(name, value)| (name.as_str(), value.as_str().expect("a text")))
+            .collect();
+        let path = request["path"].as_str().expect("a path");
+        let answer = self.world.call("POST", path, &token, &headers, &request["body"]).await;
         (answer.status, answer.body)
+    }
+
+    /// Puts a file that was stored into the file store.
+    pub fn keep_file(&self, key: &str, content: &str) {
+        let mut objects = self.world.files.as_ref().expect("a file store").objects.borrow_mut();
+        objects.insert(
+            key.to_owned(),
+            (Bytes::from(content.as_bytes()), self.world.clock.now()),
+        );
+    }
+
+    /// The events that the webhook posts until it has none that is due.
+    pub async fn post_events(&self) -> Vec<Json> {
+        let mut events = Vec::new();
+        loop {
+            let posted = self.world.run_webhook().await;
+            if posted.is_empty() {
+                return events;
+            }
+            events.extend(posted.into_iter().map(|post| post.event));
+        }
     }
 
     /// What an operator is answered to an order.
@@ -126,8 +166,15 @@ impl Program {
                 .find_map(|name| sent.mail.headers.get(*name).cloned())
                 .unwrap_or_default(),
             to: sent.mail.to.join(","),
+            copies: [sent.mail.cc.clone(), sent.mail.bcc.clone()].concat(),
             text: sent.mail.text.clone().unwrap_or_default(),
             files: sent.mail.attachments.iter().map(|file| file.filename.clone()).collect(),
+            file_hashes: sent
+                .mail
+                .attachments
+                .iter()
+                .map(|file| file.sha256.clone().unwrap_or_default())
+                .collect(),
         })
         .collect()
     }

@@ -10,7 +10,7 @@ import { SETTINGS, makeStages } from './stages.mjs';
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: 'b0b31cb' },
+    commit: { type: 'string', default: '1770e08' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
     /** Where the two files go. */
@@ -33,12 +33,20 @@ const LISTS = [
   '/v1/parking?state=replayed',
   '/v1/pauses',
   '/v1/queues/main/dead-letters',
+  '/v1/rates?days=30',
   '/v1/reconciliation',
   '/v1/replays/backlog',
   '/v1/replays/old-system',
   '/v1/suppressions?all=true',
   '/v1/unknown',
+  '/v1/webhook/undelivered?limit=100',
 ];
+
+/** The apps whose own view is recorded: their mails of Resend's API, and their feed. */
+const APPS = ['producer', 'bare', 'shop', 'blog', 'club', 'store'];
+
+/** Those of them that read the feed; the others would find the same events as the first. */
+const FEED_READERS = ['producer', 'blog', 'club'];
 
 if (options.checkout) {
   await record(resolve(options.checkout));
@@ -72,7 +80,15 @@ async function record(folder) {
   const from = (path) => import(pathToFileURL(join(folder, path)).href);
   const { startStack, until } = await from('tests/e2e/harness.mjs');
   const { compileProject, writeProject } = await from('npm/lib/project.mjs');
+  const { bodyOf, serve } = await from('npm/local/serve.ts');
   const stack = await startStack();
+  // The endpoint of the app `blog` is broken.
+  const posted = new Set();
+  const app = await serve('127.0.0.1:0', async (request, response) => {
+    const { id } = JSON.parse(await bodyOf(request));
+    if (request.url !== '/blog') posted.add(id);
+    response.writeHead(posted.has(id) ? 204 : 500).end();
+  });
   /** A copy of the build in which families have another mode, as an app would set it. */
   const buildWith = (modes) => {
     const build = mkdtempSync(join(stack.home, 'build-'));
@@ -84,7 +100,7 @@ async function record(folder) {
   };
   try {
     await stack.stopWorker();
-    const { mails, now, look } = await makeStages(stack, buildWith, until);
+    const { mails, now, look } = await makeStages(stack, buildWith, until, app.url);
     const [accepted, frozen] = [await stack.accepted(), await frozenRequests(stack)];
     const recordedAt = new Date(now()).toISOString();
     for (const [stage, mail] of Object.entries(mails)) {
@@ -99,6 +115,15 @@ async function record(folder) {
     }
     const lists = {};
     for (const path of LISTS) lists[path] = await look(path);
+    const [views, feeds, files] = [{}, {}, {}];
+    for (const token of APPS) {
+      const list = await look('/emails?limit=100', token);
+      views[token] = { '/emails?limit=100': list };
+      for (const { id } of list.data) views[token][`/emails/${id}`] = await look(`/emails/${id}`, token);
+    }
+    for (const token of FEED_READERS) feeds[token] = await feedOf(token, look, mails);
+    const bucket = await stack.worker.bucket();
+    for (const { key } of await stack.files()) files[key] = await (await bucket.get(key)).text();
     // Nothing may write while the tables are read.
     await stack.killWorker();
     const business = {};
@@ -107,10 +132,25 @@ async function record(folder) {
     }
     const [{ version }] = await stack.sql('SELECT max(version) AS version FROM schema_migrations');
     writeFileSync(join(options.out, `schema-${version}.sql`), await dump(stack));
-    writeFileSync(join(options.out, `schema-${version}.json`), inLines({ commit, recordedAt, settings: SETTINGS, mails, lists, business }));
+    writeFileSync(join(options.out, `schema-${version}.json`), inLines({ commit, recordedAt, settings: SETTINGS, mails, lists, business, views, feeds, posted: [...posted], files }));
   } finally {
     await stack.stop();
+    await app.close();
   }
+}
+
+/** An app's events by their ids, without what 1770e08 told wrongly: recipients who were left out, and a link from `secret`. */
+async function feedOf(token, look, mails) {
+  const events = {};
+  for (let page = { hasMore: true }; page.hasMore; ) {
+    page = await look(`/v1/events${page.next ? `?after=${page.next}` : ''}`, token);
+    for (const event of page.items) {
+      if (event.data.email_id === mails.several.id) delete event.data.to;
+      if (event.data.email_id === mails.shop_renewal.id) delete event.data.click?.link;
+      events[event.id] = event;
+    }
+  }
+  return events;
 }
 
 /** The frozen request of each open mail that has one. */
@@ -119,7 +159,9 @@ async function frozenRequests(stack) {
     `SELECT o.id, r.id AS key, r.mails > 1 AS batch, o.request_sha256 AS sha256, r.body
      FROM outbox o JOIN provider_requests r ON r.id = o.request_id WHERE o.relay_at IS NOT NULL`,
   );
-  return rows.map(({ id, key, batch, sha256, body }) => ({ id, request: { idempotencyKey: key, bodySha256: sha256, batch: batch === 1, body } }));
+  // In place of a file in R2 the stored body has a reference, so only the provider knows the hash of what goes out.
+  const seen = new Map((await stack.requests()).map(({ idempotencyKey, bodySha256 }) => [idempotencyKey, bodySha256]));
+  return rows.map(({ id, key, batch, sha256, body }) => ({ id, request: { idempotencyKey: key, bodySha256: seen.get(key) ?? sha256, batch: batch === 1, body } }));
 }
 
 /** The database as SQL text: tables, one INSERT a line, and then indexes and triggers, so that no trigger runs for them. */

@@ -3,6 +3,7 @@
 import { createHmac } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { APP_SETTINGS, EARLIER_RULES, appsSend, appsWait, clubAsks, sendLargeFile } from './apps.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -33,6 +34,9 @@ export const SETTINGS = {
   KEY_SECRETS: `${NEW_KEY},${OLD_KEY}`,
   PROVIDER: 'resend, report:cloudflare',
   EMAIL: 'binding',
+  ...APP_SETTINGS,
+  APP_WEBHOOK_URL: 'https://app.example.org/common, blog:https://app.example.org/blog',
+  APP_WEBHOOK_SECRETS: `whsec_${base64('the secret of all apps')},blog:whsec_${base64('the secret of the blog')}`,
 };
 
 /** For the recording alone: unknown mails are looked up by nobody, and a mail that failed waits until the clock moves. */
@@ -59,13 +63,15 @@ export default class extends Worker {
 
 /**
  * Makes all stages in a stack that has no Worker yet. `buildWith(modes)` gives the folder of a build whose families have these
- * modes, and `until` is the function of the stack's harness. Returns `{ mails, now, look }`: the mails by the name of their stage, `{ id, request }` each, the clock, and a
- * GET with the token that the path wants.
+ * modes, `until` is the function of the stack's harness, and `appUrl` is the server on this machine that takes the apps' events.
+ * Returns `{ mails, now, look }`: the mails by the name of their stage, `{ id, request }` each, the clock, and a GET with an app's
+ * token or the one that the path wants.
  */
-export async function makeStages(stack, buildWith, until) {
+export async function makeStages(stack, buildWith, until, appUrl) {
   const mails = {};
   let ahead = 0;
   let events = 0;
+  let rules = EARLIER_RULES;
   const now = () => Date.now() + ahead;
   const time = (ms) => new Date(now() + ms).toISOString();
   stack.secrets = SECRETS;
@@ -79,7 +85,8 @@ export async function makeStages(stack, buildWith, until) {
   async function start(keys, modes = { demo_request_team: 'hold' }) {
     const build = buildWith(modes);
     writeFileSync(join(build, 'index.js'), clockModule(ahead));
-    await stack.startWorker({ ...SETTINGS, ...QUIET, KEY_SECRETS: keys }, { build });
+    const APP_WEBHOOK_URL = SETTINGS.APP_WEBHOOK_URL.replaceAll('https://app.example.org', appUrl);
+    await stack.startWorker({ ...SETTINGS, ...QUIET, KEY_SECRETS: keys, PRODUCER_RULES: rules, APP_WEBHOOK_URL }, { build });
   }
   /** Lets the Worker die while the database holds a request of it; what was held and did not run never runs. */
   async function die() {
@@ -89,14 +96,14 @@ export async function makeStages(stack, buildWith, until) {
   }
 
   // ---- Requests --------------------------------------------------------------------------------------------------------
-  async function send(path, body, token) {
-    const answer = await stack.fetch(path, { method: 'POST', token, body });
+  async function send(path, body, token, headers) {
+    const answer = await stack.fetch(path, { method: 'POST', token, headers, body });
     if (answer.status >= 300) throw new Error(`${path} answered ${answer.status}: ${JSON.stringify(answer.body)}`);
     return answer.body;
   }
   const order = (path, body = {}) => send(path, body, SECRETS.operatorToken);
-  async function look(path) {
-    const token = /^\/v1\/(intents|flows)/.test(path) ? SECRETS.producerToken : SECRETS.operatorToken;
+  async function look(path, app) {
+    const token = app ?? (/^\/v1\/(intents|flows)/.test(path) ? SECRETS.producerToken : SECRETS.operatorToken);
     const { status, body } = await stack.fetch(path, { token });
     if (status !== 200) throw new Error(`${path} answered ${status}: ${JSON.stringify(body)}`);
     return body;
@@ -110,10 +117,12 @@ export async function makeStages(stack, buildWith, until) {
     ...more,
   });
   /** Makes a request that owes one mail for each of these stages, in the order of the answer. */
-  async function ask(stages, path, body) {
-    const answer = await send(path, body, SECRETS.producerToken);
-    const list = answer.intents ?? answer.mails ?? answer.colleagues ?? [answer.mail];
-    for (const [at, stage] of stages.entries()) mails[stage] = { id: list[at].id, request: { path, body } };
+  async function ask(stages, path, body, { token, headers } = {}) {
+    const answer = await send(path, body, token ?? SECRETS.producerToken, headers);
+    const list = answer.intents ?? answer.mails ?? answer.colleagues ?? answer.notices ?? answer.data ?? [answer.mail ?? answer];
+    // Resend's API answers a repetition as it did the first time; only the words of an error may change.
+    const again = path.startsWith('/emails') ? { ...answer, errors: answer.errors?.map(({ index }) => ({ index })) } : undefined;
+    for (const [at, stage] of stages.entries()) mails[stage] = { id: list[at].id, request: { path, token, headers, body, answer: again } };
     return answer;
   }
   const owe = (stage, intent = notice(stage)) => ask([stage], '/v1/intents', { intents: [intent] });
@@ -146,6 +155,7 @@ export async function makeStages(stack, buildWith, until) {
   const letter = (id, intent) =>
     stack.sql('INSERT INTO letterbox (id, intent, created_at) VALUES (?, ?, ?) ON CONFLICT (id) DO NOTHING', [id, JSON.stringify(intent), now()]);
   const wake = (id) => send('/v1/wake', { ids: [id] }, SECRETS.producerToken);
+  const steps = { mails, address, notice, time, ask, send, order, reach, hear };
 
   // ---- Day 1: under the first key secret alone -------------------------------------------------------------------------
   // Tomorrow's morning, so that no campaign meets its quiet hours and nothing is older than the schema.
@@ -175,15 +185,27 @@ export async function makeStages(stack, buildWith, until) {
     attachments: [{ filename: 'report.csv', contentType: 'text/csv', content: base64('day,mails\nMonday,3\n') }],
   });
   const bound = (stage) => ({ ...report(stage), family: 'report', key: { reportId: 'weekly', period: '1', readerId: stage } });
-  await owe('dead_recipient', report('dead_recipient'));
+  const campaign = (name) =>
+    ['one', 'other'].map((contactId) => ({
+      family: 'campaign',
+      key: { campaignId: name, contactId },
+      to: address(`${name}_${contactId}`),
+      content: { subject: 'Spring', text: 'It is here.' },
+    }));
+  const dead = ['dead_recipient', 'dead_recipient_copied'];
+  for (const stage of dead) await owe(stage, report(stage));
   for (const stage of unknown) await reach(stage, 'retry');
+  // Two mails that share a call.
+  const shared = ['shared_unknown_one', 'shared_unknown_other'];
+  await ask(shared, '/v1/intents', { intents: campaign('shared_unknown') });
+  for (const stage of shared) await reach(stage, 'retry', { ticks: true });
   // Its family has five tries; each wait is an hour at most.
   for (let tries = 1; tries < 5; tries += 1) {
-    await reach('dead_recipient', 'retry', { fits: ({ attemptCount }) => attemptCount === tries });
+    for (const stage of dead) await reach(stage, 'retry', { fits: ({ attemptCount }) => attemptCount === tries });
     await moveTo(now() + 2 * HOUR);
     await stack.tick();
   }
-  await reach('dead_recipient', 'dead_letter');
+  for (const stage of dead) await reach(stage, 'dead_letter');
   // An event of tomorrow's evening is not believed today.
   await hear('email.delivered', 'past_retention', { at: 30 * HOUR });
   await stack.stopWorker();
@@ -193,13 +215,17 @@ export async function makeStages(stack, buildWith, until) {
   await stack.provider.clearFaults();
   await start(SETTINGS.KEY_SECRETS, { report: 'shadow' });
   await owe('shadowed', bound('shadowed'));
+  await clubAsks(steps);
   await stack.stopWorker();
+  rules = SETTINGS.PRODUCER_RULES;
   await start(SETTINGS.KEY_SECRETS);
-  for (const stage of unknown) await reach(stage, 'unknown', { ticks: true });
+  for (const stage of [...unknown, ...shared]) await reach(stage, 'unknown', { ticks: true });
   await order(`/v1/parking/${(await parked('receipt_time_invalid')).hash}/replay`, { note: 'its time has come' });
-  const taken = (await stack.accepted()).find(({ to }) => to[0] === address('unknown_then_sent'));
   const judge = (stage, verdict) => order(`/v1/unknown/${mails[stage].id}/resolve`, { note: 'seen at the provider', ...verdict });
-  await judge('unknown_then_sent', { verdict: 'sent', messageId: taken.id });
+  for (const stage of ['unknown_then_sent', 'shared_unknown_one']) {
+    const taken = (await stack.accepted()).find(({ to }) => to[0] === address(stage));
+    await judge(stage, { verdict: 'sent', messageId: taken.id });
+  }
   await judge('unknown_then_not_sent', { verdict: 'not_sent' });
   mails.sent_again = { id: (await judge('unknown_then_sent_again', { verdict: 'send_again' })).id };
   await reach('sent_again', 'sent');
@@ -295,13 +321,6 @@ export async function makeStages(stack, buildWith, until) {
   await hear('email.delivered', 'sent', { at: 30 * HOUR });
 
   // Mails that the relay admits: a campaign in one call, an announcement whose recipient then wants no more, a code.
-  const campaign = (name) =>
-    ['one', 'other'].map((contactId) => ({
-      family: 'campaign',
-      key: { campaignId: name, contactId },
-      to: address(`${name}_${contactId}`),
-      content: { subject: 'Spring', text: 'It is here.' },
-    }));
   const announcement = (stage, to = stage) => ({ ...notice(stage), family: 'announcement', to: address(to) });
   const charge = time(60 * HOUR);
   const renewal = (stage, revision) => ({
@@ -323,6 +342,8 @@ export async function makeStages(stack, buildWith, until) {
   await send(new URL(headers['List-Unsubscribe'].slice(1, -1)).pathname, undefined);
   await owe('unsubscribed', announcement('unsubscribed', 'announced'));
   await reach('unsubscribed', 'suppressed', { ticks: true });
+
+  await appsSend(steps);
 
   // A family is paused. The last tick of the recording links the log of orders so far, and brings what is to be frozen.
   await order('/v1/pauses', { scope: 'invitation', until: time(5 * HOUR), reason: 'wrong_content', note: 'a wrong link', orderId: 'pause-invitations' });
@@ -346,11 +367,13 @@ export async function makeStages(stack, buildWith, until) {
   await stack.faults.provider([
     { kind: 'accept_then_drop', match: { to: 'answer-lost' } },
     { kind: 'security_error', match: { to: 'retry' } },
+    { kind: 'internal_error', match: { to: 'large-file' } },
   ]);
   await owe('answer_lost');
   await owe('retry');
   await reach('answer_lost', 'retry');
   await reach('retry', 'retry');
+  await sendLargeFile(steps);
   await stack.faults.provider([{ kind: 'unverified_domain', match: { to: 'bound-frozen' } }]);
   await owe('bound_frozen', bound('bound_frozen'));
   await reach('bound_frozen', 'retry');
@@ -365,6 +388,7 @@ export async function makeStages(stack, buildWith, until) {
   await owe('waiting_with_attachment', report('waiting_with_attachment'));
   await owe('waiting_with_code', renewal('second', 1));
   await owe('waiting_to_suppressed', notice('waiting_to_suppressed', { to: address('sent_complained') }));
+  await appsWait(steps);
   await stack.knock('queue', { refuse: false });
   // The first mail is claimed and its Worker goes no further; the next one is in the queue behind it.
   await stack.faults.database([{ kind: 'hold_before', match: 'INSERT INTO attempts' }]);

@@ -2,6 +2,7 @@
 // can still do. Arguments that were taken are taken, members that were there are there, words that it compared with exist.
 import type * as Released from 'released-client';
 import type * as Today from 'sealpost-client';
+import type { EventType } from '../released/client-1770e08/index.js';
 
 // Every type that a program could name.
 export type {
@@ -13,7 +14,7 @@ export type {
 } from 'sealpost-client';
 
 /** A value as a program uses it. Words stand in an argument's place, so that new ones may come and none may go. */
-type Used<T> = UsedWord<Extract<T, string>> | UsedOther<Exclude<T, string>>;
+export type Used<T> = UsedWord<Extract<T, string>> | UsedOther<Exclude<T, string | NewEvent>>;
 type UsedWord<Word> = [Word] extends [never] ? never : (compared: Word) => void;
 type UsedOther<T> = T extends abstract new (...given: infer Given) => infer Made
   ? new (...given: Given) => Used<Made>
@@ -24,6 +25,9 @@ type UsedOther<T> = T extends abstract new (...given: infer Given) => infer Made
       : T extends object
         ? { [Member in keyof T]: Used<T[Member]> }
         : T;
+
+/** Handlers are told to pass over the types of events that they do not know. */
+type NewEvent = Today.MailEvent<Exclude<Today.EventType, EventType>>;
 
 /** The paths of all members, such as `to.email`: the types alone would let an optional one go. */
 type Path<T> = T extends Whole

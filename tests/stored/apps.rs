@@ -1,0 +1,216 @@
+//! What the releases from 1770e08 on stored about apps: their keys, their own views, their events and their files.
+
+use serde_json::{Value as Json, json};
+
+use crate::program::{Mail, Program, sha256};
+use crate::{HOUR, compare, list, members, members_if_any, open, open_whole, records, repeat_all, text};
+
+/// What a careless migration could do to the newer columns, and the fault that must be told then.
+pub const LOSSES: &[(&str, &str)] = &[
+    ("UPDATE outbox SET app = NULL WHERE app = 'shop'", "shop_intent/app"),
+    ("UPDATE outbox SET via_emails = 0", "bare: /emails?limit=100/data"),
+    ("UPDATE outbox SET left_out = NULL", "several/recipientsLeftOut"),
+    ("UPDATE outbox SET copy_of = NULL", "copy/resendOf"),
+    ("UPDATE receipts SET details = NULL", "producer: evt_"),
+    ("DELETE FROM outbox_deliveries", "/v1/webhook/undelivered"),
+    ("DELETE FROM outbox_rates", "/v1/rates"),
+];
+
+pub fn has_apps(record: &Json) -> bool {
+    !record["views"].is_null()
+}
+
+fn records_with_apps() -> impl Iterator<Item = Json> {
+    records().filter(has_apps)
+}
+
+/// All events that an app finds in the feed, by their ids.
+async fn feed(program: &Program, token: &str) -> Json {
+    let (mut events, mut path) = (json!({}), "/v1/events".to_owned());
+    loop {
+        let page = program.get_as(token, &path).await;
+        for event in list(&page["items"]) {
+            events[text(&event["id"])] = event.clone();
+        }
+        if page["hasMore"] == false {
+            return events;
+        }
+        path = format!("/v1/events?after={}", text(&page["next"]));
+    }
+}
+
+/// Whatever an app sees otherwise than it did.
+pub async fn faults(program: &Program, record: &Json) -> Vec<String> {
+    let mut faults = Vec::new();
+    for (token, view) in members_if_any(&record["views"]) {
+        for (path, was) in members(view) {
+            let is = program.get_as(token, path).await;
+            compare(&format!("{token}: {path}"), was, &is, &mut faults);
+        }
+    }
+    for (token, was) in members_if_any(&record["feeds"]) {
+        let is = feed(program, token).await;
+        for (id, event) in members(was) {
+            compare(&format!("{token}: {id}"), event, &is[id], &mut faults);
+        }
+        let new = members(&is).keys().filter(|id| was[id].is_null());
+        faults.extend(new.map(|id| format!("{token}: {id} was not in its feed")));
+    }
+    faults
+}
+
+/// What is wrong with the recipients and files of the mails that were waiting.
+pub fn faults_at_provider(at_provider: &[Mail], record: &Json) -> Vec<String> {
+    let mail = |stage: &str| {
+        let id = text(&record["mails"][stage]["id"]);
+        at_provider.iter().find(|sent| sent.message_id.contains(id))
+    };
+    let large = members(&record["files"]).values().next().expect("a file in the store");
+    let expected = json!({
+        "waiting_for_several": [
+            "waiting-for-several@example.com",
+            "waiting-for-several-cc@example.com,waiting-for-several-bcc@example.com",
+        ],
+        "large_file": [sha256(text(large)), sha256("no picture")],
+    });
+    let found = json!({
+        "waiting_for_several": mail("waiting_for_several").map(|sent| [sent.to.clone(), sent.copies.join(",")]),
+        "large_file": mail("large_file").map(|sent| &sent.file_hashes),
+    });
+    let mut faults = Vec::new();
+    compare("at the provider", &expected, &found, &mut faults);
+    faults
+}
+
+/// Each app corrects two renewal notices: the one that went out lends its link, and the one that waits is canceled.
+async fn correct_renewals(program: &Program, record: &Json) -> Vec<String> {
+    let mut faults = Vec::new();
+    for app in ["bare", "shop", "blog"] {
+        for (name, secret, status) in [("renewal", "reused", "sent"), ("renewal_waiting", "stored", "canceled")] {
+            let stage = format!("{app}_{name}");
+            let mail = &record["mails"][&stage];
+            let mut request = mail["request"].clone();
+            request["body"]["notices"][0]["revision"] = 1.into();
+            request["body"]["notices"][0]["cancelUrl"] = "https://www.example.org/cancel/corrected".into();
+            let (_, answer) = program.request(&request).await;
+            let first = program.get(&format!("/v1/explain/{}", text(&mail["id"]))).await;
+            let found = json!({ "secret": answer["notices"][0]["secret"], "status": first["status"] });
+            compare(
+                &stage,
+                &json!({ "secret": secret, "status": status }),
+                &found,
+                &mut faults,
+            );
+        }
+    }
+    faults
+}
+
+#[tokio::test]
+async fn a_correction_finds_the_notice_that_was_stored() {
+    for record in records_with_apps() {
+        let faults = correct_renewals(&open_whole(&record).await, &record).await;
+        assert_eq!(faults, Vec::<String>::new());
+    }
+}
+
+#[tokio::test]
+async fn a_repeated_order_finds_the_same_copy() {
+    for record in records_with_apps() {
+        let (program, mails) = (open_whole(&record).await, &record["mails"]);
+        let to_another = json!({ "to": "copy@example.com", "orderId": "copy-of-a-sent-mail" });
+        let to_the_same = json!({ "orderId": "copy-of-a-dead-letter" });
+        for (first, order, copy) in [
+            ("shop_intent", to_another, "copy"),
+            ("dead_recipient_copied", to_the_same, "copy_of_dead"),
+        ] {
+            let path = format!("/v1/intents/{}/send-again", text(&mails[first]["id"]));
+            let (status, answer) = program.order(&path, &order).await;
+            assert_eq!((status, &answer["id"]), (200, &mails[copy]["id"]), "{copy}: {answer}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn every_event_that_no_endpoint_has_accepted_is_posted() {
+    for record in records_with_apps() {
+        let program = open_whole(&record).await;
+        program.run_for(HOUR, HOUR).await;
+        let posted = program.post_events().await;
+        let events = members(&record["feeds"]).values().flat_map(|feed| members(feed).keys());
+        let owed: Vec<&String> = events
+            .filter(|id| !list(&record["posted"]).contains(&json!(id)))
+            .collect();
+        assert!(
+            owed.len()
+                >= list(&record["lists"]["/v1/webhook/undelivered?limit=100"]["items"])
+                    .len()
+                    .max(1)
+        );
+        let lost = owed.iter().filter(|id| posted.iter().all(|event| event["id"] != ***id));
+        assert_eq!(lost.count(), 0, "{owed:#?}");
+    }
+}
+
+/// Opens a record after a deployment that names every token, keeps all apps apart, drops the rule about senders and changes
+/// the provider. The app `producer` stays as it is, since an app with `mails=own` cannot decide applications.
+async fn open_with_other_settings(record: &Json) -> Program {
+    let apps = ["bare", "shop", "blog", "club", "store"];
+    let tokens = apps.map(|app| format!("{app}:{}", sha256(app))).join(",");
+    let tokens = format!("{},{tokens}", sha256("producer"));
+    let rules = apps.map(|app| format!("{app}: mails=own")).join("; ");
+    let settings = [
+        ("PRODUCER_TOKENS", tokens.as_str()),
+        ("PRODUCER_RULES", rules.as_str()),
+        ("PROVIDER", "cloudflare"),
+    ];
+    open(record, "", &settings).await
+}
+
+#[tokio::test]
+#[ignore = "the intake does not yet find a key after a change of settings"]
+async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
+    for record in records_with_apps() {
+        let program = open_with_other_settings(&record).await;
+        let mut faults = repeat_all(&program, &record).await;
+        // The first mail of this batch is allowed now, and may go out. The others must not go out again.
+        for stage in ["after_refused", "last_after_refused"] {
+            faults.retain(|fault| !fault.starts_with(stage));
+            let (mail, address) = (
+                &record["mails"][stage],
+                format!("{}@example.com", stage.replace('_', "-")),
+            );
+            let (_, answer) = program.request(&mail["request"]).await;
+            let (_, found) = program.order("/v1/mails/search", &json!({ "q": address })).await;
+            if list(&found["items"]).len() != 1 || !answer.to_string().contains(text(&mail["id"])) {
+                faults.push(format!("{stage}: the same request makes another mail: {answer}"));
+            }
+        }
+        faults.extend(correct_renewals(&program, &record).await);
+        assert_eq!(faults, Vec::<String>::new());
+    }
+}
+
+#[tokio::test]
+#[ignore = "a dead letter can still be retried after it was sent again"]
+async fn a_dead_letter_that_was_sent_again_is_not_retried() {
+    for record in records_with_apps() {
+        let program = open_whole(&record).await;
+        let dead = json!({ "ids": [record["mails"]["dead_recipient_copied"]["id"]] });
+        let (_, answer) = program.order("/v1/queues/main/retry-dead", &dead).await;
+        assert_ne!(answer["items"][0]["result"], "retried");
+        assert_eq!(answer["items"][0]["id"], dead["ids"][0], "{answer}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "events still have links from `secret`, and recipients who were left out"]
+async fn stored_events_tell_no_secret_and_name_nobody_who_was_left_out() {
+    for record in records_with_apps() {
+        let events = feed(&open_whole(&record).await, "producer").await;
+        assert!(!events.to_string().contains("/cancel/shop_renewal"));
+        let id = &record["mails"]["several"]["id"];
+        let sent = members(&events).values().find(|event| event["data"]["email_id"] == *id);
+        assert_eq!(sent.expect("its event")["data"]["to"], json!(["several@example.com"]));
+    }
+}
