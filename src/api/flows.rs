@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::endpoints::Flow;
 use super::forms::receive;
-use crate::config::Config;
+use crate::config::{Config, Owners};
 use crate::db::extras::applications::{self, Application};
 use crate::db::extras::invitations::{self, Invitation};
 use crate::extras::flows::applications::{Outcome, apply, decide_application};
@@ -218,7 +218,8 @@ async fn list_invitations<W: World>(
     let (Some(before), Some(programme)) = (before(&page), request.parameter("programmeId")) else {
         return Ok(query_invalid());
     };
-    let rows = invitations::list(world.database(), &config.key_space(&programme), before, page.rows_max())
+    let own_id = Owners::of_caller(config).key_spaces(&programme).current;
+    let rows = invitations::list(world.database(), &own_id, before, page.rows_max())
         .await
         .map_err(IntakeError::Database)?;
     Ok(page.answer(&rows, |row| row.seq.to_string(), invitation))

@@ -4,6 +4,7 @@ mod allowed;
 mod app_endpoints;
 mod apps;
 mod forms;
+mod owners;
 pub mod policy;
 mod providers;
 mod read;
@@ -13,6 +14,7 @@ mod tokens;
 pub use app_endpoints::AppEndpoint;
 pub use apps::App;
 pub use forms::Forms;
+pub use owners::{KeySpaces, Owners};
 pub use read::{Lookup, SettingError, TimingError};
 pub use timing::Timing;
 pub use tokens::TokenList;
@@ -195,13 +197,6 @@ impl Config {
     /// The names of the apps that reach only their own mails. No other app hears of those mails.
     pub fn apps_kept_apart(&self) -> Vec<&str> {
         self.apps.iter().filter_map(App::owner).collect()
-    }
-
-    /// The name under which the caller's keys of a family, or its programmes, are unique. Apps share them unless they are kept
-    /// apart. No app's name has a slash.
-    pub fn key_space(&self, name: &str) -> String {
-        self.owner()
-            .map_or_else(|| name.to_owned(), |app| format!("{app}/{name}"))
     }
 
     /// The part of the configuration that `next_step` needs.

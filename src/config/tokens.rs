@@ -52,6 +52,11 @@ impl TokenList {
         self.0.iter().map(|token| token.name.as_str())
     }
 
+    /// Each token's name, and the one that it would have if it were given none.
+    pub fn names_with_and_without(&self) -> impl Iterator<Item = (&str, String)> {
+        self.0.iter().map(|token| (token.name.as_str(), unnamed(&token.hash)))
+    }
+
     /// Whether the role has no token, so that its endpoints are closed.
     pub fn is_closed(&self) -> bool {
         self.0.is_empty()
@@ -98,11 +103,15 @@ fn token(entry: &str) -> Option<Token> {
         return None;
     }
     let hash = unhex(hash.trim())?;
-    let beginning = || hex(hash.get(..4).unwrap_or_default());
     Some(Token {
-        name: name.map_or_else(beginning, str::to_owned),
+        name: name.map_or_else(|| unnamed(&hash), str::to_owned),
         hash,
     })
+}
+
+/// What a token without a name is called.
+fn unnamed(hash: &[u8; 32]) -> String {
+    hex(hash.get(..4).unwrap_or_default())
 }
 
 fn hex(bytes: &[u8]) -> String {

@@ -8,23 +8,24 @@
 //!    all as known; the relay publishes. A dry run only counts instead, in one transaction that reads and leaves nothing.
 //! 2. *Answer*; then *publish*, as after an intake (see [`crate::pipeline::publish`]). Backfilled mails are not published.
 
+use std::sync::Arc;
+
 use serde::Serialize;
 
-use crate::config::Config;
+use crate::config::{Config, Owners};
 use crate::db::extras::replays::{Foreseen, Replay, foresee, record_replay};
-use crate::db::intake::record::{NewIntent, NewKey, RecordedIntent};
+use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::LogCode;
 use crate::mail::id::outbox_id;
 use crate::mail::intent::{Fact, ReplayMode, ReplayRequest, Replayed, parse_replay};
 use crate::mail::message::attachment::Upload;
-use crate::mail::proof::keys::business_keys;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
 use crate::pipeline::intake::{
-    Accepted, Families, IntakeError, build_answer, distinct_intents, first_positions, hashed, mark_as_bulk,
-    new_intents, refuse_invalid_data, shared_keys,
+    Accepted, Families, Hashes, IntakeError, build_answer, distinct_intents, first_positions, hashed, mark_as_bulk,
+    new_intents, refuse_unless_known,
 };
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -178,7 +179,7 @@ pub async fn replay<W: World>(
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
             let new = new_intents(world, config, intents, now);
-            refuse_invalid_data(world, intents, &new).await?;
+            refuse_unless_known(world, intents, &new).await?;
             (ReplayMode::Send, mark_as_bulk(new, now))
         }
         Replayed::Facts(facts) => (ReplayMode::Backfill, new_facts(world, config, facts)),
@@ -225,20 +226,14 @@ async fn record<W: World>(
 
 /// Builds the rows of a backfill: settled, with their keys, and without a letter.
 fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewIntent> {
+    let owners = Arc::new(Owners::of_caller(config));
     facts
         .iter()
         .map(|fact| {
-            let space = config.key_space(&fact.family);
-            let keys_of = |secret| business_keys(secret, &space, &fact.identity, fact.revision);
-            let keys = config.keys.accepted().flat_map(|secret| {
-                keys_of(secret).into_iter().map(|key| NewKey {
-                    key,
-                    secret_id: secret.id().to_owned(),
-                    fingerprint: String::new(),
-                })
+            let spaces = owners.key_spaces(&fact.family);
+            let hashes = Hashes::of_key(config, &owners, &spaces, &fact.identity, fact.revision, &|_| {
+                String::new()
             });
-            let keys: Vec<NewKey> = keys.collect();
-            let key = keys.first().map_or("", |first| first.key.as_str());
             let recipients = hashed(config, &fact.recipients);
             let first = recipients
                 .first()
@@ -264,10 +259,10 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 app: config.caller.as_ref().map(|app| app.name.clone()),
                 via_emails: false,
                 batch_of: None,
-                shared_keys: shared_keys(config, &fact.family, &fact.identity, fact.revision),
                 priority: PRIORITY_LAST,
                 bulk: false,
-                idempotency_key: format!("sealpost-{key}-0"),
+                idempotency_key: format!("sealpost-{}-0", hashes.minted().key),
+                former: hashes.former,
                 status: Status::External,
                 cause: "backfilled",
                 relay_at: None,
@@ -277,7 +272,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 letter: "".into(),
                 attachments: [].into(),
                 letter_bytes: NO_LETTER_BYTES,
-                keys,
+                keys: hashes.keys,
                 send_id: None,
                 facts: Vec::new(),
                 secret: None,

@@ -29,6 +29,17 @@ impl Problem {
             errors: Vec::new(),
         }
     }
+
+    /// A problem with these fields. One that breaks a rule of the caller's token makes it `not_allowed`, in place of `code`.
+    pub(crate) fn of_fields(code: RefusalCode, errors: Vec<FieldError>) -> Self {
+        let is_forbidden =
+            |error: &FieldError| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed);
+        let is_forbidden = errors.iter().any(is_forbidden);
+        Self {
+            code: if is_forbidden { RefusalCode::NotAllowed } else { code },
+            errors,
+        }
+    }
 }
 
 /// One field that was refused.
@@ -114,6 +125,11 @@ impl Problems {
     /// Adds an error that has a detail of its own.
     pub(crate) fn add(&mut self, error: FieldError) {
         self.found = self.found.saturating_add(1);
+        self.mention(error);
+    }
+
+    /// Adds an error that is listed if there is another one, but does not refuse the request by itself.
+    pub(crate) fn mention(&mut self, error: FieldError) {
         if self.errors.len() < FIELD_ERRORS_MAX {
             self.errors.push(error);
         }
@@ -145,16 +161,7 @@ impl Problems {
         if self.found == 0 {
             return Ok(());
         }
-        let is_forbidden =
-            |error: &FieldError| matches!(error.code, FieldCode::FamilyNotAllowed | FieldCode::SenderNotAllowed);
-        Err(Problem {
-            code: if self.errors.iter().any(is_forbidden) {
-                RefusalCode::NotAllowed
-            } else {
-                code
-            },
-            errors: self.errors,
-        })
+        Err(Problem::of_fields(code, self.errors))
     }
 }
 

@@ -208,7 +208,7 @@ fn intent(first: &Original, family: &Family, identity: Identity, mut letter: Let
         window,
         delay: None,
         send_id: None,
-        invalid_data: None,
+        refusal: None,
     }
 }
 

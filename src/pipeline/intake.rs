@@ -2,7 +2,7 @@
 //!
 //! Its IO steps, and what a crash right after each leaves behind:
 //!
-//! 0. *Ask* which intents are recorded already (one read), only if some have invalid template data. It leaves nothing.
+//! 0. *Ask* which intents are recorded already (one read), only if today's settings refuse some. It leaves nothing.
 //!    Then *write* large files to the file store, if there are any. After a crash the relay sweeps them.
 //! 1. *Record* (one transaction): mails, keys, letters, attachments, first events, and the reservation for publishing.
 //!    After a crash the producer repeats the request and gets the same ids, and the relay publishes when the
@@ -12,6 +12,7 @@
 
 mod duplicates;
 mod families;
+mod keys;
 mod rows;
 
 use serde::Serialize;
@@ -19,17 +20,18 @@ use serde::Serialize;
 use duplicates::first_with_same_key;
 pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
 pub(crate) use families::Families;
-pub(crate) use rows::{hashed, mark_as_bulk, new_intents, new_intents_without_store, shared_keys};
+pub(crate) use keys::Hashes;
+pub(crate) use rows::{hashed, mark_as_bulk, new_intents, new_intents_of_form, new_intents_without_store};
 
 use crate::config::Config;
-use crate::db::intake::known::{conflicting_positions, known_positions};
+use crate::db::intake::known::{conflicting_positions, known};
 use crate::db::intake::record::{NewIntent, Recorded, RecordedIntent, record};
 use crate::db::intake::revisions::RevisionKey;
 use crate::db::publish::{Haste, Reservation};
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
-use crate::mail::intent::{Intent, invalid, parse_intents};
+use crate::mail::intent::{Intent, joined, parse_intents};
 use crate::mail::message::attachment::Upload;
-use crate::mail::problem::{FIELD_ERRORS_MAX, FieldError, Problem};
+use crate::mail::problem::{FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
@@ -61,7 +63,7 @@ pub struct AcceptedIntent {
 }
 
 /// The result of an intake: what to answer, and what to publish.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Accepted {
     /// One for each intent, in the order of the request.
     pub receipts: Vec<AcceptedIntent>,
@@ -106,7 +108,7 @@ pub(crate) async fn record_parsed<W: World>(
 ) -> Result<Accepted, IntakeError> {
     let now = world.clock().now();
     let new = new_intents(world, config, intents, now);
-    refuse_invalid_data(world, intents, &new).await?;
+    refuse_unless_known(world, intents, &new).await?;
     refuse_two_meanings(&new).map_err(IntakeError::Request)?;
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
@@ -134,28 +136,32 @@ pub(crate) async fn record_parsed<W: World>(
     Ok(accepted)
 }
 
-/// Refuses intents with invalid template data. An intent that was recorded before is answered as a duplicate: its
-/// template may have changed since, and the producer must not think that the mail is lost.
-pub(crate) async fn refuse_invalid_data<W: World>(
+/// For each intent, the refusal that holds. One that was recorded before has none, whatever today's settings say of it: the
+/// producer must not think that the mail is lost. But a token learns nothing of other apps' mails that its rules forbid.
+pub(crate) async fn refusals<'a, W: World>(
+    world: &W,
+    intents: &'a [Intent],
+    new: &[NewIntent],
+) -> Result<Vec<Option<&'a Problem>>, DatabaseError> {
+    let mut refusals: Vec<_> = intents.iter().map(|intent| intent.refusal.as_ref()).collect();
+    if refusals.iter().any(Option::is_some) {
+        for known in known(world.database(), new).await? {
+            if let Some(refusal) = refusals.get_mut(known.position) {
+                refusal.take_if(|problem| known.is_own || problem.code != RefusalCode::NotAllowed);
+            }
+        }
+    }
+    Ok(refusals)
+}
+
+/// Refuses the request if one of its [`refusals`] holds.
+pub(crate) async fn refuse_unless_known<W: World>(
     world: &W,
     intents: &[Intent],
     new: &[NewIntent],
 ) -> Result<(), IntakeError> {
-    if intents.iter().all(|intent| intent.invalid_data.is_none()) {
-        return Ok(());
-    }
-    let known = known_positions(world.database(), new)
-        .await
-        .map_err(IntakeError::Database)?;
-    let unknown = intents.iter().enumerate().filter(|(at, _)| !known.contains(at));
-    let errors: Vec<FieldError> = unknown
-        .filter_map(|(_, intent)| intent.invalid_data.clone())
-        .take(FIELD_ERRORS_MAX)
-        .collect();
-    if errors.is_empty() {
-        return Ok(());
-    }
-    Err(IntakeError::Request(invalid(errors)))
+    let refusals = refusals(world, intents, new).await.map_err(IntakeError::Database)?;
+    joined(refusals.into_iter().flatten()).map_or(Ok(()), |problem| Err(IntakeError::Request(problem)))
 }
 
 /// Refuses a request that has one idempotency key twice with different fingerprints.

@@ -4,7 +4,8 @@
 //! The IO steps, and what a crash right after each leaves behind:
 //!
 //! 0. The app's own transaction has written the letters. After a crash the relay finds them at its next tick.
-//! 1. *Read* the next letters (one read). It leaves nothing.
+//! 1. *Read* the next letters (one read), and ask for those that today's settings refuse whether they are known (one more). It
+//!    leaves nothing.
 //! 2. *Record* (one transaction): the intake's statements, which also mark each letter as adopted or refused. After a
 //!    crash the relay publishes when the reservations run out.
 //! 3. *Publish*, as after an intake (see [`crate::pipeline::publish`]).
@@ -21,7 +22,8 @@ use crate::mail::codes::FieldCode;
 use crate::mail::codes::LogCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::json;
-use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents_without_store};
+use crate::mail::problem::Problem;
+use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents_without_store, refusals};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -87,10 +89,13 @@ pub async fn adopt_letters<W: World>(
     }
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
     let mut understood = Vec::with_capacity(intents.len());
-    for (intent, letter) in new_intents_without_store(world, config, &intents, now)
-        .into_iter()
-        .zip(readable)
-    {
+    let new = new_intents_without_store(world, config, &intents, now);
+    let refusals = refusals(world, &intents, &new).await?;
+    for ((intent, letter), refusal) in new.into_iter().zip(readable).zip(refusals) {
+        if let Some(code) = refusal.map(first_code) {
+            refused.push(Refused { letter, code });
+            continue;
+        }
         let known = unique
             .iter()
             .position(|other| other.idempotency_key == intent.idempotency_key);
@@ -146,10 +151,14 @@ fn parse_letter(letter: &Letter, families: &dyn crate::mail::intent::FamilyLooku
     {
         members.insert("idempotencyKey".to_owned(), letter.id.as_str().into());
     }
-    IntentRequest::new(&value).into_intent(families).map_err(|problem| {
-        problem
-            .errors
-            .first()
-            .map_or(problem.code.as_str(), |error| error.code.as_str())
-    })
+    IntentRequest::new(&value)
+        .into_intent(families)
+        .map_err(|problem| first_code(&problem))
+}
+
+fn first_code(problem: &Problem) -> &'static str {
+    problem
+        .errors
+        .first()
+        .map_or(problem.code.as_str(), |error| error.code.as_str())
 }

@@ -69,8 +69,8 @@ const BULK_WAITS: &str = "bulk_mails_wait";
 const END_SUBREQUESTS: u32 = 7;
 /// Requests that each further hundred rows of a page need: send.
 const CHUNK_SUBREQUESTS: u32 = 1;
-/// Requests that an adoption needs: read, record, send, mark.
-const ADOPT_SUBREQUESTS: u32 = 4;
+/// Requests that an adoption needs: read, ask for known ones, record, send, mark.
+const ADOPT_SUBREQUESTS: u32 = 5;
 /// The most mails of a page with bulk mails. Each page reads all admitted mails, so there should be few pages; a
 /// thousand envelopes are 100 kB.
 const BULK_ROWS_MAX: usize = 1_000;

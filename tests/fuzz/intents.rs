@@ -10,7 +10,7 @@ use sealpost::mail::message::tags::USER_TAGS_MAX;
 use sealpost::mail::problem::{FIELD_ERRORS_MAX, Problem};
 use sealpost::mail::proof::canonical::canonical;
 use sealpost::mail::proof::identity::{CALLER_KEY_BYTES_MAX, Identity, KEY_TEXT_BYTES_MAX, KeyValue};
-use sealpost::mail::proof::keys::{KeyRing, keys_for};
+use sealpost::mail::proof::keys::{KeyRing, business_key, fingerprint};
 use sealpost::mail::time::quiet::is_zone_name;
 use sealpost::provider::build_request;
 use sealpost::provider::resend::Resend;
@@ -285,9 +285,11 @@ proptest! {
             let other = serde_json::to_string_pretty(&json::read(&body).unwrap()).unwrap();
             let again = parse_intents(other.as_bytes(), &[], &families()).unwrap();
             for (one, two) in intents.iter().zip(&again) {
-                let keys = keys_for(&ring, &one.family, one);
-                prop_assert_eq!(&keys, &keys_for(&ring, &two.family, two));
-                prop_assert!(keys.iter().all(|key| key.key.len() == 64 && key.fingerprint.len() == 64));
+                let hashes = |intent: &Intent| {
+                    [business_key(ring.mint(), &intent.family, &intent.identity, intent.revision), fingerprint(ring.mint(), intent)]
+                };
+                prop_assert_eq!(hashes(one), hashes(two));
+                prop_assert!(hashes(one).iter().all(|hash| hash.len() == 64));
                 prop_assert!(one == two);
             }
         }

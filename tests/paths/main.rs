@@ -24,6 +24,7 @@ mod dashboard;
 mod days;
 mod dead_letters;
 mod deaths;
+mod deployments;
 mod doubt;
 mod drain;
 mod emails;

@@ -128,6 +128,19 @@ impl Tour {
         self.world.config = config_with(&[("PRODUCER_RULES", "d1990f97: mails=own")]);
         self.produce("/v1/intents", json!({ "intents": [notice_with_key("own")] }), 202)
             .await;
+        self.produce("/v1/flows/invitations", crate::deployments::invitation(0), 202)
+            .await;
+        self.world.config = config_with(&[]);
+        self.produce("/v1/flows/invitations", crate::deployments::invitation(0), 202)
+            .await;
+        for (to, status) in [("ada", 200), ("eve", 409)] {
+            let batch = json!([to, "bo"].map(crate::emails::email));
+            let answer = self
+                .world
+                .call("POST", "/emails/batch", PRODUCER, &[("idempotency-key", "k")], &batch)
+                .await;
+            assert_eq!(answer.status, status);
+        }
     }
 
     /// The feed, and a webhook whose endpoint refuses.

@@ -5,6 +5,7 @@
 //! key, and errors have Resend's shape.
 
 pub(super) mod errors;
+mod repeated;
 #[cfg(feature = "schemas")]
 pub(super) mod schema;
 pub(super) mod send;

@@ -4,19 +4,20 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::errors::sentence;
+use super::repeated::{Keyed, Placed, recipients};
 use super::translate::{in_resends_names, intent_of};
 use crate::config::Config;
 use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::id::request_id;
-use crate::mail::intent::{INTENTS_MAX, IntentRequest, invalid, read_document, refuse_too_many_files};
+use crate::mail::intent::{INTENTS_MAX, IntentRequest, invalid, joined, read_document, refuse_too_many_files};
 use crate::mail::message::attachment::Upload;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem};
 use crate::mail::proof::canonical::canonical;
-use crate::mail::proof::identity::{CALLER_KEY_BYTES_MAX, Identity};
+use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
 use crate::operate::handler::Failure;
-use crate::pipeline::intake::{Families, IntakeError, record_parsed};
+use crate::pipeline::intake::{Accepted, Families, IntakeError, record_parsed};
 use crate::ports::{Clock as _, World};
 
 /// Bytes of a request without its files (8 MiB): a batch of a hundred mails with 60 kB of HTML each, escaped.
@@ -27,6 +28,9 @@ const KEY_INVALID: Fault = Fault::new(
     FieldCode::IdempotencyKeyInvalid,
     "Send an Idempotency-Key of 1 to 256 characters.",
 );
+
+/// What a repetition is told of a mail that its first request did not record.
+const REFUSED_BEFORE: &str = "This mail was refused when the key was first used. Send it again under a new key.";
 
 /// Records one mail, or a batch. A strict batch is recorded whole or not at all; a permissive one without its invalid mails.
 pub(super) async fn send<W: World>(
@@ -49,7 +53,7 @@ pub(super) async fn send<W: World>(
     }
     let document = read_document(request.body.ok_or_else(too_large)?, BODY_BYTES_MAX).map_err(refused)?;
     // Without a key, no other request is ever compared with this one.
-    let request_hash = key.map(|_| hash_of(&document, request.uploads)).unwrap_or_default();
+    let hash = key.map(|_| hash_of(&document, request.uploads)).unwrap_or_default();
     let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
     let mails = match (is_batch, document) {
         (false, mail) => vec![mail],
@@ -58,52 +62,48 @@ pub(super) async fn send<W: World>(
     };
     let is_permissive = is_batch && request.header("x-batch-validation") == Some("permissive");
 
+    let keyed = Keyed {
+        key,
+        hash,
+        mails: mails.len(),
+    };
+
     let (now, families) = (world.clock().now(), Families::of(world, config));
-    let (mut intents, mut errors) = (Vec::new(), Vec::new());
+    let (mut accepted, mut problems) = (Vec::new(), Vec::new());
     for (index, mail) in mails.into_iter().enumerate() {
         let translated = intent_of(mail, now).map_err(|error| invalid(vec![error]));
-        let checked = translated.and_then(|intent| {
-            IntentRequest::of_emails(&intent, request.uploads, &request_hash).into_intent(&families)
-        });
-        match checked.map_err(|problem| renamed(problem, (is_batch && !is_permissive).then_some(index))) {
-            Ok(mut intent) => {
-                // Every request with this key has a mail at position 0, so another one always conflicts there.
-                intent.identity = Identity::Caller(format!("{} {key}", intents.len()));
-                intents.push(intent);
-            }
-            Err(problem) if is_permissive => {
-                let sentences: Vec<String> = problem
-                    .errors
-                    .iter()
-                    .map(|error| sentence(&error.path, &error.detail))
-                    .collect();
-                errors.push(RefusedEmail {
-                    index,
-                    message: sentences.join(" "),
-                });
-            }
-            Err(problem) => return Err(refused(problem)),
+        let checked = translated
+            .and_then(|intent| IntentRequest::of_emails(&intent, request.uploads, &keyed.hash).into_intent(&families))
+            .and_then(|mut intent| intent.refusal.take().map_or(Ok(intent), Err));
+        match checked {
+            Ok(intent) => accepted.push(Placed { index, intent }),
+            Err(problem) => problems.push((index, renamed(problem, (is_batch && !is_permissive).then_some(index)))),
         }
     }
-    refuse_too_many_files(&intents, &families).map_err(refused)?;
-    let (ids, to_publish): (Vec<EmailId>, _) = if intents.is_empty() {
-        Default::default()
-    } else {
-        let accepted = record_parsed(world, config, &intents, &[])
-            .await
-            .map_err(|error| match error {
-                IntakeError::Request(problem) => refused(problem),
-                IntakeError::Database(error) => Failure::Database(error),
-            })?;
-        (
-            accepted
-                .receipts
-                .into_iter()
-                .map(|receipt| EmailId { id: receipt.id })
-                .collect(),
-            accepted.to_publish,
-        )
+    let recipients = recipients(config, &accepted);
+    let recorded = match problems.first() {
+        Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
+        Some(_) | None => record(world, config, &keyed, accepted).await,
     };
+    let (mails, to_publish) = match recorded {
+        Ok(Accepted { receipts, to_publish }) if !receipts.is_empty() => {
+            let places = recipients.iter().map(|(index, _)| *index);
+            (
+                places.zip(receipts.into_iter().map(|receipt| receipt.id)).collect(),
+                to_publish,
+            )
+        }
+        Ok(_) => (keyed.recorded(world, config, &recipients).await?, Vec::new()),
+        // Other settings may have accepted the same request.
+        Err(IntakeError::Request(problem)) => match keyed.recorded(world, config, &recipients).await? {
+            mails if mails.len() == keyed.mails || (is_permissive && !mails.is_empty()) => (mails, Vec::new()),
+            _ => return Err(refused(problem)),
+        },
+        Err(IntakeError::Database(error)) => return Err(Failure::Database(error)),
+    };
+    let left_out = (0..keyed.mails).filter(|index| mails.iter().all(|(place, _)| place != index));
+    let errors = left_out.map(|index| refused_email(index, &problems)).collect();
+    let ids: Vec<_> = mails.into_iter().map(|(_, id)| EmailId { id }).collect();
     let answer = if is_batch {
         Response::json(
             200,
@@ -116,6 +116,39 @@ pub(super) async fn send<W: World>(
         Response::json(200, ids.first())
     };
     Ok(Response { to_publish, ..answer })
+}
+
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    keyed: &Keyed,
+    mut mails: Vec<Placed>,
+) -> Result<Accepted, IntakeError> {
+    if mails.is_empty() {
+        return Ok(Accepted::default());
+    }
+    keyed.identify(&mut mails);
+    let mut intents: Vec<_> = mails.into_iter().map(|mail| mail.intent).collect();
+    refuse_too_many_files(&mut intents, &Families::of(world, config));
+    match joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())) {
+        Some(problem) => Err(IntakeError::Request(problem)),
+        None => record_parsed(world, config, &intents, &[]).await,
+    }
+}
+
+fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
+    let sentences = |(_, problem): &(usize, Problem)| {
+        let errors = problem.errors.iter();
+        errors
+            .map(|error| sentence(&error.path, &error.detail))
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    let message = problems.iter().find(|(place, _)| *place == index).map(sentences);
+    RefusedEmail {
+        index,
+        message: message.unwrap_or_else(|| REFUSED_BEFORE.to_owned()),
+    }
 }
 
 /// The hash of a request with its files. A time such as `in 5 minutes` enters as it was written, so a repetition has the same hash.

@@ -3,7 +3,7 @@
 use libsql::Value;
 
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
-use crate::db::transaction::{TransactionBuilder, read_first};
+use crate::db::transaction::read_first;
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
@@ -95,7 +95,8 @@ pub async fn submit(
     let forms_max = if intents.is_empty() { i64::MAX } else { HOURLY_MAX };
     // Spellings and tags of one address count as one person.
     let person = submission.email.counted_as();
-    let mut transaction = TransactionBuilder::repeatable_write();
+    let recording = Recording::new(intents, now, Options::default());
+    let mut transaction = recording.begin();
     transaction.guard(
         OTHER_SUBMISSION,
         query!(
@@ -115,7 +116,6 @@ pub async fn submit(
             most = forms_max
         ),
     );
-    let recording = Recording::new(intents, now, Options::default());
     recording.insert(&mut transaction);
     // The lead comes before the submission, because its statement asks whether the submission is new.
     transaction.add(lead(submission, fact, now));
@@ -212,6 +212,7 @@ fn row_of(submission: &Submission<'_>, fact: &Fact<'_>, intents: &[NewIntent], n
 
 /// The business key of the only intent.
 pub(in crate::db) fn key_of(intents: &[NewIntent]) -> Value {
-    let key = intents.first().and_then(|intent| intent.keys.first());
-    key.map_or(Value::Null, |keys| Value::Text(keys.key.clone()))
+    intents
+        .first()
+        .map_or(Value::Null, |intent| Value::Text(intent.key().to_owned()))
 }

@@ -2,13 +2,17 @@
 
 use serde::Serialize;
 
+use crate::db::intake::former::owners;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::{read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::{Database, DatabaseError};
+use crate::ports::database::{Database, DatabaseError, Guard};
+
+/// Refuses an invitation for a colleague who has one under another id.
+const UNDER_OTHER_ID: Guard = Guard("invited_under_other_id");
 
 /// One colleague who is invited. It has no `Debug`, because it is personal data.
 #[derive(Clone, Serialize)]
@@ -21,6 +25,8 @@ pub struct Invited {
     pub name: Option<String>,
     /// The business key of the mail.
     pub key: String,
+    /// The hash of the address.
+    pub recipient_hash: String,
 }
 
 /// The programme, and who invites to it.
@@ -28,6 +34,8 @@ pub struct Invited {
 pub struct Programme<'a> {
     /// The app's id of it.
     pub id: &'a str,
+    /// The same in the caller's key space.
+    pub own_id: &'a str,
     /// Its name.
     pub name: &'a str,
     /// Who invites.
@@ -35,7 +43,8 @@ pub struct Programme<'a> {
 }
 
 /// Stores invitations with their mails. Somebody who is invited already keeps that invitation and gets no second mail,
-/// unless the intent has a higher revision. Returns the mails in the order of `intents`.
+/// unless the intent has a higher revision. Returns the mails in the order of `intents`; `None`, and writes nothing,
+/// if somebody has an invitation under another id (see [`ids_in_use`]).
 ///
 /// Repeatable: rows are inserted only where they are not there yet.
 ///
@@ -47,21 +56,55 @@ pub async fn invite(
     invited: &[Invited],
     intents: &[NewIntent],
     now: Millis,
-) -> Result<Vec<RecordedIntent>, DatabaseError> {
-    // An invitation needs no guard: it is one person and one programme, so nothing can contradict it.
+) -> Result<Option<Vec<RecordedIntent>>, DatabaseError> {
+    // An invitation is one person and one programme, so no other meaning can contradict it.
     let recording = Recording::new(intents, now, Options::default());
     let mut transaction = recording.begin();
+    transaction.guard(
+        UNDER_OTHER_ID,
+        query!(
+            "extras/invited_under_other_id",
+            invited = json(&invited),
+            programme_id = programme.id,
+            programme = programme.name,
+            owners = owners(intents)
+        ),
+    );
     recording.insert(&mut transaction);
     transaction.add(query!(
         "extras/invite",
         invited = json(&invited),
-        programme_id = programme.id,
+        programme_id = programme.own_id,
         programme = programme.name,
         inviter = programme.inviter,
         now = now
     ));
-    let (mails, _) = recording.commit(transaction, database).await?;
-    Ok(mails)
+    match recording.commit(transaction, database).await {
+        Ok((mails, _)) => Ok(Some(mails)),
+        Err(error) if error.refused_by() == Some(UNDER_OTHER_ID) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+/// The id of each colleague's invitation. It differs from the one in `invited` if the app had another name or rule when it
+/// invited them.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn ids_in_use(
+    database: &impl Database,
+    programme: Programme<'_>,
+    invited: &[Invited],
+    intents: &[NewIntent],
+) -> Result<Vec<String>, DatabaseError> {
+    let statement = query!(
+        "extras/earlier_invitations",
+        invited = json(&invited),
+        programme_id = programme.id,
+        programme = programme.name,
+        owners = owners(intents)
+    );
+    read_all(database, statement).await
 }
 
 /// An invitation with its mail. It has no `Debug`, because it is personal data.

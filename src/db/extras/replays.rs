@@ -1,7 +1,7 @@
 //! Replays of a backlog: their dry run, their recording and their totals.
 
+use crate::db::intake::former::{owners, sought};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
-use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::read_all;
 use crate::mail::intent::ReplayMode;
@@ -91,8 +91,13 @@ pub async fn foresee(
     intents: &[NewIntent],
     now: Millis,
 ) -> Result<Vec<Foreseen>, DatabaseError> {
-    let list = json(&intents);
-    read_all(database, query!("extras/foresee", intents = list, now = now)).await
+    let statement = query!(
+        "extras/foresee",
+        intents = sought(intents),
+        owners = owners(intents),
+        now = now
+    );
+    read_all(database, statement).await
 }
 
 /// What the requests of one replay came to.

@@ -1,9 +1,14 @@
-//! Finds the known intents of a request that was refused as a whole.
+//! Finds the known intents of a request that would be refused.
 
-use super::record::NewIntent;
+use serde::Serialize;
+
+use super::former::{owners, sought};
+use super::record::{EMAILS_KEY_TIME, NewIntent, NewKey};
 use crate::db::query::json;
-use crate::db::transaction::TransactionBuilder;
-use crate::ports::database::{Database, DatabaseError, Mode, Repeat, Statement};
+use crate::db::row::row;
+use crate::db::transaction::read_all;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError};
 
 /// The positions of the intents whose key is known with another meaning. It is called only after
 /// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
@@ -14,19 +19,70 @@ pub async fn conflicting_positions(
     database: &impl Database,
     intents: &[NewIntent],
 ) -> Result<Vec<usize>, DatabaseError> {
-    positions(database, query!("intake/other_meanings", intents = json(&intents))).await
+    let statement = query!(
+        "intake/other_meanings",
+        intents = sought(intents),
+        owners = owners(intents)
+    );
+    read_all(database, statement).await
 }
 
-/// The positions of the intents that are recorded already. It is called only if some have invalid template data.
+/// An intent that is recorded already.
+#[derive(Clone, Copy, Debug)]
+pub struct Known {
+    /// Its position in the request.
+    pub position: usize,
+    /// Whether the caller recorded its mail, or says the same.
+    pub is_own: bool,
+}
+
+row!(Known { position, is_own });
+
+/// The intents that are recorded already. It is called only if today's settings refuse some.
 ///
 /// # Errors
 /// [`DatabaseError`].
-pub async fn known_positions(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<usize>, DatabaseError> {
-    positions(database, query!("intake/known", intents = json(&intents))).await
+pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<Known>, DatabaseError> {
+    let statement = query!("intake/known", intents = sought(intents), owners = owners(intents));
+    read_all(database, statement).await
 }
 
-async fn positions(database: &impl Database, question: Statement) -> Result<Vec<usize>, DatabaseError> {
-    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Read, Repeat::Safe);
-    let positions = transaction.fetch(question);
-    transaction.run(database).await?.all(&positions)
+/// A mail that was recorded under a key of Resend's API.
+#[derive(Clone, Debug)]
+pub struct KeyedEmail {
+    /// Its id.
+    pub id: String,
+    /// The hash of its request.
+    pub fingerprint: String,
+    /// The hash of its first recipient.
+    pub recipient_hash: String,
+}
+
+row!(KeyedEmail {
+    id,
+    fingerprint,
+    recipient_hash
+});
+
+/// The mails that keys of Resend's API find, in the order of `keys`, which has a list for each mail.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn keyed_emails(
+    database: &impl Database,
+    keys: &[Vec<NewKey>],
+    now: Millis,
+) -> Result<Vec<KeyedEmail>, DatabaseError> {
+    #[derive(Serialize)]
+    struct Keys<'a> {
+        keys: &'a [NewKey],
+    }
+    let list: Vec<_> = keys.iter().map(|keys| Keys { keys }).collect();
+    let recorded_until = now.minus(EMAILS_KEY_TIME);
+    let statement = query!(
+        "intake/keyed_emails",
+        intents = json(&list),
+        recorded_until = recorded_until
+    );
+    read_all(database, statement).await
 }

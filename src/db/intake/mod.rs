@@ -1,5 +1,6 @@
 //! The intake: it records each intent once.
 
+pub mod former;
 mod identities;
 pub mod known;
 pub mod origin;

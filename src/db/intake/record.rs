@@ -6,6 +6,7 @@ use std::sync::Arc;
 use libsql::Value;
 use serde::Serialize;
 
+use super::former::{self, Former};
 use super::identities::identities;
 use super::revisions::{self, RevisionKey};
 use super::send_secrets;
@@ -54,9 +55,9 @@ pub struct NewIntent {
     /// The first mail of the batch that it came in, where they can share a call.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub batch_of: Option<String>,
-    /// Where its app is kept apart: the keys that it would have otherwise.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub shared_keys: Vec<String>,
+    /// How it was hashed if its app had another name or rule.
+    #[serde(skip)]
+    pub former: Former,
     /// The family's priority, 0 to 9; 0 goes first.
     pub priority: u8,
     /// True if the relay admits it to the queue.
@@ -83,7 +84,7 @@ pub struct NewIntent {
     /// The attachments in their order. They travel in lists of their own.
     #[serde(skip)]
     pub attachments: Arc<[NewAttachment]>,
-    /// One per accepted secret.
+    /// One for each accepted secret and key space. The first that is known finds its mail.
     pub keys: Vec<NewKey>,
     /// Hash of the caller's name of this send.
     pub send_id: Option<String>,
@@ -93,7 +94,8 @@ pub struct NewIntent {
     pub secret: Option<String>,
     /// How many exact copies of this intent follow in the request.
     pub copies: u32,
-    /// True if an earlier intent of the request has the same fact. This one is answered, but never recorded.
+    /// True if it is answered, but never recorded: an earlier intent of the request has the same fact, or today's settings
+    /// refuse it.
     pub again: bool,
     /// True if that earlier intent has another meaning.
     pub contradicts: bool,
@@ -109,14 +111,26 @@ pub struct NewAttachment {
 }
 
 /// An intent's key and fingerprint under one secret.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Default, Serialize)]
 pub struct NewKey {
     /// The business key.
     pub key: String,
     /// The secret that made it.
     pub secret_id: String,
-    /// The fingerprint by the same secret.
-    pub fingerprint: String,
+    /// The fingerprint by the same secret. Only the keys of the current key space have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fingerprint: Option<String>,
+    /// True if it is only looked for, and a new mail does not get it.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub is_sought: bool,
+}
+
+impl NewIntent {
+    /// The key under which it is recorded if it is new.
+    pub fn key(&self) -> &str {
+        let first = self.keys.iter().find(|key| !key.is_sought);
+        first.map_or("", |first| &first.key)
+    }
 }
 
 /// The mail of an intent: a new one, or the one that was there.
@@ -159,7 +173,7 @@ pub enum Recorded {
 }
 
 /// How long a key of Resend's API is remembered, as at Resend.
-const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
+pub(super) const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
 
 /// Refuses a request in which a known key comes with another meaning.
 const OTHER_MEANING: Guard = Guard("other_meaning");
@@ -191,6 +205,12 @@ pub async fn record(
         OTHER_MEANING,
         query!("intake/refuse_other_meaning", intents = recording.identities()),
     );
+    if intents.len() > 1 && intents.iter().any(|intent| intent.via_emails) {
+        transaction.guard(
+            OTHER_MEANING,
+            query!("intake/refuse_partly_known", intents = recording.identities()),
+        );
+    }
     recording.insert(&mut transaction);
     match recording.commit(transaction, database).await {
         Ok((recorded, _)) => Ok(Recorded::Committed(recorded)),
@@ -247,8 +267,8 @@ impl<'a> Recording<'a> {
         &self.identities
     }
 
-    /// Begins a repeatable transaction with the statements that decide which keys count as known. A caller whose intents may come
-    /// through Resend's API, or from an app that is kept apart, begins this way.
+    /// Begins a repeatable transaction with the statements that decide which keys count as known. Every request of an app or a
+    /// page begins this way.
     pub(in crate::db) fn begin(&self) -> TransactionBuilder {
         let mut transaction = TransactionBuilder::repeatable_write();
         if self.intents.iter().any(|intent| intent.via_emails) {
@@ -259,9 +279,7 @@ impl<'a> Recording<'a> {
                 recorded_until = recorded_until
             ));
         }
-        if self.intents.iter().any(|intent| !intent.shared_keys.is_empty()) {
-            transaction.add(query!("intake/claim_shared_keys", intents = json(&self.intents)));
-        }
+        transaction.add_all(former::claims(self.intents));
         transaction
     }
 
@@ -313,7 +331,7 @@ impl<'a> Recording<'a> {
             ));
         }
         // Revisions come before secrets: a correction need not repeat the link of a mail that never goes out.
-        transaction.add_all(revisions::statements(self.options.revisions, now));
+        transaction.add_all(revisions::statements(self.options.revisions, intents, now));
         transaction.add_all(send_secrets::statements(intents, &self.identities));
         if !self.options.skips_tallies {
             transaction.add(query!("intake/count_duplicates", intents = &self.identities, now = now));

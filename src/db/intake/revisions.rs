@@ -5,6 +5,8 @@
 
 use serde::Serialize;
 
+use super::former::owners;
+use super::record::NewIntent;
 use crate::db::operate::cancel::BY_PRODUCER;
 use crate::db::query::json;
 use crate::mail::time::Millis;
@@ -14,45 +16,35 @@ use crate::ports::database::Statement;
 #[derive(Clone, Debug, Serialize)]
 pub struct RevisionKey {
     /// The same for all keys of one fact in a request.
-    fact: usize,
-    key: String,
-    /// Set only for a fact key, which is stored with it.
+    pub fact: usize,
+    /// The business key of one revision, or a fact key.
+    pub key: String,
+    /// Set only for a fact key that is to be stored: the secret that made it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    secret_id: Option<String>,
-}
-
-impl RevisionKey {
-    /// The business key of one revision.
-    pub const fn of_revision(fact: usize, key: String) -> Self {
-        Self {
-            fact,
-            key,
-            secret_id: None,
-        }
-    }
-
-    /// The fact key that this secret makes.
-    pub const fn of_fact(fact: usize, key: String, secret_id: String) -> Self {
-        Self {
-            fact,
-            key,
-            secret_id: Some(secret_id),
-        }
-    }
+    pub secret_id: Option<String>,
+    /// Set only for a key that the caller shared with other apps before it was kept apart: the hash of the new mail's recipient.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recipient_hash: Option<String>,
 }
 
 /// The statements that cancel replaced revisions, as their producer could. They run once the new mails have their keys.
 ///
 /// Repeatable: a second run finds the same highest revision, and the others ended.
-pub(super) fn statements(keys: &[RevisionKey], now: Millis) -> Vec<Statement> {
+pub(super) fn statements(keys: &[RevisionKey], intents: &[NewIntent], now: Millis) -> Vec<Statement> {
     if keys.is_empty() {
         return Vec::new();
     }
-    let keys = json(&keys);
+    let (keys, owners) = (json(&keys), owners(intents));
     vec![
-        query!("intake/cancel_replaced", keys = &keys, now = now, cause = BY_PRODUCER),
-        query!("intake/call_off_replaced", keys = &keys, now = now),
+        query!(
+            "intake/cancel_replaced",
+            keys = &keys,
+            owners = &owners,
+            now = now,
+            cause = BY_PRODUCER
+        ),
+        query!("intake/call_off_replaced", keys = &keys, owners = &owners, now = now),
         // This comes last, because the statements above need the fact key to find the previous highest revision.
-        query!("intake/keep_highest", keys = &keys),
+        query!("intake/keep_highest", keys = &keys, owners = &owners),
     ]
 }

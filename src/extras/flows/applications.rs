@@ -19,7 +19,7 @@ use crate::mail::id::request_id;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::problem::{Fault, Pointer, Problems};
 use crate::mail::status::Status;
-use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents};
+use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
@@ -198,7 +198,9 @@ async fn decide_once<W: World>(
         "to": { "email": seen.email, "name": seen.name },
         "data": data,
     });
-    let new = new_intents(world, config, &intents_of(world, config, &[draft])?, now);
+    let intents = intents_of(world, config, &[draft])?;
+    let new = new_intents(world, config, &intents, now);
+    refuse_unless_known(world, &intents, &new).await?;
     let Some(intent) = new.first() else {
         return Err(IntakeError::Database(DatabaseError::Shape));
     };

@@ -4,14 +4,18 @@ use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 use super::{checked, intents_of, mails_of, text};
-use crate::config::Config;
-use crate::db::extras::invitations::{Invited, Programme, invite};
+use crate::config::{Config, Owners};
+use crate::db::extras::invitations::{Invited, Programme, ids_in_use, invite};
+use crate::db::intake::record::NewIntent;
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::intent::Intent;
 use crate::mail::message::fields::Fields;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
 use crate::mail::proof::keys::invitation_id;
-use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents};
+use crate::mail::time::Millis;
+use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
+use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 
 /// Colleagues in one request: as many as an intake records.
@@ -90,6 +94,39 @@ struct Colleague {
     name: Option<String>,
 }
 
+/// What is recorded for the colleagues, each list in their order.
+struct Rows {
+    intents: Vec<Intent>,
+    new: Vec<NewIntent>,
+    invited: Vec<Invited>,
+}
+
+impl Rows {
+    fn of<W: World>(
+        world: &W,
+        config: &Config,
+        request: &InvitationRequest,
+        colleagues: &[Colleague],
+        now: Millis,
+    ) -> Result<Self, IntakeError> {
+        let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(request, colleague)).collect();
+        let intents = intents_of(world, config, &drafts)?;
+        let new = new_intents(world, config, &intents, now);
+        let invited = colleagues.iter().zip(&new).map(|(colleague, intent)| Invited {
+            id: colleague.invitation_id.clone(),
+            email: colleague.email.to_ascii_lowercase(),
+            name: colleague.name.clone(),
+            key: intent.key().to_owned(),
+            recipient_hash: intent.recipient_hash.clone(),
+        });
+        Ok(Self {
+            invited: invited.collect(),
+            intents,
+            new,
+        })
+    }
+}
+
 /// Invites colleagues. An invalid address does not hold back the others.
 ///
 /// # Errors
@@ -99,11 +136,12 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     let mut problems = Problems::default();
     let read = read(request, &mut problems);
     let (request, list) = checked(read, problems)?;
+    let own_id = Owners::of_caller(config).key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
     // For each entry, the colleague's position and whether it is their first mention, or the error.
     let mut named = Vec::with_capacity(list.len());
     for (index, entry) in list.iter().enumerate() {
-        named.push(colleague(config, &request, index, entry).map(|found| {
+        named.push(colleague(config, &own_id, index, entry).map(|found| {
             let known = colleagues
                 .iter()
                 .position(|other| other.invitation_id == found.invitation_id);
@@ -116,33 +154,37 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
             }
         }));
     }
-    let drafts: Vec<Value> = colleagues.iter().map(|colleague| draft(&request, colleague)).collect();
-    let new = new_intents(world, config, &intents_of(world, config, &drafts)?, now);
-    let invited: Vec<Invited> = colleagues
-        .iter()
-        .zip(&new)
-        .filter_map(|(colleague, intent)| {
-            Some(Invited {
-                id: colleague.invitation_id.clone(),
-                email: colleague.email.to_ascii_lowercase(),
-                name: colleague.name.clone(),
-                key: intent.keys.first()?.key.clone(),
-            })
-        })
-        .collect();
     let programme = Programme {
-        id: &config.key_space(&request.programme_id),
+        id: &request.programme_id,
+        own_id: &own_id,
         name: &request.programme,
         inviter: &request.inviter,
     };
-    let recorded = if new.is_empty() {
-        Vec::new()
-    } else {
-        invite(world.database(), programme, &invited, &new, now)
+    let database = world.database();
+    let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
+    let mut recorded = rows.new.is_empty().then(Vec::new);
+    if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
+        recorded = invite(database, programme, &rows.invited, &rows.new, now)
             .await
-            .map_err(IntakeError::Database)?
-    };
-    let (mails, to_publish) = mails_of(&new, &recorded, config, now)?;
+            .map_err(IntakeError::Database)?;
+    }
+    if recorded.is_none() {
+        // A colleague keeps the id of an earlier invitation, which is in their link and in the key of their mail.
+        let ids = ids_in_use(database, programme, &rows.invited, &rows.new)
+            .await
+            .map_err(IntakeError::Database)?;
+        colleagues
+            .iter_mut()
+            .zip(ids)
+            .for_each(|(colleague, id)| colleague.invitation_id = id);
+        rows = Rows::of(world, config, &request, &colleagues, now)?;
+        refuse_unless_known(world, &rows.intents, &rows.new).await?;
+        recorded = invite(database, programme, &rows.invited, &rows.new, now)
+            .await
+            .map_err(IntakeError::Database)?;
+    }
+    let recorded = recorded.ok_or(IntakeError::Database(DatabaseError::Busy))?;
+    let (mails, to_publish) = mails_of(&rows.new, &recorded, config, now)?;
     let items = named
         .into_iter()
         .filter_map(|entry| {
@@ -222,12 +264,7 @@ fn read<'a>(request: &'a Value, problems: &mut Problems) -> Option<(InvitationRe
 }
 
 /// One entry of the list, or the first thing that is wrong with it.
-fn colleague(
-    config: &Config,
-    request: &InvitationRequest,
-    index: usize,
-    entry: &Value,
-) -> Result<Colleague, FieldError> {
+fn colleague(config: &Config, programme_id: &str, index: usize, entry: &Value) -> Result<Colleague, FieldError> {
     // The entry is wrapped in an object, so that it is parsed like every other address.
     let holder = json!({ "colleagues": entry });
     let mut problems = Problems::default();
@@ -236,11 +273,7 @@ fn colleague(
     let wrong = problems.into_result(RefusalCode::FormInvalid).err();
     match (address, wrong.and_then(|problem| problem.errors.into_iter().next())) {
         (Some(address), None) => Ok(Colleague {
-            invitation_id: invitation_id(
-                &config.recipient_secret,
-                &config.key_space(&request.programme_id),
-                &address,
-            ),
+            invitation_id: invitation_id(&config.recipient_secret, programme_id, &address),
             email: address.email,
             name: address.name,
         }),

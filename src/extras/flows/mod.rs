@@ -33,7 +33,9 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::intent::{Intent, IntentRequest};
 use crate::mail::problem::{Problem, Problems};
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{AcceptedIntent, Families, IntakeError, build_answer, new_intents};
+use crate::pipeline::intake::{
+    AcceptedIntent, Families, IntakeError, build_answer, new_intents_of_form, refuse_unless_known,
+};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -108,7 +110,8 @@ async fn record_form<W: World>(
     intents: &[Intent],
     now: Millis,
 ) -> Result<Done, IntakeError> {
-    let new = new_intents(world, config, intents, now);
+    let new = new_intents_of_form(world, config, intents, now);
+    refuse_unless_known(world, intents, &new).await?;
     let submitted = submit(world.database(), submission, fact, &new, now)
         .await
         .map_err(IntakeError::Database)?;

@@ -3,14 +3,14 @@
 use serde_json::{Map, Value, json};
 
 use super::{checked, intents_of, text};
-use crate::config::Config;
+use crate::config::{Config, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
 use crate::mail::intent::Intent;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::letter::Body;
-use crate::mail::problem::{Fault, Pointer, Problems};
-use crate::mail::proof::keys::{business_keys, facts_for, keys_for};
+use crate::mail::problem::{Fault, Pointer, Problem, Problems};
+use crate::mail::proof::keys::{business_keys, facts_for, recipient_hash};
 use crate::mail::time::{Millis, written_offset_ms};
 use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
 use crate::pipeline::quiet_hours::is_zone;
@@ -56,45 +56,78 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) 
     for (index, (draft, day)) in drafts.iter().enumerate() {
         let read = intents_of(world, config, core::slice::from_ref(draft));
         let read = read.map_err(|error| named(error, Some(index)))?;
-        intents.extend(read.into_iter().map(|intent| on_day(intent, day)));
+        for mut intent in read {
+            intent.refusal = intent
+                .refusal
+                .map(|problem| with_paths_of_notices(problem, Some(index)));
+            intents.push(on_day(intent, day));
+        }
     }
     record_parsed(world, config, &intents, &revision_keys(config, &intents))
         .await
         .map_err(|error| named(error, None))
 }
 
-/// The keys under which revisions of these notices may be recorded.
+/// The keys under which revisions of these notices may be recorded, in each key space that the app has had.
 fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
+    let owners = Owners::of_caller(config);
     let mut keys = Vec::new();
     let mut seen: Vec<Option<String>> = Vec::with_capacity(intents.len());
-    for intent in intents {
-        let space = config.key_space(&intent.family);
-        let facts = facts_for(&config.keys, &space, &intent.identity);
-        let name = facts.first().cloned();
+    for Intent {
+        family,
+        identity,
+        revision,
+        letter,
+        ..
+    } in intents
+    {
+        let spaces = owners.key_spaces(family);
+        let name = facts_for(&config.keys, &spaces.current, identity).into_iter().next();
         let fact = seen.iter().position(|other| *other == name).unwrap_or(seen.len());
         seen.push(name);
-        // Both lists have one entry for each secret and spelling, in the same order.
-        for (own, fact_key) in keys_for(&config.keys, &space, intent).into_iter().zip(facts) {
-            keys.push(RevisionKey::of_revision(fact, own.key));
-            keys.push(RevisionKey::of_fact(fact, fact_key, own.secret_id));
-        }
-        let nearest = intent.revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..intent.revision;
-        for revision in nearest.chain((intent.revision > 0).then_some(0)) {
+        let nearest = revision.saturating_sub(REVISIONS_BELOW_MAX).max(1)..=*revision;
+        for space in spaces.former().chain([spaces.current.as_str()]) {
+            let is_stored = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
+            let is_shared = spaces.shared.as_deref() == Some(space);
+            let recipient_hash = is_shared.then(|| recipient_hash(&config.recipient_secret, letter.recipients.first()));
+            let key_of = |key, secret_id| RevisionKey {
+                fact,
+                key,
+                secret_id,
+                recipient_hash: recipient_hash.clone(),
+            };
+            // There is one fact key for each secret and spelling, in the order of the business keys.
+            let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();
             for secret in config.keys.accepted() {
-                let lower = business_keys(secret, &space, &intent.identity, revision);
-                keys.extend(lower.into_iter().map(|key| RevisionKey::of_revision(fact, key)));
+                for (first, fact_key) in business_keys(secret, space, identity, 0)
+                    .into_iter()
+                    .zip(&mut fact_keys)
+                {
+                    keys.extend([
+                        key_of(first, None),
+                        key_of(fact_key, is_stored.then(|| secret.id().to_owned())),
+                    ]);
+                }
+                let later = nearest
+                    .clone()
+                    .flat_map(|revision| business_keys(secret, space, identity, revision));
+                keys.extend(later.map(|key| key_of(key, None)));
             }
         }
     }
     keys
 }
 
+fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
+    match error {
+        IntakeError::Request(problem) => IntakeError::Request(with_paths_of_notices(problem, index)),
+        IntakeError::Database(_) => error,
+    }
+}
+
 /// Rewrites the paths of errors from intents to notices; the last name is the same in both. Without `index`, the path already has
 /// the position in the list.
-fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
-    let IntakeError::Request(mut problem) = error else {
-        return error;
-    };
+fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem {
     for wrong in &mut problem.errors {
         wrong.path = match index {
             Some(index) => {
@@ -104,7 +137,7 @@ fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
             None => wrong.path.replacen("/intents/", "/notices/", 1),
         };
     }
-    IntakeError::Request(problem)
+    problem
 }
 
 /// Puts the recipient's local day into the notice. The fingerprint keeps the day in UTC and texts without invisible marks, so

@@ -1,9 +1,14 @@
 //! What the intake needs to know of families, their templates and time zones.
 
+use serde_json::Value;
+
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::head::Head;
 use crate::mail::message::letter::Letter;
 use crate::mail::problem::FieldError;
+
+/// Bytes of a family's name.
+const NAME_BYTES_MAX: usize = 40;
 
 /// What intake has to know of a family.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -58,6 +63,50 @@ pub trait FamilyLookup {
     /// Whether there is a store for large files.
     fn has_file_store(&self) -> bool {
         false
+    }
+}
+
+/// Settings that accept one intent if any settings could: its family is as the intent needs it, and there are no rules. What they
+/// refuse was never recorded.
+pub(super) struct AnySettings(FamilyShape);
+
+impl AnySettings {
+    /// `None` if the intent names nothing that a family could be called.
+    pub(super) fn of(intent: &Value, families: &dyn FamilyLookup) -> Option<Self> {
+        let name = intent.get("family")?.as_str()?;
+        let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+        let sent = intent.get("key").and_then(Value::as_object);
+        let mut key_fields: Vec<String> = sent.into_iter().flat_map(|key| key.keys().cloned()).collect();
+        if let Some(family) = families.shape(name) {
+            key_fields.sort_by_key(|field| family.key_fields.iter().position(|declared| declared == field));
+        }
+        (name.len() <= NAME_BYTES_MAX && name.bytes().all(is_legal)).then(|| {
+            Self(FamilyShape {
+                name: name.to_owned(),
+                key_fields,
+                has_template: intent.get("data").is_some_and(Value::is_object),
+                attachments: true,
+                ..FamilyShape::default()
+            })
+        })
+    }
+}
+
+impl FamilyLookup for AnySettings {
+    fn shape(&self, _name: &str) -> Option<&FamilyShape> {
+        Some(&self.0)
+    }
+
+    fn has_zone(&self, _name: &str) -> bool {
+        true
+    }
+
+    fn prints_secret(&self, _family: &FamilyShape, _name: &str) -> bool {
+        true
+    }
+
+    fn has_file_store(&self) -> bool {
+        true
     }
 }
 

@@ -10,7 +10,7 @@ use crate::mail::json::{self, ReadError};
 use crate::mail::message::attachment::{self, Attachment, REQUEST_DATABASE_BYTES_MAX, Upload, total_bytes};
 use crate::mail::message::fields::Fields;
 use crate::mail::message::letter::{Body, Letter};
-use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
+use crate::mail::problem::{FIELD_ERRORS_MAX, Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::identity::Identity;
 use crate::mail::time::Millis;
 
@@ -71,9 +71,9 @@ pub struct Intent {
     pub delay: Option<Duration>,
     /// The caller's name of this send. While a mail of the family with this name waits, another intent with it records nothing.
     pub send_id: Option<String>,
-    /// The field that the family's template cannot render, or its provider cannot carry. Such an intent is refused unless it is
-    /// a duplicate, because either may have changed since it was recorded.
-    pub invalid_data: Option<FieldError>,
+    /// Why today's settings, families or templates refuse it. They may have changed since it was first sent, so the refusal
+    /// holds only if its key is unknown. Such an intent is never recorded.
+    pub refusal: Option<Problem>,
 }
 
 impl fmt::Debug for Intent {
@@ -88,37 +88,48 @@ impl fmt::Debug for Intent {
 }
 
 /// Parses `{"intents": [...]}`, and returns all intents or all errors. `uploads` are the files that were taken out of `body`.
+/// What other settings would accept is no error yet: see [`Intent::refusal`].
 ///
 /// # Errors
-/// [`Problem`]: 413 `body_too_large`, 400 `json_invalid`, 422 `intents_invalid` with the fields.
+/// [`Problem`]: 413 `body_too_large`, 403 `not_allowed`, 400 `json_invalid`, 422 `intents_invalid` with the fields.
 pub fn parse_intents(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<Vec<Intent>, Problem> {
     let root = Pointer::default();
     let document = read_document(body, BODY_BYTES_MAX)?;
     let mut problems = Problems::default();
-    let intents = check_list(&document, &root, uploads, families, &mut problems);
+    let mut intents = check_list(&document, &root, uploads, families, &mut problems);
     problems.into_result(RefusalCode::IntentsInvalid)?;
-    refuse_too_many_files(&intents, families)?;
+    refuse_too_many_files(&mut intents, families);
     Ok(intents)
 }
 
-/// Refuses a request with more files than one transaction should write, where there is no store for them.
-pub(crate) fn refuse_too_many_files(intents: &[Intent], families: &dyn FamilyLookup) -> Result<(), Problem> {
+/// Gives its intents a refusal if a request has more files than one transaction should write, and there is no store for them.
+pub(crate) fn refuse_too_many_files(intents: &mut [Intent], families: &dyn FamilyLookup) {
     let bytes: usize = intents.iter().map(|intent| total_bytes(&intent.attachments)).sum();
     if bytes <= REQUEST_DATABASE_BYTES_MAX || families.has_file_store() {
-        return Ok(());
+        return;
     }
-    Err(Problem {
-        errors: vec![attachment::check::NEEDS_STORE.at(&Pointer::default())],
-        ..Problem::new(RefusalCode::BodyTooLarge)
-    })
+    for intent in intents.iter_mut().filter(|intent| !intent.attachments.is_empty()) {
+        intent.refusal.get_or_insert_with(|| Problem {
+            errors: vec![attachment::check::NEEDS_STORE.at(&Pointer::default())],
+            ..Problem::new(RefusalCode::BodyTooLarge)
+        });
+    }
+}
+
+/// Joins the refusals of intents into that of their request; `None` if there is none. The request's size is refused only if no
+/// field is.
+pub fn joined<'a>(refusals: impl Iterator<Item = &'a Problem>) -> Option<Problem> {
+    let (of_size, of_fields): (Vec<_>, Vec<_>) = refusals.partition(|one| one.code == RefusalCode::BodyTooLarge);
+    if of_fields.is_empty() {
+        return of_size.into_iter().next().cloned();
+    }
+    let errors = of_fields.into_iter().flat_map(|one| one.errors.iter().cloned());
+    Some(invalid(errors.take(FIELD_ERRORS_MAX).collect()))
 }
 
 /// The refusal of a request with these errors.
 pub(crate) fn invalid(errors: Vec<FieldError>) -> Problem {
-    Problem {
-        errors,
-        ..Problem::new(RefusalCode::IntentsInvalid)
-    }
+    Problem::of_fields(RefusalCode::IntentsInvalid, errors)
 }
 
 /// Parses a body of at most `bytes_max`.

@@ -92,9 +92,9 @@ pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup
     let mut problems = Problems::default();
     let request = check(&document, &root, uploads, families, &mut problems);
     problems.into_result(RefusalCode::IntentsInvalid)?;
-    let request = request.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))?;
-    if let Replayed::Intents(intents) = &request.replayed {
-        refuse_too_many_files(intents, families)?;
+    let mut request = request.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))?;
+    if let Replayed::Intents(intents) = &mut request.replayed {
+        refuse_too_many_files(intents, families);
     }
     Ok(request)
 }

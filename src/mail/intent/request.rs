@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::families::{FamilyLookup, FamilyShape};
+use super::families::{AnySettings, FamilyLookup, FamilyShape};
 use super::{Intent, invalid, schedule, send, tags};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
@@ -72,23 +72,37 @@ impl<'a> IntentRequest<'a> {
         }
     }
 
-    /// Checks one intent by itself; paths start at the intent.
+    /// Checks one intent by itself; paths start at the intent. The intent may have a [refusal](Intent::refusal).
     ///
     /// # Errors
-    /// [`Problem`]: 422 `intents_invalid` with the fields.
+    /// [`Problem`]: 422 `intents_invalid` or 403 `not_allowed`, with the fields.
     pub fn into_intent(self, families: &dyn FamilyLookup) -> Result<Intent, Problem> {
         let mut problems = Problems::default();
         let intent = self.check(families, &mut problems);
         problems.into_result(RefusalCode::IntentsInvalid)?;
-        let intent = intent.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))?;
-        match &intent.invalid_data {
-            Some(error) => Err(invalid(vec![error.clone()])),
-            None => Ok(intent),
-        }
+        intent.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))
     }
 
-    /// Returns `None` exactly if it added an error to `problems`.
+    /// Returns `None` exactly if it added an error to `problems`. That is only where no settings would accept the intent.
     pub(super) fn check(&self, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Intent> {
+        let mut today = Problems::default();
+        let intent = self.check_under(families, &mut today);
+        let Err(refusal) = today.into_result(RefusalCode::IntentsInvalid) else {
+            return intent;
+        };
+        let any = AnySettings::of(self.value, families);
+        let Some(intent) = any.and_then(|any| self.check_under(&any, &mut Problems::default())) else {
+            refusal.errors.into_iter().for_each(|error| problems.add(error));
+            return None;
+        };
+        refusal.errors.iter().for_each(|error| problems.mention(error.clone()));
+        Some(Intent {
+            refusal: Some(refusal),
+            ..intent
+        })
+    }
+
+    fn check_under(&self, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Intent> {
         let before = problems.found();
         let fields = Fields::open(self.value, &self.place, is_field, problems)?;
         let family = check_family(&fields, families, problems);
@@ -185,7 +199,7 @@ impl<'a> IntentRequest<'a> {
             window: schedule.window,
             delay: schedule.delay,
             send_id,
-            invalid_data,
+            refusal: invalid_data.map(|error| invalid(vec![error])),
         })
     }
 }

@@ -15,6 +15,9 @@ pub const KEY_TEXT_BYTES_MAX: usize = 2_048;
 /// Bytes of a caller's own key; as long as the provider allows its idempotency keys to be.
 pub const CALLER_KEY_BYTES_MAX: usize = 256;
 
+/// Fields of a tuple whose every order is tried: 24 orders.
+const REORDERED_FIELDS_MAX: usize = 4;
+
 const ONE_OF_TWO: Fault = Fault::new(
     FieldCode::IdentityRequired,
     "Send exactly one of key and idempotencyKey; it tells a repetition from a new fact.",
@@ -72,6 +75,26 @@ impl Identity {
             .map(|(name, value)| (name.clone(), usual(value)))
             .collect();
         (usual != *fields).then_some(Self::Tuple(usual))
+    }
+
+    /// The identity with its fields in every order, for a family that is gone or has changed, and cannot say which order it had. Empty where
+    /// there are no fields, or too many.
+    pub(crate) fn orders(&self) -> Vec<Self> {
+        let fields = match self {
+            Self::Tuple(fields) if fields.len() <= REORDERED_FIELDS_MAX => fields,
+            Self::Tuple(_) | Self::Caller(_) => return Vec::new(),
+        };
+        let mut orders = vec![Vec::new()];
+        for field in fields {
+            for order in core::mem::take(&mut orders) {
+                for at in 0..=order.len() {
+                    let mut longer = order.clone();
+                    longer.insert(at, field.clone());
+                    orders.push(longer);
+                }
+            }
+        }
+        orders.into_iter().map(Self::Tuple).collect()
     }
 }
 

@@ -37,7 +37,7 @@ pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<New
             let recorded = first_with_same_key(new, intent);
             NewIntent {
                 copies: u32::try_from(stated(position).saturating_sub(1)).unwrap_or(u32::MAX),
-                again: recorded.id != intent.id,
+                again: intent.again || recorded.id != intent.id,
                 contradicts: recorded.fingerprint != intent.fingerprint,
                 // If the first is a duplicate by its send `id`, the others must be too.
                 send_id: recorded.send_id.clone(),

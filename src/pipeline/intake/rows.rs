@@ -1,7 +1,10 @@
 //! Turns intents into the rows that are inserted if their keys are new.
 
-use crate::config::Config;
-use crate::db::intake::record::{NewAttachment, NewIntent, NewKey};
+use std::sync::Arc;
+
+use super::keys::Hashes;
+use crate::config::{Config, Owners};
+use crate::db::intake::record::{NewAttachment, NewIntent};
 use crate::mail::codes::Cause;
 use crate::mail::facts::Recipient;
 use crate::mail::family::{Family, Mode};
@@ -11,10 +14,7 @@ use crate::mail::message::attachment::{
     Attachment, FileContent, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, StoredFile, base64_len,
 };
 use crate::mail::message::recipients::{Recipients, Role};
-use crate::mail::proof::identity::Identity;
-use crate::mail::proof::keys::{
-    FINGERPRINT_VERSION, business_keys, domain_hash, facts_for, keys_for, recipient_hash, send_id_hash,
-};
+use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, recipient_hash};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files::object_key;
@@ -28,26 +28,51 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    rows_of(world, config, intents, now, world.file_store().is_some())
+    rows_of(
+        world,
+        config,
+        Owners::of_caller(config),
+        intents,
+        now,
+        world.file_store().is_some(),
+    )
 }
 
-/// The same, but all files stay in the database.
+/// The same for the mails of a form, which have no files.
+pub(crate) fn new_intents_of_form<W: World>(
+    world: &W,
+    config: &Config,
+    intents: &[Intent],
+    now: Millis,
+) -> Vec<NewIntent> {
+    rows_of(world, config, Owners::of_form(config), intents, now, false)
+}
+
+/// As [`new_intents`], but all files stay in the database.
 pub(crate) fn new_intents_without_store<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
     now: Millis,
 ) -> Vec<NewIntent> {
-    rows_of(world, config, intents, now, false)
+    rows_of(world, config, Owners::of_caller(config), intents, now, false)
 }
 
-fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis, has_store: bool) -> Vec<NewIntent> {
-    let grace = now.plus(config.timing.pending_grace);
+fn rows_of<W: World>(
+    world: &W,
+    config: &Config,
+    owners: Owners,
+    intents: &[Intent],
+    now: Millis,
+    has_store: bool,
+) -> Vec<NewIntent> {
+    let owners = Arc::new(owners);
     let mut database_room = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for intent in intents {
         let id = outbox_id(&intent.prefix, now, world.random());
-        let attachments = intent.attachments.iter().enumerate().map(|(position, attachment)| {
+        let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
+        let attachments = files.enumerate().map(|(position, attachment)| {
             let size = attachment.content.size();
             let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_room);
             database_room = database_room.saturating_sub(if stays { size } else { 0 });
@@ -55,7 +80,8 @@ fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis
         });
         let attachments = attachments.collect();
         let earliest = earliest_send(world.zones(), config, intent, now);
-        let mut row = new_intent(config, intent, earliest, id, attachments, now, grace);
+        let hashes = Hashes::of_intent(config, &owners, intent);
+        let mut row = new_intent(config, intent, hashes, earliest, id, attachments, now);
         // The provider's batch call takes no files, and bulk mails wait for the relay.
         let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
         if row.via_emails && intents.len() > 1 && may_share {
@@ -99,14 +125,6 @@ pub(crate) fn hashed(config: &Config, recipients: &Recipients) -> Vec<Recipient>
     hashed.collect()
 }
 
-/// Where the caller is kept apart: the keys that this fact had before, when all apps shared theirs.
-pub(crate) fn shared_keys(config: &Config, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
-    let secrets = config.keys.accepted().filter(|_| config.owner().is_some());
-    secrets
-        .flat_map(|secret| business_keys(secret, family, identity, revision))
-        .collect()
-}
-
 /// Marks the rows as bulk mails, whatever their family. The relay then admits them as the pace allows, so that current
 /// mails do not wait behind a backlog.
 pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewIntent> {
@@ -146,36 +164,22 @@ fn earliest_send(zones: &impl Zones, config: &Config, intent: &Intent, now: Mill
     }
 }
 
-/// The row that an intent becomes if its key is new. `grace`: when the relay takes over from the intake.
+/// The row that an intent becomes if its key is new.
 fn new_intent(
     config: &Config,
     intent: &Intent,
+    hashes: Hashes,
     earliest: EarliestSend,
     id: String,
     attachments: Vec<NewAttachment>,
     now: Millis,
-    grace: Millis,
 ) -> NewIntent {
     let not_before = earliest.not_before;
     let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
-    // A key of Resend's API belongs to its app, whatever the family.
-    let space = match &app {
-        Some(app) if via_emails => format!("{app}/"),
-        Some(_) | None => config.key_space(&intent.family),
-    };
-    let keys: Vec<NewKey> = keys_for(&config.keys, &space, intent)
-        .into_iter()
-        .map(|keys| NewKey {
-            key: keys.key,
-            secret_id: keys.secret_id,
-            fingerprint: keys.fingerprint,
-        })
-        .collect();
-    let (key, fingerprint, secret_id) = keys
-        .first()
-        .map(|mint| (mint.key.clone(), mint.fingerprint.clone(), mint.secret_id.clone()))
-        .unwrap_or_default();
+    let minted = hashes.minted();
+    // When the relay takes over from the intake.
+    let grace = now.plus(config.timing.pending_grace);
     let family = config.policy.family(&intent.family);
     let (status, cause) = match family.map(|family| family.mode) {
         Some(Mode::Shadow) => (Status::Shadowed, Cause::ShadowMode),
@@ -198,12 +202,8 @@ fn new_intent(
         (_, None) => Some(grace),
     };
     let letter = intent.letter.to_json();
-    let facts = match family {
-        Some(family) if family.template.is_some() && !via_emails => facts_for(&config.keys, &space, &intent.identity),
-        Some(_) | None => Vec::new(),
-    };
     // A later revision may inherit the secret of an earlier one, whose size is not known yet.
-    let room = if facts.is_empty() || intent.revision == 0 {
+    let room = if hashes.facts.is_empty() || intent.revision == 0 {
         0
     } else {
         SECRET_ROOM_BYTES
@@ -222,9 +222,9 @@ fn new_intent(
         family: intent.family.clone(),
         template: family.and_then(|family: &Family| family.template),
         revision: intent.revision,
-        fingerprint,
+        fingerprint: minted.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,
-        fingerprint_secret_id: secret_id,
+        fingerprint_secret_id: minted.secret_id,
         recipient_hash,
         domain_hash,
         to_hashes: recipients
@@ -241,16 +241,12 @@ fn new_intent(
         app,
         via_emails,
         batch_of: None,
-        shared_keys: if via_emails {
-            Vec::new()
-        } else {
-            shared_keys(config, &intent.family, &intent.identity, intent.revision)
-        },
+        former: hashes.former,
         priority: family.map_or(PRIORITY_DEFAULT, |family| family.priority),
         bulk,
         // The provider's key follows from the intent's key, so the provider recognises even a mail that was lost and
         // recorded again. A key of Resend's API may be used again after a day, so there it follows from the id.
-        idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &key }),
+        idempotency_key: format!("sealpost-{}-0", if via_emails { &id } else { &minted.key }),
         id,
         status,
         cause: cause.as_str(),
@@ -261,15 +257,12 @@ fn new_intent(
         letter_bytes: letter.len().saturating_add(room).saturating_add(attachment_bytes),
         letter: letter.into(),
         attachments: attachments.into(),
-        keys,
-        send_id: intent
-            .send_id
-            .as_deref()
-            .map(|name| send_id_hash(&config.recipient_secret, &space, name)),
-        facts,
+        keys: hashes.keys,
+        send_id: hashes.send_id,
+        facts: hashes.facts,
         secret: intent.letter.secret_json(),
         copies: 0,
-        again: false,
+        again: intent.refusal.is_some(),
         contradicts: false,
     }
 }

@@ -6,7 +6,7 @@ SET closed_at = :now, refused = NULL, intent = '', outbox_id = found.id,
     FROM letters l
     WHERE l.outbox_id = found.id AND l.body -> '$.secret' IS NOT NULL)
 FROM (SELECT l.value ->> 'letter' AS letter, j.value ->> 'secret' AS own_secret,
-    coalesce((SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key'),
+    coalesce({known_mail},
         (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
           ORDER BY named.seq LIMIT 1),
         (SELECT own.id FROM json_each(:intents) s JOIN outbox own ON own.id = s.value ->> 'id'

@@ -2,8 +2,7 @@
 -- recorded here too and has not gone out. Mails that operators had sent again in its place end the same way. A mail
 -- stays as it is if it, or any mail of its request, is under a live claim or may have gone out. Otherwise the next
 -- claim gives up the request, and its other mails go on without this one.
-WITH RECURSIVE mail (id) AS (SELECT known.outbox_id
-  FROM json_each(:intents) j, json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
+WITH RECURSIVE mail (id) AS (SELECT {known_mail} FROM json_each(:intents) j
   UNION SELECT again.id FROM mail JOIN outbox again ON again.resend_of = mail.id)
 UPDATE outbox
 SET status = 'external', cause = 'backfilled', last_error = NULL, dead_class = NULL, settled_at = :now,

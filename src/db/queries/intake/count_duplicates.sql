@@ -6,8 +6,7 @@ INSERT INTO tallies (name, family, value, request)
 WITH intents AS MATERIALIZED (SELECT value FROM json_each(:intents))
 SELECT page.name, page.family, sum(page.times), :intents ->> '$[0].id'
 FROM (SELECT CASE WHEN j.value ->> 'status' = 'shadowed' THEN 'shadow_duplicate'
-    WHEN o.id IS NOT NULL OR EXISTS (
-      SELECT 1 FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') THEN 'duplicate'
+    WHEN o.id IS NOT NULL OR {known_mail} IS NOT NULL THEN 'duplicate'
     ELSE 'send_id_duplicate' END AS name,
     j.value ->> 'family' AS family, (j.value ->> 'copies') + (o.id IS NULL) AS times
   FROM intents j LEFT JOIN outbox o ON o.id = j.value ->> 'id'

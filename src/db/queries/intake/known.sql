@@ -1,3 +1,3 @@
--- Which intents are recorded already.
-SELECT DISTINCT j.key AS position
-FROM json_each(:intents) j, json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
+-- Which intents are recorded already, and whether the caller may know that: it recorded the mail, or says the same.
+SELECT j.key AS position, {is_callers} IS TRUE OR before.fingerprint = j.value ->> 'fingerprint' AS is_own
+FROM json_each(:intents) j CROSS JOIN outbox before ON before.id = coalesce({known_mail}, {shared_mail})

@@ -1,10 +1,9 @@
--- Stores the keys of new mails, and the keys that a newly accepted secret makes for mails known under another secret.
--- An intent that was not recorded because of its send's name gets no keys.
+-- Stores the keys of new mails, and the keys that a new secret or owner makes for known mails. An intent that was not
+-- recorded because of its send's name gets no keys. A key that is only looked for is stored if the caller repeats
+-- another's mail, so that it still finds that mail once it is kept apart.
 INSERT INTO intent_keys (key, secret_id, outbox_id)
-SELECT k.value ->> 'key', k.value ->> 'secret_id', o.id
-FROM json_each(:intents) j, json_each(j.value, '$.keys') k
-  JOIN outbox o ON o.id = coalesce((SELECT known.outbox_id
-      FROM json_each(j.value, '$.keys') other JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1),
-      j.value ->> 'id')
-WHERE true
+SELECT own.value ->> 'key', own.value ->> 'secret_id', before.id
+FROM json_each(:intents) j CROSS JOIN outbox before ON before.id = coalesce({known_mail}, j.value ->> 'id'),
+  json_each(j.value, '$.keys') own
+WHERE own.value ->> 'is_sought' IS NULL OR (before.app IS NOT j.value ->> 'app' AND NOT {other_fingerprint})
 ON CONFLICT (key) DO NOTHING

@@ -1,6 +1,6 @@
 -- The mail of each intent: found by key, or else by the name of the send among open mails and those of this request.
 SELECT j.key AS position, o.id, o.seq, o.status,
-  EXISTS (SELECT 1 FROM intent_keys own WHERE own.key = j.value ->> '$.keys[0].key') AS by_key,
+  {known_mail} IS NOT NULL AS by_key,
   :replay IS NOT NULL AND {other_meaning} AS changed,
   CASE
     WHEN EXISTS (SELECT 1 FROM json_each(j.value, '$.facts') h JOIN letter_secrets kept ON kept.fact = h.value
@@ -8,8 +8,7 @@ SELECT j.key AS position, o.id, o.seq, o.status,
       SELECT CASE WHEN l.body -> '$.secret' = json(j.value ->> 'secret') THEN 'stored' ELSE 'reused' END
       FROM letters l WHERE l.outbox_id = o.id) END AS secret
 FROM json_each(:intents) j
-  JOIN outbox o ON o.id = coalesce((
-    SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key'),
+  JOIN outbox o ON o.id = coalesce({known_mail},
       (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
         ORDER BY named.seq LIMIT 1),
       (SELECT own.id FROM json_each(:intents) s JOIN outbox own ON own.id = s.value ->> 'id'

@@ -57,7 +57,8 @@ fn with(mut intent: Value, changes: &[(&str, Option<Value>)]) -> Value {
 }
 
 fn parse(intents: &[Value]) -> Result<Vec<Intent>, Problem> {
-    parse_intents(json!({ "intents": intents }).to_string().as_bytes(), &[], &families())
+    let intents = parse_intents(json!({ "intents": intents }).to_string().as_bytes(), &[], &families())?;
+    joined(intents.iter().filter_map(|intent| intent.refusal.as_ref())).map_or(Ok(intents), Err)
 }
 
 /// Returns the paths of the intent's errors with their codes.

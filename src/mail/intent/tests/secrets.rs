@@ -28,7 +28,8 @@ fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec
             .map(|error| (error.path, error.code.as_str()))
             .collect()
     };
-    IntentRequest::new(intent).into_intent(&families).map_err(told)
+    let mut intent = IntentRequest::new(intent).into_intent(&families).map_err(told)?;
+    intent.refusal.take().map_or(Ok(intent), |problem| Err(told(problem)))
 }
 
 #[test]

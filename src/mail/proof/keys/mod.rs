@@ -30,35 +30,8 @@ const FINGERPRINT_LABEL: &str = "sealpost/fingerprint/1";
 const RECIPIENT_LABEL: &str = "sealpost/recipient/1";
 const DOMAIN_LABEL: &str = "sealpost/domain/1";
 
-/// An intent's keys under one accepted secret.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct KeysOf {
-    /// The id of that secret.
-    pub secret_id: String,
-    /// See [`business_key`].
-    pub key: String,
-    /// See [`fingerprint`].
-    pub fingerprint: String,
-}
-
-/// The keys of an intent under every accepted secret, the minting one first. Keys are unique within `space`: the family's name, or
-/// what `Config::key_space` makes of it.
-pub fn keys_for(ring: &KeyRing, space: &str, intent: &Intent) -> Vec<KeysOf> {
-    let mut keys = Vec::new();
-    for secret in ring.accepted() {
-        let fingerprint = fingerprint(secret, intent);
-        let spelled = business_keys(secret, space, &intent.identity, intent.revision);
-        keys.extend(spelled.into_iter().map(|key| KeysOf {
-            secret_id: secret.id().to_owned(),
-            key,
-            fingerprint: fingerprint.clone(),
-        }));
-    }
-    keys
-}
-
 /// Returns the key of the normalised identity, and then that of the caller's spelling if it differs, so that a row recorded under
-/// that spelling is still found.
+/// that spelling is still found. Keys are unique within `family`: its name, or what `Owners::key_spaces` makes of it.
 pub fn business_keys(secret: &Secret, family: &str, identity: &Identity, revision: u32) -> Vec<String> {
     let respelled = identity.respelled();
     let spellings = respelled.iter().chain([identity]);
@@ -85,12 +58,11 @@ pub fn business_key(secret: &Secret, family: &str, identity: &Identity, revision
 /// Hashes an intent's meaning to 64 hexadecimal digits: recipients, letter, tags, window and attachments. Two intents with the
 /// same key and different fingerprints conflict. The address enters as [`Address::hash_input`].
 pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
+    if let Some(request) = &intent.emails_request {
+        return emails_fingerprint(secret, request);
+    }
     let letter = &intent.letter;
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
-    if let Some(request) = &intent.emails_request {
-        parts.text(request);
-        return parts.finish();
-    }
     let first = letter.recipients.first();
     parts.text(&first.hash_input());
     match &first.name {
@@ -136,6 +108,13 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
         parts.absent();
         parts.text(further);
     }
+    parts.finish()
+}
+
+/// The fingerprint of a mail whose [`Intent::emails_request`] is `request`.
+pub fn emails_fingerprint(secret: &Secret, request: &str) -> String {
+    let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
+    parts.text(request);
     parts.finish()
 }
 

@@ -61,7 +61,7 @@ fn intent() -> Intent {
         further: None,
         emails_request: None,
         send_id: None,
-        invalid_data: None,
+        refusal: None,
         not_before: Some(Millis::new(1_800_000_000_000)),
         not_after: None,
         window: Window::default(),
@@ -204,22 +204,23 @@ fn spellings_of_one_recipient_have_one_hash_and_a_tag_has_its_own() {
     assert_ne!(hash("reader@example.com"), hash("reader+x@example.com"));
 }
 
+fn key_and_fingerprint(secret: &Secret, intent: &Intent) -> (String, String) {
+    (
+        business_key(secret, "invitation", &intent.identity, intent.revision),
+        fingerprint(secret, intent),
+    )
+}
+
 #[test]
 fn an_intent_has_keys_under_every_accepted_secret() {
     let ring = KeyRing::parse("b:YmJiYmJiYmJiYmJiYmJiYg==,a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
-    let keys = keys_for(&ring, "invitation", &intent());
-    assert_eq!(
-        keys.iter().map(|keys| keys.secret_id.as_str()).collect::<Vec<_>>(),
-        ["b", "a"]
-    );
-    assert_ne!(keys[0].key, keys[1].key);
-    assert_ne!(keys[0].fingerprint, keys[1].fingerprint);
-    let alone = keys_for(
-        &KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap(),
-        "invitation",
-        &intent(),
-    );
-    assert_eq!(keys[1], alone[0]);
+    let hashes = |secret| key_and_fingerprint(secret, &intent());
+    let keys: Vec<_> = ring.accepted().map(hashes).collect();
+    assert_eq!(ring.accepted().map(Secret::id).collect::<Vec<_>>(), ["b", "a"]);
+    assert_ne!(keys[0].0, keys[1].0);
+    assert_ne!(keys[0].1, keys[1].1);
+    let alone = KeyRing::parse("a:YWFhYWFhYWFhYWFhYWFhYQ==").unwrap();
+    assert_eq!(keys[1], key_and_fingerprint(alone.mint(), &intent()));
 }
 
 #[test]
@@ -260,21 +261,21 @@ fn nothing_of_the_attempt_enters_the_key() {
     again.send_id = Some("welcome-bo".to_owned());
     again.letter.secret = [("code".to_owned(), "8127".to_owned())].into();
     assert_eq!(
-        keys_for(&ring, "invitation", &again),
-        keys_for(&ring, "invitation", &first),
+        key_and_fingerprint(ring.mint(), &again),
+        key_and_fingerprint(ring.mint(), &first),
         "neither key nor meaning"
     );
     again.not_before = None;
     again.not_after = Some(Millis::new(1_900_000_000_000));
     again.letter.tags.clear();
     assert_eq!(
-        keys_for(&ring, "invitation", &again)[0].key,
-        keys_for(&ring, "invitation", &first)[0].key
+        key_and_fingerprint(ring.mint(), &again).0,
+        key_and_fingerprint(ring.mint(), &first).0
     );
     again.revision = 3;
     assert_ne!(
-        keys_for(&ring, "invitation", &again)[0].key,
-        keys_for(&ring, "invitation", &first)[0].key
+        key_and_fingerprint(ring.mint(), &again).0,
+        key_and_fingerprint(ring.mint(), &first).0
     );
 }
 

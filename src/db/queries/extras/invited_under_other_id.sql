@@ -1,0 +1,6 @@
+-- Guard: refuses to store a second invitation for a colleague whom the caller has invited under another id.
+INSERT INTO guards (broken)
+SELECT 'invitation'
+FROM json_each(:invited) j
+WHERE NOT EXISTS (SELECT 1 FROM invitations WHERE id = j.value ->> 'id') AND {earlier_invitation} IS NOT NULL
+LIMIT 1

@@ -1,0 +1,366 @@
+//! A repeated request is the same mail, whatever was deployed in between.
+
+use std::time::Duration;
+
+use sealpost::config::Config;
+use sealpost_testkit::{
+    Request, Response, TestWorld, config_with, file, notice_with_key, policy_with, refusal, report, tokens_of, without,
+};
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+use crate::flows::PAGE;
+use crate::flows::renewals::notice;
+
+const SHOP: &str = "Bearer shop";
+const BLOG: &str = "Bearer blog";
+const DAY: Duration = Duration::from_secs(86_400);
+const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-validation", "permissive")];
+
+/// The name that the shop's token has, or none, and its rules. The blog has its own name and no rules.
+fn deployed(name: Option<&str>, rules: &str) -> Config {
+    let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
+    let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
+    let rules = format!("{}: {rules}", name.unwrap_or(&hash[..8]));
+    config_with(&[
+        ("PRODUCER_TOKENS", &format!("{token},{}", tokens_of(&["blog"]))),
+        ("PRODUCER_RULES", if rules.ends_with(' ') { "" } else { &rules }),
+        ("FORM_ORIGINS", PAGE),
+    ])
+}
+
+fn pledge() -> Json {
+    json!({ "id": "form-0001-0001", "name": "Ada", "email": "ada@example.com", "amount": "5", "currency": "EUR", "beneficiary": "Zoo" })
+}
+
+pub fn invitation(revision: u32) -> Json {
+    json!({
+        "programmeId": "programme-1", "programme": "Mentoring", "inviterName": "Bo", "revision": revision,
+        "acceptUrl": "https://example.com/{invitation}", "colleagues": ["ada@example.com", "cy@example.com"],
+    })
+}
+
+/// A request on each way in.
+fn requests() -> Vec<(&'static str, Json)> {
+    let mut to_two = email("ada");
+    to_two["reply_to"] = json!(["a@example.com", "b@example.com"]);
+    let with_files = report("run", json!([file("a.txt", 3)]));
+    vec![
+        ("/v1/intents", json!({ "intents": [notice_with_key("k"), with_files] })),
+        (
+            "/v1/replays",
+            json!({ "batch": "b", "intents": [notice_with_key("replayed")] }),
+        ),
+        ("/emails", to_two),
+        ("/emails/batch", json!([email("bo"), email("cy")])),
+        ("/v1/flows/pledges", pledge()),
+        (
+            "/v1/flows/demo-requests",
+            json!({ "id": "form-0002-0002", "name": "Ada", "email": "ada@example.com" }),
+        ),
+        ("/v1/flows/invitations", invitation(0)),
+        ("/v1/flows/renewal-notices", json!({ "notices": [notice(0, 9)] })),
+    ]
+}
+
+/// Every id in an answer.
+fn ids(body: &Json) -> Vec<String> {
+    match body {
+        Json::Array(items) => items.iter().flat_map(ids).collect(),
+        Json::Object(members) => {
+            let own = ["id", "invitationId"].map(|name| members.get(name).and_then(Json::as_str));
+            own.into_iter()
+                .flatten()
+                .map(str::to_owned)
+                .chain(members.values().flat_map(ids))
+                .collect()
+        }
+        Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => Vec::new(),
+    }
+}
+
+async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
+    let answer = world
+        .call("POST", path, token, &[("idempotency-key", path)], body)
+        .await;
+    assert!(answer.status < 300, "{path}: {}", answer.body);
+    ids(&answer.body)
+}
+
+async fn ask_all(world: &TestWorld) -> Vec<Vec<String>> {
+    let mut answers = Vec::new();
+    for (path, body) in requests() {
+        answers.push(ask(world, SHOP, path, &body).await);
+    }
+    answers
+}
+
+async fn record(world: &TestWorld, token: &str, intent: &Json) -> String {
+    ask(world, token, "/v1/intents", &json!({ "intents": [intent] }))
+        .await
+        .remove(0)
+}
+
+async fn mails(world: &TestWorld) -> usize {
+    world.sql("SELECT id FROM outbox", Vec::new()).await.len()
+}
+
+/// Each change of the shop's name or rule, on a database of its own, because a repetition stores keys that would help the next.
+async fn between_owners(test: impl AsyncFn(TestWorld, Config, String)) {
+    let (shop, store, own) = (Some("shop"), Some("store"), "mails=own");
+    for change in [
+        [(shop, ""), (shop, own)],
+        [(shop, own), (shop, "")],
+        [(None, ""), (shop, own)],
+        [(None, own), (shop, own)],
+        [(shop, ""), (store, own)],
+        [(shop, own), (store, "")],
+        [(shop, own), (None, own)],
+    ] {
+        let [before, after] = change.map(|(name, rules)| deployed(name, rules));
+        test(TestWorld::with(before).await, after, format!("{change:?}")).await;
+    }
+}
+
+#[tokio::test]
+async fn a_repetition_gets_the_first_ids_whatever_name_and_rule_its_token_has() {
+    between_owners(async |mut world, after, case| {
+        let first = ask_all(&world).await;
+        world.config = after;
+        assert_eq!(ask_all(&world).await, first, "{case}");
+        let reminded = ask(&world, SHOP, "/v1/flows/invitations", &invitation(1)).await;
+        assert_eq!(reminded[1], first[6][1], "a reminder has the same link, {case}");
+        assert_eq!(mails(&world).await, 12 + 2, "{case}");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_correction_replaces_the_notice_and_repeats_its_secret_under_any_owner() {
+    between_owners(async |mut world, after, case| {
+        let owe = async |world: &TestWorld, revision, day| {
+            let body = json!({ "notices": [notice(revision, day)] });
+            world.post("/v1/flows/renewal-notices", SHOP, &body).await.body["notices"][0].take()
+        };
+        owe(&world, 0, 3).await;
+        world.run_for(2 * DAY, DAY / 2).await;
+        // The correction after it is too far for the keys of lower revisions.
+        let waiting = owe(&world, 1, 20).await;
+        world.config = after;
+        assert_eq!(owe(&world, 40, 21).await["secret"], "reused", "{case}");
+        assert_eq!(
+            world.status(waiting["id"].as_str().unwrap()).await,
+            "canceled",
+            "{case}"
+        );
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_repetition_gets_the_first_ids_though_todays_settings_would_refuse_it() {
+    let shop = || deployed(Some("shop"), "");
+    let families = [
+        "notice",
+        "report",
+        "pledge_receipt",
+        "demo_request_team",
+        "invitation",
+        "renewal_notice",
+    ];
+    let changed = policy_with(|family| {
+        family.template = family.template.xor(Some("invitation"));
+        (family.attachments, family.unsubscribe, family.window_hours) = (false, true, Some((0, 1)));
+        family.key_fields = &["other"];
+    });
+    let tokens = tokens_of(&["shop"]);
+    let mut world = TestWorld::with(shop()).await;
+    let first = ask_all(&world).await;
+    for after in [
+        deployed(Some("shop"), "families=announcement"),
+        deployed(Some("shop"), "mails=own senders=other.example"),
+        config_with(&[
+            ("PRODUCER_TOKENS", &tokens),
+            ("PROVIDER", "cloudflare"),
+            ("EMAIL", "a binding"),
+        ]),
+        families.iter().fold(shop(), |config, family| without(family, &config)),
+        Config {
+            policy: changed,
+            ..shop()
+        },
+    ] {
+        world.config = after;
+        assert_eq!(ask_all(&world).await, first);
+    }
+    assert_eq!(mails(&world).await, 12);
+}
+
+#[tokio::test]
+async fn what_is_new_or_anothers_is_still_refused() {
+    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    record(&world, SHOP, &notice_with_key("own")).await;
+    record(&world, BLOG, &notice_with_key("blogs")).await;
+    world.config = deployed(Some("shop"), "families=report");
+    let mut guess = notice_with_key("blogs");
+    guess["content"]["text"] = json!("A guess.");
+    for other in [notice_with_key("new"), guess] {
+        let answer = world
+            .post(
+                "/v1/intents",
+                SHOP,
+                &json!({ "intents": [notice_with_key("own"), other] }),
+            )
+            .await;
+        assert_eq!(refusal(&answer), (403, "not_allowed"));
+        assert_eq!(answer.body["errors"][0]["path"], "/intents/1/family");
+    }
+    assert_eq!(mails(&world).await, 2);
+}
+
+#[tokio::test]
+async fn files_are_recognised_after_their_store_is_gone() {
+    let mut world = TestWorld::with(deployed(Some("shop"), "")).await.with_file_store();
+    let intents: Json = ["a", "b"]
+        .map(|run| report(run, json!([file("a.txt", 1_600_000)])))
+        .into();
+    let body = json!({ "intents": intents });
+    let first = ask(&world, SHOP, "/v1/intents", &body).await;
+    world.files = None;
+    assert_eq!(ask(&world, SHOP, "/v1/intents", &body).await, first);
+}
+
+#[tokio::test]
+async fn a_letter_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
+    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let id = record(&world, SHOP, &notice_with_key("k")).await;
+    world.config = without("notice", &world.config);
+    for key in ["k", "new"] {
+        world
+            .put_letter(&format!("letter-{key}"), &notice_with_key(key).to_string())
+            .await;
+    }
+    world.tick().await;
+    let letters = world
+        .sql(
+            "SELECT coalesce(outbox_id, refused) FROM letterbox ORDER BY seq",
+            Vec::new(),
+        )
+        .await;
+    assert_eq!(letters, [[id.into()], ["family_unknown".into()]]);
+}
+
+#[tokio::test]
+async fn a_form_is_one_form_whoever_posts_it() {
+    let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+    let body = pledge().to_string();
+    let request = Request {
+        method: "POST",
+        path: "/v1/flows/pledges",
+        origin: Some(PAGE),
+        content_type: Some("application/json"),
+        body: Some(body.as_bytes()),
+        ..Request::default()
+    };
+    let of_page = world.ask(&request).await;
+    for token in [SHOP, BLOG] {
+        assert_eq!(
+            ask(&world, token, "/v1/flows/pledges", &pledge()).await,
+            ids(&of_page.body)
+        );
+    }
+    assert_eq!(mails(&world).await, 1);
+}
+
+#[tokio::test]
+async fn an_app_keeps_the_mail_that_it_was_told_of_when_apps_part_or_join() {
+    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let shared = record(&world, BLOG, &notice_with_key("shared")).await;
+    assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
+    let mut named = notice_with_key("first");
+    named["id"] = json!("digest");
+    let digest = record(&world, SHOP, &named).await;
+
+    world.config = deployed(Some("shop"), "mails=own");
+    assert_eq!(record(&world, SHOP, &notice_with_key("shared")).await, shared);
+    named["idempotencyKey"] = json!("second");
+    assert_eq!(record(&world, SHOP, &named).await, digest);
+    let of_shop = record(&world, SHOP, &notice_with_key("both")).await;
+    let mut other = notice_with_key("both");
+    other["content"]["text"] = json!("The blog's news.");
+    let of_blog = record(&world, BLOG, &other).await;
+
+    world.config = deployed(Some("shop"), "");
+    assert_eq!(record(&world, SHOP, &notice_with_key("both")).await, of_shop);
+    assert_eq!(record(&world, BLOG, &other).await, of_blog);
+    assert_eq!(mails(&world).await, 4);
+}
+
+#[tokio::test]
+async fn a_correction_of_an_app_that_is_kept_apart_leaves_anothers_notice_alone() {
+    let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+    let owe = async |token, revision| {
+        ask(
+            &world,
+            token,
+            "/v1/flows/renewal-notices",
+            &json!({ "notices": [notice(revision, 20)] }),
+        )
+        .await
+        .remove(0)
+    };
+    let ids = [owe(BLOG, 0).await, owe(SHOP, 1).await];
+    assert_eq!(world.statuses(&ids).await, ["pending", "pending"]);
+}
+
+/// Three mails to one person, from these domains.
+fn from_three_domains() -> Json {
+    let from = |domain| {
+        let mut mail = email("ada");
+        mail["from"] = json!(format!("shop@{domain}.example"));
+        mail
+    };
+    json!(["a", "b", "c"].map(from))
+}
+
+fn refused_places(answer: &Response) -> Vec<u64> {
+    let errors = answer.body["errors"]
+        .as_array()
+        .unwrap_or_else(|| panic!("{}", answer.body));
+    errors.iter().map(|error| error["index"].as_u64().unwrap()).collect()
+}
+
+#[tokio::test]
+async fn a_permissive_batch_gets_its_first_answer_whichever_senders_are_allowed_later() {
+    let senders = |domains: &str| {
+        let domains: Vec<_> = domains.chars().map(|domain| format!("{domain}.example")).collect();
+        deployed(Some("shop"), &format!("senders={}", domains.join(",")))
+    };
+    for (before, refused) in [("bc", vec![0]), ("b", vec![0, 2]), ("ab", vec![2]), ("abc", vec![])] {
+        let mut world = TestWorld::with(senders(before)).await;
+        let first = world
+            .call("POST", "/emails/batch", SHOP, &PERMISSIVE, &from_three_domains())
+            .await;
+        for after in ["abc", "a", "ac", "bc", "x"] {
+            world.config = senders(after);
+            let again = world
+                .call("POST", "/emails/batch", SHOP, &PERMISSIVE, &from_three_domains())
+                .await;
+            assert_eq!(
+                (refused_places(&again), &again.body["data"]),
+                (refused.clone(), &first.body["data"]),
+                "{before}, {after}"
+            );
+        }
+        assert_eq!(mails(&world).await, before.len());
+        world.config = senders("abc");
+        let other = json!([from_three_domains()[0]]);
+        assert_eq!(
+            world
+                .call("POST", "/emails/batch", SHOP, &PERMISSIVE, &other)
+                .await
+                .status,
+            409
+        );
+    }
+}
