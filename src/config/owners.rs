@@ -50,13 +50,11 @@ impl Owners {
         }
     }
 
-    /// For a form. Its id is unique among all apps and pages, so it is the same form whoever sends it.
-    pub fn of_form(config: &Config) -> Self {
+    /// The spaces in which any app or page may have a key of this family.
+    pub fn all_key_spaces(config: &Config, family: &str) -> Vec<String> {
         let names = config.producers.names_with_and_without();
-        Self {
-            own: names.flat_map(|(name, unnamed)| [name.to_owned(), unnamed]).collect(),
-            ..Self::default()
-        }
+        let own = names.flat_map(|(name, unnamed)| [format!("{name}/{family}"), format!("{unnamed}/{family}")]);
+        [family.to_owned()].into_iter().chain(own).collect()
     }
 
     /// The spaces of a family's keys, or of a programme's invitations. No app's name has a slash.

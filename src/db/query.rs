@@ -34,6 +34,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "email",
     "event_is_about_one",
     "failing_deliveries",
+    "formerly_named",
     "found_mail",
     "high_rates",
     "is_callers",

@@ -252,7 +252,6 @@ async fn a_letter_that_repeats_a_mail_is_adopted_though_its_family_is_gone() {
 
 #[tokio::test]
 async fn a_form_is_one_form_whoever_posts_it() {
-    let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
     let body = pledge().to_string();
     let request = Request {
         method: "POST",
@@ -262,14 +261,22 @@ async fn a_form_is_one_form_whoever_posts_it() {
         body: Some(body.as_bytes()),
         ..Request::default()
     };
-    let of_page = world.ask(&request).await;
-    for token in [SHOP, BLOG] {
-        assert_eq!(
-            ask(&world, token, "/v1/flows/pledges", &pledge()).await,
-            ids(&of_page.body)
-        );
+    for senders in [[None, Some(SHOP), Some(BLOG)], [Some(SHOP), None, Some(BLOG)]] {
+        let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+        for authorization in senders {
+            assert!(
+                world
+                    .ask(&Request {
+                        authorization,
+                        ..request
+                    })
+                    .await
+                    .status
+                    < 300
+            );
+        }
+        assert_eq!(mails(&world).await, 1);
     }
-    assert_eq!(mails(&world).await, 1);
 }
 
 #[tokio::test]
@@ -311,6 +318,24 @@ async fn a_correction_of_an_app_that_is_kept_apart_leaves_anothers_notice_alone(
     };
     let ids = [owe(BLOG, 0).await, owe(SHOP, 1).await];
     assert_eq!(world.statuses(&ids).await, ["pending", "pending"]);
+}
+
+#[tokio::test]
+async fn an_app_that_is_kept_apart_shares_no_mail_with_the_letterbox_or_with_a_form() {
+    let world = TestWorld::with(deployed(Some("shop"), "mails=own")).await;
+    let receipt = |revision: u32, name: &str| {
+        json!({
+            "family": "pledge_receipt", "key": { "pledgeId": "form-0001-0001" }, "revision": revision, "id": "digest",
+            "to": "bo@example.com",
+            "data": { "donorName": name, "amount": "5", "beneficiary": "Zoo", "reference": "r", "pledgedOn": "today" },
+            "delay": 3_600_000,
+        })
+    };
+    world.put_letter("letter-1", &receipt(1, "Bo").to_string()).await;
+    world.tick().await;
+    record(&world, SHOP, &receipt(0, "Bob")).await;
+    ask(&world, BLOG, "/v1/flows/pledges", &pledge()).await;
+    assert_eq!(mails(&world).await, 3);
 }
 
 /// Three mails to one person, from these domains.

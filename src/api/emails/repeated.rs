@@ -24,7 +24,7 @@ pub(super) struct Keyed {
     pub(super) mails: usize,
 }
 
-/// A mail of a request that passes its checks.
+/// A mail of a request that some settings accept.
 pub(super) struct Placed {
     /// Its place in the request.
     pub(super) index: usize,
@@ -53,13 +53,13 @@ impl Keyed {
         format!("{} {index} of {recorded}", self.hash)
     }
 
-    /// The place and the id of each mail that was recorded for this very request; empty if it is new. `accepted` has the place
-    /// and the hashed recipient of each mail that passes today's checks.
+    /// The place and the id of each mail that was recorded for this very request; empty if it is new. `recipients` has the place
+    /// and the hashed recipient of each mail that any settings accept, first of those that today's accept.
     pub(super) async fn recorded<W: World>(
         &self,
         world: &W,
         config: &Config,
-        accepted: &[(usize, String)],
+        recipients: &[(usize, String)],
     ) -> Result<Vec<(usize, String)>, DatabaseError> {
         if self.hash.is_empty() {
             return Ok(Vec::new());
@@ -81,8 +81,8 @@ impl Keyed {
             // Each later row needs a later place.
             let mut places = next..=self.mails.saturating_sub(rows.len()).saturating_add(found.len());
             let place = if means(row, &self.hash) {
-                // Schema 11's program did not record which part it took, so the recipient has to tell.
-                let same = accepted
+                // Releases up to 1770e08 did not record which part they took, so the recipient has to tell.
+                let same = recipients
                     .iter()
                     .find(|(index, to)| places.contains(index) && *to == row.recipient_hash);
                 Some(same.map_or(next, |(index, _)| *index))
@@ -97,8 +97,8 @@ impl Keyed {
     }
 }
 
-/// The argument `accepted` of [`Keyed::recorded`].
-pub(super) fn recipients(config: &Config, mails: &[Placed]) -> Vec<(usize, String)> {
+/// The argument `recipients` of [`Keyed::recorded`].
+pub(super) fn recipients<'a>(config: &Config, mails: impl Iterator<Item = &'a Placed>) -> Vec<(usize, String)> {
     let hash = |intent: &Intent| recipient_hash(&config.recipient_secret, intent.letter.recipients.first());
-    mails.iter().map(|mail| (mail.index, hash(&mail.intent))).collect()
+    mails.map(|mail| (mail.index, hash(&mail.intent))).collect()
 }

@@ -69,18 +69,28 @@ pub(super) async fn send<W: World>(
     };
 
     let (now, families) = (world.clock().now(), Families::of(world, config));
-    let (mut accepted, mut problems) = (Vec::new(), Vec::new());
+    let (mut accepted, mut problems, mut refused_today) = (Vec::new(), Vec::new(), Vec::new());
     for (index, mail) in mails.into_iter().enumerate() {
         let translated = intent_of(mail, now).map_err(|error| invalid(vec![error]));
         let checked = translated
-            .and_then(|intent| IntentRequest::of_emails(&intent, request.uploads, &keyed.hash).into_intent(&families))
-            .and_then(|mut intent| intent.refusal.take().map_or(Ok(intent), Err));
-        match checked {
-            Ok(intent) => accepted.push(Placed { index, intent }),
-            Err(problem) => problems.push((index, renamed(problem, (is_batch && !is_permissive).then_some(index)))),
-        }
+            .and_then(|intent| IntentRequest::of_emails(&intent, request.uploads, &keyed.hash).into_intent(&families));
+        let problem = match checked {
+            Ok(mut intent) => {
+                let refusal = intent.refusal.take();
+                let list = if refusal.is_some() {
+                    &mut refused_today
+                } else {
+                    &mut accepted
+                };
+                list.push(Placed { index, intent });
+                refusal
+            }
+            Err(problem) => Some(problem),
+        };
+        let position = (is_batch && !is_permissive).then_some(index);
+        problems.extend(problem.map(|problem| (index, renamed(problem, position))));
     }
-    let recipients = recipients(config, &accepted);
+    let recipients = recipients(config, accepted.iter().chain(&refused_today));
     let recorded = match problems.first() {
         Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
         Some(_) | None => record(world, config, &keyed, accepted).await,

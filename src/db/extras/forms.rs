@@ -3,6 +3,7 @@
 use libsql::Value;
 
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
+use crate::db::query::json;
 use crate::db::transaction::read_first;
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
@@ -72,7 +73,8 @@ pub enum Submitted {
     TooMany,
 }
 
-/// Records a form with its business rows and mails. A known form changes nothing.
+/// Records a form with its business rows and mails. A known form changes nothing. `anybodys_keys` has, for each
+/// intent, the keys under which another sender of the form would have recorded it.
 ///
 /// Repeatable: business rows are written only where the submission is not there yet, intents where their key is not.
 ///
@@ -83,6 +85,7 @@ pub async fn submit(
     submission: &Submission<'_>,
     fact: &Fact<'_>,
     intents: &[NewIntent],
+    anybodys_keys: &[Vec<String>],
     now: Millis,
 ) -> Result<Submitted, DatabaseError> {
     let form = match fact {
@@ -116,6 +119,14 @@ pub async fn submit(
             most = forms_max
         ),
     );
+    let mails = intents.iter().zip(anybodys_keys).map(|(intent, anybodys)| {
+        serde_json::json!({ "key": intent.key(), "secret_id": intent.fingerprint_secret_id, "anybodys": anybodys })
+    });
+    transaction.add(query!(
+        "extras/claim_form_keys",
+        id = id,
+        mails = json(&mails.collect::<Vec<_>>())
+    ));
     recording.insert(&mut transaction);
     // The lead comes before the submission, because its statement asks whether the submission is new.
     transaction.add(lead(submission, fact, now));

@@ -25,8 +25,6 @@ pub struct Invited {
     pub name: Option<String>,
     /// The business key of the mail.
     pub key: String,
-    /// The hash of the address.
-    pub recipient_hash: String,
 }
 
 /// The programme, and who invites to it.

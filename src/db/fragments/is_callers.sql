@@ -1,5 +1,5 @@
--- Condition: the mail `before` is the caller's, by the names in :owners. One that is nobody's counts if it goes to the
--- same person as `j`: a page, the letterbox, an earlier version or a token that is gone may have recorded it.
+-- Condition: the mail `before` is the caller's, by the names in :owners. That includes a mail to the same person as `j`
+-- under a name that no token has any more, because the caller may have been renamed.
 (before.app IN (SELECT value FROM json_each(:owners, '$.own'))
-    OR (coalesce(before.app, '') NOT IN (SELECT value FROM json_each(:owners, '$.others'))
+    OR (before.app IS NOT NULL AND before.app NOT IN (SELECT value FROM json_each(:owners, '$.others'))
       AND before.recipient_hash = j.value ->> 'recipient_hash'))

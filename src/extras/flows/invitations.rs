@@ -117,7 +117,6 @@ impl Rows {
             email: colleague.email.to_ascii_lowercase(),
             name: colleague.name.clone(),
             key: intent.key().to_owned(),
-            recipient_hash: intent.recipient_hash.clone(),
         });
         Ok(Self {
             invited: invited.collect(),

@@ -25,17 +25,16 @@ mod text;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::config::Config;
-use crate::db::extras::forms::{Fact, Submission, Submitted, submit};
+use crate::config::{Config, Owners};
+use crate::db::extras::forms::{Fact, Submission, Submitted, is_recorded, submit};
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
-use crate::mail::intent::{Intent, IntentRequest};
+use crate::mail::intent::{Intent, IntentRequest, joined};
 use crate::mail::problem::{Problem, Problems};
+use crate::mail::proof::keys::business_keys;
 use crate::mail::time::Millis;
-use crate::pipeline::intake::{
-    AcceptedIntent, Families, IntakeError, build_answer, new_intents_of_form, refuse_unless_known,
-};
+use crate::pipeline::intake::{AcceptedIntent, Families, IntakeError, build_answer, new_intents};
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -101,7 +100,19 @@ fn mails_of(
     Ok((mails, accepted.to_publish))
 }
 
-/// Records a form with its mails.
+/// The keys under which any app or page would have recorded this mail.
+fn anybodys_keys(config: &Config, intent: &Intent) -> Vec<String> {
+    let mut keys = Vec::new();
+    for space in Owners::all_key_spaces(config, &intent.family) {
+        for secret in config.keys.accepted() {
+            keys.extend(business_keys(secret, &space, &intent.identity, intent.revision));
+        }
+    }
+    keys
+}
+
+/// Records a form with its mails. Its id is unique among all apps and pages, so a known form is a repetition whoever sends it, and
+/// whatever today's settings say of its mails.
 async fn record_form<W: World>(
     world: &W,
     config: &Config,
@@ -110,9 +121,16 @@ async fn record_form<W: World>(
     intents: &[Intent],
     now: Millis,
 ) -> Result<Done, IntakeError> {
-    let new = new_intents_of_form(world, config, intents, now);
-    refuse_unless_known(world, intents, &new).await?;
-    let submitted = submit(world.database(), submission, fact, &new, now)
+    if let Some(problem) = joined(intents.iter().filter_map(|intent| intent.refusal.as_ref()))
+        && !is_recorded(world.database(), submission.id)
+            .await
+            .map_err(IntakeError::Database)?
+    {
+        return Err(refused(problem));
+    }
+    let new = new_intents(world, config, intents, now);
+    let anybodys: Vec<_> = intents.iter().map(|intent| anybodys_keys(config, intent)).collect();
+    let submitted = submit(world.database(), submission, fact, &new, &anybodys, now)
         .await
         .map_err(IntakeError::Database)?;
     match submitted {

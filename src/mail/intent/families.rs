@@ -9,6 +9,8 @@ use crate::mail::problem::FieldError;
 
 /// Bytes of a family's name.
 const NAME_BYTES_MAX: usize = 40;
+/// Fields of a family's key.
+const KEY_FIELDS_MAX: usize = 8;
 
 /// What intake has to know of a family.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -76,7 +78,8 @@ impl AnySettings {
         let name = intent.get("family")?.as_str()?;
         let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
         let sent = intent.get("key").and_then(Value::as_object);
-        let mut key_fields: Vec<String> = sent.into_iter().flat_map(|key| key.keys().cloned()).collect();
+        let names = sent.into_iter().flat_map(|key| key.keys().cloned());
+        let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
         if let Some(family) = families.shape(name) {
             key_fields.sort_by_key(|field| family.key_fields.iter().position(|declared| declared == field));
         }

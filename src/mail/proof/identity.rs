@@ -15,8 +15,8 @@ pub const KEY_TEXT_BYTES_MAX: usize = 2_048;
 /// Bytes of a caller's own key; as long as the provider allows its idempotency keys to be.
 pub const CALLER_KEY_BYTES_MAX: usize = 256;
 
-/// Fields of a tuple whose every order is tried: 24 orders.
-const REORDERED_FIELDS_MAX: usize = 4;
+/// Fields of a tuple whose every order is tried: six orders.
+const REORDERED_FIELDS_MAX: usize = 3;
 
 const ONE_OF_TWO: Fault = Fault::new(
     FieldCode::IdentityRequired,

@@ -28,45 +28,21 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    rows_of(
-        world,
-        config,
-        Owners::of_caller(config),
-        intents,
-        now,
-        world.file_store().is_some(),
-    )
+    rows_of(world, config, intents, now, world.file_store().is_some())
 }
 
-/// The same for the mails of a form, which have no files.
-pub(crate) fn new_intents_of_form<W: World>(
-    world: &W,
-    config: &Config,
-    intents: &[Intent],
-    now: Millis,
-) -> Vec<NewIntent> {
-    rows_of(world, config, Owners::of_form(config), intents, now, false)
-}
-
-/// As [`new_intents`], but all files stay in the database.
+/// The same, but all files stay in the database.
 pub(crate) fn new_intents_without_store<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
     now: Millis,
 ) -> Vec<NewIntent> {
-    rows_of(world, config, Owners::of_caller(config), intents, now, false)
+    rows_of(world, config, intents, now, false)
 }
 
-fn rows_of<W: World>(
-    world: &W,
-    config: &Config,
-    owners: Owners,
-    intents: &[Intent],
-    now: Millis,
-    has_store: bool,
-) -> Vec<NewIntent> {
-    let owners = Arc::new(owners);
+fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis, has_store: bool) -> Vec<NewIntent> {
+    let owners = Arc::new(Owners::of_caller(config));
     let mut database_room = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for intent in intents {

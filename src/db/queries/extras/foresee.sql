@@ -5,5 +5,6 @@ SELECT j.key AS position, o.id, o.status,
 FROM json_each(:intents) j
   LEFT JOIN outbox o ON o.id = coalesce({known_mail}, {shared_mail},
       (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
-        ORDER BY named.seq LIMIT 1))
+        ORDER BY named.seq LIMIT 1),
+      ({formerly_named}))
 ORDER BY j.key

@@ -3,6 +3,4 @@
 UPDATE outbox
 SET send_id = (SELECT j.value ->> 'send_id' FROM json_each(:intents) j, json_each(j.value, '$.former_send_ids') h
   WHERE h.value = outbox.send_id)
-WHERE id IN (SELECT before.id FROM json_each(:intents) j, json_each(j.value, '$.former_send_ids') h
-    CROSS JOIN outbox before ON before.send_id = h.value AND before.relay_at IS NOT NULL
-  WHERE {is_callers})
+WHERE id IN (SELECT ({formerly_named}) FROM json_each(:intents) j)
