@@ -482,7 +482,9 @@ CREATE TABLE receipts (
   outbox_id TEXT REFERENCES outbox (id),
   -- When its effects were written: in the same transaction as this.
   processed_at INTEGER,
-  is_exact INTEGER NOT NULL DEFAULT 0, details TEXT,
+  is_exact INTEGER NOT NULL DEFAULT 0,
+  details TEXT,
+  is_refusal INTEGER NOT NULL DEFAULT 0,
   CONSTRAINT receipts_name_a_mail CHECK (message_id IS NOT NULL OR tagged_id IS NOT NULL),
   CONSTRAINT only_matched_receipts_are_processed CHECK (processed_at IS NULL OR outbox_id IS NOT NULL)
 ) STRICT, WITHOUT ROWID;

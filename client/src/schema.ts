@@ -155,6 +155,7 @@ export type Cause =
   | 'purged'
   | 'queue_exhausted'
   | 'readable_again'
+  | 'recipient_left_out'
   | 'recipient_not_allowed'
   | 'recipient_suppressed'
   | 'recorded'

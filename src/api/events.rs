@@ -1,6 +1,6 @@
 //! `GET /v1/events`: the feed of events, for apps without an endpoint.
 
-use crate::config::Config;
+use crate::config::{App, Config};
 use crate::db::app_events::feed::{self, Feed, FeedRequest};
 use crate::http::answers::answers;
 use crate::http::lists::{Page, query_invalid};
@@ -33,6 +33,7 @@ pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         after: after.transpose()?,
         limit: page.limit,
         owner: config.owner(),
+        families: config.caller.as_ref().and_then(App::families),
         kept_apart: &config.apps_kept_apart(),
         kept_since: world.clock().now().minus(config.timing.retention),
     };

@@ -6,7 +6,7 @@
 
 use serde::Deserialize;
 
-use crate::config::Config;
+use crate::config::{App, Config};
 use crate::db::intake::statuses::{KnownStatus, standings};
 use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
@@ -38,6 +38,7 @@ pub(super) struct WakeRequest {
 pub(crate) async fn wake<W: World>(
     world: &W,
     config: &Config,
+    app: Option<&App>,
     request: &Request<'_>,
 ) -> Result<Response, DatabaseError> {
     let body: WakeRequest = match request.json_body() {
@@ -58,7 +59,7 @@ pub(crate) async fn wake<W: World>(
             break;
         }
     }
-    let rows = standings(world.database(), &ids, None).await?;
+    let rows = standings(world.database(), &ids, app).await?;
     Ok(Response {
         to_publish,
         ..shown(&rows)
@@ -79,7 +80,7 @@ pub(crate) async fn list<W: World>(
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
-    Ok(shown(&standings(world.database(), &ids, config.owner()).await?))
+    Ok(shown(&standings(world.database(), &ids, config.caller.as_ref()).await?))
 }
 
 fn are_ids(ids: &[&str]) -> bool {

@@ -25,6 +25,11 @@ impl App {
         self.has_own_mails.then_some(&self.name)
     }
 
+    /// The only families that it may use, if it has that rule.
+    pub fn families(&self) -> Option<&[String]> {
+        self.families.as_deref()
+    }
+
     /// Whether it may use this family.
     pub fn may_use(&self, family: &str) -> bool {
         self.families

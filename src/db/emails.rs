@@ -1,6 +1,7 @@
 //! Reads and moves the mails that an app sent through Resend's API.
 
 use crate::db::row::row;
+use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -13,9 +14,6 @@ use crate::ports::database::{Database, DatabaseError};
     reason = "the fields are the columns of the outbox, documented in the migrations"
 )]
 pub struct Email {
-    pub id: String,
-    pub family: String,
-    pub template: Option<String>,
     pub status: Status,
     pub cause: String,
     pub delivery: Option<String>,
@@ -23,21 +21,17 @@ pub struct Email {
     pub not_before: Option<i64>,
     /// `clicked` or `opened`, if the provider has reported that.
     pub engagement: Option<String>,
-    /// The letter as JSON; in a list, without HTML and text.
-    pub letter: String,
+    pub mail: StoredMail,
 }
 
 row!(Email {
-    id,
-    family,
-    template,
     status,
     cause,
     delivery,
     created_at,
     not_before,
-    engagement,
-    letter
+    engagement;
+    mail
 });
 
 /// Reads one of the app's mails; `None` if it has none with this id, or the letter is gone.

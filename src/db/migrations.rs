@@ -98,6 +98,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0011_support.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 12,
+        name: "0012_view",
+        script: include_str!("../../migrations/0012_view.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -23,6 +23,7 @@ pub mod publish;
 pub mod receipts;
 pub mod relay;
 pub mod row;
+pub mod stored_mail;
 mod transaction;
 mod waits;
 pub mod watch;

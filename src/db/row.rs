@@ -74,13 +74,15 @@ impl Rows {
 }
 
 /// Says that a row becomes this struct: `row!(Name { member, other = "column" })`. A member is read from the column of
-/// its name, or from the one that is given. A member that is left out does not compile.
+/// its name, or from the one that is given. A member that is left out does not compile. One after a semicolon is a struct,
+/// which is read from the same row.
 macro_rules! row {
-    ($name:ident { $($member:ident $(= $column:literal)?),* $(,)? }) => {
+    ($name:ident { $($member:ident $(= $column:literal)?),* $(,)? $(; $part:ident)? }) => {
         impl $crate::db::row::FromRow for $name {
             fn from_row(row: $crate::db::row::Row<'_>) -> Result<Self, $crate::ports::database::DatabaseError> {
                 let _ = row;
-                Ok(Self { $($member: row.get([$($column,)? stringify!($member)][0])?),* })
+                Ok(Self { $($member: row.get([$($column,)? stringify!($member)][0])?,)*
+                    $($part: $crate::db::row::FromRow::from_row(row)?)? })
             }
         }
     };

@@ -118,11 +118,11 @@ pub struct EventData {
     pub created_at: String,
     /// The sender.
     pub from: String,
-    /// The one recipient that the provider names, or else everybody in `to`.
+    /// The one recipient that the provider names, or else everybody in `to` who was not left out.
     pub to: Vec<String>,
     /// The subject, without the values of `secret`.
     pub subject: String,
-    /// The app's own tags.
+    /// The app's own tags, without the values of `secret`.
     pub tags: BTreeMap<String, String>,
     /// What only Sealpost knows.
     pub sealpost: OwnData,
@@ -157,7 +157,7 @@ pub enum Detail {
     },
     /// Of `email.clicked`.
     Click {
-        /// The link.
+        /// The link; `https://hidden.invalid/` if it has a secret or is the unsubscribe link.
         link: String,
         /// When it was followed.
         timestamp: String,

@@ -121,6 +121,11 @@ impl BounceKind {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::Permanent, Self::Transient, Self::Undetermined];
 
+    /// The kind with this name.
+    pub fn of(text: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|kind| kind.as_str() == text)
+    }
+
     /// The word of `receipts.detail`.
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -149,6 +154,8 @@ pub struct DeliveryEvent {
     pub event_type: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
+    /// Of a bounce: whether the provider says that the mail was refused, so that it is no out-of-office reply.
+    pub is_refusal: bool,
     /// When it happened, by the provider's clock.
     pub at: Millis,
     /// The provider's id of the mail.

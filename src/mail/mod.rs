@@ -19,6 +19,7 @@ pub mod problem;
 pub mod proof;
 pub mod providers;
 pub mod rates;
+pub mod reach;
 pub mod state_changes;
 pub mod status;
 pub mod time;

@@ -53,7 +53,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             cause: &mail.cause,
             delivery: mail.delivery.map(EventKind::as_str),
             why: explanation.why,
-            text: explanation.why.text(),
+            text: explanation.why.text_for(mail.recipients.len()),
             until: explanation.until.map(Time::from),
             stop: explanation.stop.map(StopCause::as_str),
             paused_for: explanation.pause.map(|pause| pause.scope.as_str()),

@@ -3,21 +3,17 @@
 use serde::Serialize;
 
 use super::handler::{Context, Failure};
-use super::reveal::{RevealArguments, mailboxes};
+use super::reveal::RevealArguments;
 use super::send_again::sendable;
 use super::story::{intent_id, no_such_intent};
 use super::timeline::{Timeline, timeline};
-use super::wording::wording;
-use crate::config::Config;
-use crate::db::operate::message::{FileRow, Original, message};
+use crate::db::operate::message::{FileRow, message};
+use crate::db::stored_mail::StoredMail;
 use crate::http::answers::answers;
 use crate::http::lists::note;
 use crate::http::message::Response;
-use crate::mail::message::address::without_needless_quotes;
-use crate::mail::message::letter::Letter;
-use crate::mail::message::recipients::Role;
+use crate::pipeline::view::{MailView, Wording, mailbox};
 use crate::ports::{Clock as _, World};
-use crate::render::message::senders;
 
 /// Where the text of an answer is from.
 #[derive(Clone, Copy, Serialize)]
@@ -37,13 +33,14 @@ pub(crate) enum TextSource {
 }
 
 impl TextSource {
-    fn of(mail: &Original, is_read: bool, config: &Config) -> Self {
-        match (&mail.letter, &mail.template, mail.template_version.as_deref()) {
-            (None, ..) => Self::Gone,
-            _ if !is_read => Self::Unreadable,
-            (_, None, _) => Self::Stored,
-            (_, Some(name), Some(then)) if config.policy.version_of(name) != Some(then) => Self::TemplateChanged,
-            (_, Some(_), _) => Self::Rendered,
+    fn of(mail: &StoredMail, view: Option<&MailView<'_>>, wording: &Wording) -> Self {
+        match view {
+            None if mail.letter.is_none() => Self::Gone,
+            None => Self::Unreadable,
+            Some(_) if wording.html.is_none() && wording.text.is_none() => Self::Unreadable,
+            Some(_) if mail.template.is_none() => Self::Stored,
+            Some(view) if view.has_template_changed() => Self::TemplateChanged,
+            Some(_) => Self::Rendered,
         }
     }
 
@@ -74,30 +71,38 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         return Ok(no_such_intent());
     };
     let again = sendable(world, config, &mail, now).map(|(_, letter)| letter.secret.is_empty());
-    let letter = mail.letter.as_deref().and_then(|json| Letter::from_json(json).ok());
-    let letter = letter.as_ref();
-    let wording = letter.and_then(|letter| wording(id, mail.template.as_deref(), letter, config));
-    let content = TextSource::of(&mail, wording.is_some(), config);
-    let wording = wording.unwrap_or_default();
-    let (from, reply_to) = letter.map(|letter| sender(letter, &mail.family, config)).unzip();
-    let [to, cc, bcc] =
-        [Role::To, Role::Cc, Role::Bcc].map(|role| letter.map(|letter| mailboxes(letter, role)).unwrap_or_default());
+    let mail = mail.into_stored(id);
+    let view = MailView::of(&mail, config);
+    let view = view.as_ref();
+    let wording = view.map(MailView::wording).unwrap_or_default();
+    let content = TextSource::of(&mail, view, &wording);
+    let (from, reply_to) = view.map(MailView::senders).unzip();
+    let [to, cc, bcc] = view.map(MailView::mailboxes).unwrap_or_default();
+    let mut course = timeline(&course, config);
+    for (one, (_, address)) in course
+        .recipients
+        .iter_mut()
+        .zip(view.into_iter().flat_map(MailView::named))
+    {
+        one.address = Some(mailbox(address));
+    }
     Ok(Response::json(
         200,
         ShownMessage {
-            course: timeline(&course, config),
+            course,
             content,
             notice: content.notice(),
             from,
             to,
             cc,
             bcc,
+            left_out: view.map(MailView::left_out).unwrap_or_default(),
             reply_to: reply_to.unwrap_or_default(),
             subject: wording.subject,
             html: wording.html,
             text: wording.text,
-            hidden: letter.iter().flat_map(|letter| letter.secret.keys().cloned()).collect(),
-            files: files.iter().map(file).collect(),
+            hidden: view.map(MailView::secret_names).unwrap_or_default(),
+            files: files.iter().map(|row| file(row, view)).collect(),
             send_again: MaySendAgain {
                 possible: again.is_ok(),
                 to_another_address: again == Ok(true),
@@ -107,21 +112,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     ))
 }
 
-/// The sender and the reply addresses. Where the letter names none, they are those of today's settings.
-fn sender(letter: &Letter, family: &str, config: &Config) -> (String, Vec<String>) {
-    let (from, mut reply_to) = senders(config.policy.family(family), &letter.head);
-    if reply_to.is_empty() {
-        reply_to.extend(config.sender.reply_to.clone());
-    }
-    (
-        without_needless_quotes(from.unwrap_or_else(|| config.sender.from.clone())),
-        reply_to.into_iter().map(without_needless_quotes).collect(),
-    )
-}
-
-fn file(row: &FileRow) -> ShownFile<'_> {
+fn file<'a>(row: &'a FileRow, view: Option<&MailView<'_>>) -> ShownFile<'a> {
     ShownFile {
-        name: &row.name,
+        name: view.map(|view| view.hide(&row.name)).unwrap_or_default(),
         content_type: row.content_type.as_deref(),
         bytes: row.bytes,
         inline: row.inline,
@@ -131,7 +124,8 @@ fn file(row: &FileRow) -> ShownFile<'_> {
 answers! {
     /// A file of a mail, without its content.
     struct ShownFile<'a> {
-        name: &'a str,
+        /// Empty if the mail's letter cannot be read.
+        name: String,
         content_type: Option<&'a str>,
         /// Null for a file that the provider fetches.
         bytes: Option<i64>,
@@ -158,6 +152,8 @@ answers! {
         to: Vec<String>,
         cc: Vec<String>,
         bcc: Vec<String>,
+        /// Those whom the app named, and to whom it was not sent.
+        left_out: Vec<String>,
         reply_to: Vec<String>,
         subject: Option<String>,
         /// The sender's markup as it is. Show it only in a sandbox.

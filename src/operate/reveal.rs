@@ -3,16 +3,13 @@
 use serde::Deserialize;
 
 use super::handler::{Context, Failure};
-use super::wording::wording;
 use crate::db::operate::reveal::{reveal, reveal_mails};
 use crate::http::answers::{Items, answers};
 use crate::http::lists::note;
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
-use crate::mail::message::address::{Address, without_needless_quotes};
-use crate::mail::message::letter::Letter;
-use crate::mail::message::recipients::Role;
+use crate::pipeline::view::MailView;
 use crate::ports::{Clock as _, World};
 
 #[derive(Deserialize)]
@@ -33,20 +30,32 @@ struct ListArguments {
 
 /// Logs the access, and answers with the recipient.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
-    let Context { world, value: id, .. } = context;
+    let Context {
+        world,
+        config,
+        value: id,
+        ..
+    } = context;
     let arguments: RevealArguments = context.request.json_body()?;
     let note = note(arguments.note)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let letter = reveal(world.database(), id, &attribution).await?;
-    Ok(match letter.as_deref().map(Letter::from_json) {
-        Some(Ok(letter)) => {
-            let [to, cc, bcc] = [Role::To, Role::Cc, Role::Bcc].map(|role| {
-                let mailboxes: Vec<_> = letter.recipients.of(role).map(Address::mailbox).collect();
-                Some(mailboxes.join(", ")).filter(|text| !text.is_empty())
-            });
-            Response::json(200, Revealed { id, to, cc, bcc })
+    let mail = reveal(world.database(), id, &attribution).await?;
+    Ok(match mail.as_ref().map(|mail| MailView::of(mail, config)) {
+        Some(Some(view)) => {
+            let line = |mailboxes: Vec<String>| Some(mailboxes.join(", ")).filter(|text| !text.is_empty());
+            let ([to, cc, bcc], left_out) = (view.mailboxes().map(line), line(view.left_out()));
+            Response::json(
+                200,
+                Revealed {
+                    id,
+                    to,
+                    cc,
+                    bcc,
+                    left_out,
+                },
+            )
         }
-        Some(Err(_)) => Response::problem(
+        Some(None) => Response::problem(
             RefusalCode::LetterUnreadable,
             "The stored letter is not what it should be.",
         ),
@@ -71,22 +80,17 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Response, 
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let rows = reveal_mails(world.database(), &ids, &attribution).await?;
     let items = rows.iter().map(|row| {
-        let letter = row.letter.as_deref().and_then(|json| Letter::from_json(json).ok());
-        let template = row.template.as_deref().filter(|_| row.is_cut != Some(true));
-        let subject = |letter| wording(&row.id, template, letter, config)?.subject;
+        let view = MailView::of(&row.mail, config);
+        let [to, ..] = view.as_ref().map(MailView::mailboxes).unwrap_or_default();
+        let is_cut = row.is_cut == Some(true);
         RevealedMail {
-            id: &row.id,
-            to: letter.iter().flat_map(|letter| mailboxes(letter, Role::To)).collect(),
-            subject: letter.as_ref().and_then(subject),
+            id: &row.mail.id,
+            to,
+            left_out: view.iter().flat_map(MailView::left_out).collect(),
+            subject: view.and_then(|view| if is_cut { view.own_subject() } else { view.subject() }),
         }
     });
     Ok(Response::json(200, Items { items: items.collect() }))
-}
-
-/// The recipients in one field, as people write them.
-pub(super) fn mailboxes(letter: &Letter, role: Role) -> Vec<String> {
-    let mailboxes = letter.recipients.of(role).map(Address::mailbox);
-    mailboxes.map(without_needless_quotes).collect()
 }
 
 answers! {
@@ -94,6 +98,9 @@ answers! {
     struct RevealedMail<'a> {
         id: &'a str,
         to: Vec<String>,
+        /// Those whom the app named, and to whom it was not sent.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        left_out: Vec<String>,
         /// Also null for a mail with more than 40 kB of template data.
         subject: Option<String>,
     }
@@ -107,5 +114,8 @@ answers! {
         cc: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]
         bcc: Option<String>,
+        /// Those whom the app named, and to whom it was not sent.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        left_out: Option<String>,
     }
 }

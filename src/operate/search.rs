@@ -11,6 +11,7 @@ use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, is_sha256, query_invalid, refuse_unknown_family};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
+use crate::mail::delivery::EventKind;
 use crate::mail::family::Family;
 use crate::mail::message::address;
 use crate::mail::proof::identity::{Identity, KEY_TEXT_BYTES_MAX, KeyValue};
@@ -73,10 +74,12 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let has_more = rows.len() > page.limit;
     rows.truncate(page.limit);
     let next = rows.last().filter(|_| has_more).map(|last| last.seq).or(rest);
+    let items = rows.iter().map(|row| shown(row, hash.as_deref()));
+    let items = items.filter(|mail| filter.state.is_none_or(|state| state == mail.state));
     Ok(Response::json(
         200,
         FoundMails {
-            items: rows.iter().map(shown).collect(),
+            items: items.collect(),
             next: next.map(|seq| seq.to_string()),
             recipient_hash: hash,
         },
@@ -173,15 +176,18 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
     tuples.chain([Identity::Caller(text.to_owned())]).collect()
 }
 
-fn shown(row: &FoundRow) -> FoundMail<'_> {
+/// A mail as it stands for the person who was sought, if one was.
+fn shown<'a>(row: &'a FoundRow, hash: Option<&str>) -> FoundMail<'a> {
+    let reached = row.reach.of(hash);
     FoundMail {
         id: &row.id,
         seq: row.seq,
         family: &row.family,
-        state: &row.state,
-        status: row.status,
-        cause: &row.cause,
-        delivery: row.delivery.as_deref(),
+        state: reached.state(),
+        status: reached.status,
+        cause: reached.cause(&row.cause),
+        delivery: reached.delivery.map(EventKind::as_str),
+        unclear: reached.is_unclear,
         created_at: time(row.created_at),
         settled_at: row.settled_at.map(time),
         resend_of: row.resend_of.as_deref(),
@@ -189,7 +195,7 @@ fn shown(row: &FoundRow) -> FoundMail<'_> {
 }
 
 answers! {
-    /// A mail that a search has found.
+    /// A mail that a search has found. If `q` names a recipient, its state is what is known of them.
     struct FoundMail<'a> {
         id: &'a str,
         seq: i64,
@@ -199,6 +205,8 @@ answers! {
         status: Status,
         cause: &'a str,
         delivery: Option<&'a str>,
+        /// Whether a bounce, a complaint or the provider's suppression is not known to be somebody else's.
+        unclear: bool,
         created_at: Time,
         settled_at: Option<Time>,
         resend_of: Option<&'a str>,
@@ -207,7 +215,7 @@ answers! {
     /// One page of a search, the newest mail first.
     struct FoundMails<'a> {
         items: Vec<FoundMail<'a>>,
-        /// Send it as `after` for the next page; null on the last one. Without `q`, even an empty page may have one.
+        /// Send it as `after` for the next page; null on the last one. Even an empty page may have one.
         next: Option<String>,
         /// If `q` names a recipient: the hash, which finds the same mails and names nobody.
         recipient_hash: Option<String>,

@@ -12,6 +12,7 @@ use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
+use crate::mail::delivery::EventKind;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::time::Millis;
@@ -204,7 +205,7 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Respons
             recipient_hash: &hash,
             entries: entries.iter().map(|entry| shown(entry, now)).collect(),
             history: history.iter().map(change).collect(),
-            mails: mails.iter().map(mail).collect(),
+            mails: mails.iter().map(|one| mail(one, &hash)).collect(),
         },
     ))
 }
@@ -233,13 +234,14 @@ fn change(change: &Change) -> SuppressionChange<'_> {
     }
 }
 
-fn mail(mail: &Latest) -> RecipientMail<'_> {
+fn mail<'a>(mail: &'a Latest, hash: &str) -> RecipientMail<'a> {
+    let reached = mail.reach.of(Some(hash));
     RecipientMail {
         id: &mail.id,
         family: &mail.family,
-        status: &mail.status,
-        cause: &mail.cause,
-        delivery: mail.delivery.as_deref(),
+        status: reached.status.as_str(),
+        cause: reached.cause(&mail.cause),
+        delivery: reached.delivery.map(EventKind::as_str),
         created_at: time(mail.created_at),
     }
 }

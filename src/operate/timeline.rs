@@ -10,6 +10,7 @@ use crate::http::message::Response;
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
+use crate::mail::reach::Reach;
 use crate::mail::status::{Standing, Status};
 use crate::ports::World;
 
@@ -37,6 +38,16 @@ pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> 
     }
     steps.extend(story.attempts.iter().filter_map(failed_attempt));
     steps.extend(states(story));
+    let left_out = course.reach.left_out.iter().filter(|_| row.status == Status::Sent);
+    steps.extend(left_out.map(|position| {
+        let text = "It was not sent to them, because they were suppressed or this deployment may not write to them.";
+        step(
+            row.settled_at.unwrap_or(row.updated_at),
+            "left_out",
+            &about(*position, text),
+            None,
+        )
+    }));
     steps.extend(deliveries(story));
     let has_endpoint = has_endpoint(config, row.app.as_deref());
     let app_events = course.app_events.iter().rev();
@@ -57,8 +68,26 @@ pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> 
         state: &row.state,
         resend_of: row.resend_of.as_deref(),
         sent_again_as: course.copies.iter().map(|copy| copy.id.as_str()).collect(),
+        recipients: recipients(&course.reach),
         timeline,
     }
+}
+
+fn recipients(reach: &Reach) -> Vec<RecipientState<'_>> {
+    let each = reach.each().filter(|_| reach.differs_by_recipient());
+    let shown = each.map(|one| RecipientState {
+        recipient_hash: one.hash,
+        address: None,
+        state: one.state(),
+        left_out: one.is_left_out,
+        unclear: one.is_unclear,
+    });
+    shown.collect()
+}
+
+/// A sentence about the recipient at this position.
+fn about(position: usize, text: &str) -> String {
+    format!("Recipient {}: {text}", position.saturating_add(1))
 }
 
 /// Whether the webhook posts this app's events: to its own endpoint, or to the common one unless it is kept apart.
@@ -147,12 +176,19 @@ fn deliveries(story: &Story) -> Vec<Timed<'_>> {
     let row = &story.intent;
     let receipts = story.receipts.iter();
     let mut told: Vec<_> = receipts
-        .map(|one| (one.at.min(one.received_at), one.news.as_str(), one.detail.as_deref()))
+        .map(|one| {
+            (
+                one.at.min(one.received_at),
+                one.news.as_str(),
+                one.detail.as_deref(),
+                Some(one),
+            )
+        })
         .collect();
     if let (true, Some(at), Some(delivery)) = (told.is_empty(), row.delivery_at, &row.delivery) {
-        told.push((at, delivery, row.delivery_detail.as_deref()));
+        told.push((at, delivery, row.delivery_detail.as_deref(), None));
     }
-    let steps = told.into_iter().filter_map(|(at, news, detail)| {
+    let steps = told.into_iter().filter_map(|(at, news, detail, receipt)| {
         let kind = EventKind::of(news)?;
         let text = match (kind, detail) {
             (EventKind::Scheduled | EventKind::Sent, _) => return None,
@@ -163,14 +199,22 @@ fn deliveries(story: &Story) -> Vec<Timed<'_>> {
             (EventKind::Failed, _) => "The provider could not send it after all.",
             (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
             (EventKind::Bounced, Some("permanent")) => "It bounced: the address takes no mail.",
+            (EventKind::Bounced, Some("transient")) if receipt.is_some_and(|one| one.is_refusal) => {
+                "It bounced for a passing reason, such as a full mailbox."
+            }
             (EventKind::Bounced, Some("transient")) => {
                 "It bounced for a passing reason, such as a full mailbox or an out-of-office reply."
             }
             (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
             (EventKind::Complained, _) => "The recipient marked it as spam.",
         };
+        let text = match receipt.and_then(|one| one.position) {
+            Some(position) => about(position, text),
+            None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
+            None => text.to_owned(),
+        };
         // The provider has its own clock, and nothing is delivered before it is accepted.
-        Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), text, detail))
+        Some(step(at.max(row.settled_at.unwrap_or(at)), kind.as_str(), &text, detail))
     });
     let unsubscribed = "The recipient used its link to unsubscribe.";
     let unsubscribed = row
@@ -199,12 +243,26 @@ answers! {
     struct TimelineStep<'a> {
         at: Time,
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
-        /// `unsubscribed`, `app_event`, `sent_again` or `pruned`.
+        /// `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
         step: &'static str,
         /// The same for a person.
         text: String,
         /// The cause, the provider's code, the kind of a bounce, or the type of an event for the app.
         code: Option<&'a str>,
+    }
+
+    /// What is known of one recipient.
+    struct RecipientState<'a> {
+        recipient_hash: &'a str,
+        /// Only where the mail's text is shown.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        address: Option<String>,
+        /// The mail's state for this recipient.
+        state: &'static str,
+        /// Whether it was not sent to them. Their state is `suppressed` then.
+        left_out: bool,
+        /// Whether a bounce, a complaint or the provider's suppression is not known to be somebody else's.
+        unclear: bool,
     }
 
     /// What happened to a mail, the oldest step first.
@@ -217,6 +275,8 @@ answers! {
         resend_of: Option<&'a str>,
         /// The mails that repeat this one.
         sent_again_as: Vec<&'a str>,
+        /// Everybody whom the app named, through `to`, `cc` and `bcc`. Empty if it named one, who was not left out.
+        recipients: Vec<RecipientState<'a>>,
         timeline: Vec<TimelineStep<'a>>,
     }
 }

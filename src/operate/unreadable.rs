@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::dead_letters::retry;
 use super::handler::{Context, Failure};
+use super::parked_body::without_secrets;
 use super::queues;
 use super::story::time;
 use crate::config::Config;
@@ -71,7 +72,9 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
 }
 
 pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
-    let Context { world, value, .. } = context;
+    let Context {
+        world, config, value, ..
+    } = context;
     let hash = entry_hash(value)?;
     let attribution = context.operator.attribution(None, world.clock().now());
     Ok(match unreadable::show(world.database(), hash, &attribution).await? {
@@ -79,7 +82,7 @@ pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, 
             200,
             ParkedWithBody {
                 entry: shown(&entry),
-                body: &body,
+                body: &without_secrets(world.database(), config, &entry.source, &body).await?,
             },
         ),
         None => no_such_entry(),

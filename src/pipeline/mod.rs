@@ -14,6 +14,7 @@
 //! 2. `consume/render.rs` copies it from the letter into a `Draft`, and `render::compose` into a `Message`.
 //! 3. Each provider's `encode` writes it into the body, or its `cannot_carry` refuses it. Nothing outside `provider` reads
 //!    that body.
+//! 4. `view` shows it to apps and operators, without the secrets in it.
 //!
 //! Outside the letter, recipients are known only by hashes (`intake/rows.rs`): the first in the mail's row, and all of them
 //! in `outbox_recipients` if there are several. These hashes decide about suppressions (`mail::facts`), the pace of
@@ -33,3 +34,4 @@ pub(crate) mod quiet_hours;
 pub mod receipts;
 pub mod relay;
 pub(crate) mod unreadable;
+pub(crate) mod view;

@@ -65,7 +65,8 @@ pub trait Provider: Debug + Sync {
         None
     }
 
-    /// Whether its events say which of several recipients they are about.
+    /// Whether its events always say which of several recipients they are about. Otherwise that depends on the mail
+    /// (`fragments/event_is_about_one.sql`).
     fn events_name_their_recipient(&self) -> bool {
         false
     }

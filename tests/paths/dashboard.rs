@@ -361,3 +361,31 @@ async fn only_a_posted_confirmation_with_its_reason_changes_anything() {
             .contains(&format!(">{button}</button>"))
     );
 }
+
+#[tokio::test]
+async fn the_page_of_a_mail_to_several_tells_what_is_known_of_each() {
+    let world = TestWorld::new().await;
+    world.suppress("d@three.example.com").await;
+    let id = world.record(&[crate::recipients::to_four("1")]).await.remove(0);
+    world.deliver().await;
+    for (name, kind) in [("a", "email.delivered"), ("b", "email.bounced")] {
+        let to = json!({ "to": [format!("{name}@one.example.com")] });
+        hear(&world, name, &message_ids(&world)[0], kind, to).await;
+    }
+    let mut browser = Browser::sign_in(&world).await;
+    let page = browser.open(&format!("/dashboard/mail?id={id}")).await;
+    assert!(!page.contains("did not reach") && !page.contains("example.com"));
+    let page = browser.submit("Show the mail", &[]).await;
+    let list = page.split_once("class=\"recipients\"").unwrap().1;
+    let wanted = [
+        ("a@one", "Delivered"),
+        ("b@one", "Bounced"),
+        ("c@two", "Sent"),
+        ("d@three", "Left out"),
+    ];
+    for (item, (address, state)) in list.split("</li>").zip(wanted) {
+        assert!(item.contains(address) && item.contains(state), "{item}");
+    }
+    let page = browser.open("/dashboard/mails?q=d%40three.example.com").await;
+    assert!(page.contains("This recipient was left out"));
+}

@@ -222,3 +222,28 @@ async fn an_app_that_is_kept_apart_hears_of_its_own_mails_and_nobody_else_does()
         assert_eq!(to, [&json!(format!("{app}@example.com"))]);
     }
 }
+
+#[tokio::test]
+async fn a_token_with_families_reads_only_their_events_whatever_lies_between() {
+    let tokens = tokens_of(&["shop", "blog"]);
+    let settings = [
+        ("PRODUCER_TOKENS", tokens.as_str()),
+        ("PRODUCER_RULES", "shop: families=emails"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    let foreign = world.notices(3).await;
+    world.deliver().await;
+    // More foreign events than one page looks through.
+    let many = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2100)
+        INSERT INTO events (outbox_id, to_status, cause, at) SELECT id, 'sent', 'accepted', created_at
+        FROM n, outbox WHERE id = ?1";
+    world.sql(many, vec![foreign[0].clone().into()]).await;
+    for to in ["ada", "eve"] {
+        let answer = world.post("/emails", "Bearer blog", &crate::emails::email(to)).await;
+        world.finish(&answer).await;
+        world.deliver().await;
+    }
+    let (events, _) = read(&world, "Bearer shop", "", 1).await;
+    let to: Vec<&Json> = events.iter().map(|event| &event["data"]["to"][0]).collect();
+    assert_eq!(to, ["ada@example.com", "eve@example.com"]);
+}

@@ -62,5 +62,6 @@ mod thundering;
 mod time;
 mod unknown;
 mod urgent;
+mod view;
 mod watch;
 mod webhook;

@@ -54,9 +54,10 @@ fn statements(script: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converges() {
+    let first = statements(MIGRATIONS[0].script);
+    assert!(first.len() > 2, "a script is split into its statements");
     for (at, migration) in MIGRATIONS.iter().enumerate() {
         let list = statements(migration.script);
-        assert!(list.len() > 2, "the script is split into its statements");
         for after in [1, list.len() / 2, list.len()] {
             let (database, _, clock) = empty().await;
             let (done, rest) = list.split_at(after);

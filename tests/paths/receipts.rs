@@ -122,6 +122,9 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
         (["sent", "Transient", "delivery_delayed"], "bounced"),
         (["Permanent", "Transient", "opened"], "bounced"),
         (["failed", "Transient", "delivered"], "failed"),
+        (["sent", "delivered", "MailboxFull"], "bounced"),
+        (["delivered", "Smtp", "Transient"], "bounced"),
+        (["delivered", "MailboxFull", "opened"], "delivered"),
     ] {
         let orders = [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
         let world = TestWorld::new().await;
@@ -133,12 +136,12 @@ async fn a_bounce_that_is_not_permanent_gives_way_to_proof_of_delivery_in_every_
             let events = kinds.map(|kind| {
                 world.clock.advance(MINUTE);
                 if kind.starts_with(char::is_uppercase) {
-                    event(
-                        &world,
-                        message_id,
-                        "email.bounced",
-                        &json!({ "bounce": { "type": kind } }),
-                    )
+                    let bounce = match kind {
+                        "MailboxFull" => json!({ "type": "Transient", "subType": kind }),
+                        "Smtp" => json!({ "type": "Transient", "subType": "General", "diagnosticCode": ["smtp; 452"] }),
+                        _ => json!({ "type": kind }),
+                    };
+                    event(&world, message_id, "email.bounced", &json!({ "bounce": bounce }))
                 } else {
                     event(&world, message_id, &format!("email.{kind}"), &json!({}))
                 }

@@ -245,7 +245,7 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
 }
 
 #[tokio::test]
-async fn resends_bounce_suppresses_nobody_of_several_and_the_mail_says_so() {
+async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_says_so() {
     let world = TestWorld::new().await;
     // The event lists one address in `to`, but the copy may be what bounced.
     let mut intent = to_four("1");

@@ -15,7 +15,7 @@ pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
         "timeline" => Value::Object(course(body)),
         "message" => {
             let head = [
-                "from", "to", "cc", "bcc", "replyTo", "subject", "notice", "hidden", "files",
+                "from", "to", "cc", "bcc", "leftOut", "replyTo", "subject", "notice", "hidden", "files",
             ];
             let mut shown = course(body);
             shown.extend(pick(body, &head));
@@ -29,6 +29,12 @@ pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
 
 fn course(body: &Value) -> Map<String, Value> {
     let mut shown = pick(body, &["id", "family", "state"]);
+    let each = list(body, "recipients").zip(1..).map(|(one, number): (_, u32)| {
+        let mut row = pick(one, &["address", "state"]);
+        row.insert("seq".to_owned(), number.into());
+        Value::Object(row)
+    });
+    shown.insert("recipients".to_owned(), each.collect());
     let steps = list(body, "timeline").map(|step| Value::Object(pick(step, &["at", "text"])));
     shown.insert("timeline".to_owned(), steps.collect());
     shown

@@ -146,19 +146,21 @@ impl Courier {
     }
 }
 
-/// The events of a mail, each with whom it is about. Cloudflare has one for each recipient; Resend has one of a kind,
-/// however many it is about.
+/// The events of a mail, each with whom it is about. Cloudflare has one for each recipient. Resend has one for each in `to`, and
+/// one for the copies if it has no other of that kind.
 fn events_of(sent: &Sent) -> Vec<(&'static str, String)> {
     let of_kind = |kind: &'static str| {
         // That a mail was sent is about no one recipient.
-        let is_for_each = sent.is_binding && kind != "email.sent";
+        let has_own =
+            move |one: &str| kind != "email.sent" && (sent.is_binding || sent.mail.to.iter().any(|to| to == one));
         let meant = sent
             .mail
             .recipients()
             .filter(move |one| events_for(one).contains(&kind));
         meant
-            .take(if is_for_each { usize::MAX } else { 1 })
-            .map(move |one| (kind, one.to_owned()))
+            .enumerate()
+            .filter(move |(place, one)| *place == 0 || has_own(one))
+            .map(move |(_, one)| (kind, one.to_owned()))
     };
     KINDS.into_iter().flat_map(of_kind).collect()
 }

@@ -209,7 +209,7 @@ fn told(mut model: Model, pointer: &str) -> Value {
 }
 
 #[test]
-fn of_several_recipients_cloudflare_names_each_and_resend_none() {
+fn of_several_recipients_cloudflare_names_each_and_resend_those_in_to() {
     let each = json!([
         ["cf.email.sending.message.delivered", "a@acme.test"],
         ["cf.email.sending.message.delivered", "b@acme.test"],
@@ -217,7 +217,11 @@ fn of_several_recipients_cloudflare_names_each_and_resend_none() {
         ["cf.email.sending.message.bounced", "bounced@resend.dev"],
     ]);
     assert_eq!(told(with_several(true), "/payload/recipient"), each);
-    let to = ["a@acme.test", "b@acme.test"];
-    let whole = json!([["email.sent", to], ["email.delivered", to], ["email.bounced", to]]);
-    assert_eq!(told(with_several(false), "/data/to"), whole);
+    let in_to = json!([
+        ["email.sent", ["a@acme.test"]],
+        ["email.delivered", ["a@acme.test"]],
+        ["email.delivered", ["b@acme.test"]],
+        ["email.bounced", ["a@acme.test", "b@acme.test"]],
+    ]);
+    assert_eq!(told(with_several(false), "/data/to"), in_to);
 }

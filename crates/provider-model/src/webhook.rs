@@ -102,8 +102,8 @@ impl Model {
     }
 
     /// [`Model::event`] for what happened to one recipient in `to`, `cc` or `bcc`. Of a mail that came through
-    /// [`super::binding`] it names that one alone. Resend's has the whole `to` whoever is meant: its sources disagree,
-    /// and this reading tells the receiver least.
+    /// [`super::binding`] it names that one alone, and so does Resend's for somebody in `to`. Resend does not document the event
+    /// about a copy: here it has the whole `to`, which tells the receiver least.
     ///
     /// # Errors
     /// [`WebhookError`] for a mail, a recipient or a type that nobody knows.
@@ -122,8 +122,8 @@ impl Model {
             .recipients()
             .find(is_meant)
             .ok_or(WebhookError::UnknownRecipient)?;
-        if sent.is_binding {
-            extra.insert("to".to_owned(), json!([meant]));
+        if sent.is_binding || sent.mail.to.iter().any(|one| one == meant) {
+            extra.entry("to").or_insert(json!([meant]));
         }
         self.event(now, id, kind, extra)
     }

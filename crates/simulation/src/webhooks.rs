@@ -86,11 +86,17 @@ fn bounce(kind: &str) -> Item {
     }
 }
 
+fn full_mailbox() -> Item {
+    let mut item = bounce("Transient");
+    item.extra["bounce"]["subType"] = json!("MailboxFull");
+    item
+}
+
 /// What becomes of a mail.
 fn story(sim: &Sim) -> Vec<Item> {
     match sim.choices.below(Subject::EventKind, 11) {
         0 => vec![item("sent"), item("delivered")],
-        1 => vec![item("sent"), bounce("Transient")],
+        1 => vec![item("delivered"), full_mailbox()],
         // An absence note comes back.
         2 => vec![item("delivered"), bounce("Transient"), item("opened"), item("clicked")],
         3 => vec![item("sent"), item("delivery_delayed"), item("delivered")],
@@ -152,11 +158,17 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
     }
     let at = sim.now();
     let kind = format!("email.{}", item.news);
-    let (body, is_binding) = sim.with_provider(scope, |model| {
-        let is_binding = model.ledger().find(message_id).is_some_and(|sent| sent.is_binding);
+    let (body, is_binding, is_named) = sim.with_provider(scope, |model| {
+        let sent = model.ledger().find(message_id);
+        let is_binding = sent.is_some_and(|sent| sent.is_binding);
+        // Resend's event about a copy lists `to`, and so looks like one about the only address there.
+        let is_named = sent.map(|sent| &sent.mail).is_some_and(|mail| {
+            mail.recipients().count() == 1 || (mail.to.len() > 1 && mail.to.iter().any(|one| one.contains(to)))
+        });
         (
             model.event_about(Millis::new(at), message_id, &kind, to, extra).ok(),
             is_binding,
+            is_named,
         )
     });
     let (body, tagged) = if is_binding {
@@ -164,8 +176,7 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
     } else {
         (body?, tagged)
     };
-    // Resend does not say which of several recipients it means.
-    let suppresses = item.suppresses && (is_binding || !sim.oracle.is_one_of_several(to));
+    let suppresses = item.suppresses && (is_binding || is_named);
     let told = Told {
         message_id: message_id.to_owned(),
         news: item.news,
@@ -173,8 +184,9 @@ fn event(sim: &Sim, scope: &str, message_id: &str, item: &Item, to: &str, tagged
         tagged,
         suppresses: suppresses.then(|| hash_of(sim.config(Program::First), to)),
         heard_at: 0,
-        // Cloudflare calls every bounce soft that is not permanent.
-        is_transient: item.extra["bounce"]["type"] == "Transient" || body.contains(r#""type":"soft""#),
+        may_be_absence: !is_binding
+            && item.extra["bounce"]["type"] == "Transient"
+            && item.extra["bounce"]["subType"] == "General",
     };
     sim.oracle.said(&told);
     Some((body, told))

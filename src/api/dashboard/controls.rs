@@ -18,7 +18,9 @@ use crate::mail::proof::keys::recipient_hash;
 
 /// Finds the address with this hash among the recipients of revealed mails.
 pub(super) fn address_of(visit: &Visit<'_>, revealed: &[Value], hash: &str) -> Option<Markup> {
-    let mailboxes = revealed.iter().flat_map(|mail| mail.texts("to"));
+    let mailboxes = revealed
+        .iter()
+        .flat_map(|mail| [mail.texts("to"), mail.texts("leftOut")].concat());
     let mut addresses = mailboxes.map(|mailbox| split_mailbox(mailbox).1);
     let is_meant = |text: &&str| {
         address::parse(text).is_ok_and(|address| recipient_hash(&visit.config.recipient_secret, &address) == hash)

@@ -8,8 +8,8 @@ use super::forms::TRIAL_NOTE;
 use super::frame::{PageContext, Visit, redirect};
 use super::members::Members as _;
 use super::outcomes::has_effect;
-use super::parts::{alert, button, buttons, facts, foreign, link, mail_link, plain};
-use super::states::{standing, state_badge, step_tone};
+use super::parts::{Tone, alert, badge, button, buttons, facts, foreign, link, mail_link, mailboxes, plain};
+use super::states::{UNCLEAR, standing, state_badge, step_tone};
 use super::words::{moment, phrase, refusal, when};
 use super::{lists, message, personal};
 use crate::db::operate::send_again::original;
@@ -139,16 +139,18 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
         .into_iter()
         .map(|name| explained.text(name));
     let reason = match reasons.find(|code| !code.is_empty()).unwrap_or_default() {
-        _ if state == "bounced" && !story.text("deliveryDetail").is_empty() => {
+        _ if state == "bounced" && told.list("recipients").is_empty() && !story.text("deliveryDetail").is_empty() => {
             format!("{} bounce", phrase(story.text("deliveryDetail")))
         }
         _ if explained.text("status") == "sent" => String::new(),
         "recorded" | "published" | "claimed" => String::new(),
         code => phrase(code),
     };
+    let each = told.list("recipients");
     let body = html! {
         div.card {
-            p.standing { (state_badge(state)) " " (standing(explained)) }
+            p.standing { (state_badge(state)) " " (standing(explained, !each.is_empty())) }
+            (recipients(each))
             (facts(&[
                 ("Reason", plain(&reason)),
                 ("Waits until", when(explained, "until", visit.now)),
@@ -197,7 +199,9 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
                     }),
                     ("Family", link(&url("mails", &[("family", family)]), family)),
                     ("App", plain(story.text("app"))),
-                    ("Recipient", link(&url("mails", &[("q", explained.text("recipientHash"))]), "All mails to this recipient")),
+                    ("Recipient", html! { @if each.is_empty() {
+                        (link(&url("mails", &[("q", explained.text("recipientHash"))]), "All mails to this recipient"))
+                    } }),
                     ("Not after", when(story, "notAfter", visit.now)),
                     ("Revision", html! { @if story.number("revision") > 1 { (story.number("revision")) } }),
                 ])) }
@@ -205,4 +209,25 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
         }
     };
     visit.page(200, "/mails", &title, &body)
+}
+
+/// Shows what is known of each recipient. The timeline knows them by their numbers.
+fn recipients(each: &[Value]) -> Markup {
+    html! {
+        @if !each.is_empty() {
+            ol.recipients {
+                @for (one, number) in each.iter().zip(1..) {
+                    li {
+                        a href=(url("mails", &[("q", one.text("recipientHash"))])) {
+                            "Recipient " (number)
+                            @if let Some(address) = one.member("address").as_str() { ": " (mailboxes(&[address])) }
+                        }
+                        " "
+                        @if one.flag("leftOut") { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.text("state"))) }
+                    }
+                }
+            }
+            @if each.iter().any(|one| one.flag("unclear")) { p { small { (UNCLEAR) } } }
+        }
+    }
 }

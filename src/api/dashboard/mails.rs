@@ -7,8 +7,9 @@ use super::frame::Visit;
 use super::members::Members as _;
 use super::parts::{alert, foreign, mail_link, mail_url, plain, split_mailbox, table};
 use super::personal::of_mail;
-use super::states::{state_badge, state_of};
+use super::states::{UNCLEAR, state_badge};
 use super::words::{phrase, refusal, when};
+use crate::mail::reach::state_of;
 
 /// Recipients that a row names; the mail's page has them all.
 const RECIPIENTS_SHOWN: usize = 2;
@@ -98,6 +99,7 @@ fn reason(visit: &Visit<'_>, mail: &Value, status: &str) -> Markup {
     let is_later = mail.time("waitsUntil").is_some_and(|until| until > visit.now);
     html! {
         @match mail.text("cause") {
+            _ if mail.flag("unclear") => small { (UNCLEAR) },
             _ if matches!(status, "sent" | "external" | "shadowed") => {}
             "recorded" if is_later => small { "Scheduled: " (when(mail, "waitsUntil", visit.now)) },
             "recorded" | "recipient_suppressed" | "" => {}

@@ -32,6 +32,7 @@ pub(super) fn show(message: &Value) -> Markup {
             ("To", mailboxes(&message.texts("to"))),
             ("Cc", mailboxes(&message.texts("cc"))),
             ("Bcc", mailboxes(&message.texts("bcc"))),
+            ("Left out", mailboxes(&message.texts("leftOut"))),
             ("Reply to", mailboxes(&message.texts("replyTo"))),
             ("Files", files),
         ]))

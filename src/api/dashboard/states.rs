@@ -24,15 +24,9 @@ pub(super) const STATES: [(&str, &str, Tone); 14] = [
     ("shadowed", "Only counted", Tone::Plain),
 ];
 
-/// The state of a mail with this status and delivery.
-pub(super) fn state_of<'a>(status: &'a str, delivery: &'a str) -> &'a str {
-    match (status, delivery) {
-        ("pending" | "enqueued" | "processing" | "retry", _) => "waiting",
-        ("sent", "" | "scheduled") => "sent",
-        ("sent", delivery) => delivery,
-        (status, _) => status,
-    }
-}
+/// Stands beside the state of a recipient who may be the one that a bounce or a complaint is about.
+pub(super) const UNCLEAR: &str =
+    "A bounce, complaint or suppression was reported. It is not known for which recipient.";
 
 pub(super) fn state_badge(state: &str) -> Markup {
     let known = STATES.iter().find(|(other, ..)| *other == state);
@@ -52,8 +46,11 @@ pub(super) fn step_tone(step: &str) -> Tone {
 }
 
 /// Says where a mail stands, from the answer of `explain`. Its own text is replaced where it refers to members of the API.
-pub(super) fn standing(explained: &Value) -> &str {
+pub(super) fn standing(explained: &Value, lists_recipients: bool) -> &str {
     match explained.text("why") {
+        "taken" | "delivered" | "unwanted" | "not_delivered" if lists_recipients => {
+            "The provider accepted it. This is what is known of each recipient:"
+        }
         "being_sent" => "It is being sent at this moment.",
         "claim_lost" => {
             "Its Worker stopped while sending it. Sealpost tries again by itself, without sending it twice."

@@ -13,19 +13,15 @@ use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::intent::invalid;
-use crate::mail::message::address::{Address, without_needless_quotes};
 use crate::mail::message::fields;
-use crate::mail::message::letter::{Body, Letter};
-use crate::mail::message::recipients::Role;
 use crate::mail::problem::Pointer;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
 use crate::operate::handler::Failure;
 use crate::operate::story::time;
+use crate::pipeline::view::{MailView, Wording};
 use crate::ports::{Clock as _, World};
-use crate::render::message::senders;
-use crate::render::{Context, template};
 
 /// Mails of a page where the caller does not say, as at Resend.
 const LIMIT_DEFAULT: usize = 20;
@@ -144,46 +140,19 @@ async fn require_own<W: World>(world: &W, app: &str, id: &str) -> Result<(), Fai
 
 /// A mail as Resend shows it; `None` if its letter cannot be read.
 fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmail<'a>> {
-    let letter = Letter::from_json(&email.letter).ok()?;
-    let (subject, html, text) = match &letter.body {
-        Body::Content(content) => (content.subject.clone(), content.html.clone(), content.text.clone()),
-        // The template may have changed since, or be gone.
-        Body::Data(data) => {
-            let rendered = template::fill(
-                email.template.as_deref()?,
-                &letter.template_data(data),
-                &Context::of(&letter, config.policy.family(&email.family), &config.sender.company),
-            )
-            .ok();
-            let (subject, parts) = rendered
-                .map(|rendered| (rendered.subject, (rendered.html, rendered.text)))
-                .unzip();
-            let (html, text) = parts.unzip();
-            let html = html.filter(|html| !html.is_empty());
-            (letter.subject.clone().or(subject).unwrap_or_default(), html, text)
-        }
-    };
-    let (from, reply_to) = senders(config.policy.family(&email.family), &letter.head);
+    let view = MailView::of(&email.mail, config)?;
+    let Wording { subject, html, text } = view.wording();
+    let ((from, reply_to), [to, cc, bcc]) = (view.senders(), view.mailboxes());
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
-    let mailboxes = |role| {
-        or_null(
-            letter
-                .recipients
-                .of(role)
-                .map(Address::mailbox)
-                .map(without_needless_quotes)
-                .collect(),
-        )
-    };
     let listed = ListedEmail {
-        id: &email.id,
+        id: &email.mail.id,
         message_id: None,
-        from: without_needless_quotes(from.unwrap_or_else(|| config.sender.from.clone())),
-        to: mailboxes(Role::To),
-        cc: mailboxes(Role::Cc),
-        bcc: mailboxes(Role::Bcc),
-        reply_to: or_null(reply_to.into_iter().map(without_needless_quotes).collect()),
-        subject,
+        from,
+        to: Some(to),
+        cc: or_null(cc),
+        bcc: or_null(bcc),
+        reply_to: or_null(reply_to),
+        subject: subject.unwrap_or_default(),
         created_at: time(email.created_at),
         scheduled_at: email.not_before.map(time),
         last_event: last_event(email, now),
@@ -192,8 +161,8 @@ fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmai
             cause: &email.cause,
         },
     };
-    let tags = letter
-        .tags
+    let tags = view
+        .tags()
         .into_iter()
         .map(|(name, value)| EmailTag { name, value })
         .collect();

@@ -20,6 +20,8 @@ pub struct FeedRequest<'a> {
     pub limit: usize,
     /// The caller's name, if it reaches only its own mails.
     pub owner: Option<&'a str>,
+    /// The caller's families, if it may use only some.
+    pub families: Option<&'a [String]>,
     /// The apps whose events no other caller gets.
     pub kept_apart: &'a [&'a str],
     /// Where retention begins.
@@ -85,6 +87,7 @@ async fn read_in(
         after = request.after,
         window = WINDOW_ROWS,
         owner = request.owner,
+        families = json(&request.families.unwrap_or_default()),
         kept_apart = json(&request.kept_apart),
         rows_max = request.limit,
         letter_bytes_max = LETTER_BYTES_MAX,

@@ -4,6 +4,7 @@ pub mod deliveries;
 pub mod feed;
 
 use crate::db::row::row;
+use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 
@@ -24,12 +25,9 @@ pub struct EventRow {
     pub at: i64,
     pub recipient_hash: Option<String>,
     pub details: Option<String>,
-    pub family: String,
-    pub template: Option<String>,
     pub created_at: i64,
     pub email_id: String,
-    /// The letter as JSON, without HTML and text.
-    pub letter: Option<String>,
+    pub mail: StoredMail,
 }
 
 row!(EventRow {
@@ -41,11 +39,9 @@ row!(EventRow {
     at,
     recipient_hash,
     details,
-    family,
-    template,
     created_at,
-    email_id,
-    letter
+    email_id;
+    mail
 });
 
 /// Adds the statements that start the feed, unless it has been started. Events from before `kept_since` are no part of it.

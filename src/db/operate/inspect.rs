@@ -146,6 +146,8 @@ pub struct ReceiptRow {
     pub detail: Option<String>,
     pub at: i64,
     pub received_at: i64,
+    pub is_refusal: bool,
+    pub position: Option<usize>,
     pub recipient_unclear: bool,
 }
 
@@ -154,6 +156,8 @@ row!(ReceiptRow {
     detail,
     at,
     received_at,
+    is_refusal,
+    position,
     recipient_unclear
 });
 

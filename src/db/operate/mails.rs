@@ -2,6 +2,7 @@
 
 use crate::db::row::row;
 use crate::db::transaction::read_all;
+use crate::mail::reach::Reach;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -54,20 +55,12 @@ row!(ListedMail {
 pub struct Latest {
     pub id: String,
     pub family: String,
-    pub status: String,
     pub cause: String,
-    pub delivery: Option<String>,
     pub created_at: i64,
+    pub reach: Reach,
 }
 
-row!(Latest {
-    id,
-    family,
-    status,
-    cause,
-    delivery,
-    created_at
-});
+row!(Latest { id, family, cause, created_at; reach });
 
 /// The cursor before the first mail of this list.
 pub const fn beginning(which: Which) -> (i64, i64) {

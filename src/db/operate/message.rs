@@ -4,7 +4,9 @@ use super::inspect::{STORY_ROWS_MAX, Story, StoryRead};
 use super::operator_log::Attribution;
 use super::reveal::reveal_line;
 use crate::db::row::row;
+use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::mail::reach::Reach;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -14,6 +16,8 @@ pub struct Original {
     pub family: String,
     pub template: Option<String>,
     pub template_version: Option<String>,
+    pub revision: u32,
+    pub left_out: Vec<usize>,
     pub status: Status,
     pub cause: String,
     pub app: Option<String>,
@@ -29,6 +33,8 @@ row!(Original {
     family,
     template,
     template_version,
+    revision,
+    left_out,
     status,
     cause,
     app,
@@ -38,6 +44,21 @@ row!(Original {
     letter_bytes,
     letter
 });
+
+impl Original {
+    /// The part from which the mail `id` is shown.
+    pub fn into_stored(self, id: &str) -> StoredMail {
+        StoredMail {
+            id: id.to_owned(),
+            family: self.family,
+            template: self.template,
+            template_version: self.template_version,
+            revision: self.revision,
+            left_out: self.left_out,
+            letter: self.letter,
+        }
+    }
+}
 
 /// A mail as which another was sent again.
 #[derive(Clone, Debug)]
@@ -108,9 +129,11 @@ pub struct Course {
     pub app_events: Vec<AppEventRow>,
     /// The mails as which it was sent again.
     pub copies: Vec<CopyRow>,
+    /// What is known of each recipient.
+    pub reach: Reach,
 }
 
-struct CourseRead(StoryRead, Handle<AppEventRow>, Handle<CopyRow>);
+struct CourseRead(StoryRead, Handle<AppEventRow>, Handle<CopyRow>, Handle<Reach>);
 
 impl CourseRead {
     fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
@@ -118,15 +141,18 @@ impl CourseRead {
             StoryRead::add(transaction, id),
             transaction.fetch(query!("operate/app_events", id = id, rows_max = STORY_ROWS_MAX)),
             transaction.fetch(query!("operate/copies", id = id)),
+            transaction.fetch(query!("operate/reach", id = id)),
         )
     }
 
     fn read(&self, results: &Results) -> Result<Option<Course>, DatabaseError> {
         let (app_events, copies) = (results.all(&self.1)?, results.all(&self.2)?);
-        Ok(self.0.read(results)?.map(|story| Course {
+        let mail = self.0.read(results)?.zip(results.first(&self.3)?);
+        Ok(mail.map(|(story, reach)| Course {
             story,
             app_events,
             copies,
+            reach,
         }))
     }
 }

@@ -3,17 +3,22 @@
 use super::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::row;
+use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// A list reads the template data of letters up to this size, in bytes, so that a hundred of them stay below 4 MB.
 const LISTED_DATA_BYTES_MAX: i64 = 40_000;
 
-/// Returns the stored letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
+/// Returns the mail with its letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
 ///
 /// # Errors
 /// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
-pub async fn reveal(database: &impl Database, id: &str, by: &Attribution<'_>) -> Result<Option<String>, DatabaseError> {
+pub async fn reveal(
+    database: &impl Database,
+    id: &str,
+    by: &Attribution<'_>,
+) -> Result<Option<StoredMail>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(reveal_line("recipient_revealed", id, by));
     let letter = transaction.fetch(query!("operate/reveal", id = id));
@@ -35,19 +40,12 @@ pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) 
 /// A mail with as much of its letter as a list needs. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/reveal_mails")]
 pub struct ListedLetter {
-    pub id: String,
-    pub template: Option<String>,
-    pub letter: Option<String>,
+    pub mail: StoredMail,
     /// Whether its template data, if it has any, were too large to be read.
     pub is_cut: Option<bool>,
 }
 
-row!(ListedLetter {
-    id,
-    template,
-    letter,
-    is_cut
-});
+row!(ListedLetter { is_cut; mail });
 
 /// Returns those of the mails that exist, and logs one line if any has a letter.
 ///

@@ -3,7 +3,7 @@
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::{TransactionBuilder, read_all};
-use crate::mail::status::Status;
+use crate::mail::reach::Reach;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -17,26 +17,23 @@ pub struct FoundRow {
     pub id: String,
     pub seq: i64,
     pub family: String,
-    pub state: String,
-    pub status: Status,
     pub cause: String,
-    pub delivery: Option<String>,
     pub created_at: i64,
     pub settled_at: Option<i64>,
     pub resend_of: Option<String>,
+    /// A list of the newest mails reads only its status and delivery.
+    pub reach: Reach,
 }
 
 row!(FoundRow {
     id,
     seq,
     family,
-    state,
-    status,
     cause,
-    delivery,
     created_at,
     settled_at,
-    resend_of
+    resend_of;
+    reach
 });
 
 /// Which mails a page has.
@@ -106,6 +103,7 @@ pub async fn newest(
     let mails = transaction.fetch(query!(
         "operate/newest_mails",
         window = WINDOW_ROWS,
+        recipient_hash = None::<&str>,
         family = filter.family,
         state = filter.state,
         from = filter.from,

@@ -32,6 +32,8 @@ pub struct NewReceipt<'a> {
     pub event_type: EventKind,
     /// Of a bounce: its kind.
     pub bounce: Option<BounceKind>,
+    /// Of a bounce: whether it is known to be no out-of-office reply.
+    pub is_refusal: bool,
     /// When it happened, by the provider's clock.
     pub at: Millis,
     /// The provider, as rows name it.
@@ -74,6 +76,8 @@ pub struct StoredEvent {
     pub second_mail: bool,
     /// True if its message id belongs to another row.
     pub conflict: bool,
+    /// True if the mail has several recipients, and the event may be about more than one.
+    pub recipient_unclear: bool,
     /// True if it was known already.
     pub known: bool,
 }
@@ -84,6 +88,7 @@ row!(StoredEvent {
     proved,
     second_mail,
     conflict,
+    recipient_unclear,
     known
 });
 
@@ -123,7 +128,8 @@ pub async fn store_event(
                 tagged_id = receipt.tagged_id,
                 recipient_hash = recipient,
                 of_the_row = of_the_row,
-                is_exact = receipt.is_exact
+                is_exact = receipt.is_exact,
+                is_refusal = receipt.is_refusal
             )
         };
     }

@@ -48,6 +48,8 @@ codes! {
         CauseGroup::General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
         /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) does not allow its recipients.
         CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
+        /// Only in a search for a person: the mail went out without them, for one of the two reasons above.
+        CauseGroup::General => RecipientLeftOut = "recipient_left_out";
         /// Its files could not be read from R2, or the binding `FILES` is missing. It is tried again, and this uses up no try.
         CauseGroup::General => FilesUnavailable = "files_unavailable";
         /// The app canceled it, or an operator canceled, purged or discarded it.

@@ -92,6 +92,19 @@ impl Why {
         Self::SentAgain,
     ];
 
+    /// As [`Self::text`], for a mail with so many recipients. Its delivery is the worst of theirs.
+    pub const fn text_for(self, recipients: usize) -> &'static str {
+        match (self, recipients) {
+            (Self::NotDelivered, 2..) => {
+                "The provider took it, and it failed for at least one of its recipients. Its timeline tells what is known of each."
+            }
+            (Self::Unwanted, 2..) => {
+                "One of its recipients called it unwanted. Its timeline tells what is known of each."
+            }
+            _ => self.text(),
+        }
+    }
+
     /// Where it stands and what happens next, for a person.
     pub const fn text(self) -> &'static str {
         match self {

@@ -10,5 +10,6 @@ pub(crate) mod invisible;
 pub mod letter;
 pub mod locale;
 pub mod recipients;
+pub mod secrets;
 pub mod tags;
 pub mod unsubscribe;

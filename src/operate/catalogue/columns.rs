@@ -13,13 +13,14 @@ const NAMES: [&str; 9] = [
     "seq",
 ];
 /// The members that say what happened come next.
-const STORY: [&str; 18] = [
+const STORY: [&str; 19] = [
     "at",
     "action",
     "from",
     "to",
     "cc",
     "bcc",
+    "leftOut",
     "replyTo",
     "subject",
     "was",

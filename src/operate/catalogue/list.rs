@@ -40,7 +40,7 @@ operations! {
          sent back, kept from their recipient or too late.",
         [
             choice("which", &["waiting", "sent", "unreached"],
-                "Owed and not out yet; taken by the provider; or ended without reaching anybody"),
+                "Owed and not out yet; taken by the provider; or failed for at least one recipient"),
             optional("cause", ArgumentType::Text, "Those that wait for this cause alone"),
             FAMILY,
             optional("settledFrom", ArgumentType::Time, "Sent, or ended, at or after this time"),

@@ -2,35 +2,33 @@
 
 pub mod webhook;
 
+use super::view::MailView;
 use crate::config::Config;
 use crate::db::app_events::EventRow;
 use crate::mail::app_event::{AppEvent, AppEventType, Detail, EventData, OwnData, event_id};
 use crate::mail::delivery::{BounceKind, Details};
-use crate::mail::message::address::without_needless_quotes;
-use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::Role;
+use crate::mail::message::secrets::{HIDDEN_CODE, HIDDEN_LINK};
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::time::Millis;
-use crate::render::message::senders;
-use crate::render::{Context, template};
 
-/// Stands in a subject for a one-time code or link, which no answer shows. It is a link, so that every template takes it.
-const HIDDEN: &str = "https://hidden.invalid/";
+/// Stands for every secret in the subject of an event.
+const HIDDEN_IN_SUBJECT: &str = "***";
 
 /// The event for a row; `None` if a newer version has written a type that this one does not know.
 pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     let event_type = AppEventType::of(&row.word, row.is_news)?;
     let created_at = Millis::new(row.at).to_string();
-    let letter = row.letter.as_deref().and_then(|json| Letter::from_json(json).ok());
+    let view = MailView::of(&row.mail, config);
     let data = EventData {
         email_id: row.email_id.clone(),
         created_at: Millis::new(row.created_at).to_string(),
         sealpost: OwnData {
-            family: row.family.clone(),
+            family: row.mail.family.clone(),
             cause: row.cause.clone(),
         },
-        detail: detail(event_type, row, &created_at),
-        ..letter.map(|letter| of_letter(letter, row, config)).unwrap_or_default()
+        detail: detail(event_type, row, view.as_ref(), &created_at),
+        ..view.map(|view| of_letter(&view, row, config)).unwrap_or_default()
     };
     Some(AppEvent {
         id: event_id(&row.outbox_id, row.seq),
@@ -40,58 +38,63 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
     })
 }
 
-fn of_letter(mut letter: Letter, row: &EventRow, config: &Config) -> EventData {
-    letter.secret.values_mut().for_each(|value| HIDDEN.clone_into(value));
-    let subject = match (&letter.body, &letter.subject, &row.template) {
-        (Body::Content(content), ..) => content.subject.clone(),
-        (Body::Data(_), Some(subject), _) => subject.clone(),
-        (Body::Data(data), None, Some(template)) => {
-            let context = Context::of(&letter, config.policy.family(&row.family), &config.sender.company);
-            template::fill(template, &letter.template_data(data), &context)
-                .map(|rendered| rendered.subject.replace(HIDDEN, "***"))
-                .unwrap_or_default()
-        }
-        (Body::Data(_), None, None) => String::new(),
-    };
+fn of_letter(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
+    let mut to = view.recipients();
     let named = row.recipient_hash.as_ref().and_then(|hash| {
-        let mut everybody = letter.recipients.iter().map(|(_, address)| address);
-        everybody.find(|address| recipient_hash(&config.recipient_secret, address) == *hash)
+        let mut addresses = to.iter().map(|(_, address)| address);
+        addresses.position(|address| recipient_hash(&config.recipient_secret, address) == *hash)
     });
-    let to = named.map_or_else(|| letter.recipients.of(Role::To).collect(), |address| vec![address]);
-    let (from, _) = senders(config.policy.family(&row.family), &letter.head);
+    match named {
+        Some(position) => to = vec![to.swap_remove(position)],
+        None => to.retain(|(role, _)| *role == Role::To),
+    }
+    let mut subject = view.subject().unwrap_or_default();
+    if !view.secret_names().is_empty() {
+        subject = subject
+            .replace(HIDDEN_CODE, HIDDEN_IN_SUBJECT)
+            .replace(HIDDEN_LINK, HIDDEN_IN_SUBJECT);
+    }
     EventData {
-        from: without_needless_quotes(from.unwrap_or_else(|| config.sender.from.clone())),
-        to: to.into_iter().map(|address| address.email.clone()).collect(),
+        from: view.senders().0,
+        to: to.into_iter().map(|(_, address)| address.email).collect(),
         subject,
-        tags: letter.tags,
+        tags: view.tags(),
         ..EventData::default()
     }
 }
 
-fn detail(event_type: AppEventType, row: &EventRow, created_at: &str) -> Option<Detail> {
-    let details: Details = serde_json::from_str(row.details.as_deref().unwrap_or("{}")).unwrap_or_default();
-    let text = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
+fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>, created_at: &str) -> Option<Detail> {
+    let details = view.and(row.details.as_deref());
+    let details: Details = serde_json::from_str(details.unwrap_or("{}")).unwrap_or_default();
+    // The provider's own words, and its texts that may quote the mail.
+    let word = |name: &str, default: &str| details.get(name).map_or(default, String::as_str).to_owned();
+    let hidden = |name: &str| Some(view?.hide_in_report(details.get(name)?));
+    let text = |name: &str, default: &str| hidden(name).unwrap_or_else(|| default.to_owned());
     Some(match event_type {
         AppEventType::Bounced => Detail::Bounce {
-            r#type: match BounceKind::ALL.into_iter().find(|kind| kind.as_str() == row.cause) {
+            r#type: match BounceKind::of(&row.cause) {
                 Some(BounceKind::Permanent) => "Permanent",
                 Some(BounceKind::Transient) => "Transient",
                 Some(BounceKind::Undetermined) | None => "Undetermined",
             },
-            sub_type: text("subType", "General"),
+            sub_type: word("subType", "General"),
             message: text("message", ""),
         },
         AppEventType::Clicked => Detail::Click {
-            link: text("link", ""),
-            timestamp: text("timestamp", created_at),
-            ip_address: text("ipAddress", ""),
-            user_agent: text("userAgent", ""),
+            // The rest of a link with a secret may tell too much of it.
+            link: match text("link", "") {
+                link if link == word("link", "") => link,
+                _ => HIDDEN_LINK.to_owned(),
+            },
+            timestamp: word("timestamp", created_at),
+            ip_address: word("ipAddress", ""),
+            user_agent: word("userAgent", ""),
         },
         AppEventType::Failed => Detail::Failed {
             reason: text("reason", &row.cause),
         },
         AppEventType::Suppressed if row.is_news => Detail::Suppressed {
-            r#type: text("type", "OnAccountSuppressionList"),
+            r#type: word("type", "OnAccountSuppressionList"),
             message: text("message", "The recipient is on the provider's suppression list."),
         },
         AppEventType::Suppressed => Detail::Suppressed {

@@ -125,6 +125,7 @@ pub async fn record_event<W: World>(
         event_id: receipt.event_id.as_deref().unwrap_or(event_id),
         event_type: receipt.event_type,
         bounce: receipt.bounce,
+        is_refusal: receipt.is_refusal,
         at: receipt.at,
         provider: provider.name(),
         provider_scope: &config.provider_scope,
@@ -191,7 +192,7 @@ fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &StoredEven
     if recorded.conflict {
         log.write(Level::Alarm, LogCode::MessageIdConflict, &[id]);
     }
-    if suppresses(receipt) && receipt.named == Named::Several {
+    if suppresses(receipt) && (recorded.recipient_unclear || receipt.named == Named::Several) {
         log.write(Level::Alarm, LogCode::ReceiptRecipientUnclear, &[id]);
     }
     if receipt.bounce == Some(BounceKind::Undetermined) {

@@ -50,6 +50,8 @@ pub(super) fn read(body: &[u8]) -> Reading {
             Some("soft") => BounceKind::Transient,
             Some(_) | None => BounceKind::Undetermined,
         }),
+        // A soft bounce is reported when the provider has given up.
+        is_refusal: event_type == EventKind::Bounced,
         at,
         message_id,
         tagged_id: None,

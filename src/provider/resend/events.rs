@@ -100,6 +100,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
             | EventKind::Suppressed
             | EventKind::Complained => None,
         },
+        is_refusal: event_type == EventKind::Bounced && data.get("bounce").is_some_and(is_refusal),
         at,
         message_id,
         tagged_id,
@@ -160,6 +161,15 @@ fn bounce_kind(data: &Map<String, Json>) -> BounceKind {
         .into_iter()
         .find(|known| kind.is_some_and(|kind| kind.eq_ignore_ascii_case(known.as_str())))
         .unwrap_or(BounceKind::Undetermined)
+}
+
+/// An out-of-office reply has the subtype `General`, and no answer of a mail server.
+fn is_refusal(bounce: &Json) -> bool {
+    let subtype = bounce.get("subType").and_then(Json::as_str);
+    let codes = bounce.get("diagnosticCode").and_then(Json::as_array);
+    let mut codes = codes.into_iter().flatten().filter_map(Json::as_str);
+    subtype.is_some_and(|subtype| !subtype.eq_ignore_ascii_case("General"))
+        || codes.any(|code| code.to_ascii_lowercase().starts_with("smtp"))
 }
 
 /// A time as the provider writes it: RFC 3339, and in older events the form of its database,

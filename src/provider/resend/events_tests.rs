@@ -70,6 +70,7 @@ fn every_type_about_a_mail_is_read() {
             event_id: None,
             event_type,
             bounce: (event_type == EventKind::Bounced).then_some(BounceKind::Undetermined),
+            is_refusal: false,
             at: AT,
             message_id: MAIL.to_owned(),
             tagged_id: Some(OURS.to_owned()),

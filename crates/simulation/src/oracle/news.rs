@@ -18,8 +18,8 @@ pub struct Told {
     pub suppresses: Option<String>,
     /// When the program answered it well.
     pub heard_at: i64,
-    /// It is a transient bounce, which does not count for a mail that was delivered.
-    pub is_transient: bool,
+    /// It is a bounce that may be an out-of-office reply, and so does not count for a mail that was delivered.
+    pub may_be_absence: bool,
 }
 
 /// How long the program keeps what it has heard: the default of `RETENTION_MS`.
@@ -166,8 +166,8 @@ impl State {
             let before = self.delivery_of.insert(id, delivery.to_owned());
             let undone = |worse: &str| before.as_deref() == Some(worse) && delivery == "delivered";
             let message_id = self.rows.get(&event.outbox_id).and_then(|row| row.message_id.as_ref());
-            let is_transient = |told: &Told| told.is_transient && Some(&told.message_id) == message_id;
-            if (undone("bounced") && !self.happened.iter().any(is_transient)) || undone("complained") {
+            let may_be_absence = |told: &Told| told.may_be_absence && Some(&told.message_id) == message_id;
+            if (undone("bounced") && !self.happened.iter().any(may_be_absence)) || undone("complained") {
                 let what = format!("{} was {before:?} and is {delivery} now", event.outbox_id);
                 self.broken(Invariant::I10, what);
             }
@@ -215,7 +215,7 @@ impl State {
             }
             let is_delivery = |told: &Told| word(told.news) == "delivered";
             let has_arrived = known.clone().any(is_delivery);
-            let counts = |told: &&Told| !(told.is_transient && has_arrived);
+            let counts = |told: &&Told| !(told.may_be_absence && has_arrived);
             let Some(last) = known.filter(counts).max_by_key(|told| weight(told)) else {
                 continue;
             };
@@ -224,7 +224,7 @@ impl State {
                 .happened
                 .iter()
                 .filter(|told| told.message_id == *message_id && counts(told))
-                .filter(|told| weight(told) >= weight(last) || (last.is_transient && is_delivery(told)));
+                .filter(|told| weight(told) >= weight(last) || (last.may_be_absence && is_delivery(told)));
             if !possible.any(|told| row.delivery.as_deref() == Some(word(told.news))) {
                 broken.push((
                     Invariant::I1,

@@ -44,13 +44,6 @@ impl Oracle {
     pub fn suppressed_by_hand(&self, hash: &str) {
         self.inner.borrow_mut().by_hand.insert(hash.to_owned());
     }
-
-    /// Whether the fact of the mail to this address has several recipients.
-    pub fn is_one_of_several(&self, address: &str) -> bool {
-        let state = self.inner.borrow();
-        let mut facts = state.facts.values();
-        facts.any(|truth| truth.recipients.len() > 1 && truth.is_in(address))
-    }
 }
 
 /// The suppressions that stop a mail of this family. [`Store::suppressed`] lists one of everything for the requested family, too,

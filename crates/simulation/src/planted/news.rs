@@ -5,7 +5,7 @@ use sealpost::ports::database::Transaction;
 use super::{BASE, Parts, Planted};
 use crate::report::Invariant;
 
-pub const ALL: [&Planted; 16] = [
+pub const ALL: [&Planted; 17] = [
     &MARKED_FIRST,
     &PROOF_SPARES_UNKNOWN,
     &PROOF_NEEDS_THE_CLAIM,
@@ -20,6 +20,7 @@ pub const ALL: [&Planted; 16] = [
     &CLICK_TAKES_ALL,
     &OF_ANOTHER_MAIL,
     &ABSENCE_NOTE,
+    &FULL_MAILBOX,
     &ONLY_THIS_ACCOUNT,
     &DOUBT_FORGOTTEN,
 ];
@@ -183,6 +184,14 @@ static ABSENCE_NOTE: Planted = Planted {
     name: "a transient bounce undoes delivered",
     breaks: Invariant::I1,
     sql: &[("FROM weighed WHERE NOT is_void", "FROM weighed")],
+    ..BASE
+};
+
+/// A mail that a full mailbox sent back stays delivered.
+static FULL_MAILBOX: Planted = Planted {
+    name: "every transient bounce is an absence note",
+    breaks: Invariant::I1,
+    sql: &[(" AND NOT said.is_refusal", "")],
     ..BASE
 };
 

@@ -1,7 +1,7 @@
 -- The mails that a text names, the newest first: as a recipient, our id, the provider's id or a key.
 WITH RECURSIVE event (provider) AS (SELECT value FROM json_each(:providers)),
 {accounts}
-SELECT {found_mail}
+SELECT {found_mail}, {reach}
 FROM outbox o
 WHERE o.seq IN (SELECT seq FROM (SELECT o.seq FROM outbox o
       WHERE o.recipient_hash = :recipient_hash AND {passes_filter} ORDER BY o.seq DESC LIMIT :rows_max) AS newest

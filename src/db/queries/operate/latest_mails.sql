@@ -1,6 +1,6 @@
 -- The latest mails of one recipient.
-SELECT id, family, status, cause, delivery, created_at
-FROM outbox
+SELECT id, family, status, cause, delivery, created_at, {reach}
+FROM outbox o
 WHERE seq IN (SELECT seq FROM (SELECT seq FROM outbox WHERE recipient_hash = :recipient_hash
     ORDER BY seq DESC LIMIT :rows_max)
   UNION ALL SELECT o.seq FROM outbox_recipients r JOIN outbox o ON o.id = r.outbox_id

@@ -1,4 +1,4 @@
--- The mails that ended in a period without reaching anybody, the newest first.
+-- The mails that ended in a period and failed for at least one recipient, the newest first.
 SELECT id, seq, family, status, cause, delivery, created_at, NULL AS waits_until, settled_at, settled_at AS place
 FROM unreached_mails
 WHERE (settled_at, seq) < (:after, :after_seq) AND settled_at BETWEEN :from AND :until

@@ -5,6 +5,7 @@ SELECT r.outbox_id, o.status, r.received_at <> :now AS known,
       0) AS proved,
   coalesce(o.cause = 'message_id_conflict' AND o.updated_at = :now, 0) AS conflict,
   EXISTS (SELECT 1 FROM events e WHERE e.outbox_id = o.id AND e.cause = 'duplicate_seen'
-    AND e.at = :now) AS second_mail
+    AND e.at = :now) AS second_mail,
+  NOT {event_is_about_one} AS recipient_unclear
 FROM receipts r LEFT JOIN outbox o ON o.id = r.outbox_id
 WHERE r.event_id = :event_id

@@ -4,9 +4,9 @@ WITH RECURSIVE event (provider, provider_scope, message_id, tagged_id) AS (
   SELECT :provider, :provider_scope, :message_id, :tagged_id),
 {accounts}
 INSERT INTO receipts (event_id, news, detail, at, received_at, provider, provider_scope, message_id, tagged_id,
-  recipient_hash, of_the_row, is_exact, outbox_id)
+  recipient_hash, of_the_row, is_exact, is_refusal, outbox_id)
 SELECT :event_id, :news, :detail, :at, :now, :provider, :provider_scope, :message_id, :tagged_id, :recipient_hash,
-  :of_the_row, :is_exact, {mail_of_event}
+  :of_the_row, :is_exact, :is_refusal, {mail_of_event}
 FROM event
 WHERE true
 ON CONFLICT (event_id) DO UPDATE SET outbox_id = excluded.outbox_id

@@ -1,0 +1,52 @@
+//! The columns from which a stored mail is shown.
+
+use crate::db::query::json;
+use crate::db::row::{json_lists, row};
+use crate::db::transaction::read_first;
+use crate::mail::reach::{Reach, RecipientNews};
+use crate::ports::database::{Database, DatabaseError};
+use crate::provider;
+
+json_lists!(String, RecipientNews);
+
+row!(Reach {
+    status,
+    delivery,
+    hashes,
+    left_out,
+    news
+});
+
+/// A mail with its letter. It has no `Debug`, because it is personal data.
+#[derive(Clone)]
+#[allow(missing_docs, reason = "the fields are the columns of the fragment stored_mail")]
+pub struct StoredMail {
+    pub id: String,
+    pub family: String,
+    pub template: Option<String>,
+    pub template_version: Option<String>,
+    pub revision: u32,
+    pub left_out: Vec<usize>,
+    /// The letter as JSON, unless it is gone. A list reads it without HTML and text.
+    pub letter: Option<String>,
+}
+
+row!(StoredMail {
+    id,
+    family,
+    template,
+    template_version,
+    revision,
+    left_out,
+    letter
+});
+
+/// Reads a mail from a template that has one of these texts as its id, or as its id at a provider.
+///
+/// # Errors
+/// [`DatabaseError`].
+pub async fn named_by(database: &impl Database, texts: &[String]) -> Result<Option<StoredMail>, DatabaseError> {
+    let providers = provider::ALL.map(|provider| provider.name());
+    let statement = query!("operate/named_mail", texts = json(&texts), providers = json(&providers));
+    read_first(database, statement).await
+}

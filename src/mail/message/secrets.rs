@@ -1,0 +1,273 @@
+//! Hides one-time codes and links in a text.
+//!
+//! A secret is compared by its letters and digits alone, after escapes are decoded. So it is found in another case, with other
+//! separators, percent-encoded, escaped for HTML or JSON, and inside a longer link.
+
+use core::ops::Range;
+use std::collections::BTreeSet;
+
+use url::Url;
+
+/// Stands for a secret link. It is a link itself, so that a template takes it.
+pub const HIDDEN_LINK: &str = "https://hidden.invalid/";
+/// Stands for every other secret.
+pub const HIDDEN_CODE: &str = "******";
+
+/// A shorter secret counts only as a whole word, because it would match inside others by chance.
+const IN_WORD_BYTES_MIN: usize = 4;
+/// A shorter secret that begins or ends inside a word counts only if no separator is in it.
+const ACROSS_WORDS_BYTES_MIN: usize = 8;
+/// A part of a link may be a token from this length on if it has a digit, and otherwise from twice this length.
+const TOKEN_BYTES_MIN: usize = 6;
+/// The longest character reference of HTML that is decoded, such as `&#x00002F`, without its semicolon.
+const REFERENCE_BYTES_MAX: usize = 9;
+
+/// The texts to hide. It has no `Debug`.
+#[derive(Clone, Default)]
+pub struct Secrets(Vec<String>);
+
+impl Secrets {
+    /// These values. Of a link, also its normal form and the token in it.
+    pub fn of<'a>(values: impl IntoIterator<Item = &'a str>) -> Self {
+        let mut all = Vec::new();
+        for value in values.into_iter().map(str::trim) {
+            all.push(value.to_owned());
+            if let Ok(url) = Url::parse(value) {
+                let [mut in_path, in_query] = tokens(&url);
+                let token = in_query.into_iter().max_by_key(|token| token.len()).or(in_path.pop());
+                all.extend(token.into_iter().chain([url.as_str()]).map(str::to_owned));
+            }
+        }
+        Self(all)
+    }
+
+    /// Adds what a template made of the secrets: the words and tokens of the `real` mail that the `harmless` one lacks.
+    pub fn add_difference(&mut self, real: &str, harmless: &str) {
+        let known: BTreeSet<&str> = words(harmless).collect();
+        let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).collect();
+        for word in new.into_iter().filter(|word| word.contains(char::is_alphanumeric)) {
+            self.0.push(word.to_owned());
+            if let Ok(url) = Url::parse(word) {
+                let own = tokens(&url).into_iter().flatten();
+                self.0
+                    .extend(own.filter(|token| !harmless.contains(token)).map(str::to_owned));
+            }
+        }
+    }
+
+    /// Adds each link in `text` that the `harmless` mail lacks.
+    pub fn add_other_links(&mut self, text: &str, harmless: &str) {
+        let is_link = |word: &&str| word.contains("://");
+        let spelling = |word| bytes_of(&letters(word));
+        let known: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).collect();
+        let other = words(text).filter(|word| is_link(word) && !known.contains(&spelling(word)));
+        self.0.extend(other.map(str::to_owned));
+    }
+
+    /// Adds each word of `text` that has a digit and the length of a secret, and so may be another code of its kind.
+    pub fn add_alike(&mut self, text: &str) {
+        let is_alike =
+            |word: &&str| word.contains(char::is_numeric) && self.0.iter().any(|one| one.len() == word.len());
+        let alike = text.split(|c: char| !c.is_alphanumeric()).chain(words(text));
+        let alike: Vec<String> = alike.filter(is_alike).map(str::to_owned).collect();
+        self.0.extend(alike);
+    }
+
+    /// The text with a stand-in wherever a secret stands in it.
+    pub fn hide(&self, text: &str) -> String {
+        if self.0.is_empty() {
+            return text.to_owned();
+        }
+        let letters = letters(text);
+        let mut found = Vec::new();
+        for secret in &self.0 {
+            found.extend(places(secret, text, &letters).map(|place| (place, stand_in(secret))));
+        }
+        // A link may hold a code, so the longer one goes first.
+        found.sort_by_key(|(place, _)| (place.start, core::cmp::Reverse(place.end)));
+        let (mut hidden, mut done) = (String::new(), 0);
+        for (place, stand_in) in found {
+            if place.start >= done {
+                hidden.push_str(text.get(done..place.start).unwrap_or_default());
+                hidden.push_str(stand_in);
+            }
+            done = done.max(place.end);
+        }
+        hidden + text.get(done..).unwrap_or_default()
+    }
+}
+
+/// What is shown in the place of this secret.
+pub fn stand_in(secret: &str) -> &'static str {
+    if secret.contains(':') { HIDDEN_LINK } else { HIDDEN_CODE }
+}
+
+/// The words of a text or of markup. A link is one word.
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '<' | '>'))
+}
+
+/// The parts of a link that may be tokens: those of its path, and the values of its query and its fragment.
+fn tokens(url: &Url) -> [Vec<&str>; 2] {
+    let is_token = |part: &&str| {
+        let bytes_min = TOKEN_BYTES_MIN * if part.contains(char::is_numeric) { 1 } else { 2 };
+        part.len() >= bytes_min && !part.contains('@') && !part.contains("%40")
+    };
+    let pairs = url.query().into_iter().chain(url.fragment());
+    let pairs = pairs.flat_map(|text| text.split(['&', ';']));
+    let values = pairs.map(|pair| pair.split_once('=').map_or(pair, |(_, value)| value));
+    [
+        url.path().split('/').filter(is_token).collect(),
+        values.filter(is_token).collect(),
+    ]
+}
+
+/// Where a secret stands in a text that has these letters.
+fn places(secret: &str, text: &str, letters: &[Letter]) -> impl Iterator<Item = Range<usize>> {
+    let sought = bytes_of(&self::letters(secret));
+    let as_written = (secret.len() >= IN_WORD_BYTES_MIN).then(|| text.match_indices(secret));
+    let as_written = as_written.into_iter().flatten();
+    let spelled = letters.windows(sought.len().max(1)).enumerate();
+    let spelled = spelled.filter_map(move |(at, window)| {
+        if !window.iter().map(|letter| &letter.byte).eq(&sought) {
+            return None;
+        }
+        let (first, rest) = window.split_first()?;
+        let is_whole = first.begins_word && letters.get(at + window.len()).is_none_or(|next| next.begins_word);
+        let is_split = rest.iter().any(|letter| letter.begins_word);
+        let bytes_min = if is_split {
+            ACROSS_WORDS_BYTES_MIN
+        } else {
+            IN_WORD_BYTES_MIN
+        };
+        (is_whole || window.len() >= bytes_min).then_some(first.place.start..window.last()?.place.end)
+    });
+    as_written.map(|(at, found)| at..at + found.len()).chain(spelled)
+}
+
+/// One byte of a text after decoding, and where it is written.
+struct Letter {
+    byte: u8,
+    place: Range<usize>,
+    begins_word: bool,
+}
+
+fn bytes_of(letters: &[Letter]) -> Vec<u8> {
+    letters.iter().map(|letter| letter.byte).collect()
+}
+
+/// The letters and digits of a text in lower case. Every byte beyond ASCII counts as a letter.
+fn letters(text: &str) -> Vec<Letter> {
+    let (mut bytes, mut starts) = (Vec::new(), Vec::new());
+    for (at, byte) in text.bytes().enumerate() {
+        bytes.push(byte);
+        starts.push(at);
+        // What an escape stands for may be part of the next, as in `%252F`.
+        while let Some((length, byte)) = escape_at_end(&bytes) {
+            bytes.truncate(bytes.len().saturating_sub(length));
+            bytes.push(byte);
+            starts.truncate(bytes.len());
+        }
+    }
+    let ends = starts.iter().skip(1).copied().chain([text.len()]);
+    let (mut letters, mut begins_word) = (Vec::new(), true);
+    for ((byte, start), end) in bytes.into_iter().zip(&starts).zip(ends) {
+        let is_letter = byte.is_ascii_alphanumeric() || !byte.is_ascii();
+        letters.extend(is_letter.then_some(Letter {
+            byte: byte.to_ascii_lowercase(),
+            place: *start..end,
+            begins_word,
+        }));
+        begins_word = !is_letter;
+    }
+    letters
+}
+
+/// The length of the escape that these bytes end in, and the byte that it stands for.
+fn escape_at_end(bytes: &[u8]) -> Option<(usize, u8)> {
+    let number = |digits: &[u8], radix| u8::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
+    match bytes {
+        [.., b'%', high, low] => Some((3, number(&[*high, *low], 16)?)),
+        [.., b'\\', b'u', b'0', b'0', high, low] => Some((6, number(&[*high, *low], 16)?)),
+        [before @ .., b';'] => {
+            let length = before
+                .iter()
+                .rev()
+                .take(REFERENCE_BYTES_MAX)
+                .position(|byte| *byte == b'&')?;
+            let byte = match before.get(before.len().saturating_sub(length)..)? {
+                b"amp" => b'&',
+                b"lt" | b"gt" | b"quot" | b"apos" | b"nbsp" => b' ',
+                [b'#', b'x' | b'X', digits @ ..] => number(digits, 16)?,
+                [b'#', digits @ ..] => number(digits, 10)?,
+                _ => return None,
+            };
+            Some((length + 2, byte))
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    const LINK: &str = "https://App.example:443/caf\u{e9}/reset?user=7&token=Zx81kQ-pp0";
+
+    #[test]
+    fn a_secret_is_found_however_it_is_written() {
+        let secrets = Secrets::of([LINK, "482913", "k7", "?!?!"]);
+        let encoded = |text: &str| String::from_iter(form_urlencoded::byte_serialize(text.as_bytes()));
+        for form in [
+            LINK.to_owned(),
+            LINK.replace('&', "&amp;").replace('/', "&#x2F;"),
+            LINK.replace('&', "\\u0026").replace('/', "\\/"),
+            Url::parse(LINK).unwrap().into(),
+            encoded(LINK),
+            encoded(&encoded(LINK)),
+        ] {
+            assert_eq!(
+                secrets.hide(&format!("u={form}&v")),
+                format!("u={HIDDEN_LINK}&v"),
+                "{form}"
+            );
+        }
+        for (text, wanted) in [
+            ("Code 482913.", "Code ******."),
+            ("482 913, 4-8-2-9-1-3", "******, ******"),
+            ("100%482913", "100%******"),
+            ("https://a.example/v?c=x482913", "https://a.example/v?c=x******"),
+            ("/reset?utm=a&token=3DZX81KQ-PP0", "/reset?utm=a&token=3D******"),
+            ("K7 and ok7 ?!?!", "****** and ok7 ******"),
+            (
+                "1482 9130 https://app.example/reset",
+                "1482 9130 https://app.example/reset",
+            ),
+        ] {
+            assert_eq!(secrets.hide(text), wanted);
+        }
+    }
+
+    #[test]
+    fn what_a_template_made_of_a_secret_is_found_by_the_difference() {
+        let mut secrets = Secrets::of(["482913"]);
+        let mail = |code| format!(r#"Order 100200: <a href="https://a.example/100200?c={code}">go</a>"#);
+        secrets.add_difference(&mail("319284"), &mail(HIDDEN_CODE));
+        assert_eq!(
+            secrets.hide("https://a.example/100200?c=319284 https://a.example/100200?utm=1&c=319284"),
+            "https://hidden.invalid/ https://a.example/100200?utm=1&c=******"
+        );
+    }
+
+    proptest! {
+        #[test]
+        fn no_text_around_a_secret_keeps_it_from_being_hidden(
+            before in "[%&#;\\\\u0-9a-f\u{e9} ]{0,12}", secret in "[%&;g-z4-9\u{e9}]{4,12}", after in "[%&#;0-9a-f ]{0,12}",
+        ) {
+            let hidden = Secrets::of([secret.as_str()]).hide(&format!("{before}{secret}{after}"));
+            prop_assert!(!hidden.contains(&secret), "{hidden}");
+        }
+    }
+}

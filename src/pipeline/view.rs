@@ -1,0 +1,226 @@
+//! A stored mail as events, `GET /emails` and the operators' answers show it: from whom, to whom it really went, and what it says
+//! without its secrets.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::config::Config;
+use crate::db::stored_mail::StoredMail;
+use crate::mail::message::address::{Address, without_needless_quotes};
+use crate::mail::message::letter::{Body, Letter};
+use crate::mail::message::recipients::{AllowList, Role};
+use crate::mail::message::secrets::{Secrets, stand_in};
+use crate::mail::message::unsubscribe;
+use crate::render::Context;
+use crate::render::message::senders;
+use crate::render::template::{Rendered, fill};
+
+/// A mail whose letter can be read. It has no `Debug`, because it is personal data.
+pub(crate) struct MailView<'a> {
+    mail: &'a StoredMail,
+    config: &'a Config,
+    letter: Letter,
+    secrets: Secrets,
+}
+
+/// A mail's subject and parts.
+#[derive(Default)]
+pub(crate) struct Wording {
+    /// `None` if it comes from a template that this version cannot render.
+    pub(crate) subject: Option<String>,
+    /// Both parts are `None` if this version cannot render them.
+    pub(crate) html: Option<String>,
+    pub(crate) text: Option<String>,
+}
+
+impl<'a> MailView<'a> {
+    /// `None` if the letter is gone or unreadable. Nobody knows its secrets then, so no text about the mail may be shown.
+    pub(crate) fn of(mail: &'a StoredMail, config: &'a Config) -> Option<Self> {
+        let letter = Letter::from_json(mail.letter.as_deref()?).ok()?;
+        Some(Self {
+            secrets: Secrets::of(letter.secret.values().map(String::as_str)),
+            mail,
+            config,
+            letter,
+        })
+    }
+
+    /// The sender and the reply addresses. Where the letter names none, they are those of today's settings.
+    pub(crate) fn senders(&self) -> (String, Vec<String>) {
+        let (from, mut reply_to) = senders(self.config.policy.family(&self.mail.family), &self.letter.head);
+        if reply_to.is_empty() {
+            reply_to.extend(self.config.sender.reply_to.clone());
+        }
+        let shown = |mailbox| self.hide(&without_needless_quotes(mailbox));
+        let from = from.unwrap_or_else(|| self.config.sender.from.clone());
+        (shown(from), reply_to.into_iter().map(shown).collect())
+    }
+
+    /// Everybody whom the app named, by position.
+    pub(crate) fn named(&self) -> impl Iterator<Item = (Role, &Address)> {
+        self.letter.recipients.iter()
+    }
+
+    /// Those to whom the mail went or is to go. Who was left out is stored, but a redirect is that of today's settings.
+    pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
+        let (allowed, mut kept, mut dropped) = (self.config.allowed.as_ref(), Vec::new(), Vec::new());
+        for (position, (_, address)) in self.named().enumerate() {
+            if !self.mail.left_out.contains(&position) {
+                kept.push(address.clone());
+            } else if allowed.is_none_or(|allowed| allowed.admits(&address.email)) {
+                dropped.push(position);
+            }
+        }
+        let then = AllowList {
+            addresses: kept,
+            domains: Vec::new(),
+            redirect_to: allowed.and_then(|allowed| allowed.redirect_to.clone()),
+        };
+        let selected = self.letter.recipients.select(&dropped, Some(&then));
+        let selected = selected.iter().flat_map(|(recipients, _)| recipients.iter());
+        selected.map(|(role, address)| (role, address.clone())).collect()
+    }
+
+    /// The mailboxes in `to`, `cc` and `bcc` to which the mail went or is to go.
+    pub(crate) fn mailboxes(&self) -> [Vec<String>; 3] {
+        let all = self.recipients();
+        [Role::To, Role::Cc, Role::Bcc].map(|role| {
+            let own = all.iter().filter(|(own, _)| *own == role);
+            own.map(|(_, address)| mailbox(address)).collect()
+        })
+    }
+
+    /// The mailboxes that the app named and the frozen request leaves out.
+    pub(crate) fn left_out(&self) -> Vec<String> {
+        let addresses = self.mail.left_out.iter().filter_map(|at| self.named().nth(*at));
+        addresses.map(|(_, address)| mailbox(address)).collect()
+    }
+
+    /// The app's own tags.
+    pub(crate) fn tags(&self) -> BTreeMap<String, String> {
+        let tags = self.letter.tags.iter();
+        tags.map(|(name, value)| (self.hide(name), self.hide(value))).collect()
+    }
+
+    /// The names of the secrets that are hidden.
+    pub(crate) fn secret_names(&self) -> Vec<String> {
+        self.letter.secret.keys().cloned().collect()
+    }
+
+    /// Whether the mail went out with another template than today's.
+    pub(crate) fn has_template_changed(&self) -> bool {
+        let then = self.mail.template.as_deref().zip(self.mail.template_version.as_deref());
+        then.is_some_and(|(name, version)| self.config.policy.version_of(name) != Some(version))
+    }
+
+    /// The subject alone, which spares the rendering where the app gave one.
+    pub(crate) fn subject(&self) -> Option<String> {
+        self.own_subject().or_else(|| self.wording().subject)
+    }
+
+    /// The subject that the app gave, if it gave one.
+    pub(crate) fn own_subject(&self) -> Option<String> {
+        let subject = match &self.letter.body {
+            Body::Content(content) => &content.subject,
+            Body::Data(_) => self.letter.subject.as_ref()?,
+        };
+        let mut secrets = self.secrets.clone();
+        if self.mail.revision > 0 {
+            // A revision may have got an earlier secret in the place of its own, which is not stored.
+            secrets.add_alike(subject);
+        }
+        Some(secrets.hide(subject))
+    }
+
+    /// What the mail says.
+    pub(crate) fn wording(&self) -> Wording {
+        let subject = self.own_subject();
+        if let Body::Content(content) = &self.letter.body {
+            let [html, text] = [&content.html, &content.text].map(|part| Some(self.hide(part.as_ref()?)));
+            return Wording { subject, html, text };
+        }
+        match self.harmless() {
+            Some(rendered) => Wording {
+                subject: subject.or(Some(rendered.subject)),
+                html: Some(rendered.html).filter(|html| !html.is_empty()),
+                text: Some(rendered.text),
+            },
+            None => Wording {
+                subject,
+                ..Wording::default()
+            },
+        }
+    }
+
+    /// Hides the secrets in a text of the app, such as a file's name.
+    pub(crate) fn hide(&self, text: &str) -> String {
+        self.secrets.hide(text)
+    }
+
+    /// Hides the secrets in a text of the provider. That may quote the mail as it went out: with its unsubscribe link, and with
+    /// whatever its template made of a secret.
+    pub(crate) fn hide_in_report(&self, text: &str) -> String {
+        let token = unsubscribe::token(&self.config.recipient_secret, &self.mail.id);
+        // The token begins with the mail's id, which is no secret.
+        let values = self.letter.secret.values().map(String::as_str);
+        let mut secrets = Secrets::of(values.chain(token.rsplit('.').next()));
+        if !self.letter.secret.is_empty() {
+            let whole = |mail: Rendered| [mail.subject, mail.html, mail.text].join("\n");
+            let (real, harmless) = (self.render(&self.letter).map(whole), self.harmless().map(whole));
+            if let Some((real, harmless)) = real.as_ref().zip(harmless.as_ref()) {
+                secrets.add_difference(real, harmless);
+            }
+            if self.has_template_changed() || real.is_none() || harmless.is_none() {
+                // Nobody can tell any more which links were made of a secret.
+                secrets.add_other_links(text, &harmless.unwrap_or_default());
+            }
+        }
+        secrets.hide(text)
+    }
+
+    /// Renders the mail with stand-ins. The template never sees a secret, so no filter can print it in a form that is not found.
+    fn harmless(&self) -> Option<Rendered> {
+        if self.letter.secret.is_empty() {
+            return self.render(&self.letter);
+        }
+        let mut letter = self.letter.clone();
+        for secret in letter.secret.values_mut() {
+            *secret = stand_in(secret).to_owned();
+        }
+        if let Body::Data(data) = &mut letter.body {
+            data.values_mut().for_each(|value| self.hide_in_data(value));
+        }
+        self.render(&letter)
+    }
+
+    fn render(&self, letter: &Letter) -> Option<Rendered> {
+        let Body::Data(data) = &letter.body else {
+            return None;
+        };
+        let family = self.config.policy.family(&self.mail.family);
+        let context = Context::of(letter, family, &self.config.sender.company);
+        fill(self.mail.template.as_deref()?, &letter.template_data(data), &context).ok()
+    }
+
+    /// The JSON reader has bounded the value's depth.
+    fn hide_in_data(&self, value: &mut Value) {
+        match value {
+            Value::String(text) => *text = self.hide(text),
+            Value::Number(number) => {
+                let text = number.to_string();
+                if self.letter.secret.values().any(|secret| *secret == text) {
+                    *value = stand_in(&text).into();
+                }
+            }
+            Value::Array(items) => items.iter_mut().for_each(|item| self.hide_in_data(item)),
+            Value::Object(members) => members.values_mut().for_each(|member| self.hide_in_data(member)),
+            Value::Null | Value::Bool(_) => {}
+        }
+    }
+}
+
+/// An address as people write it.
+pub(crate) fn mailbox(address: &Address) -> String {
+    without_needless_quotes(address.mailbox())
+}

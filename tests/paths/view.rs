@@ -1,0 +1,259 @@
+//! What events, `GET /emails` and the operators' answers say of one mail: no secret, and of each recipient what is known.
+
+use std::time::Duration;
+
+use sealpost::mail::message::unsubscribe;
+use sealpost_testkit::{
+    PRODUCER, TestWorld, config_with, event, file, hear, hear_from_queue, look, message_ids, notice_with_key, order,
+    policy_with, post_event,
+};
+use serde_json::{Value as Json, json};
+
+use crate::message::{message, send, with_link};
+use crate::recipients::to_four;
+
+const HIDDEN: &str = "https://hidden.invalid/";
+const DAY: Duration = Duration::from_secs(86_400);
+
+async fn feed(world: &TestWorld) -> Vec<Json> {
+    let page = world.get("/v1/events?limit=100", PRODUCER).await.body;
+    let events = page["items"].as_array().unwrap().iter();
+    events.map(|event| event["data"].clone()).collect()
+}
+
+/// Reports a click on this link in the newest mail, and returns the link that the app is told.
+async fn clicked(world: &TestWorld, link: &str) -> Json {
+    let (id, mail) = (feed(world).await.len(), message_ids(world).pop().unwrap());
+    let click = json!({ "click": { "link": link } });
+    hear(world, &format!("e{id}"), &mail, "email.clicked", click).await;
+    feed(world).await.pop().unwrap()["click"]["link"].clone()
+}
+
+/// What a search for each of the four says of their newest mail. A `?` marks what is unclear.
+async fn states(world: &TestWorld) -> String {
+    let mut states = Vec::new();
+    for address in ["a@one", "b@one", "c@two", "d@three"] {
+        let q = format!("{address}.example.com");
+        let found = order(world, "/v1/mails/search", &json!({ "q": q })).await.body;
+        let Some(mail) = found["items"].get(0) else { continue };
+        let person = order(world, "/v1/suppressions/look-up", &json!({ "address": q })).await;
+        for name in ["status", "delivery"] {
+            assert_eq!(person.body["mails"][0][name], mail[name]);
+        }
+        let mark = if mail["unclear"] == true { "?" } else { "" };
+        states.push(format!("{}{mark}", mail["state"].as_str().unwrap()));
+    }
+    states.join(" ")
+}
+
+async fn hear_of(world: &TestWorld, address: &str, kind: &str, mut extra: Json) {
+    extra["to"] = json!([format!("{address}.example.com")]);
+    let mail = message_ids(world).pop().unwrap();
+    let id = format!("{mail}-{address}-{kind}").replace('.', "-");
+    hear(world, &id, &mail, kind, extra).await;
+}
+
+#[tokio::test]
+async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
+    let mut world = TestWorld::with(crate::webhook::config()).await;
+    world.config.policy = policy_with(|family| family.attachments = true);
+    world.run_webhook().await;
+    let mut intent = with_link();
+    let link = intent["secret"]["cancelUrl"].as_str().unwrap().to_owned();
+    intent["subject"] = json!("Your code is S3CR3T");
+    intent["tags"] = json!({ "link": link, "order": "7" });
+    intent["attachments"] = json!([file("s3cr3t.pdf", 4)]);
+    let id = send(&world, intent).await;
+    let wrapped = "https://t.example/?u=https%3A%2F%2Fexample.com%2Fcancel%3Fa%3D1%26token%3D%73%33cr3t";
+    let token = unsubscribe::token(&world.config.recipient_secret, &id);
+    for secret in [&link, wrapped, &format!("https://mail.example/v1/unsubscribe/{token}")] {
+        assert_eq!(clicked(&world, secret).await, HIDDEN);
+    }
+    assert_eq!(
+        clicked(&world, "https://example.com/help").await,
+        "https://example.com/help"
+    );
+    let (mail, quote) = (message_ids(&world).remove(0), link.replace('&', "&amp;"));
+    let bounce = json!({ "bounce": { "type": "Transient", "message": format!("Blocked: {quote}") } });
+    hear(&world, "b", &mail, "email.bounced", bounce).await;
+    hear(
+        &world,
+        "f",
+        &mail,
+        "email.failed",
+        json!({ "failed": { "reason": link } }),
+    )
+    .await;
+    let events = feed(&world).await;
+    assert_eq!(events[0]["subject"], "Your code is ***");
+    assert_eq!(events[0]["tags"], json!({ "link": HIDDEN, "order": "7" }));
+    assert_eq!(events[5]["bounce"]["message"], format!("Blocked: {HIDDEN}"));
+
+    let strange = event(&world, &mail, "email.opened", &Json::Null).replace("opened", "teleported");
+    post_event(&world, "t", &strange).await;
+    let entry = look(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
+    let parked = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
+    assert!(parked.body["body"].as_str().unwrap().contains("Your code is ******"));
+    let posts: Vec<_> = world.run_webhook().await.into_iter().map(|post| post.body).collect();
+    assert_eq!(posts.len(), events.len());
+    let shown = message(&world, &id).await;
+    assert_eq!(shown["files"][0]["name"], "******.pdf");
+    let all = json!([events, posts, shown]).to_string();
+    assert!(!all.to_lowercase().contains("s3cr3t"), "{all}");
+}
+
+#[tokio::test]
+async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
+    let world = TestWorld::new().await;
+    let with_code = |revision: u32, code: &str| {
+        let mut intent = with_link();
+        intent["revision"] = json!(revision);
+        intent["subject"] = json!(format!("Use {code} by 2027"));
+        intent["secret"]["cancelUrl"] = json!(format!("https://example.com/c/{code}"));
+        intent["data"]["manageUrl"] = json!("https://example.com/manage?a=1&b=2");
+        intent
+    };
+    send(&world, with_code(0, "first11")).await;
+    let id = send(&world, with_code(1, "other22")).await;
+    // The revision has the first secret, and its own is not stored.
+    assert_eq!(feed(&world).await[1]["subject"], "Use *** by 2027");
+    assert_eq!(clicked(&world, "https://example.com/c/first11").await, HIDDEN);
+
+    world.sql("UPDATE outbox SET template_version = 'older'", vec![]).await;
+    assert_eq!(clicked(&world, "https://example.com/old/11tsrif").await, HIDDEN);
+    let harmless = "https://example.com/manage?a=1&b=2";
+    assert_eq!(clicked(&world, harmless).await, harmless);
+    world.spoil_letter(&id, Some(r#"{"v":2}"#)).await;
+    assert_eq!(clicked(&world, "https://example.com/c/first11").await, "");
+    assert!(!json!(feed(&world).await).to_string().contains("first11"));
+}
+
+#[tokio::test]
+async fn who_was_left_out_is_told_as_it_was_when_the_mail_went_out() {
+    let world = TestWorld::new().await;
+    world.suppress("a@one.example.com").await;
+    world.suppress("d@three.example.com").await;
+    let mut email = crate::emails::email("ada");
+    for field in ["to", "cc", "bcc"] {
+        email[field] = to_four("1")[field].clone();
+    }
+    let answer = world.post("/emails", PRODUCER, &email).await;
+    world.finish(&answer).await;
+    world.deliver().await;
+    let id = answer.body["id"].as_str().unwrap();
+    hear_of(&world, "b@one", "email.delivered", json!({})).await;
+    let lift = json!({ "address": "a@one.example.com", "note": "asked" });
+    assert_eq!(order(&world, "/v1/suppressions/lift", &lift).await.status, 200);
+    world.suppress("b@one.example.com").await;
+
+    let (to, left_out) = (
+        json!(["b@one.example.com"]),
+        json!(["a@one.example.com", "d@three.example.com"]),
+    );
+    assert_eq!(feed(&world).await[0]["to"], to);
+    let got = world.get(&format!("/emails/{id}"), PRODUCER).await.body;
+    assert_eq!(
+        json!([got["to"], got["cc"], got["bcc"]]),
+        json!([to, email["cc"].as_str().map(|cc| [cc]), null])
+    );
+    let listed = order(&world, "/v1/mails/reveal", &json!({ "ids": [id] })).await.body;
+    for shown in [&message(&world, id).await, &listed["items"][0]] {
+        assert_eq!((&shown["to"], &shown["leftOut"]), (&to, &left_out));
+    }
+    assert_eq!(states(&world).await, "suppressed delivered delivered suppressed");
+}
+
+#[tokio::test]
+async fn a_redirected_mail_went_to_the_redirect_address() {
+    let settings = [
+        ("ALLOWED_RECIPIENTS", "b@one.example.com"),
+        ("REDIRECT_TO", "r@example.com"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    world.record(&[to_four("1")]).await;
+    world.deliver().await;
+    assert_eq!(
+        feed(&world).await[0]["to"],
+        json!(["r@example.com", "b@one.example.com"])
+    );
+    assert_eq!(states(&world).await, "suppressed sent suppressed suppressed");
+}
+
+#[tokio::test]
+async fn each_recipient_has_their_own_result_also_after_the_retention() {
+    let world = TestWorld::new().await;
+    let id = world.record(&[to_four("1")]).await.remove(0);
+    world.deliver().await;
+    hear_of(&world, "a@one", "email.delivered", json!({})).await;
+    assert_eq!(states(&world).await, "delivered sent sent sent");
+    hear_of(&world, "b@one", "email.bounced", json!({})).await;
+    assert_eq!(states(&world).await, "delivered bounced sent sent");
+    assert_eq!(world.notes.count("receipt_recipient_unclear"), 0);
+    for (state, found) in [("delivered", 1), ("bounced", 0)] {
+        let search = json!({ "q": "a@one.example.com", "state": state });
+        let page = order(&world, "/v1/mails/search", &search).await.body;
+        assert_eq!(page["items"].as_array().unwrap().len(), found, "{state}");
+    }
+    let explained = look(&world, &format!("/v1/explain/{id}")).await.body;
+    assert!(explained["text"].as_str().unwrap().contains("at least one"));
+    let told = look(&world, &format!("/v1/intents/{id}/timeline"))
+        .await
+        .body
+        .to_string();
+    assert!(
+        told.contains("Recipient 2: It bounced") && !told.contains('@'),
+        "{told}"
+    );
+
+    world.clock.advance(8 * DAY);
+    world.tick().await;
+    assert_eq!(states(&world).await, "sent bounced sent sent");
+    world.record(&[to_four("2")]).await;
+    world.deliver().await;
+    assert_eq!(crate::recipients::went_to(&world)[1], "a/c/d");
+    // The provider has seen one address in `to`, and the event may be about a copy.
+    hear_of(&world, "a@one", "email.bounced", json!({})).await;
+    assert_eq!(states(&world).await, "sent? suppressed sent? sent?");
+    assert_eq!(world.notes.count("receipt_recipient_unclear"), 1);
+}
+
+#[tokio::test]
+async fn only_a_recipients_own_delivery_makes_their_bounce_an_absence_note() {
+    let world = TestWorld::new().await;
+    let id = world.record(&[to_four("1")]).await.remove(0);
+    world.deliver().await;
+    let bounce = |subtype| json!({ "bounce": { "type": "Transient", "subType": subtype } });
+    hear_of(&world, "a@one", "email.delivered", json!({})).await;
+    hear_of(&world, "b@one", "email.bounced", bounce("General")).await;
+    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(states(&world).await, "delivered bounced sent sent");
+    hear_of(&world, "b@one", "email.delivered", json!({})).await;
+    assert_eq!(world.intent(&id).await["delivery"], "delivered");
+    hear_of(&world, "a@one", "email.bounced", bounce("MailboxFull")).await;
+    assert_eq!(states(&world).await, "bounced delivered sent sent");
+    let rates = look(&world, "/v1/rates").await.body;
+    assert_eq!(
+        json!([rates["total"]["delivered"], rates["total"]["bounced"]]),
+        json!([0, 1])
+    );
+}
+
+#[tokio::test]
+async fn cloudflares_soft_bounce_is_no_absence_note() {
+    let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
+    let id = world.record(&[notice_with_key("ada")]).await.remove(0);
+    world.deliver().await;
+    let mail = message_ids(&world).remove(0);
+    hear_from_queue(&world, &mail, "email.delivered").await;
+    let soft = event(
+        &world,
+        &mail,
+        "email.bounced",
+        &json!({ "bounce": { "type": "Transient" } }),
+    );
+    let body = sealpost_provider_model::binding::event_of(&soft, "soft");
+    let soft = [sealpost::pipeline::consume::ReceivedMessage { body, attempts: 1 }];
+    let provider = sealpost::provider::cloudflare::Cloudflare;
+    sealpost::pipeline::receipts::consume_events(&world, &world.config, &provider, &soft).await;
+    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+}
