@@ -42,6 +42,7 @@ row!(Mail {
     provider,
     provider_scope,
     earlier_was_sent,
+    has_live_copy,
 });
 
 row!(Pause {

@@ -25,7 +25,7 @@ pub struct Mail {
     pub domain_hash: Option<String>,
     /// All its recipients, by position, if it has several; otherwise none.
     pub recipients: Vec<Recipient>,
-    /// The positions of the recipients that its frozen request leaves out.
+    /// The positions of the recipients that its frozen request leaves out, or that its next request is to leave out.
     pub left_out: Vec<usize>,
     /// The first mail of the batch that it came in.
     pub batch_of: Option<String>,
@@ -63,6 +63,9 @@ pub struct Mail {
     pub provider_scope: Option<String>,
     /// Whether it is an operator's resend of an unknown mail, and that mail or an earlier one proved to be sent.
     pub earlier_was_sent: bool,
+    /// Whether an operator has sent it again as a mail that went out or still may. Earlier versions did not end a dead
+    /// letter then.
+    pub has_live_copy: bool,
 }
 
 /// One recipient of a mail that has several, by hashes.

@@ -59,6 +59,8 @@ pub enum StopCause {
     ProviderWindowClosed,
     /// It repeats a mail that was sent after all.
     FirstWasSent,
+    /// It was a dead letter, and an operator has sent it again as a new mail.
+    ReplacedByCopy,
     /// Its producer called it off while a worker held it.
     CanceledByProducer,
     /// Its recipient must not be written to.
@@ -77,6 +79,7 @@ impl StopCause {
         match self {
             Self::ProviderWindowClosed => Cause::ProviderWindowClosed,
             Self::FirstWasSent => Cause::FirstWasSent,
+            Self::ReplacedByCopy => Cause::ReplacedByCopy,
             Self::CanceledByProducer => Cause::CanceledByProducer,
             Self::RecipientSuppressed => Cause::RecipientSuppressed,
             Self::WindowMissed => Cause::WindowMissed,
@@ -94,7 +97,7 @@ impl StopCause {
     const fn state(self) -> Status {
         match self {
             Self::ProviderWindowClosed => Status::Unknown,
-            Self::FirstWasSent | Self::CanceledByProducer => Status::Canceled,
+            Self::FirstWasSent | Self::ReplacedByCopy | Self::CanceledByProducer => Status::Canceled,
             Self::RecipientSuppressed => Status::Suppressed,
             Self::WindowMissed => Status::Expired,
             Self::ClaimsExhausted | Self::OutboxIdUnclaimed => Status::DeadLetter,
@@ -155,6 +158,8 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
         Some(StopCause::ProviderWindowClosed)
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         Some(StopCause::FirstWasSent)
+    } else if mail.has_live_copy && !mail.may_have_been_accepted() {
+        Some(StopCause::ReplacedByCopy)
     } else if can_be_kept_back && mail.called_off_at.is_some() {
         Some(StopCause::CanceledByProducer)
     } else if can_be_kept_back && around.suppression_of(mail, now).is_some() {

@@ -158,6 +158,12 @@ pub const ALL: &[StateChange] = &[
         Causes::Of(&[Cause::CanceledByProducer, Cause::FirstWasSent]),
     ),
     change(
+        "An operator has sent the dead letter again as a new mail",
+        &[Processing, DeadLetter],
+        Canceled,
+        Causes::Of(&[Cause::ReplacedByCopy]),
+    ),
+    change(
         "This version cannot send it",
         &[Processing],
         DeadLetter,

@@ -141,6 +141,12 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
             &[May::RetryEvents],
         ),
         "pipeline" => unsendable(cause),
+        "recipient" if cause == "suppressed_recipient_unclear" => means(
+            Class::Ours,
+            "The provider suppresses one of several recipients",
+            "It does not say which, and nothing went out. Look for the mail's recipients in the provider's suppression list. Remove the address there, or suppress it here so that it is left out. Then retry the mails.",
+            &[May::RetryDead],
+        ),
         "recipient" => means(
             Class::Ours,
             "The provider declined these mails",

@@ -4,6 +4,7 @@ use crate::config::Config;
 use crate::db::facts;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{Retried, retry_dead};
+use crate::mail::codes::Cause;
 use crate::mail::facts::{Mail, Surroundings};
 use crate::mail::next_step::{NextStep, next_step};
 use crate::mail::status::Status;
@@ -16,7 +17,7 @@ const ROUNDS_MAX: u32 = 3;
 
 /// Retries these mails by the rules of this version, as if each had just been dequeued. A mail that must not be sent any more is
 /// stopped, one that this version cannot render stays dead, and the rest go back to `retry`. Unknown ids are left out of the
-/// result.
+/// result. `unsendable` has the `seq` of further mails that are known to fail again.
 ///
 /// # Errors
 /// [`DatabaseError`].
@@ -24,6 +25,7 @@ pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,
     ids: &[&str],
+    unsendable: &[i64],
     attribution: &Attribution<'_>,
 ) -> Result<Vec<Retried>, DatabaseError> {
     let mut retried: Vec<Retried> = Vec::new();
@@ -32,7 +34,7 @@ pub(crate) async fn retry<W: World>(
         let (mails, around) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
-            .map(|mail| decide(mail, around.clone(), attribution.now))
+            .map(|mail| decide(mail, unsendable.contains(&mail.seq), around.clone(), attribution.now))
             .collect();
         if decisions.iter().all(|one| one.result == "not_dead") {
             retried.extend(decisions);
@@ -53,7 +55,7 @@ pub(crate) async fn retry<W: World>(
 }
 
 /// Works out a dead letter's new state from the step that it would take if it were dequeued now.
-fn decide(mail: &Mail, mut around: Surroundings<'_>, now: Millis) -> Retried {
+fn decide(mail: &Mail, is_unsendable: bool, mut around: Surroundings<'_>, now: Millis) -> Retried {
     let (result, why, status) = if mail.status == Status::DeadLetter {
         around.is_dequeued = true;
         // Its count of crashes in isolation is reset, as its tries are.
@@ -65,6 +67,14 @@ fn decide(mail: &Mail, mut around: Surroundings<'_>, now: Millis) -> Retried {
         match next_step(&anew, &around, now) {
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
+            NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing if is_unsendable => {
+                let cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
+                (
+                    "still_unreadable",
+                    cause.unwrap_or(&Cause::LetterMissing).as_str(),
+                    None,
+                )
+            }
             NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing => {
                 ("retried", "retried_by_operator", Some(Status::Retry))
             }

@@ -17,6 +17,12 @@ use crate::ports::{Clock as _, World};
 const STILL_THERE: &str =
     "Mails to this person are still owed, or nobody has decided about them. Run this again when they are over.";
 
+/// The warning where other texts name the person.
+const MENTIONS_STAY: &str = "Mails to the team or letters in the letterbox name this person, and are not finished. Run this again when they are.";
+
+/// The warning where a request has to stay as it is.
+const SHARED_CALL_STAYS: &str = "This person's address and text are still in the stored request of a shared call, whose other mails are still owed. Run this again when those are over.";
+
 /// The warning where R2 failed.
 const FILES_STAY: &str =
     "Some files could not be deleted in R2. The relay deletes them once it can, after an hour at the earliest.";
@@ -47,22 +53,27 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let person = Person {
         recipient_hash: &hash,
         team_hash: &team_hash,
-        email: &address.hash_input(),
-        counted_as: &address.counted_as(),
+        address: &address,
         keeps_pledges: arguments.keep_pledges,
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let done = forget(world.database(), person, &attribution).await?;
     let are_files_gone = world.is_dry_run() || delete_unnamed(world, &done.objects).await;
+    let warnings = [
+        (done.kept.unfinished > 0).then_some(STILL_THERE),
+        (done.kept.mentions > 0).then_some(MENTIONS_STAY),
+        (done.kept.shared > 0).then_some(SHARED_CALL_STAYS),
+        (!are_files_gone).then_some(FILES_STAY),
+    ];
+    let warning = warnings.into_iter().flatten().collect::<Vec<_>>().join(" ");
     Ok(Response::json(
         200,
         Forgotten {
             recipient_hash: &hash,
             removed: done.removed,
-            open: done.open,
-            warning: (done.open > 0)
-                .then_some(STILL_THERE)
-                .or((!are_files_gone).then_some(FILES_STAY)),
+            open: i64::try_from(done.kept.unfinished.saturating_add(done.kept.shared)).unwrap_or(i64::MAX),
+            mentions: done.kept.mentions,
+            warning: Some(warning.as_str()).filter(|warning| !warning.is_empty()),
         },
     ))
 }
@@ -72,8 +83,10 @@ answers! {
     struct Forgotten<'a> {
         recipient_hash: &'a str,
         removed: Removed,
-        /// Mails that are still owed, or undecided.
+        /// Mails whose data had to stay: they are still owed or undecided, or share a call with mails that are still owed.
         open: i64,
-        warning: Option<&'static str>,
+        /// Unfinished mails to the team, and waiting letters of the letterbox, that name the person. They stay too.
+        mentions: usize,
+        warning: Option<&'a str>,
     }
 }

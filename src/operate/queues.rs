@@ -227,6 +227,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
         ));
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
+    let mut unsendable = Vec::new();
     let (seq, ids, next, chosen_by) = match selection {
         Selection::Seq(seq) => {
             let id = queues::id_of(world.database(), seq).await?;
@@ -250,7 +251,8 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
             let more = chosen.len() > limit;
             chosen.truncate(limit);
             let next = chosen.last().filter(|_| more).map(|last| last.seq);
-            let ids = chosen.into_iter().map(|Chosen { id, seq: _ }| id).collect();
+            unsendable.extend(chosen.iter().filter(|one| one.is_unsendable).map(|one| one.seq));
+            let ids = chosen.into_iter().map(|Chosen { id, .. }| id).collect();
             let chosen_by =
                 lists::selection(json!({ "class": class, "family": family, "limit": limit, "after": after }));
             (None, ids, Some(next), Some(chosen_by))
@@ -261,7 +263,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
         ..attribution
     };
     let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
-    let retried = retry(world, config, &ids, &attribution).await?;
+    let retried = retry(world, config, &ids, &unsendable, &attribution).await?;
     let mut items: Vec<_> = retried.iter().map(item).collect();
     let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
     items.extend(ids.iter().filter(missing).map(|id| RetriedMail {

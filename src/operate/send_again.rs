@@ -1,4 +1,5 @@
 //! `POST /v1/intents/{id}/send-again`: records a new mail with the letter and the files of one that is finished.
+//! The copy of a dead letter takes its place.
 
 use serde::Deserialize;
 
@@ -7,11 +8,13 @@ use super::story::{intent_id, no_such_intent};
 use crate::config::Config;
 use crate::db::intake::record::NewIntent;
 use crate::db::operate::message::{CopyRow, Original};
-use crate::db::operate::send_again::{LETTER_THERE, NOT_SUPPRESSED, original, record_copy};
+use crate::db::operate::send_again::{
+    AS_IT_WAS_READ, LETTER_THERE, NOT_SUPPRESSED, ONE_COPY_EACH, original, record_copy,
+};
 use crate::http::answers::{ProblemDocument, answers};
 use crate::http::lists::note;
 use crate::http::message::Response;
-use crate::mail::codes::RefusalCode;
+use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::Family;
 use crate::mail::id::request_id;
 use crate::mail::intent::{FamilyLookup as _, Intent, Window};
@@ -36,6 +39,14 @@ const WAITS: Obstacle = (
 const UNKNOWN: Obstacle = (
     RefusalCode::NotFinished,
     "Nobody knows whether this mail went out. Resolve it: the verdict send_again sends it once more.",
+);
+const CHANGED: Obstacle = (
+    RefusalCode::NotFinished,
+    "The state of this mail has just changed, perhaps because somebody retried it or sent it again. Look at it first.",
+);
+const REPLACED: Obstacle = (
+    RefusalCode::AlreadySentAgain,
+    "This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.",
 );
 const GONE: Obstacle = (
     RefusalCode::LetterGone,
@@ -104,7 +115,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         }
         return Ok(Response::json(
             200,
-            sent_again(id, Some((&copy.id, copy.seq)), copy.status, true),
+            sent_again((id, &first), Some((&copy.id, copy.seq)), copy.status, true),
         ));
     }
     let now = world.clock().now();
@@ -122,7 +133,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     )?;
     let result = if is_other { "other_address" } else { "same_address" };
     let attribution = context.operator.attribution(note.as_deref(), now);
-    let recorded = match record_copy(world.database(), id, &new, result, &attribution).await {
+    let recorded = match record_copy(world.database(), (id, first.status), &new, result, &attribution).await {
+        Err(error) if error.refused_by() == Some(AS_IT_WAS_READ) => return Ok(refused(CHANGED)),
+        Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Ok(refused(REPLACED)),
         Err(error) if error.refused_by() == Some(LETTER_THERE) => return Ok(refused(GONE)),
         Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Ok(refused(SUPPRESSED)),
         other => other?,
@@ -133,7 +146,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let named = (!world.is_dry_run()).then_some((mail.id.as_str(), mail.seq));
     Ok(Response {
         to_publish: accepted.to_publish,
-        ..Response::json(202, sent_again(id, named, mail.status, false))
+        ..Response::json(202, sent_again((id, &first), named, mail.status, false))
     })
 }
 
@@ -234,14 +247,20 @@ fn new_row<W: World>(
     })
 }
 
-fn sent_again<'a>(first: &'a str, new: Option<(&'a str, i64)>, status: Status, duplicate: bool) -> NewCopy<'a> {
+fn sent_again<'a>(
+    (first_id, first): (&'a str, &Original),
+    new: Option<(&'a str, i64)>,
+    status: Status,
+    duplicate: bool,
+) -> NewCopy<'a> {
     let (id, seq) = new.unzip();
     NewCopy {
         id,
         seq,
         status,
         duplicate,
-        resend_of: first,
+        resend_of: first_id,
+        replaces_dead_letter: first.status == Status::DeadLetter || Cause::ReplacedByCopy == first.cause.as_str(),
     }
 }
 
@@ -256,5 +275,7 @@ answers! {
         duplicate: bool,
         /// The first mail.
         resend_of: &'a str,
+        /// Whether the first mail was a dead letter. It is canceled then, and cannot be retried any more.
+        replaces_dead_letter: bool,
     }
 }

@@ -134,6 +134,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
         (Status::Expired, _) => "It was not sent, because its time had run out.",
         (Status::Canceled, "canceled_by_producer") => "The app canceled it.",
         (Status::Canceled, "canceled_by_operator" | "purged" | "discarded") => "An operator canceled it.",
+        (Status::Canceled, "replaced_by_copy") => "An operator sent it again, and the new mail takes its place.",
         (Status::Canceled, _) => "It was canceled.",
         (Status::External, _) => "Another system sent it.",
         (Status::Shadowed, _) => "It was not sent, because its family was in shadow mode.",

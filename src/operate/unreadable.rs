@@ -234,7 +234,7 @@ async fn replay_row<W: World>(
     attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
     let id = entry.origin.as_deref().unwrap_or_default();
-    let retried = retry(world, config, &[id], attribution).await?;
+    let retried = retry(world, config, &[id], &[], attribution).await?;
     let Some(row) = retried.first().filter(|row| row.result != "still_unreadable") else {
         return Ok(still_not_understood());
     };

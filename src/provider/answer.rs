@@ -40,6 +40,12 @@ pub enum Answer {
         /// Why.
         code: ProviderCode,
     },
+    /// Refused for good, for a fault that lies in the request's bytes alone. So no earlier call with these bytes was taken
+    /// either, and none that still runs will be.
+    Malformed {
+        /// Why.
+        code: ProviderCode,
+    },
     /// Not taken, for a reason of this mail that may pass. It counts as a try, and affects no other mail.
     Declined {
         /// Why.

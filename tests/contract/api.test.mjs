@@ -31,7 +31,7 @@ const ELSEWHERE = {
   'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
   'events are kept for an hour at least: tests/paths/feed.rs': 'cursor_expired',
-  'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable',
+  'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable already_sent_again',
   'other large requests hold the memory for a minute': 'worker_busy',
   'a letter or a body goes after an hour at the earliest (RETENTION_MS)': 'letter_gone body_gone',
   'a database that somebody changed by hand, or an error of the service': 'letter_unreadable database_constraint database_statement_failed database_row_shape',

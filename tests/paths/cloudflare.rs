@@ -388,3 +388,48 @@ async fn a_mail_that_the_testing_sender_could_not_send_goes_out_from_the_next_se
         .collect();
     assert_eq!(senders, ["post@example.net"]);
 }
+
+#[tokio::test]
+async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
+    for (to, refusals, status, cause) in [
+        (&["a@example.com"][..], 1, "sent", "accepted"),
+        (&["a@example.com"], 2, "failed", "suppressed_by_provider"),
+        (&["a@example.com", "b@example.com"], 1, "sent", "accepted"),
+        (
+            &["a@example.com", "b@example.com"],
+            2,
+            "dead_letter",
+            "suppressed_recipient_unclear",
+        ),
+    ] {
+        let world = world("cloudflare").await;
+        let mut invoice = notice_with_key("invoice");
+        invoice["to"] = json!(to);
+        invoice["cc"] = json!("sales@example.com");
+        invoice["bcc"] = json!("archive@example.com");
+        let id = world.record(&[invoice]).await.remove(0);
+        (0..refusals).for_each(|_| world.mailer.throws("E_RECIPIENT_SUPPRESSED"));
+        world.deliver().await;
+        world.run_for(10 * MINUTE, 5 * MINUTE).await;
+        assert_eq!(world.state(&id).await, (status.to_owned(), cause.to_owned()));
+        assert_eq!((world.mailer.calls(), world.notes.count("copies_left_out")), (2, 1));
+        let went_to = || {
+            let mail = world.mailer.messages().remove(0);
+            json!([mail["to"], mail["cc"], mail["bcc"]])
+        };
+        if status == "sent" {
+            assert_eq!(went_to(), json!([to, [], []]));
+            assert_eq!(world.intent(&id).await["recipientsLeftOut"], 2);
+        } else if status == "dead_letter" {
+            assert_eq!(world.notes.alarms(), ["dead_lettered"]);
+            // An operator has found out who it is.
+            world.suppress("b@example.com").await;
+            sealpost_testkit::order(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" })).await;
+            world.run_for(MINUTE, MINUTE).await;
+            assert_eq!(
+                went_to(),
+                json!([["a@example.com"], ["sales@example.com"], ["archive@example.com"]])
+            );
+        }
+    }
+}

@@ -175,6 +175,13 @@ impl Tour {
         self.tick_and_deliver().await;
         self.advance_to(11);
         self.tick_and_deliver().await;
+        // A refusal rules out the call before it.
+        self.world.record(&[notice_with_key("bad")]).await;
+        self.world.mailer.fault("internal_error", 1);
+        self.world.mailer.fault("refuse", 1);
+        self.world.deliver().await;
+        self.advance_to(12);
+        self.tick_and_deliver().await;
         self.advance_to(22);
         let asleep = bulk(&self.world, "campaign", "night", 1).await.remove(0);
         let due = "UPDATE outbox SET not_before = NULL WHERE id = ?1";
@@ -315,6 +322,12 @@ impl Tour {
         let dead = self.world.record(&[notice_with_key("dead")]).await.remove(0);
         self.world.spoil_letter(&dead, None).await;
         self.world.deliver_ids(&[&dead]).await;
+        let replaced = self.world.record(&[notice_with_key("replaced")]).await.remove(0);
+        let dies = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1";
+        self.world.sql(dies, vec![replaced.as_str().into()]).await;
+        self.world.deliver_ids(&[&replaced]).await;
+        self.order(&format!("/v1/intents/{replaced}/send-again"), json!({}))
+            .await;
         for dead in [json!({ "limit": 1 }), json!({ "seq": 1 })] {
             self.order("/v1/queues/main/retry-dead", dead).await;
         }

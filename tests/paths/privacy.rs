@@ -277,6 +277,7 @@ async fn a_person_who_is_forgotten_leaves_no_word_and_gets_no_second_mail() {
         (&json!(0), Some(4)),
         "{early}"
     );
+    assert_eq!(early["mentions"], 2, "the team's mail, and the letter");
     world.run_for(10 * MINUTE, MINUTE).await;
 
     let kept = forget(json!({ "keepPledges": true })).await;
@@ -357,4 +358,41 @@ async fn a_tick_removes_as_many_old_letters_as_its_requests_allow() {
     world.config.timing.subrequest_budget = 50;
     world.tick().await;
     assert_eq!(letters(&world).await, 0);
+}
+
+#[tokio::test]
+async fn only_texts_with_the_whole_address_are_forgotten() {
+    let mut world = crate::flows::world().await;
+    let own = [
+        "ann@b\u{fc}cher.example",
+        "Ann <ANN@XN--BCHER-KVA.example>",
+        r"\u0061nn\u0040B\u00dccher.example",
+        "\u{ff41}nn@b\u{fc}cher.example",
+    ];
+    let others = ["joann@xn--bcher-kva.example", "ann@xn--bcher-kva.example.uk"];
+    for (number, to) in own.iter().chain(&others).enumerate() {
+        // The first letter fills a page of the search.
+        let filling = "x".repeat(if number == 0 { 2_100_000 } else { 0 });
+        let letter = format!(r#"{{"family":"none","to":"{to}","text":"{filling}"}}"#);
+        world.put_letter(&format!("letter-000{number}"), &letter).await;
+        world.deliver_bodies(&[format!(r#"{{"to":"{to}"#)]).await;
+    }
+    for (number, email) in [own[0], others[0]].into_iter().enumerate() {
+        let form = json!({ "id": format!("form-000{number}"), "name": "Ann", "email": email });
+        assert_eq!(world.post("/v1/flows/demo-requests", PRODUCER, &form).await.status, 202);
+    }
+    world.run_for(3 * MINUTE, MINUTE).await;
+    world.config.forms.team = "new-team@example.com".to_owned();
+
+    let said = order(&world, "/v1/recipients/forget", &json!({ "address": own[0] }))
+        .await
+        .body;
+    let expected = json!({ "letters": 2, "attachments": 0, "parked": 4, "letterbox": 4, "leads": 1, "applications": 0,
+        "invitations": 0, "pledges": 0, "formSubmissions": 1 });
+    assert_eq!((&said["removed"], &said["warning"]), (&expected, &Json::Null));
+    let left = "SELECT intent FROM letterbox WHERE intent <> '' UNION ALL SELECT body FROM parking WHERE body <> ''
+      UNION ALL SELECT body FROM letters";
+    let left = world.sql(left, vec![]).await;
+    let with = |address: &str| left.iter().filter(|row| text(&row[0]).contains(address)).count();
+    assert_eq!((others.map(with), left.len()), ([4, 2], 6));
 }

@@ -93,6 +93,10 @@ async fn a_mail_that_cannot_be_written_is_a_dead_letter_and_touches_no_other() {
             &json!("template_data_incomplete")
         )
     );
+    // Only the second can have been mended by now. Whoever names a mail has it tried all the same.
+    let group = retry(&world, &json!({ "class": "pipeline" })).await;
+    assert_eq!(group, ["still_unreadable", "retried", "still_unreadable"]);
+    assert_eq!(retry(&world, &json!({ "ids": [ids[2]] })).await, ["retried"]);
 }
 
 #[tokio::test]

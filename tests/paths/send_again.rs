@@ -8,7 +8,7 @@ use serde_json::{Value as Json, json};
 use crate::message::{message, send, with_link};
 use sealpost_testkit::{
     PRODUCER, TestWorld, Wire, config_with, file, look, notice_with_key, one_sent, order, refusal, report, tokens_of,
-    unknown_row,
+    unknown_row, unreadable,
 };
 
 const DAY: Duration = Duration::from_secs(86_400);
@@ -203,4 +203,117 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
     sent_again(&world, email["id"].as_str().unwrap(), json!({})).await;
     assert_eq!(mentions(&world, "own@example.com"), [true, false]);
     assert_eq!(mentions(&world, "order-7"), [true, true]);
+}
+
+async fn retry(world: &TestWorld, id: &str) -> Json {
+    let answer = order(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
+    answer.body["items"][0]["result"].clone()
+}
+
+/// Long enough for the relay to retry dead letters that this version can read.
+async fn run_to_the_end(world: &TestWorld) {
+    world
+        .run_for(Duration::from_secs(1_800), Duration::from_secs(600))
+        .await;
+}
+
+fn replaced() -> (String, String) {
+    ("canceled".to_owned(), "replaced_by_copy".to_owned())
+}
+
+#[tokio::test]
+async fn the_copy_of_a_dead_letter_takes_its_place() {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    let copy = again(&world, &id, json!({})).await.body;
+    assert_eq!(
+        (&copy["replacesDeadLetter"], world.state(&id).await),
+        (&json!(true), replaced())
+    );
+    assert_eq!(retry(&world, &id).await, "not_dead");
+    // Tidying up does not stop the copy.
+    order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
+    for _ in ["while the copy waits", "after it was sent"] {
+        assert_eq!(
+            refusal(&again(&world, &id, json!({})).await),
+            (409, "already_sent_again")
+        );
+        run_to_the_end(&world).await;
+    }
+    assert_eq!(mentions(&world, "n0@example.com"), [true]);
+    sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
+    assert_eq!(mentions(&world, "n0@example.com"), [true, false]);
+}
+
+#[tokio::test]
+async fn the_app_cancels_the_copy_of_its_dead_letter_and_an_operator_can_make_another() {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    again(&world, &id, json!({})).await;
+    assert_eq!(world.cancel(&id).await.body["canceled"], true);
+    run_to_the_end(&world).await;
+    assert_eq!(world.mailer.accepted(), 0);
+    sent_again(&world, &id, json!({})).await;
+    assert_eq!(world.mailer.accepted(), 1);
+}
+
+#[tokio::test]
+async fn of_a_retry_and_a_copy_that_race_only_the_first_counts() {
+    for copy_is_late in [true, false] {
+        let mut world = TestWorld::new().await;
+        let id = unreadable(&mut world, 1).await.remove(0);
+        let give = async |is_copy: bool| match is_copy {
+            true => drop(again(&world, &id, json!({})).await),
+            false => drop(retry(&world, &id).await),
+        };
+        world.transport.take_requests();
+        world.transport.next(Wire::Pass);
+        world.transport.next(Wire::Refuse);
+        give(copy_is_late).await;
+        let write = world.transport.bodies().pop().unwrap();
+        assert!(write.contains("UPDATE outbox"));
+        give(!copy_is_late).await;
+        run_to_the_end(&world).await;
+        world.transport.arrives_late(&write);
+        run_to_the_end(&world).await;
+        assert_eq!(world.mailer.accepted(), 1);
+    }
+}
+
+#[tokio::test]
+async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() {
+    let mut world = TestWorld::new().await;
+    let ids = unreadable(&mut world, 2).await;
+    for id in &ids {
+        sent_again(&world, id, json!({})).await;
+    }
+    let as_before = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
+      settled_at = NULL WHERE copy_of IS NULL";
+    world.sql(as_before, vec![]).await;
+    assert_eq!(retry(&world, &ids[0]).await, "canceled");
+    run_to_the_end(&world).await;
+    for id in &ids {
+        assert_eq!(world.state(id).await, replaced());
+    }
+    assert_eq!(world.mailer.accepted(), 2);
+}
+
+#[tokio::test]
+async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() {
+    let mut world = TestWorld::new().await;
+    let first = unknown_row(&world).await;
+    let verdict = json!({ "verdict": "send_again", "note": "it matters" });
+    let resend = order(&world, &format!("/v1/unknown/{first}/resolve"), &verdict)
+        .await
+        .body;
+    let known = world.config.clone();
+    world.config = sealpost_testkit::without("notice", &known);
+    world.deliver().await;
+    world.config = known;
+    let copy = again(&world, resend["id"].as_str().unwrap(), json!({})).await.body;
+    let message_id = sealpost_testkit::message_ids(&world).remove(0);
+    sealpost_testkit::hear(&world, "evt_1", &message_id, "email.delivered", json!({})).await;
+    run_to_the_end(&world).await;
+    assert_eq!(world.state(copy["id"].as_str().unwrap()).await.1, "first_was_sent");
+    assert_eq!(world.mailer.accepted(), 1);
 }

@@ -2,7 +2,11 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{Config, TestWorld, click, config_with, file, notice_with_key, policy_with, refusal};
+use sealpost::ports::MailAnswer;
+use sealpost_testkit::{
+    Config, TestWorld, click, config_with, die_when, file, hear, message_ids, notice_with_key, order, policy_with,
+    refusal, text,
+};
 use serde_json::json;
 
 async fn world() -> TestWorld {
@@ -75,4 +79,139 @@ async fn a_refused_mail_fails_alone() {
     let mut statuses = world.statuses(&ids).await;
     statuses.sort();
     assert_eq!(statuses, ["failed", "sent", "sent"]);
+}
+
+/// From now on the provider calls the address of the second mail invalid.
+fn refuse_second(world: &TestWorld) {
+    world
+        .mailer
+        .rule(&json!({ "kind": "refuse", "count": -1, "match": { "to": "n1@" } }));
+}
+
+/// The next call takes nothing, and gets this answer.
+fn answer_next(world: &TestWorld, name: &str, message: &str) {
+    world.mailer.fault("refuse", 1);
+    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+        status: 422,
+        retry_after: None,
+        body: Some(json!({ "name": name, "message": message }).to_string().into_bytes()),
+    });
+}
+
+#[tokio::test]
+async fn a_bad_address_shows_that_earlier_calls_were_not_taken_either() {
+    for (first, mails) in [("internal_error", 3), ("stall", 3), ("death", 3), ("internal_error", 1)] {
+        let world = world().await;
+        let keys = &["n1", "n0", "n2"][..mails];
+        let ids = world
+            .record(&keys.iter().map(|key| notice_with_key(key)).collect::<Vec<_>>())
+            .await;
+        if first == "death" {
+            // Its attempts stay open.
+            refuse_second(&world);
+            assert_eq!(die_when(|| world.mailer.calls() == 1, world.deliver()).await, None);
+        } else {
+            world.mailer.fault(first, 1);
+            world.deliver().await;
+            refuse_second(&world);
+        }
+        run_to_the_end(&world).await;
+        assert_eq!(
+            world.statuses(&ids).await,
+            ["failed", "sent", "sent"][..mails],
+            "{first}"
+        );
+        assert_eq!(world.mailer.accepted(), mails - 1);
+    }
+}
+
+#[tokio::test]
+async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
+    const BAD_ADDRESS: (&str, &str) = ("validation_error", "Invalid `to` field.");
+    for (first, (name, message)) in [
+        (
+            "accept_then_drop",
+            ("invalid_attachment", "The file could not be fetched."),
+        ),
+        ("accept_then_drop", ("validation_error", "The domain is invalid")),
+        ("ok_without_id", BAD_ADDRESS),
+        ("in_progress", BAD_ADDRESS),
+    ] {
+        let world = world().await;
+        let ids = world.notices(2).await;
+        world.mailer.fault(first, 1);
+        world.deliver().await;
+        answer_next(&world, name, message);
+        run_to_the_end(&world).await;
+        assert_eq!(world.statuses(&ids).await, ["unknown"; 2], "{first}");
+        assert_eq!(world.mailer.calls(), 2);
+    }
+}
+
+#[tokio::test]
+async fn an_event_outweighs_a_refusal_even_if_it_comes_during_the_call() {
+    let world = world().await;
+    let ids = world.notices(2).await;
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    world.clock.advance(Duration::from_secs(600));
+    answer_next(&world, "validation_error", "Invalid `to` field.");
+    world.mailer.hold_next.set(true);
+    let event = async {
+        while world.mailer.hold_next.get() {
+            tokio::task::yield_now().await;
+        }
+        hear(&world, "evt_1", &message_ids(&world)[0], "email.delivered", json!({})).await;
+        world.mailer.let_go.set(true);
+    };
+    let first = [ids[0].as_str()];
+    tokio::join!(world.deliver_ids(&first), event);
+    run_to_the_end(&world).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
+    assert_eq!(world.mailer.accepted(), 2);
+}
+
+async fn stored_requests(world: &TestWorld) -> String {
+    let bodies = world.sql("SELECT body FROM provider_requests", vec![]).await;
+    bodies.iter().map(|row| text(&row[0])).collect()
+}
+
+#[tokio::test]
+async fn a_forgotten_mail_leaves_a_shared_call_as_soon_as_that_is_not_repeated_any_more() {
+    let world = world().await;
+    let ids = world.notices(3).await;
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    let messages = message_ids(&world);
+    let forget = async |address: &str| {
+        order(&world, "/v1/recipients/forget", &json!({ "address": address }))
+            .await
+            .body
+    };
+
+    hear(&world, "evt_0", &messages[0], "email.delivered", json!({})).await;
+    let before = stored_requests(&world).await;
+    let said = forget("n0@example.com").await;
+    assert_eq!((&said["removed"]["letters"], &said["open"]), (&json!(1), &json!(1)));
+    assert!(said["warning"].as_str().unwrap().contains("shared call"));
+    assert_eq!(stored_requests(&world).await, before, "the others need these bytes");
+
+    world.clock.advance(Duration::from_secs(25 * 3_600));
+    world.deliver_ids(&[&ids[1]]).await;
+    assert_eq!(world.statuses(&ids).await, ["sent", "unknown", "unknown"]);
+    assert!(!stored_requests(&world).await.contains("n0@"));
+    let said = forget("n0@example.com").await;
+    assert_eq!((&said["open"], &said["warning"]), (&json!(0), &json!(null)));
+
+    hear(&world, "evt_1", &messages[1], "email.delivered", json!({})).await;
+    let said = forget("n1@example.com").await;
+    assert_eq!((&said["removed"]["sharedCalls"], &said["open"]), (&json!(1), &json!(0)));
+    assert!(!stored_requests(&world).await.contains("n1@"));
+
+    let found = order(&world, &format!("/v1/unknown/{}/look-up", ids[2]), &json!({})).await;
+    assert_eq!(found.body["result"], "sent");
+    assert_eq!(
+        (stored_requests(&world).await.as_str(), calls_and_mails(&world).1),
+        ("", 3)
+    );
 }

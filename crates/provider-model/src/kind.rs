@@ -62,7 +62,7 @@ pub enum FaultKind {
     TestingAddress,
     /// 451 `security_error`: this mail looks wrong.
     SecurityError,
-    /// 422 `validation_error` whose text repeats the recipient.
+    /// 422 `validation_error` whose text calls the recipient invalid and repeats it, unless the request was accepted before.
     Refuse,
 }
 

@@ -119,7 +119,14 @@ impl Model {
         let body = hash(call.body);
         let fault = self.faults.take(call.idempotency_key, &to);
         if let Some(fault) = fault.as_ref().filter(|fault| !fault.lets_through()) {
-            let (reply, wire) = effect::answer(fault, None, &to, self.settings.per_second);
+            let key = call.idempotency_key.map(|key| self.keys.look_up(now, key, &body));
+            let (reply, wire) = match (fault.kind, key) {
+                // These bytes have passed the check of the fields, so the refusal must have another reason.
+                (FaultKind::Refuse, Some(Known::Running | Known::Same(_))) => {
+                    (Refusal::field("The request cannot be processed.").reply(), Wire::Whole)
+                }
+                _ => effect::answer(fault, None, &to, self.settings.per_second),
+            };
             let n = self.write_down(now, call, &body, to, Some(fault.kind));
             self.ledger.close(n, Fate::Faulted, status_seen(&reply, wire), None);
             return Arrival {

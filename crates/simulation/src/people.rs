@@ -157,7 +157,21 @@ pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
     give_as(sim, PRODUCER, "producer: cancels", path, &json!({}), &[409]).await;
 }
 
+/// Retries all dead letters, while two others send every second one again, one at once and one a little later.
 async fn retry_dead(sim: &Rc<Sim>) {
+    let rows = sim.oracle.rows();
+    for row in rows
+        .values()
+        .filter(|row| row.status == "dead_letter" && row.seq % 2 == 0)
+    {
+        for wait in [0, AGAIN_MS] {
+            let (world, path) = (Rc::clone(sim), format!("/v1/intents/{}/send-again", row.id));
+            sim.kernel.spawn(0, async move {
+                world.kernel.sleep(wait).await;
+                give(&world, "operator: sends again", path, &json!({}), &[409]).await;
+            });
+        }
+    }
     let path = "/v1/queues/outbox/retry-dead".to_owned();
     give(sim, "operator: retries", path, &json!({ "limit": 100 }), &[]).await;
 }

@@ -142,6 +142,7 @@ pub const BOUND: &[&str] = &[
     "urgent: went past a backlog",
     "urgent: others got through a flood",
     "shared: one mail was refused",
+    "shared: one was refused in a repetition",
     "shared: one was stopped",
     "shared: too late to stop one",
     "shared: repeated in spite of a suppression",

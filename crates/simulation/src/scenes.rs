@@ -141,7 +141,13 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
     let one = others.remove(sim.choices.below(ABOUT, 4) as usize);
     match stop {
         Some(_) => scene.next.set(Some(first)),
-        None => *scene.refused.borrow_mut() = Some(one.to.clone()),
+        None => {
+            // The refusal may come only with the repetition of a call that failed.
+            scene
+                .next
+                .set((first != FaultKind::RateLimit).then_some(FaultKind::InternalError));
+            *scene.refused.borrow_mut() = Some(one.to.clone());
+        }
     }
     wait(sim, STOPPED_AFTER_MS);
     let waits = sim.oracle.row_of(&one.name);
@@ -155,7 +161,8 @@ fn in_a_shared_call(sim: &Rc<Sim>) {
         sim.oracle.ended_as(&fact.name, &["sent"]);
     }
     let (ends, event): (&[&str], _) = match (stop, waits) {
-        (None, _) => (&["failed"], "shared: one mail was refused"),
+        (None, None) => (&["failed"], "shared: one mail was refused"),
+        (None, Some(_)) => (&["failed"], "shared: one was refused in a repetition"),
         (Some(_), None) => return,
         (Some(_), Some(_)) if first == FaultKind::RateLimit => (&["canceled", "suppressed"], "shared: one was stopped"),
         (Some(_), Some(_)) => (&["sent"], "shared: too late to stop one"),

@@ -46,6 +46,7 @@ pub struct OutboxRow {
     pub updated_at: i64,
     pub delivery: Option<String>,
     pub resend_of: Option<String>,
+    pub copy_of: Option<String>,
     pub resolved_at: Option<i64>,
     pub seq: i64,
     pub publish_count: i64,

@@ -80,7 +80,8 @@ fn candidates(visit: &Visit<'_>, explained: &Value, again: Again) -> Vec<(&'stat
     let suppressed = explained.text("suppressedFor");
     let mut all = Vec::new();
     // A dead letter is retried instead, and a copy of a mail that this deployment may not send would end the same way.
-    let is_futile = explained.text("status") == "dead_letter" || explained.text("cause") == "recipient_not_allowed";
+    let is_futile = explained.text("status") == "dead_letter"
+        || matches!(explained.text("cause"), "recipient_not_allowed" | "replaced_by_copy");
     if !matches!(again, Again::No(_)) && suppressed.is_empty() && !is_futile {
         all.push(("send_again", mail.clone(), "Send again"));
     }

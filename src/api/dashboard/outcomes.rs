@@ -9,7 +9,7 @@ use super::parts::{foreign, link, mail_url, recipient_link};
 use super::words::{counted, grouped, moment, phrase};
 
 /// What `forget` removes: the member of its answer, and the name of one such thing.
-const ERASED: [(&str, &str); 9] = [
+const ERASED: [(&str, &str); 10] = [
     ("letters", "mail text"),
     ("attachments", "attachment"),
     ("parked", "unreadable input"),
@@ -19,6 +19,7 @@ const ERASED: [(&str, &str); 9] = [
     ("invitations", "invitation"),
     ("pledges", "pledge"),
     ("formSubmissions", "submitted form"),
+    ("sharedCalls", "shared call's text"),
 ];
 
 /// Whether the operation that gave this answer changes anything.
@@ -82,7 +83,9 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
             "send_again" => {
                 "A new mail " (be) " queued for "
                 @if given.has("to") { b { (foreign(given.get("to"))) } } @else { "the same recipients" }
-                "." (new_mail)
+                "."
+                @if answer.flag("replacesDeadLetter") { " It takes the place of the dead letter, which goes to nobody any more." }
+                (new_mail)
             }
             "cancel" if answer.flag("canceled") => { "The mail " (be) " canceled." }
             "cancel" => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
@@ -101,7 +104,7 @@ pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool
             "retry_dead" => {
                 @let [retried, ended, stay] = retried(answer);
                 (some(retried, "mail", "retried"))
-                @if ended > 0 { " " (some(ended, "expired or suppressed mail", "closed")) }
+                @if ended > 0 { " " (some(ended, "expired, suppressed or replaced mail", "closed")) }
                 @if stay > 0 { " This version still cannot send " (counted(stay, "mail")) "." }
             }
             "look_up" => @match answer.text("result") {

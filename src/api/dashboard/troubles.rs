@@ -145,11 +145,10 @@ fn cause(visit: &Visit<'_>, group: &[&Value]) -> Markup {
     };
     let label = badge(word.map_or("", |(_, word)| word), tone);
     let mails = html! { @for cause in group { p { (line(visit, cause)) } } };
-    let actions: Vec<Markup> = first
-        .texts("may")
-        .iter()
-        .filter_map(|name| action(name, group))
-        .collect();
+    // Causes with one title can allow different things. The retry of a group leaves out the mails that it cannot help.
+    let allowing = group.iter().find(|cause| !cause.texts("may").is_empty());
+    let may = allowing.map(|cause| cause.texts("may")).unwrap_or_default();
+    let actions: Vec<Markup> = may.iter().filter_map(|name| action(name, group)).collect();
     trouble(&label, first.text("title"), &mails, first.text("text"), &actions)
 }
 
@@ -183,8 +182,11 @@ fn mails_of(cause: &Value) -> String {
 fn action(name: &str, group: &[&Value]) -> Option<Markup> {
     let first = group.first()?;
     let is_one = group.len() == 1 && first.number("mails") == 1;
-    // Such mails go on by themselves once a version knows them, and no retry helps before.
-    let is_strange = |cause: &&Value| matches!(cause.text("cause"), "outbox_id_unclaimed" | "template_missing");
+    // Such mails go on by themselves once a version can write them, and no retry helps before.
+    let is_strange = |cause: &&Value| {
+        let code = cause.text("cause");
+        cause.texts("may").is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
+    };
     let (address, text) = match name {
         "resolve" if is_one => (mail_url(first.text("example")), "Open and decide"),
         "resolve" => (url("unknown", &[]), "See the mails"),

@@ -113,6 +113,8 @@ pub(super) fn phrase(code: &str) -> String {
         "lease_too_short" | "invocation_full" => "Its Worker ran out of time",
         "queue_exhausted" => "The queue gave up its message",
         "provider_scope_changed" => "Waits for a former provider account",
+        "copies_left_out" => "The provider suppresses a recipient, so cc and bcc are left out",
+        "suppressed_recipient_unclear" => "The provider suppresses one of its recipients",
         "window_missed" => "Its time to be sent ran out",
         "recipient_suppressed" => "The recipient is suppressed",
         "recipient_not_allowed" => "The recipient is not in ALLOWED_RECIPIENTS",

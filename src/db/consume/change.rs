@@ -52,6 +52,12 @@ pub struct Change {
     /// Why the frozen request of the mail is given up, where it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
+    /// Where the request is given up: the positions of the recipients that the next one leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub leaves_out: Vec<usize>,
+    /// Whether the answer proves that no earlier attempt of the request was accepted.
+    #[serde(skip)]
+    pub rules_out: bool,
     /// Whether the call went to a provider that the family does not use any more. Such a call says nothing about the
     /// family's pauses.
     #[serde(skip)]
@@ -62,7 +68,7 @@ pub struct Change {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum GivesUp {
-    /// It is out of date: its account, its sender or one of its mails has changed.
+    /// It is out of date: its account, its sender, its recipients or one of its mails has changed.
     Outdated,
     /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
     Refused,
@@ -96,11 +102,17 @@ pub(in crate::db) fn add(
         transaction.add(query!("consume/accept_conflict", changes = accepted, now = now));
         transaction.add(query!("consume/second_mail", changes = accepted, now = now));
     }
+    if let Some(refused) = those(|change| change.rules_out) {
+        transaction.add(query!("consume/rule_out", changes = refused, token = token, now = now));
+    }
     if let Some(others) = those(|change| change.outcome != Some(Outcome::Accepted)) {
         transaction.add(query!("consume/change", changes = others, token = token, now = now));
     }
     if let Some(given_up) = those(|change| change.gives_up.is_some()) {
         transaction.add(query!("consume/give_up", changes = given_up, now = now));
+    }
+    if let Some(ended) = those(|change| matches!(change.status, Status::Unknown | Status::Failed)) {
+        transaction.add(query!("consume/erase_finished", changes = ended));
     }
     let ids: Vec<&str> = changes.iter().map(|change| change.id.as_str()).collect();
     let states = transaction.fetch(standing::of(&ids, token, now));

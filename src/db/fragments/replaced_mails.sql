@@ -5,4 +5,4 @@ mail (id) AS (SELECT page.id
     FROM json_each(:keys) j CROSS JOIN intent_keys known ON known.key = j.value ->> 'key'
       CROSS JOIN outbox o ON o.id = known.outbox_id) AS page
   WHERE page.revision < page.highest
-  UNION SELECT again.id FROM mail JOIN outbox again ON again.resend_of = mail.id)
+  UNION SELECT again.id FROM mail JOIN outbox again ON {takes_place_of_mail})

@@ -40,8 +40,8 @@ row!(Canceled {
     together
 });
 
-/// Cancels a mail and its resends. Returns them all, the newest last; none if there is no such mail. Only the newest
-/// can be open, because only an unknown mail is sent again, and it stays unknown.
+/// Cancels a mail and its resends. Returns them all, with one that is still open or else the newest last; none if there
+/// is no such mail.
 ///
 /// An operator's cancellation (`by`) is logged, and not repeated after a lost answer. A producer's is repeatable: a
 /// second run finds the mails as the first one left them.
@@ -67,6 +67,7 @@ pub async fn cancel(
             "operate/cancel_line",
             id = id,
             now = now,
+            cause = cause,
             operator = by.operator,
             note = by.note
         ));
@@ -78,7 +79,7 @@ pub async fn cancel(
 /// live claim is marked to be canceled later, because no caller will ask again.
 pub(in crate::db) fn call_off(transaction: &mut TransactionBuilder, id: &str, now: Millis) {
     transaction.add(statement(id, now, BY_PRODUCER));
-    transaction.add(query!("operate/call_off_held", id = id, now = now));
+    transaction.add(query!("operate/call_off_held", id = id, now = now, cause = BY_PRODUCER));
 }
 
 fn statement(id: &str, now: Millis, cause: &'static str) -> Statement {

@@ -3,18 +3,22 @@
 use serde::Serialize;
 
 use super::operator_log::{Attribution, line};
-use crate::db::transaction::TransactionBuilder;
+use crate::db::query::json;
+use crate::db::row::row;
+use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::message::address::Address;
 use crate::ports::database::{Database, DatabaseError};
+
+/// The bytes of text that one round trip of the search reads. Its last text may go beyond that.
+const PAGE_BYTES_MAX: usize = 2 * 1024 * 1024;
 
 /// Who is meant.
 #[derive(Clone, Copy, Debug)]
 pub struct Person<'a> {
     /// The recipient's hash, as mails have it.
     pub recipient_hash: &'a str,
-    /// The address, in lower case, as everything else has it.
-    pub email: &'a str,
-    /// The address in the form by which submissions are counted. Other people's addresses may have the same form.
-    pub counted_as: &'a str,
+    /// The address, by which everything else is found.
+    pub address: &'a Address,
     /// The hash of the team's address. Mails to the team name the sender of a form.
     pub team_hash: &'a str,
     /// Whether pledges and their forms stay, because accounts have to be kept for years.
@@ -36,6 +40,39 @@ pub struct Removed {
     pub invitations: usize,
     pub pledges: usize,
     pub form_submissions: usize,
+    /// Stored requests of shared calls from which the person's mails were erased. It is left out if there were none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub shared_calls: Option<usize>,
+}
+
+/// The mails whose data had to stay.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Kept {
+    /// The person's own that wait to be sent, or for an operator.
+    pub unfinished: usize,
+    /// Those that name the person and are not finished: mails to the team, and letters in the letterbox.
+    pub mentions: usize,
+    /// Finished ones in a shared request that other mails may still be sent with.
+    pub shared: usize,
+}
+
+row!(Kept {
+    unfinished,
+    mentions,
+    shared
+});
+
+/// The texts that name a person, who is not known to be their recipient.
+#[derive(Debug, Default)]
+struct Found {
+    /// The hashes of unreadable input.
+    parked: Vec<String>,
+    /// Refused letters of the letterbox, each with the number of its edits.
+    refused: Vec<(String, i64)>,
+    /// How many letters wait in the letterbox.
+    waiting: usize,
+    /// The ids of mails to the team.
+    team_mails: Vec<String>,
 }
 
 /// The result of forgetting a person.
@@ -43,8 +80,8 @@ pub struct Removed {
 pub struct Forgotten {
     /// What was removed.
     pub removed: Removed,
-    /// Mails to this person that are open or need an operator. Their letters are kept.
-    pub open: i64,
+    /// What had to stay.
+    pub kept: Kept,
     /// The keys of the removed attachments in the file store. The caller deletes their objects.
     pub objects: Vec<String>,
 }
@@ -61,70 +98,136 @@ pub async fn forget(
     person: Person<'_>,
     by: &Attribution<'_>,
 ) -> Result<Forgotten, DatabaseError> {
+    let found = search(database, person).await?;
+    let (recipient_hash, team_mails) = (person.recipient_hash, json(&found.team_mails));
+    let (email, counted_as) = (person.address.hash_input(), person.address.counted_as());
+    let (email, counted_as) = (email.as_str(), counted_as.as_str());
     let mut transaction = TransactionBuilder::write();
     let attachments = transaction.fetch(query!(
         "operate/forget_attachments",
-        recipient_hash = person.recipient_hash,
-        team_hash = person.team_hash,
-        email = person.email
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
     ));
     transaction.add(query!(
         "operate/forget_secrets",
-        recipient_hash = person.recipient_hash,
-        team_hash = person.team_hash,
-        email = person.email
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
     ));
     transaction.add(query!(
         "operate/forget_requests",
-        recipient_hash = person.recipient_hash,
-        team_hash = person.team_hash,
-        email = person.email
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
     ));
-    // The letters go last, because the statements above search the letters to the team.
+    let shared_calls = transaction.fetch(query!(
+        "operate/forget_in_requests",
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
+    ));
     let letters = transaction.fetch(query!(
         "operate/forget_letters",
-        recipient_hash = person.recipient_hash,
-        team_hash = person.team_hash,
-        email = person.email
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
     ));
-    let parked = transaction.fetch(query!("operate/forget_parked", email = person.email, now = by.now));
-    let letterbox = transaction.fetch(query!("operate/forget_letterbox", email = person.email, now = by.now));
-    let leads = transaction.fetch(query!("operate/forget_lead", email = person.email));
-    let invitations = transaction.fetch(query!("operate/forget_invitations", email = person.email));
+    let parked = transaction.fetch(query!(
+        "operate/forget_parked",
+        hashes = json(&found.parked),
+        now = by.now
+    ));
+    let letterbox = transaction.fetch(query!(
+        "operate/forget_letterbox",
+        letters = json(&found.refused),
+        now = by.now
+    ));
+    let leads = transaction.fetch(query!("operate/forget_lead", email = email));
+    let invitations = transaction.fetch(query!("operate/forget_invitations", email = email));
     let applications = transaction.fetch(query!(
         "operate/forget_applications",
-        email = person.email,
-        counted_as = person.counted_as
+        email = email,
+        counted_as = counted_as
     ));
     let pledges = transaction.fetch(query!(
         "operate/forget_pledges",
-        email = person.email,
-        counted_as = person.counted_as,
+        email = email,
+        counted_as = counted_as,
         keeps_pledges = person.keeps_pledges
     ));
     let form_submissions = transaction.fetch(query!(
         "operate/forget_forms",
-        email = person.email,
-        counted_as = person.counted_as,
+        email = email,
+        counted_as = counted_as,
         keeps_pledges = person.keeps_pledges
     ));
-    let open = transaction.fetch(query!("operate/still_owed_to", recipient_hash = person.recipient_hash));
+    let kept = transaction.fetch(query!(
+        "operate/still_owed_to",
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
+    ));
     transaction.add(line(by, "person_forgotten", person.recipient_hash, "forgotten"));
     let results = transaction.run(database).await?;
     let attachments: Vec<String> = results.all(&attachments)?;
+    let kept: Kept = results.one(&kept)?;
+    let letterbox = results.count(&letterbox)?;
+    // A refused letter that has been changed or adopted since it was read is found by the next run.
+    let in_letterbox = found
+        .waiting
+        .saturating_add(found.refused.len().saturating_sub(letterbox));
     Ok(Forgotten {
         removed: Removed {
             letters: results.count(&letters)?,
             attachments: attachments.len(),
             parked: results.count(&parked)?,
-            letterbox: results.count(&letterbox)?,
+            letterbox,
             leads: results.count(&leads)?,
             invitations: results.count(&invitations)?,
             applications: results.count(&applications)?,
             pledges: results.count(&pledges)?,
             form_submissions: results.count(&form_submissions)?,
+            shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
-        open: results.first(&open)?.unwrap_or(0),
+        kept: Kept {
+            mentions: kept.mentions.saturating_add(in_letterbox),
+            ..kept
+        },
         objects: attachments.into_iter().filter(|key| !key.is_empty()).collect(),
     })
+}
+
+/// Reads the texts that may name a person, and finds those that have the whole address. It changes nothing.
+async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, DatabaseError> {
+    struct Text {
+        kind: String,
+        id: String,
+        edits: i64,
+        text: String,
+    }
+    row!(Text { kind, id, edits, text });
+    let [word, label] = person.address.literal_parts();
+    let (mut found, mut after) = (Found::default(), (String::new(), String::new()));
+    loop {
+        let page = query!(
+            "operate/texts_to_search",
+            recipient_hash = person.recipient_hash,
+            team_hash = person.team_hash,
+            word = word.as_str(),
+            label = label.as_str(),
+            after_kind = after.0.as_str(),
+            after_id = after.1.as_str(),
+            bytes_max = PAGE_BYTES_MAX
+        );
+        let mut bytes = 0usize;
+        for Text { kind, id, edits, text } in read_all(database, page).await? {
+            bytes = bytes.saturating_add(text.len());
+            match kind.as_str() {
+                _ if !person.address.is_in(&text) => {}
+                "parked" => found.parked.push(id.clone()),
+                "refused" => found.refused.push((id.clone(), edits)),
+                "waiting" => found.waiting = found.waiting.saturating_add(1),
+                _ => found.team_mails.push(id.clone()),
+            }
+            after = (kind, id);
+        }
+        if bytes < PAGE_BYTES_MAX {
+            return Ok(found);
+        }
+    }
 }

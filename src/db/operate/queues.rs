@@ -7,6 +7,8 @@ use crate::db::query::json;
 use crate::db::row::{row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::db::watch::figures::COUNT_MAX;
+use crate::mail::codes::Cause;
+use crate::mail::explain::INVALID_DATA_CAUSES;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -109,9 +111,11 @@ pub struct Chosen {
     pub id: String,
     /// Its number.
     pub seq: i64,
+    /// Whether it would become a dead letter again, because nothing that made it one has changed.
+    pub is_unsendable: bool,
 }
 
-row!(Chosen { id, seq });
+row!(Chosen { id, seq, is_unsendable });
 
 /// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`.
 ///
@@ -124,6 +128,7 @@ pub async fn next_dead(
     rows_max: i64,
     known_templates: &str,
 ) -> Result<Vec<Chosen>, DatabaseError> {
+    let lasting_causes = [INVALID_DATA_CAUSES.as_slice(), &[Cause::TemplateFailed.as_str()]].concat();
     let next = query!(
         "operate/next_dead",
         after_seq = after_seq,
@@ -131,6 +136,7 @@ pub async fn next_dead(
         family = filter.family,
         looked_at_max = COUNT_MAX,
         known_templates = known_templates,
+        lasting_causes = json(&lasting_causes),
         rows_max = rows_max
     );
     read_all(database, next).await

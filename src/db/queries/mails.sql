@@ -11,9 +11,12 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
   (SELECT nullif(json_group_array(json_object('hash', r.recipient_hash, 'domain_hash', r.domain_hash,
       'is_to', json(iif(r.is_to, 'true', 'false')))), '[]')
     FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r) AS recipients,
-  EXISTS (WITH RECURSIVE earlier (id) AS (SELECT o.resend_of
-      UNION ALL SELECT e.resend_of FROM earlier JOIN outbox e ON e.id = earlier.id WHERE e.resend_of IS NOT NULL)
-    SELECT 1 FROM earlier JOIN outbox e ON e.id = earlier.id WHERE e.status = 'sent') AS earlier_was_sent
+  EXISTS (WITH RECURSIVE earlier (id, is_copied) AS (SELECT coalesce(o.resend_of, o.copy_of), o.resend_of IS NULL
+      UNION ALL SELECT coalesce(e.resend_of, e.copy_of), e.resend_of IS NULL FROM earlier
+        JOIN outbox e ON e.id = earlier.id WHERE NOT is_copied OR e.cause = 'replaced_by_copy')
+    SELECT 1 FROM earlier JOIN outbox e ON e.id = earlier.id
+    WHERE NOT is_copied AND e.status = 'sent') AS earlier_was_sent,
+  EXISTS ({live_copies}) AS has_live_copy
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token
 ORDER BY o.priority, o.seq

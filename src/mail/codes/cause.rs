@@ -58,6 +58,8 @@ codes! {
             Discarded = "discarded";
         /// It was made to replace an unknown mail, and that mail turned out to have been sent.
         CauseGroup::General => FirstWasSent = "first_was_sent";
+        /// It was a dead letter, and an operator [sent it again](operating.md#can-you-send-it-again) as a new mail, which takes its place.
+        CauseGroup::General => ReplacedByCopy = "replaced_by_copy";
         /// Another system sends it, or has sent it.
         CauseGroup::General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
         /// The provider may have accepted it, and may have forgotten its idempotency key by now. Another call could send it twice.
@@ -119,6 +121,10 @@ codes! {
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",
             ProviderMonthQuota = "provider_month_quota";
+        /// One of the mail's recipients is on [the provider's own suppression list](operating.md#cloudflares-suppression-list), so nothing went out. The mail is tried again without `cc` and `bcc`.
+        CauseGroup::Attempt => CopiesLeftOut = "copies_left_out";
+        /// One of several recipients in `to` is on that list, and the provider does not say which. The mail is a dead letter. Find the address in the list, remove it there or suppress it in Sealpost, and retry the mail.
+        CauseGroup::Attempt => SuppressedRecipientUnclear = "suppressed_recipient_unclear";
         /// The provider is still handling an earlier call with the same idempotency key. The mail is tried again.
         CauseGroup::Attempt => ProviderInProgress = "provider_in_progress";
         /// The provider has seen the same idempotency key with different content. The mail becomes `unknown`.

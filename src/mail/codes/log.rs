@@ -45,6 +45,8 @@ codes! {
             FileStoreFailed = "file_store_failed";
         /// `ALARM_URL` did not accept the alarms. The next tick posts them again (`saidAgain` is 1).
         "warn" => AlarmsNotCarried = "alarms_not_carried";
+        /// The provider refused this mail because one of its recipients is on the provider's own suppression list. It is [tried without `cc` and `bcc`](operating.md#cloudflares-suppression-list).
+        "warn" => CopiesLeftOut = "copies_left_out";
         /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
         /// Turnstile did not answer, and the visitor was asked to send the form again.

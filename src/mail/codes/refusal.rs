@@ -59,6 +59,8 @@ codes! {
             ProofExists = "proof_exists";
         /// The mail has not ended yet. Wait for it or cancel it. If its outcome is unknown, resolve it.
         409 => NotFinished = "not_finished";
+        /// This dead letter was sent again before, and that mail takes its place. If the recipient needs one more, send that mail again.
+        409 => AlreadySentAgain = "already_sent_again";
         /// The recipient is suppressed. Send the mail to a corrected address, or lift the suppression.
         409 => RecipientSuppressed = "recipient_suppressed";
         /// The app has to send a new mail: the time of this one is over, its one-time codes go to no other address, or it no longer fits its family.

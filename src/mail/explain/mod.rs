@@ -93,6 +93,7 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
         Status::Suppressed => ended(Why::Suppressed, suppressed),
         Status::Expired => ended(Why::Expired, &[]),
         Status::Canceled if mail.cause == "first_was_sent" => ended(Why::FirstWasSent, &[]),
+        Status::Canceled if mail.cause == "replaced_by_copy" => ended(Why::Replaced, &[]),
         Status::Canceled => ended(Why::Canceled, &[]),
         Status::External | Status::Shadowed => ended(Why::NotOurs, &[]),
         Status::DeadLetter if INVALID_DATA_CAUSES.contains(&mail.cause.as_str()) => {

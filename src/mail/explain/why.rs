@@ -49,6 +49,8 @@ pub enum Why {
     Canceled,
     /// It is a resend, and the first mail proved to have gone out.
     FirstWasSent,
+    /// It was a dead letter, and an operator sent it again as a new mail.
+    Replaced,
     /// Another system sends it, or it was only counted.
     NotOurs,
     /// It is a dead letter, and nothing went out.
@@ -63,7 +65,7 @@ pub enum Why {
 
 impl Why {
     /// Every reason.
-    pub const ALL: [Self; 26] = [
+    pub const ALL: [Self; 27] = [
         Self::BeingSent,
         Self::ClaimLost,
         Self::Stopped,
@@ -85,6 +87,7 @@ impl Why {
         Self::Expired,
         Self::Canceled,
         Self::FirstWasSent,
+        Self::Replaced,
         Self::NotOurs,
         Self::Dead,
         Self::Incomplete,
@@ -148,6 +151,7 @@ impl Why {
             Self::FirstWasSent => {
                 "It was made to be sent once more, and the first mail proved to have gone out. Nothing is missing."
             }
+            Self::Replaced => "It was a dead letter, and an operator sent it again. The new mail takes its place.",
             Self::NotOurs => "Nothing goes out from here: another system sends it, or its family is only counted.",
             Self::Dead => {
                 "It cannot go on by itself, and nothing went out. Mend what cause says, and retry it; or cancel it."

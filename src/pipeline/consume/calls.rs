@@ -13,6 +13,7 @@ use super::next_state::{self, MailContext, NotCalled};
 use super::pauses::pause_of;
 use super::request::ProviderRequest;
 use super::send_or_wait::is_probe;
+use super::suppressed_by_provider::spare_other_recipients;
 use crate::config::Config;
 use crate::db::consume::change::Change;
 use crate::db::consume::settle::NewPause;
@@ -213,6 +214,7 @@ impl<W: World> CallRound<'_, W> {
                 ..*context
             };
             let change = decide(&context, answers.get(context.claimed.position)?, http_status, timing);
+            let change = spare_other_recipients(change, &context, (provider, request.body()), timing);
             let is_current_provider = self.config.providers.of_family(&context.claimed.mail.family) == request.provider;
             Some(if is_current_provider {
                 change

@@ -43,6 +43,7 @@ mod send;
 mod send_or_wait;
 mod settle;
 mod slots;
+mod suppressed_by_provider;
 
 pub use ack_or_retry::{AckOrRetry, redelivery_delay};
 pub(super) use at_once::send_at_once;

@@ -21,7 +21,7 @@ const SLOW_DOWN_CAP: Duration = Duration::from_secs(120);
 /// The longest wait for room in the pace, so that a raised pace takes effect within this time.
 const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
 /// The wait of a mail that the next claim may take.
-const SHORT_WAIT: Duration = Duration::from_secs(1);
+pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
 
 /// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait, so the mail
 /// goes out or becomes the next probe without a tick of the relay.
@@ -66,6 +66,8 @@ pub(super) struct MailContext<'a> {
     pub(super) idle_claims: u32,
     /// Earlier attempts that the provider may have accepted.
     pub(super) ambiguous_attempts: u32,
+    /// Whether an earlier answer or an event suggests that the provider has accepted the request.
+    pub(super) shows_acceptance: bool,
     /// When the provider may first have seen the idempotency key, this attempt included.
     pub(super) key_first_seen_at: Millis,
     /// When the first mail of its request expires.
@@ -164,6 +166,18 @@ pub(super) fn after_answer(
             status: Status::Sent,
             ..counted(base(Outcome::Accepted, Cause::Accepted.as_str()))
         },
+        // Earlier calls had the same bytes, so they were refused too, unless the provider has shown otherwise.
+        Answer::Malformed { code } => {
+            let rules_out = context.ambiguous_attempts > 0 && !context.shows_acceptance;
+            let context = MailContext {
+                ambiguous_attempts: if rules_out { 0 } else { context.ambiguous_attempts },
+                ..*context
+            };
+            Change {
+                rules_out,
+                ..after_answer(&context, &Answer::Refused { code: *code }, http_status, timing)
+            }
+        }
         // The request was frozen with a `MAIL_FROM` that has changed since. That is not the mail's fault.
         Answer::Refused {
             code: ProviderCode::DomainNotVerified,
@@ -283,7 +297,7 @@ fn throttled_wait(context: &MailContext<'_>, requested: Duration, timing: &Timin
 
 /// Moves a mail to `retry`. It is due after `wait`, or earlier if it expires or its key does, since a quota may ask for
 /// weeks. If the queue keeps its message, the relay only steps in one grace period later.
-fn retry(base: Change, context: &MailContext<'_>, wait: Duration, timing: &Timing) -> Change {
+pub(super) fn retry(base: Change, context: &MailContext<'_>, wait: Duration, timing: &Timing) -> Change {
     let at = context.now.plus(wait);
     let closes = context.not_after.unwrap_or(at);
     let key_expires_at = context.key_first_seen_at.plus(timing.window.usable());
@@ -344,6 +358,8 @@ fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
         counts_as_try: false,
         template_version: None,
         gives_up: None,
+        leaves_out: Vec::new(),
+        rules_out: false,
         went_elsewhere: false,
     }
 }

@@ -54,6 +54,7 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
         }
         | Answer::Accepted { .. }
         | Answer::Refused { .. }
+        | Answer::Malformed { .. }
         | Answer::Declined { .. }
         | Answer::InProgress { .. }
         | Answer::PayloadConflict

@@ -42,7 +42,8 @@ pub(super) fn render_all(
             .template
             .as_deref()
             .and_then(|name| config.policy.version_of(name));
-        let suppressed = surroundings.suppressed_positions(&claimed.mail, now);
+        let mut suppressed = surroundings.suppressed_positions(&claimed.mail, now);
+        suppressed.extend(&claimed.left_out);
         match render(claimed, letter, &suppressed, request.provider, config) {
             Ok((body, left_out)) => {
                 let frozen = freeze(body);

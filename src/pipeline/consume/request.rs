@@ -36,6 +36,8 @@ pub(super) struct ProviderRequest {
     pub(super) batch_size: Option<usize>,
     /// Whether one of its mails is `sent` or `unknown`.
     may_be_accepted: bool,
+    /// Whether an answer or an event suggests that the provider has accepted it.
+    shows_acceptance: bool,
     /// Whether one of its mails must not go out any more.
     pub(super) has_ended_mails: bool,
     /// When the frozen request was first called, as the database has it.
@@ -74,7 +76,7 @@ pub(super) struct ClaimedMail {
     pub(super) position: usize,
     /// The bytes of its own body in a new request, with its stored files.
     pub(super) size: usize,
-    /// The positions of the recipients that a new request leaves out.
+    /// The positions of the recipients that its request leaves out.
     pub(super) left_out: Vec<usize>,
     pub(super) template_version: Option<&'static str>,
 }
@@ -109,7 +111,7 @@ pub(super) fn group_by_request(
             attempt: attempt_id(now, random),
             position: mail.request_position.unwrap_or(0),
             size: 0,
-            left_out: Vec::new(),
+            left_out: mail.left_out.clone(),
             template_version: None,
             mail,
         };
@@ -143,6 +145,7 @@ pub(super) fn group_by_request(
             (Some(sha256), _) => match frozen.remove(&id) {
                 Some(frozen) => ProviderRequest {
                     may_be_accepted: frozen.may_be_accepted,
+                    shows_acceptance: frozen.shows_acceptance,
                     has_ended_mails: frozen.has_ended_mails,
                     first_call_at: frozen.first_call_at.map(Millis::new),
                     body: FrozenBody::verify(frozen.body, sha256)
@@ -187,6 +190,7 @@ impl ProviderRequest {
             mails,
             batch_size,
             may_be_accepted: false,
+            shows_acceptance: false,
             has_ended_mails: false,
             first_call_at: None,
         }
@@ -256,6 +260,7 @@ impl ProviderRequest {
             attempt_count: most(|mail| mail.attempt_count),
             idle_claims: most(|mail| mail.idle_claims),
             ambiguous_attempts: self.ambiguous_attempts(),
+            shows_acceptance: self.shows_acceptance,
             key_first_seen_at: self.key_first_seen_at().unwrap_or(now),
             not_after: self.not_after(),
             is_in_a_batch: self.batch_size.is_some(),

@@ -125,6 +125,8 @@ impl<W: World> Run<'_, W> {
                 );
             } else if mail.status == Status::DeadLetter {
                 log.write(Level::Alarm, LogCode::DeadLettered, &id);
+            } else if !change.leaves_out.is_empty() {
+                log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
             }
             if mail.status == Status::Unknown && !is_unreadable {
                 log.write(Level::Alarm, LogCode::OutcomeUnknown, &id);

@@ -82,6 +82,7 @@ mod tests {
                 Answer::Accepted { message_id } => message_id,
                 Answer::Ambiguous { .. } => "-".to_owned(),
                 Answer::Refused { .. }
+                | Answer::Malformed { .. }
                 | Answer::Declined { .. }
                 | Answer::Throttled { .. }
                 | Answer::Misconfigured { .. }

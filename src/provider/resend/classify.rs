@@ -16,7 +16,7 @@ use core::time::Duration;
 
 use serde_json::Value as Json;
 
-use super::rules::{Meaning, RULES, Rule};
+use super::rules::{MALFORMED_WORDS, Meaning, RULES, Rule};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
@@ -55,8 +55,10 @@ pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
             let asked = retry_after
                 .as_deref()
                 .and_then(|header| retry_after::parse(header, now));
-            match first_rule(*status, &ErrorBody::read(json.as_ref())) {
-                Some((_, rule)) => apply(rule.meaning, asked, now),
+            let error = ErrorBody::read(json.as_ref());
+            match first_rule(*status, &error).map(|(_, rule)| rule.meaning) {
+                Some(Meaning::Refuse(code)) if is_malformed(*status, &error) => Answer::Malformed { code },
+                Some(meaning) => apply(meaning, asked, now),
                 None => ambiguous(ProviderCode::StatusUnexpected),
             }
         }
@@ -99,6 +101,11 @@ fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule
     })
 }
 
+/// Whether a refusal is one of Resend's check of the fields, which looks at nothing but the request.
+fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
+    matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
+}
+
 fn apply(meaning: Meaning, asked: Option<Duration>, now: Millis) -> Answer {
     match meaning {
         Meaning::Refuse(code) => Answer::Refused { code },
@@ -137,3 +144,46 @@ fn ambiguous(code: ProviderCode) -> Answer {
 #[cfg(test)]
 #[path = "classify_tests.rs"]
 mod tests;
+
+#[cfg(test)]
+mod malformed_tests {
+    use super::*;
+
+    const FORMAT: &str =
+        "The email address needs to follow the `email@example.com` or `Name <email@example.com>` format.";
+
+    #[test]
+    fn only_a_fault_of_the_bytes_says_something_about_earlier_calls() {
+        let (to, from) = (
+            format!("Invalid `to` field. {FORMAT}"),
+            format!("Invalid `from` field. {FORMAT}"),
+        );
+        for (status, name, message, expected) in [
+            (422, "validation_error", to.as_str(), true),
+            (400, "validation_error", &to, true),
+            (422, "invalid_from_address", &from, true),
+            (422, "missing_required_field", "Missing `subject` field.", true),
+            (422, "invalid_from_address", "Invalid `from` field.", false),
+            (422, "validation_error", "The domain is invalid", false),
+            (422, "validation_error", "", false),
+            (422, "invalid_attachment", "The attachment could not be fetched.", false),
+            (400, "validation_error", "API key is invalid", false),
+            (403, "validation_error", &to, false),
+            (413, "", "", false),
+            (451, "security_error", &to, false),
+            (500, "application_error", &to, false),
+        ] {
+            let response = MailAnswer::Response {
+                status,
+                retry_after: None,
+                body: Some(
+                    serde_json::json!({ "name": name, "message": message })
+                        .to_string()
+                        .into_bytes(),
+                ),
+            };
+            let is_malformed = matches!(classify(&response, Millis::new(0)), Answer::Malformed { .. });
+            assert_eq!(is_malformed, expected, "{status} {message}");
+        }
+    }
+}

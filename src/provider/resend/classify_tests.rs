@@ -202,7 +202,7 @@ fn answer(status: u16, body: Body, retry_after: Option<&str>) -> Answer {
 fn shape(answer: &Answer) -> Want {
     match answer {
         Answer::Accepted { .. } => Accepted,
-        Answer::Refused { code } => Refused(*code),
+        Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
         Answer::Declined { code } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
@@ -322,6 +322,7 @@ fn wait_of(answer: &Answer) -> Option<u64> {
         Answer::Ambiguous { wait, .. } => wait.map(|wait| wait.as_secs()),
         Answer::Accepted { .. }
         | Answer::Refused { .. }
+        | Answer::Malformed { .. }
         | Answer::Declined { .. }
         | Answer::Misconfigured { .. }
         | Answer::PayloadConflict => None,

@@ -60,6 +60,7 @@ fn read<T>(answer: &MailAnswer, now: Millis, found: impl FnOnce(&Json) -> Option
         Answer::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => LookUpAnswer::Restricted,
         Answer::Accepted { .. }
         | Answer::Refused { .. }
+        | Answer::Malformed { .. }
         | Answer::Declined { .. }
         | Answer::Misconfigured { .. }
         | Answer::InProgress { .. }

@@ -32,10 +32,9 @@ pub(super) fn named(data: &Map<String, Json>, event_type: EventKind) -> Named {
         return Named::Several;
     };
     let texts = texts(detail);
-    let mut mentioned = readable.into_iter().filter(|address| {
-        let person = address.hash_input();
-        texts.iter().any(|text| mentions(text, &person))
-    });
+    let mut mentioned = readable
+        .into_iter()
+        .filter(|address| texts.iter().any(|text| address.is_in(text)));
     match (mentioned.next(), mentioned.next()) {
         (Some(one), None) => Named::One(one),
         (Some(_), Some(_)) | (None, _) => Named::Several,
@@ -86,38 +85,20 @@ const fn detail_of(event_type: EventKind) -> Option<&'static str> {
     }
 }
 
-/// All texts in a value, names included, in lower case.
-fn texts(value: &Json) -> Vec<String> {
+/// All texts in a value, names included.
+fn texts(value: &Json) -> Vec<&str> {
     let mut found = Vec::new();
     let mut left = vec![value];
     while let Some(value) = left.pop() {
         match value {
-            Json::String(text) => found.push(text.to_ascii_lowercase()),
+            Json::String(text) => found.push(text.as_str()),
             Json::Array(elements) => left.extend(elements),
             Json::Object(members) => {
-                found.extend(members.keys().map(|name| name.to_ascii_lowercase()));
+                found.extend(members.keys().map(String::as_str));
                 left.extend(members.values());
             }
             Json::Null | Json::Bool(_) | Json::Number(_) => {}
         }
     }
     found
-}
-
-/// Whether a text has this address in it whole: not as the end of a longer local part (`ba@b.example` for
-/// `a@b.example`), nor as the beginning of a longer domain (`a@b.example.net`). Both are in lower case.
-fn mentions(text: &str, address: &str) -> bool {
-    let is_local = |byte: u8| byte.is_ascii_alphanumeric() || b".!#$%&'*+-/=?^_`{|}~@".contains(&byte);
-    let is_domain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'@');
-    text.match_indices(address).any(|(at, found)| {
-        let before = text.as_bytes().iter().take(at).next_back();
-        let mut after = text.bytes().skip(at.saturating_add(found.len()));
-        let ends = match after.next() {
-            None => true,
-            // The end of a sentence, or one more label.
-            Some(b'.') => !after.next().is_some_and(is_domain),
-            Some(byte) => byte.is_ascii() && !is_domain(byte),
-        };
-        ends && before.is_none_or(|&byte| byte.is_ascii() && !is_local(byte))
-    })
 }

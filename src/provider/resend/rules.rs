@@ -87,6 +87,22 @@ const fn readable(from: u16, to: u16, meaning: Meaning) -> Rule {
 /// same status and name as an unverified domain, and even mention verifying one, but some recipients are taken.
 const TESTING_WORDS: &str = "only send testing emails to your own email address";
 
+/// The words of a refusal that follows from the request's bytes alone: an address that Resend takes from nobody, or a
+/// missing field. Only these say something about earlier calls. The error's name does not: `validation_error` is also
+/// about keys and domains, and `invalid_attachment` about a URL that may have worked before.
+pub(crate) const MALFORMED_WORDS: [&str; 9] = [
+    "invalid `to` field",
+    "invalid `cc` field",
+    "invalid `bcc` field",
+    "invalid `reply_to` field",
+    // A sender can also be invalid for this account only, so here the reason counts.
+    "invalid `from` field. the email address needs to follow",
+    "missing `from` field",
+    "missing `to` field",
+    "missing `subject` field",
+    "missing `html` or `text` field",
+];
+
 use Meaning::{Ambiguous, Decline, InProgress, Misconfigured, PayloadConflict, Refuse, Throttle};
 use ProviderCode as Code;
 

@@ -70,7 +70,7 @@ impl State {
             let of_a_resend = self
                 .row_under(key, &fact)
                 .and_then(|id| self.rows.get(&id))
-                .is_some_and(|row| row.resend_of.is_some());
+                .is_some_and(|row| row.resend_of.is_some() || row.copy_of.is_some());
             if of_a_resend {
                 continue;
             }

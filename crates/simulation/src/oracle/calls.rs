@@ -106,6 +106,19 @@ impl Oracle {
         }
     }
 
+    /// The provider has refused a call for its bytes, so it takes no call under this key.
+    pub fn found_malformed(&self, call: CallId) {
+        let mut state = self.inner.borrow_mut();
+        let key = state.calls[call].key.clone();
+        state.malformed.insert(key);
+    }
+
+    /// Whether the provider has refused the bytes of this call before.
+    pub fn is_malformed(&self, call: CallId) -> bool {
+        let state = self.inner.borrow();
+        state.malformed.contains(&state.calls[call].key)
+    }
+
     /// The worker read the answer.
     pub fn call_ends(&self, call: CallId, answer: &MailAnswer) {
         self.inner.borrow_mut().calls[call].learned = Some(learned(answer));

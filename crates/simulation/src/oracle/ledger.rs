@@ -107,7 +107,7 @@ impl State {
                 && (other.resend_of.is_some() || !ENDED.contains(&other.status.as_str()))
                 && store.one_number(LETTERS, id) > 0
         };
-        let alive = match &row.resend_of {
+        let alive = match row.resend_of.as_ref().or(row.copy_of.as_ref()) {
             Some(of) => self.links.iter().find(|(id, _)| id == of),
             None => self.links.iter().find(|(id, _)| binds(id)),
         };

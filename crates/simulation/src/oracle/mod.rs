@@ -130,6 +130,10 @@ struct State {
     keys_of: BTreeMap<String, BTreeSet<String>>,
     /// Keys of single mails whose request was given up: nothing was accepted under them.
     keys_given_up: BTreeSet<String>,
+    /// Keys whose bytes the provider refuses, whenever they come.
+    malformed: BTreeSet<String>,
+    /// What each copy owes: the same as its original if that was a dead letter, and otherwise one more mail.
+    copies: BTreeMap<String, String>,
     /// What the provider accepted for each obligation: a fact, or a row that a person wanted sent once more.
     accepted: BTreeMap<String, Vec<String>>,
     /// Under which id a caller was told that each fact is accepted, and when first.
@@ -384,9 +388,8 @@ impl State {
 
     /// Calls under a key that may have been accepted, as far as a worker can know or the provider did.
     fn may_have_gone(&self, key: &str) -> bool {
-        self.calls.iter().any(|call| {
-            call.key == key
-                && (call.accepted || matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted)))
-        })
+        let is_open = |call: &Call| matches!(call.learned, None | Some(Learned::Doubt | Learned::Accepted));
+        let mut calls = self.calls.iter().filter(|call| call.key == key);
+        calls.any(|call| call.accepted || (is_open(call) && !self.malformed.contains(key)))
     }
 }

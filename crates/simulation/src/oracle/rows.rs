@@ -106,7 +106,7 @@ impl State {
                         self.rightly_suppressed(row);
                     }
                 }
-                None => self.recorded(row, store),
+                None => self.recorded(row, before, store),
             }
             self.changed_at.insert(id.clone(), now);
         }
@@ -116,7 +116,7 @@ impl State {
         }
     }
 
-    fn recorded(&mut self, row: &OutboxRow, store: &Store) {
+    fn recorded(&mut self, row: &OutboxRow, before: &BTreeMap<String, OutboxRow>, store: &Store) {
         let letter = store
             .one_text("SELECT body FROM letters WHERE outbox_id = ?1", &row.id)
             .unwrap_or_default();
@@ -136,6 +136,8 @@ impl State {
         };
         if let Some(of) = row.resend_of.clone() {
             self.made_again(row, &of);
+        } else if let Some(first) = row.copy_of.as_ref().and_then(|of| before.get(of)) {
+            self.copied(row, first);
         } else if let Some(first) = self.row_of.insert(fact.clone(), row.id.clone()) {
             self.broken(Invariant::I2, format!("{fact} has two rows, {first} and {}", row.id));
         }

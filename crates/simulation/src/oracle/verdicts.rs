@@ -56,11 +56,24 @@ impl State {
     /// What a row owes: its fact, or, where a person wanted it sent once more, that and nothing else.
     pub(super) fn obligation(&self, row: &OutboxRow) -> String {
         let fact = self.fact_of.get(&row.id).cloned().unwrap_or_default();
-        if row.resend_of.is_some() {
+        if let Some(owed) = self.copies.get(&row.id) {
+            owed.clone()
+        } else if row.resend_of.is_some() {
             format!("{fact}, again as {}", row.id)
         } else {
             fact
         }
+    }
+
+    /// A person had this row sent again as a copy. `first` is as it stood before.
+    pub(super) fn copied(&mut self, row: &OutboxRow, first: &OutboxRow) {
+        let owed = if first.status == "dead_letter" || first.cause == "replaced_by_copy" {
+            self.report.event("operator: a dead letter got a copy");
+            self.obligation(first)
+        } else {
+            format!("{}, copied as {}", self.obligation(first), row.id)
+        };
+        self.copies.insert(row.id.clone(), owed);
     }
 
     /// A row that a person had made: of an unknown one, once.

@@ -5,7 +5,9 @@ use sealpost::ports::MailAnswer;
 use super::{BASE, Planted};
 use crate::report::Invariant;
 
-pub const ALL: [&Planted; 4] = [
+pub const ALL: [&Planted; 6] = [
+    &ANY_REFUSAL_IS_TRUSTED,
+    &NO_REFUSAL_IS_TRUSTED,
     &REPEATED_WITHOUT_A_MEMBER,
     &GIVEN_UP_IN_DOUBT,
     &IDS_IN_ANOTHER_ORDER,
@@ -94,5 +96,32 @@ static REPEATED_FOR_THE_SUPPRESSED: Planted = Planted {
         "= coalesce(r.recipient_hash, o.recipient_hash)\n",
         "= coalesce(r.recipient_hash, o.recipient_hash) AND coalesce(o.request_id = o.idempotency_key, 1)\n",
     )],
+    ..BASE
+};
+
+fn as_a_bad_address(answer: MailAnswer) -> MailAnswer {
+    match answer {
+        MailAnswer::Response { status: 422, .. } => MailAnswer::Response {
+            status: 422,
+            retry_after: None,
+            body: Some(br#"{"name":"validation_error","message":"Invalid `to` field."}"#.to_vec()),
+        },
+        other => other,
+    }
+}
+
+/// Every refusal is taken to follow from the bytes alone.
+static ANY_REFUSAL_IS_TRUSTED: Planted = Planted {
+    name: "refusals: each rules out the earlier calls",
+    breaks: Invariant::I3,
+    answer: as_a_bad_address,
+    ..BASE
+};
+
+/// A bad address in a repeated call leaves all its mails unknown.
+static NO_REFUSAL_IS_TRUSTED: Planted = Planted {
+    name: "refusals: none rules out an earlier call",
+    breaks: Invariant::P6,
+    sql: &[(" AS shows_acceptance", " OR true AS shows_acceptance")],
     ..BASE
 };

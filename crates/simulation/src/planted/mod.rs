@@ -4,6 +4,7 @@
 
 mod batches;
 mod claims;
+mod copies;
 mod designs;
 mod doubt;
 mod events;
@@ -121,6 +122,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(keys::ALL);
     all.extend(batches::ALL);
     all.extend(claims::ALL);
+    all.extend(&copies::ALL);
     all.extend(doubt::ALL);
     all.extend(ports::ALL);
     all.extend(records::ALL);

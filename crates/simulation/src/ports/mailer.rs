@@ -14,7 +14,7 @@ use sealpost_provider_model::model::{Call, Next, Ticket};
 use sealpost_provider_model::read::PageQuery;
 
 use crate::choices::Subject;
-use crate::faults::OTHERS;
+use crate::faults::{OTHERS, provider_name};
 use crate::oracle::{CallId, Who};
 use crate::script::Io;
 use crate::setting::Profile;
@@ -152,6 +152,13 @@ impl SimMailer {
         // The request is on its way; who dies here never reaches the provider.
         sim.kernel.sleep(there).await;
         scripted.before(sim).await;
+        // Bytes that the provider has called malformed never get through, whenever they come.
+        let would_pass = fault.as_ref().is_none_or(|(fault, _)| fault.lets_through());
+        let fault = if would_pass && sim.oracle.is_malformed(call) {
+            Some((Fault::once(FaultKind::Refuse), provider_name(FaultKind::Refuse)))
+        } else {
+            fault
+        };
         if let Some((_, name)) = &fault {
             sim.counted(name);
             sim.note(|| format!("#{} {name}", self.who.invocation));
@@ -174,7 +181,12 @@ impl SimMailer {
             arrival
         });
         let (reply, wire) = match arrival.next {
-            Next::Answered(outcome) => (outcome.reply, outcome.wire),
+            Next::Answered(outcome) => {
+                if !is_binding && outcome.reply.body.contains("Invalid `to` field") {
+                    sim.oracle.found_malformed(call);
+                }
+                (outcome.reply, outcome.wire)
+            }
             Next::Running { ticket, .. } => {
                 let mut working = Working {
                     sim: Rc::clone(sim),

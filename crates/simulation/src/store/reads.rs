@@ -21,7 +21,7 @@ impl Store {
                 "SELECT id, idempotency_key, family, status, cause, claim_token, claim_expires_at, relay_at,
                    next_attempt_at, not_before, not_after, request_sha256, provider_scope, provider_message_id, recipient_hash,
                    updated_at, delivery, resend_of, resolved_at, iif(request_id <> idempotency_key, request_id, NULL), seq,
-                   publish_count, doubts, revision, bulk, provider
+                   publish_count, doubts, revision, bulk, provider, copy_of
                  FROM outbox",
             )
             .expect("the schema is as the oracle knows it");
@@ -54,6 +54,7 @@ impl Store {
                     revision: row.get(23)?,
                     bulk: row.get(24)?,
                     provider: row.get(25)?,
+                    copy_of: row.get(26)?,
                 })
             })
             .expect("the rows of the outbox");

@@ -1,17 +1,18 @@
 -- Gives up frozen requests that cannot be used any more, if none of their mails may have been accepted. The mails are
 -- frozen again under a new idempotency key, because the provider may remember the old one. Only mails that this very
 -- list has just changed are affected: a late repetition would find other requests. :changes lists only mails that give
--- up their request.
+-- up their request. Without a request, `left_out` names the recipients that the next one leaves out.
 UPDATE outbox SET
   request_id = NULL, request_position = NULL, request_sha256 = NULL, request_bytes = NULL, template_version = NULL,
-  provider = NULL, provider_scope = NULL, window_anchor_at = NULL, left_out = NULL, updated_at = :now,
+  provider = NULL, provider_scope = NULL, window_anchor_at = NULL, left_out = given_up.leaves_out, updated_at = :now,
   goes_alone = max(goes_alone, given_up.was_refused),
   idempotency_key = CASE
     WHEN outbox.request_id <> idempotency_key THEN idempotency_key
     WHEN instr(idempotency_key, '.') = 0
       THEN substr(idempotency_key, 1, length(idempotency_key) - length(resend) - 1) || '.' || :now || '-' || resend
     ELSE substr(idempotency_key, 1, instr(idempotency_key, '.') - 1) || '.' || :now || '-' || resend END
-FROM (SELECT o.request_id, max(c.value ->> 'gives_up' = 'refused') AS was_refused
+FROM (SELECT o.request_id, max(c.value ->> 'gives_up' = 'refused') AS was_refused,
+    max(c.value ->> 'leaves_out') AS leaves_out
   FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'
   WHERE o.updated_at = :now AND o.cause = c.value ->> 'cause'
   GROUP BY o.request_id) AS given_up

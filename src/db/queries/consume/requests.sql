@@ -1,6 +1,6 @@
 -- The frozen requests of the mails that a claim holds, and what became of the other mails in them.
 SELECT r.id, r.mails, r.body, min(m.window_anchor_at) AS first_call_at,
-  max(m.status IN ('sent', 'unknown')) AS may_be_accepted,
+  max(m.status IN ('sent', 'unknown')) AS may_be_accepted, max({shows_acceptance}) AS shows_acceptance,
   max(m.relay_at IS NULL AND m.status <> 'sent') AS has_ended_mails
 FROM (SELECT DISTINCT request_id FROM outbox WHERE claim_token = :token AND lone_deaths < :isolated_crashes_max) held
   JOIN provider_requests r ON r.id = held.request_id

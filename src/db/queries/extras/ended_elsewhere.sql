@@ -4,7 +4,7 @@
 -- claim gives up the request, and its other mails go on without this one.
 WITH RECURSIVE mail (id) AS (SELECT known.outbox_id
   FROM json_each(:intents) j, json_each(j.value, '$.keys') k JOIN intent_keys known ON known.key = k.value ->> 'key'
-  UNION SELECT again.id FROM mail JOIN outbox again ON again.resend_of = mail.id)
+  UNION SELECT again.id FROM mail JOIN outbox again ON {takes_place_of_mail})
 UPDATE outbox
 SET status = 'external', cause = 'backfilled', last_error = NULL, dead_class = NULL, settled_at = :now,
   claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, next_attempt_at = NULL,

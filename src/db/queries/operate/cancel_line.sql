@@ -8,4 +8,4 @@ SELECT :now, :operator, 'intent_canceled', o.id,
       (SELECT status FROM outbox WHERE id = o.id)),
   o.status, :note
 FROM mail CROSS JOIN outbox o ON o.id = mail.id
-WHERE o.updated_at = :now AND o.cause = 'canceled_by_operator'
+WHERE o.updated_at = :now AND o.cause = :cause

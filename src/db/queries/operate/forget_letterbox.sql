@@ -1,8 +1,8 @@
--- Discards the parking entries of refused letters that name this person. A letter's text is removed with its entry.
+-- Discards the parking entries of the refused letters that name this person, unless a letter has been changed since it
+-- was read. A letter's text is removed with its entry.
 UPDATE parking
 SET state = 'discarded', closed_at = :now
-WHERE state = 'parked' AND source = 'letterbox'
-  AND EXISTS (
-    SELECT 1 FROM letterbox l WHERE l.id = parking.origin AND l.refused IS NOT NULL
-      AND instr(lower(l.intent), :email) > 0)
+WHERE state = 'parked' AND hash IN (SELECT 'box-' || l.id
+  FROM json_each(:letters) j CROSS JOIN letterbox l ON l.id = j.value ->> 0
+  WHERE l.refused IS NOT NULL AND l.edits = j.value ->> 1)
 RETURNING 1

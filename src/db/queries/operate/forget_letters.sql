@@ -1,3 +1,3 @@
--- Deletes the letters of this person's finished mails. It runs after the statements that search these letters.
+-- Deletes the letters of this person's finished mails.
 DELETE FROM letters WHERE outbox_id IN {mails_to_forget}
 RETURNING 1

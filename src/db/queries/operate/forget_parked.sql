@@ -1,5 +1,5 @@
--- Discards unreadable input that names this person.
+-- Discards the unreadable input that names this person.
 UPDATE parking
 SET state = 'discarded', closed_at = :now, body = ''
-WHERE state = 'parked' AND body <> '' AND instr(lower(body), :email) > 0
+WHERE hash IN (SELECT value FROM json_each(:hashes)) AND state = 'parked'
 RETURNING 1

@@ -1,3 +1,8 @@
--- Counts the mails to this person whose letters are still needed.
-SELECT count(*) AS open FROM outbox WHERE id IN {mails_to_recipient} AND settled_at IS NULL
-  AND resolved_at IS NULL
+-- Counts the mails about this person whose data had to stay: their own that are not finished, those to the team that
+-- are not finished, and finished ones in a shared request that other mails may still be sent with.
+SELECT count(*) FILTER (WHERE NOT is_finished AND is_own) AS unfinished,
+  count(*) FILTER (WHERE NOT is_finished AND NOT is_own) AS mentions,
+  count(*) FILTER (WHERE is_finished AND is_stored) AS shared
+FROM (SELECT coalesce(o.settled_at, o.resolved_at) IS NOT NULL AS is_finished, o.id IN {mails_to_recipient} AS is_own,
+    {is_in_stored_request} AS is_stored
+  FROM outbox o WHERE o.id IN {mails_about_person}) AS mail

@@ -6,6 +6,7 @@ use idna::AsciiDenyList;
 use idna::uts46::{DnsLength, Hyphens, Uts46};
 use serde::Deserialize;
 
+mod in_text;
 mod refusal;
 
 use super::invisible::{has_needless, is_hidden};

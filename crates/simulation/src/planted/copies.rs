@@ -1,0 +1,22 @@
+//! Bugs of dead letters that an operator sends again.
+
+use super::Planted;
+use super::whole::in_sql;
+use crate::report::Invariant::I2;
+
+pub static ALL: [Planted; 2] = [
+    // The claim's look at the copies is taken out too.
+    in_sql(
+        "copies: the dead letter can still be retried",
+        I2,
+        &[
+            ("WHERE id = :id AND status = 'dead_letter'", "WHERE id = :id AND false"),
+            (" AS has_live_copy", " AND false AS has_live_copy"),
+        ],
+    ),
+    in_sql(
+        "copies: a dead letter gets a second one",
+        I2,
+        &[("WHERE live.id <> :new_id AND", "WHERE false AND")],
+    ),
+];

@@ -1,0 +1,14 @@
+-- Erases the finished mails in the table `mail` from shared requests that will never be sent again, and that are only
+-- kept to look up their unknown mails. Such a body is a JSON array. An empty object keeps each other mail in its place.
+UPDATE provider_requests
+SET body = (SELECT json_group_array(json(
+    iif(part.key IN (SELECT value FROM json_each(finished.positions)), json_object(), part.value)))
+  FROM json_each(provider_requests.body) part)
+FROM (SELECT o.request_id, json_group_array(o.request_position) AS positions
+  FROM mail CROSS JOIN outbox o ON o.id = mail.id
+  WHERE coalesce(o.settled_at, o.resolved_at) IS NOT NULL AND o.request_id <> o.idempotency_key
+  GROUP BY o.request_id) AS finished
+WHERE provider_requests.id = finished.request_id
+  AND NOT EXISTS (SELECT 1 FROM outbox mate
+    WHERE mate.request_id = finished.request_id AND mate.settled_at IS NULL AND mate.status <> 'unknown')
+  AND iif(json_valid(body), json_type(body) = 'array', 0)

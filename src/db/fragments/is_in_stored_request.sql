@@ -1,0 +1,3 @@
+-- Condition: a stored request still has the recipients and the text of the mail `o`.
+EXISTS (SELECT 1 FROM provider_requests stored WHERE stored.id = o.request_id
+  AND iif(json_valid(stored.body), stored.body -> o.request_position IS NOT json_object(), 1))

@@ -1,0 +1,4 @@
+-- Erases this person's finished mails from shared requests.
+WITH mail (id) AS (SELECT o.id FROM outbox o WHERE o.id IN {mails_to_forget} AND {is_in_stored_request})
+{erase_from_requests}
+RETURNING 1

@@ -1,0 +1,20 @@
+-- The next texts that may name this person, :bytes_max of them and one more: unreadable input, letters in the letterbox,
+-- and letters to the team. The program decides; this only leaves out texts that cannot have the address. The team's
+-- mail about a demo request is recorded right after the person's own, which gives the team's address of that time.
+WITH texts (kind, id, edits, text) AS (
+  SELECT 'parked', hash, 0, body FROM parking WHERE state = 'parked' AND body <> ''
+  UNION ALL SELECT 'refused', l.id, l.edits, l.intent FROM parking p CROSS JOIN letterbox l ON l.id = p.origin
+  WHERE p.state = 'parked' AND p.source = 'letterbox' AND l.refused IS NOT NULL
+  UNION ALL SELECT 'waiting', id, edits, intent FROM letterbox WHERE closed_at IS NULL AND seq > 0
+  UNION ALL SELECT 'team', o.id, 0, l.body FROM outbox o CROSS JOIN letters l ON l.outbox_id = o.id
+  WHERE o.recipient_hash IN (SELECT :team_hash UNION SELECT team.recipient_hash
+    FROM outbox own CROSS JOIN outbox team ON team.seq = own.seq + 1
+    WHERE own.recipient_hash = :recipient_hash AND team.family = 'demo_request_team'))
+SELECT kind, id, edits, text
+FROM (SELECT *, sum(length(CAST(text AS BLOB))) OVER (ORDER BY kind, id) - length(CAST(text AS BLOB)) AS bytes_before
+  FROM texts
+  WHERE (kind, id) > (:after_kind, :after_id) AND ((instr(lower(text), :word) AND instr(lower(text), :label))
+    OR lower(text) GLOB '*\u00[3-7][0-9a]*' OR lower(text) GLOB '*\u00[46][b-f]*' OR lower(text) GLOB '*\uff[1-5]*'
+    OR text GLOB '*[０-９Ａ-Ｚａ-ｚ]*'))
+WHERE bytes_before < :bytes_max
+ORDER BY kind, id

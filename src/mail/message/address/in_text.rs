@@ -1,0 +1,120 @@
+//! Finds an address in a text that may be anything: JSON, a part of it, or a sentence.
+
+use super::{Address, check_email, half_width};
+
+/// The characters of a local part beside letters and digits.
+const LOCAL_MARKS: &str = ".!#$%&'*+-/=?^_`{|}~\u{2019}";
+
+impl Address {
+    /// Whether the text has this address whole, in any spelling that the intake reads as it: not as the end of a longer
+    /// local part (`joann@`, `o'ann@`), nor as the beginning of a longer domain. JSON's escapes are read.
+    pub fn is_in(&self, text: &str) -> bool {
+        let text = half_width(&unescaped(text));
+        // Any character beyond ASCII that is no punctuation may belong to somebody else's address.
+        let is_letter =
+            |one: char| one.is_alphanumeric() || matches!(one, '\u{300}'..='\u{1fff}' | '\u{200c}' | '\u{200d}');
+        let is_local = |one: char| is_letter(one) || LOCAL_MARKS.contains(one);
+        let is_domain = |one: char| is_letter(one) || matches!(one, '.' | '-' | '_');
+        let (own_local, _) = self.email.split_once('@').unwrap_or_default();
+        text.match_indices('@').any(|(at, _)| {
+            let (before, after) = (text.get(..at), text.get(at.saturating_add(1)..));
+            let (before, after) = (before.unwrap_or_default(), after.unwrap_or_default());
+            let local = before.rsplit(|one| !is_local(one)).next().unwrap_or_default();
+            let domain = after.split(|one| !is_domain(one)).next().unwrap_or_default();
+            let (before, after) = (before.strip_suffix(local), after.strip_prefix(domain));
+            if before.is_some_and(|rest| rest.ends_with('@')) || after.is_some_and(|rest| rest.starts_with('@')) {
+                return false;
+            }
+            // An apostrophe is a part of the address, unless another one closes the quotation.
+            let is_quoted = after.is_some_and(|rest| rest.starts_with('\''));
+            let local = local.strip_prefix('\'').filter(|_| is_quoted).unwrap_or(local);
+            // A dot at the end is that of the sentence.
+            let email = || check_email(&format!("{local}@{}", domain.trim_end_matches('.')));
+            local.eq_ignore_ascii_case(own_local) && email().is_ok_and(|email| email.eq_ignore_ascii_case(&self.email))
+        })
+    }
+
+    /// Two pieces in lower case that every spelling has, unless it escapes letters or writes them in full width: a word of
+    /// the local part, and a label of the domain. Either may be empty.
+    pub fn literal_parts(&self) -> [String; 2] {
+        let email = self.hash_input();
+        let (local, domain) = email.split_once('@').unwrap_or_default();
+        let word = local
+            .split(|one: char| !one.is_ascii_alphanumeric())
+            .max_by_key(|word| word.len());
+        let labels = domain.split('.').filter(|label| !label.contains('-'));
+        [word, labels.max_by_key(|label| label.len())].map(|part| part.unwrap_or_default().to_owned())
+    }
+}
+
+/// Reads JSON's escapes wherever they stand, also those of JSON inside a JSON string. What is no part of an address
+/// becomes a space.
+fn unescaped(text: &str) -> String {
+    let mut pieces = text.split('\\');
+    let mut plain = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let unit = piece.strip_prefix('u').and_then(|rest| rest.split_at_checked(4));
+        let unit = unit.and_then(|(digits, rest)| Some((u32::from_str_radix(digits, 16).ok()?, rest)));
+        let (first, rest) = match unit {
+            Some((unit, rest)) => (Some(char::from_u32(unit).unwrap_or(' ')), rest),
+            None => match piece.strip_prefix(['b', 'f', 'n', 'r', 't']) {
+                Some(rest) => (Some(' '), rest),
+                None => (None, piece),
+            },
+        };
+        plain.extend(first);
+        plain.push_str(rest);
+    }
+    plain
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::mail::message::address::parse;
+
+    #[test]
+    fn an_address_is_found_in_every_spelling() {
+        for (address, text) in [
+            ("ann@example.org", "ann@example.org"),
+            ("Ann@example.org", r#"{"to":"Ann <ANN@Example.ORG>"}"#),
+            ("ann@example.org", r#"{"to":"Ann \u003cann\u0040example.org\u003e"#),
+            ("ann@example.org", r#""Write to\nann@example.org.\n""#),
+            ("ann@example.org", r#""{\"to\":\"\\u003cann@example.org\\u003e\"}""#),
+            ("ann@example.org", "{'to': 'ann@example.org'}"),
+            ("ann@example.org", "joann@example.org,ann@example.org"),
+            ("ann@example.org", "\u{201c}\u{ff41}nn\u{ff20}example.org\u{201d}"),
+            ("o'ann/x@example.org", r"o\u0027ann\/x@example.org"),
+            ("ann@b\u{fc}cher.example", "ann@xn--bcher-kva.example"),
+            ("ann@xn--bcher-kva.example", "ann@B\u{dc}CHER.example"),
+            ("ann@xn--bcher-kva.example", r"ann@bu\u0308cher.example"),
+        ] {
+            assert!(parse(address).unwrap().is_in(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_longer_address_is_somebody_elses() {
+        let ann = parse("ann@example.org").unwrap();
+        for text in [
+            "joann@example.org",
+            "x.ann@example.org",
+            "x+ann@example.org",
+            "ann+x@example.org",
+            "o'ann@example.org",
+            "'o'ann@example.org'",
+            "'ann@example.org",
+            r"o\u0027ann@example.org",
+            r"j\u00f6ann@example.org",
+            "o\u{2019}ann@example.org",
+            "ann@example.org.uk",
+            "ann@example.organic",
+            "ann@example.org-x.example",
+            r"ann@example.org\u002euk",
+            "jo@ann@example.org",
+            "ann@",
+            r"\u",
+        ] {
+            assert!(!ann.is_in(text), "{text}");
+        }
+    }
+}
