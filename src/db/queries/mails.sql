@@ -13,8 +13,8 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
     FROM (SELECT * FROM outbox_recipients WHERE outbox_id = o.id ORDER BY position) r) AS recipients,
   EXISTS (WITH RECURSIVE earlier (id, is_copied) AS (SELECT coalesce(o.resend_of, o.copy_of), o.resend_of IS NULL
       UNION ALL SELECT coalesce(e.resend_of, e.copy_of), e.resend_of IS NULL FROM earlier
-        JOIN outbox e ON e.id = earlier.id WHERE NOT is_copied OR e.cause = 'replaced_by_copy')
-    SELECT 1 FROM earlier JOIN outbox e ON e.id = earlier.id
+        CROSS JOIN outbox e ON e.id = earlier.id WHERE NOT is_copied OR e.cause = 'replaced_by_copy')
+    SELECT 1 FROM earlier CROSS JOIN outbox e ON e.id = earlier.id
     WHERE NOT is_copied AND e.status = 'sent') AS earlier_was_sent,
   EXISTS ({live_copies}) AS has_live_copy
 FROM outbox o

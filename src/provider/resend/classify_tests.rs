@@ -1,5 +1,4 @@
-//! The table of answers, whole: each line is a status, a body, and what it must mean. A second test holds it against
-//! the rules, so that a rule without a line here is a failure.
+//! The table of answers, whole: a status, a body, and what it must mean. A rule without a line here is a failure.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
--- The next texts that may name this person, :bytes_max of them and one more: unreadable input, letters in the letterbox,
+-- The next texts that may name this person, until :bytes_max is reached: unreadable input, letters in the letterbox,
 -- and letters to the team. The program decides; this only leaves out texts that cannot have the address. The team's
 -- mail about a demo request is recorded right after the person's own, which gives the team's address of that time.
 WITH texts (kind, id, edits, text) AS (
