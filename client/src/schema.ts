@@ -103,6 +103,7 @@ export type Cause =
   | 'claimed'
   | 'claims_exhausted'
   | 'conflict_unknown'
+  | 'copies_left_out'
   | 'discarded'
   | 'disconnected'
   | 'domain_not_verified'
@@ -159,6 +160,7 @@ export type Cause =
   | 'recipient_suppressed'
   | 'recorded'
   | 'released'
+  | 'replaced_by_copy'
   | 'request_interrupted'
   | 'request_refused'
   | 'request_too_large'
@@ -176,6 +178,7 @@ export type Cause =
   | 'status_unexpected'
   | 'subject_invalid'
   | 'suppressed_by_provider'
+  | 'suppressed_recipient_unclear'
   | 'suspended_api_key'
   | 'tags_invalid'
   | 'template_data_incomplete'
@@ -198,6 +201,7 @@ export type Cause =
 /** Codes of refused requests: docs/errors.md. */
 export type AnswerCode =
   | 'address_invalid'
+  | 'already_sent_again'
   | 'being_sent'
   | 'body_gone'
   | 'body_too_large'

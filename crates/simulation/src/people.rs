@@ -70,7 +70,7 @@ pub fn tidy(sim: &Rc<Sim>) -> bool {
     }
     let world = Rc::clone(sim);
     sim.kernel.spawn(0, async move {
-        retry_dead(&world).await;
+        mend_dead(&world).await;
     });
     true
 }
@@ -94,7 +94,7 @@ async fn act(sim: &Rc<Sim>) {
                 judge(sim, row).await;
             }
         }
-        2 => retry_dead(sim).await,
+        2 => mend_dead(sim).await,
         3 => {
             // Rather somebody who is suppressed.
             let suppressed = sim.store.suppressed();
@@ -157,21 +157,24 @@ pub async fn cancel(sim: &Rc<Sim>, row: &OutboxRow) {
     give_as(sim, PRODUCER, "producer: cancels", path, &json!({}), &[409]).await;
 }
 
-/// Retries all dead letters, while two others send every second one again, one at once and one a little later.
-async fn retry_dead(sim: &Rc<Sim>) {
+/// Sends every second dead letter again, and then retries them all.
+async fn mend_dead(sim: &Rc<Sim>) {
     let rows = sim.oracle.rows();
     for row in rows
         .values()
         .filter(|row| row.status == "dead_letter" && row.seq % 2 == 0)
     {
-        for wait in [0, AGAIN_MS] {
-            let (world, path) = (Rc::clone(sim), format!("/v1/intents/{}/send-again", row.id));
-            sim.kernel.spawn(0, async move {
-                world.kernel.sleep(wait).await;
-                give(&world, "operator: sends again", path, &json!({}), &[409]).await;
-            });
-        }
+        send_again(sim, &row.id).await;
     }
+    retry_dead(sim).await;
+}
+
+pub async fn send_again(sim: &Rc<Sim>, id: &str) {
+    let path = format!("/v1/intents/{id}/send-again");
+    give(sim, "operator: sends again", path, &json!({}), &[409]).await;
+}
+
+pub async fn retry_dead(sim: &Rc<Sim>) {
     let path = "/v1/queues/outbox/retry-dead".to_owned();
     give(sim, "operator: retries", path, &json!({ "limit": 100 }), &[]).await;
 }

@@ -144,6 +144,7 @@ pub const BOUND: &[&str] = &[
     "shared: one mail was refused",
     "shared: one was refused in a repetition",
     "shared: one was stopped",
+    "operator: a dead letter got a copy",
     "shared: too late to stop one",
     "shared: repeated in spite of a suppression",
     "file store: get",

@@ -1,6 +1,6 @@
 //! The scenes that end the runs with urgent families, when all is quiet and no round trip is slow. What is promised: an urgent
 //! mail leaves at once whatever waits, and others get through a flood of urgent ones (P5); one mail of a shared call that is refused,
-//! canceled or suppressed leaves the others sent (P6).
+//! canceled or suppressed leaves the others sent (P6). Some runs go on with operators who race for a dead letter (I2).
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -14,7 +14,7 @@ use super::run::{run_until, settle};
 use super::setting::{Fact, PLAIN_FAMILY, Profile};
 use super::sim::Sim;
 use super::urgent::{ABOUT, STOPS, Urgency, facts};
-use super::{callers, recovery};
+use super::{callers, people, recovery};
 
 /// From the request until the provider has accepted an urgent mail, in ms: four round trips of up to 60 ms, and as much again for a
 /// consumer that comes first.
@@ -32,6 +32,8 @@ const FLOOD_MAILS_A_SECOND: u32 = 6;
 const THROUGH_A_FLOOD_MS: i64 = 10_000;
 /// When somebody stops a mail of a shared call, in ms after its request: the first call is over, and the second has not begun.
 const STOPPED_AFTER_MS: i64 = 400;
+/// When operators act on a dead letter, in ms: together, a round trip apart, or after the first one's mail has left.
+const OPERATORS_AFTER_MS: [i64; 4] = [0, 0, 30, 90_000];
 
 /// The faults of the scene with a shared call.
 #[derive(Default)]
@@ -72,6 +74,36 @@ pub fn play(sim: &Rc<Sim>) {
         _ => in_a_shared_call(sim),
     }
     sim.recovery.is_timed.set(false);
+    settle(sim);
+    if sim.choices.chance(ABOUT, 300) {
+        over_a_dead_letter(sim);
+    }
+}
+
+/// One operator retries a dead letter, and two send it again.
+fn over_a_dead_letter(sim: &Rc<Sim>) {
+    sim.note(|| "a dead letter, and three operators".to_owned());
+    sim.scenes.next.set(Some(FaultKind::RateLimit));
+    let fact = state(sim, 1_400..1_401, PLAIN_FAMILY).remove(0);
+    wait(sim, STOPPED_AFTER_MS);
+    let Some(row) = sim.oracle.row_of(&fact.name) else {
+        return settle(sim);
+    };
+    let is_poison = "UPDATE outbox SET lone_deaths = 99 WHERE id = ?1 AND relay_at IS NOT NULL";
+    sim.operator(is_poison, vec![row.id.clone().into()]);
+    settle(sim);
+    for retries in [false, true, false] {
+        let (world, id) = (Rc::clone(sim), row.id.clone());
+        let after = sim.choices.one(ABOUT, &OPERATORS_AFTER_MS);
+        sim.kernel.spawn(0, async move {
+            world.kernel.sleep(after).await;
+            match retries {
+                true => people::retry_dead(&world).await,
+                false => people::send_again(&world, &id).await,
+            }
+        });
+    }
+    wait(sim, 2 * OPERATORS_AFTER_MS[3]);
     settle(sim);
 }
 

@@ -268,8 +268,13 @@ impl Form<'_> {
     }
 
     fn done(&self, answer: &Value) -> Markup {
+        let tone = if answer.text("warning").is_empty() {
+            "good"
+        } else {
+            "warn"
+        };
         html! {
-            p.note.good role="status" { (describe(self.action.name, &self.visit.given, answer, true)) }
+            p.note.(tone) role="status" { (describe(self.action.name, &self.visit.given, answer, true)) }
             (self.onward(answer))
         }
     }
