@@ -1,5 +1,4 @@
-//! The table of answers, whole: each line is a status, a body, and what it must mean. A second test holds it against
-//! the rules, so that a rule without a line here is a failure.
+//! The table of answers, whole: a status, a body, and what it must mean. A rule without a line here is a failure.
 
 use std::collections::BTreeSet;
 
@@ -202,7 +201,7 @@ fn answer(status: u16, body: Body, retry_after: Option<&str>) -> Answer {
 fn shape(answer: &Answer) -> Want {
     match answer {
         Answer::Accepted { .. } => Accepted,
-        Answer::Refused { code } => Refused(*code),
+        Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
         Answer::Declined { code } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
@@ -322,6 +321,7 @@ fn wait_of(answer: &Answer) -> Option<u64> {
         Answer::Ambiguous { wait, .. } => wait.map(|wait| wait.as_secs()),
         Answer::Accepted { .. }
         | Answer::Refused { .. }
+        | Answer::Malformed { .. }
         | Answer::Declined { .. }
         | Answer::Misconfigured { .. }
         | Answer::PayloadConflict => None,
