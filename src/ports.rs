@@ -10,6 +10,7 @@
 pub mod database;
 pub mod file_store;
 pub mod intl;
+pub mod memory;
 pub mod webhook;
 
 use core::time::Duration;
@@ -21,6 +22,7 @@ pub use crate::mail::id::Random;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
+use memory::Memory;
 use webhook::{NoSender, WebhookSender};
 
 /// The wall clock and the only way to wait.
@@ -29,6 +31,19 @@ pub trait Clock {
     fn now(&self) -> Millis;
     /// Waits at least this long.
     async fn sleep(&self, duration: Duration);
+}
+
+/// The connection broke before a request's body had ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BrokeOff;
+
+/// A request's body as it arrives. Dropping it ends the reading.
+pub trait BodyParts {
+    /// Waits for the next part, however long that takes; `None` at the end.
+    ///
+    /// # Errors
+    /// [`BrokeOff`].
+    async fn next(&mut self) -> Result<Option<Vec<u8>>, BrokeOff>;
 }
 
 /// What the platform knows of time zones.
@@ -289,6 +304,11 @@ pub trait World {
     /// The store for large files, if there is one.
     fn file_store(&self) -> Option<&impl FileStore> {
         None::<&NoStore>
+    }
+
+    /// The memory that this invocation shares with others; `None` where it has no limit.
+    fn memory(&self) -> Option<&Memory> {
+        None
     }
 
     /// Whether this is a dry run, whose writes are rolled back. No outside service is called in one.

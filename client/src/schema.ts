@@ -193,7 +193,8 @@ export type Cause =
   | 'verdict_disproved'
   | 'verdict_not_sent'
   | 'verdict_sent'
-  | 'window_missed';
+  | 'window_missed'
+  | 'worker_busy';
 
 /** Codes of refused requests: docs/errors.md. */
 export type AnswerCode =
@@ -280,6 +281,7 @@ export type AnswerCode =
   | 'too_many_for_address'
   | 'too_many_forms'
   | 'until_invalid'
+  | 'upload_too_slow'
   | 'window_closed'
   | 'worker_busy';
 
@@ -398,4 +400,4 @@ export type FieldCode =
   | 'window_empty';
 
 /** Failures of the service after which it is known that nothing was written. */
-export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'files_unavailable', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'worker_busy'];
+export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'files_unavailable', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];

@@ -7,7 +7,7 @@ use crate::config::Config;
 use crate::http::auth;
 use crate::http::message::Request;
 use crate::mail::intent::BODY_BYTES_MAX;
-use crate::mail::message::attachment::{Extractor, Upload};
+use crate::mail::message::attachment::{Extractor, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, Upload};
 
 /// The limit for a form, an operation or a provider's event (256 KiB), far more than any of them needs.
 const SMALL_BYTES_MAX: usize = 256 * 1024;
@@ -26,6 +26,18 @@ pub struct Body {
     pub text: Option<Vec<u8>>,
     /// Its files.
     pub uploads: Vec<Upload>,
+}
+
+impl Body {
+    /// How many of its bytes may go into the database: its text, and the files that no store takes.
+    pub(super) fn database_bytes(&self, has_store: bool) -> usize {
+        let sizes = self.uploads.iter().map(|upload| match upload {
+            Upload::Read(bytes) if !has_store || bytes.len() <= SMALL_FILE_BYTES_MAX => bytes.len(),
+            Upload::Read(_) | Upload::Invalid | Upload::TooLarge => 0,
+        });
+        let files = sizes.sum::<usize>().min(REQUEST_DATABASE_BYTES_MAX);
+        self.text.as_ref().map_or(0, Vec::len).saturating_add(files)
+    }
 }
 
 /// Takes a body in the parts in which it arrives.
@@ -68,9 +80,10 @@ impl BodyReader {
         self.text_bytes_max
     }
 
-    /// Whether it may come to hold megabytes.
-    pub const fn may_grow_large(&self) -> bool {
-        self.text.is_some() && self.text_bytes_max > SMALL_BYTES_MAX
+    /// The bytes of text and of files that it has now; `None` if it has dropped them, because the body is too long.
+    pub(super) fn kept_bytes(&self) -> Option<(usize, usize)> {
+        let files = self.extractor.as_ref().map_or(0, Extractor::file_bytes);
+        Some((self.text.as_ref()?.len(), files))
     }
 
     /// Takes the next part. Returns whether it is worth reading on.

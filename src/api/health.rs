@@ -1,5 +1,7 @@
 //! `GET /health`: whether the pipeline behind the endpoints moves, not only whether the endpoints answer.
 
+use core::time::Duration;
+
 use crate::config::Config;
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::operate::inspect;
@@ -19,6 +21,10 @@ use crate::provider::webhook_secrets::WebhookSecrets;
 
 /// Ticks that may be missed before the relay counts as stopped.
 const TICKS_MISSED_MAX: u32 = 5;
+/// How long a request or a mail may wait for memory before that is a trouble.
+const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
+/// How long it stays a trouble that a request got no memory.
+const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
 /// Whether a pause stops all mail, or all mail of a provider, until somebody acts. A pause without strikes was lifted.
 fn stops_sending(pause: &Pause, now: Millis) -> bool {
@@ -96,6 +102,12 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
             WebhookSecrets::Closed | WebhookSecrets::Open(_) => troubles.push(Trouble::ReceiptDoorClosed),
         }
     }
+    let memory = world.memory().map(|memory| memory.usage(now)).unwrap_or_default();
+    if memory.waiting_since.is_some_and(|at| now.since(at) > MEMORY_WAIT_MAX)
+        || memory.refused_at.is_some_and(|at| now.since(at) <= REFUSAL_SHOWN_FOR)
+    {
+        troubles.push(Trouble::MemoryShort);
+    }
     let status = if troubles.is_empty() { "ok" } else { "troubled" };
     let is_operator = bearer(request).is_some_and(|token| config.operators.admits(token));
     let details = health.as_ref().filter(|_| is_operator).map(|health| HealthDetails {
@@ -110,6 +122,11 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         bulk: BulkBacklog {
             waiting: health.bulk_waiting,
             oldest_due_at: health.bulk_due_at.map(time),
+        },
+        memory: InstanceMemory {
+            reserved_bytes: memory.reserved_bytes,
+            waiting: memory.waiting,
+            stalled_uploads: memory.stalled,
         },
         queue_error: health.broker_error.as_deref(),
         parked: health.parked,
@@ -145,6 +162,15 @@ answers! {
         oldest_due_at: Option<Time>,
     }
 
+    /// The memory for large requests and files in the instance that answers.
+    struct InstanceMemory {
+        reserved_bytes: usize,
+        /// Requests and mails that wait for it.
+        waiting: usize,
+        /// Uploads that were refused with `upload_too_slow` since the instance started.
+        stalled_uploads: usize,
+    }
+
     /// What only an operator sees.
     struct HealthDetails<'a> {
         schema_version: Option<i64>,
@@ -153,6 +179,7 @@ answers! {
         pause: WidePause<'a>,
         pauses: Vec<ShownPause<'a>>,
         bulk: BulkBacklog,
+        memory: InstanceMemory,
         queue_error: Option<&'a str>,
         parked: i64,
         unknown: i64,

@@ -23,8 +23,10 @@ pub(crate) mod routes;
 pub mod schemas;
 pub(crate) mod unsubscribe;
 mod unsubscribe_page;
+mod uploads;
 
 pub use bodies::{Body, BodyReader};
 pub use confirm::confirmed_part;
 pub use endpoints::{Access, ROUTES, Route};
-pub use routes::{BODY_BYTES_MAX, answer, busy, not_configured};
+pub use routes::{BODY_BYTES_MAX, answer, not_configured};
+pub use uploads::with_body;

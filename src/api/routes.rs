@@ -35,7 +35,7 @@ pub async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>)
 }
 
 /// The answer in the form that the caller expects.
-fn for_caller(request: &Request<'_>, answer: Response) -> Response {
+pub(super) fn for_caller(request: &Request<'_>, answer: Response) -> Response {
     let answer = if emails::is_resends(request) {
         emails::in_resends_shape(request, answer)
     } else {
@@ -118,15 +118,6 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
         request,
         for_caller(request, answer),
     )
-}
-
-/// The answer to a large request that has waited too long for others to free the memory.
-pub fn busy(request: &Request<'_>) -> Response {
-    let answer = Response::problem(
-        RefusalCode::WorkerBusy,
-        "Other large requests hold the Worker's memory, and nothing was recorded. Repeat the request.",
-    );
-    for_caller(request, answer.with_header("retry-after", "5"))
 }
 
 async fn intents<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {

@@ -7,17 +7,14 @@ use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use worker::{Bucket, Delay, Env};
 
-use super::memory;
 use super::stream::with_stream;
 use crate::mail::message::attachment::Bytes;
 use crate::mail::time::Millis;
-use crate::ports::file_store::{FileStore, Listed, Listing, Room, StoreError};
+use crate::ports::file_store::{FileStore, Listed, Listing, StoreError};
 
 const BINDING: &str = "FILES";
 /// How long one request to R2 may take, with its 20 MiB.
 const TIMEOUT: Duration = Duration::from_secs(30);
-/// How long a consumer waits for memory. Its claim is running, and its mails can come again.
-const ROOM_PATIENCE: Duration = Duration::from_secs(20);
 
 pub(super) struct EdgeFileStore(Bucket);
 
@@ -87,9 +84,5 @@ impl FileStore for EdgeFileStore {
             objects: page.objects().into_iter().map(listed).collect(),
             has_more: page.truncated(),
         })
-    }
-
-    async fn room_for(&self, bytes: usize) -> Option<Room> {
-        Some(Box::new(memory::share(bytes, ROOM_PATIENCE).await?))
     }
 }

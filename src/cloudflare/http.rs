@@ -1,29 +1,19 @@
 //! The fetch handler: the Worker's request as plain values, and the answer back.
 
-use core::time::Duration;
-
 use wasm_bindgen::{JsCast as _, JsValue};
 use worker::worker_sys::Context as JsContext;
 use worker::{Context, Env, Headers, Response as HttpResponse};
 
 use super::broker::QueueBroker;
 use super::charset::in_utf8;
-use super::memory::{self, Share};
 use super::stream::Chunks;
 use super::world::EdgeWorld;
 use super::{settings, webhook};
-use crate::api::{Body, BodyReader, answer, busy, not_configured};
+use crate::api::{Body, answer, not_configured, with_body};
 use crate::db::publish::Haste;
 use crate::http::{Request, Response};
 use crate::pipeline::publish::publish_after_intake;
 use crate::pipeline::relay::sweep;
-
-/// Bytes of a body that are read before it needs a share of the memory (256 KiB).
-const UNSHARED_BYTES_MAX: usize = 256 * 1024;
-/// The share of a body for each of its bytes: text is copied several times on its way into the database.
-const SHARE_FACTOR: usize = 5;
-/// How long a large body waits for its share.
-const SHARE_PATIENCE: Duration = Duration::from_secs(60);
 
 /// Answers, and publishes after the answer.
 pub(super) async fn handle(request: worker::Request, env: Env, context: Context) -> worker::Result<HttpResponse> {
@@ -60,22 +50,22 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
     };
     let own: JsContext = JsValue::from(AsRef::<JsContext>::as_ref(&context)).unchecked_into();
-    if let Some(runs_before) = webhook::runs_before(&url) {
-        context.wait_until(async move { webhook::run(&config, &env, &own, runs_before).await });
+    if let Some(handover) = webhook::handover(&url) {
+        context.wait_until(async move { webhook::run(&config, &env, &own, handover).await });
         return Ok(HttpResponse::empty()?.with_status(202));
     }
-    let length = plain.header("content-length").and_then(|length| length.parse().ok());
-    let Some((Body { text, uploads }, _share)) = read(&request, BodyReader::new(&config, &plain), length).await else {
-        return respond(&busy(&plain));
-    };
-    let body = text.map(|body| in_utf8(plain.content_type, body));
-    let plain = Request {
-        body: body.as_deref(),
-        uploads: &uploads,
-        ..plain
-    };
     let world = EdgeWorld::with_form_users(&config, &env);
-    let mut answer = answer(&world, &config, &plain).await;
+    let parts = request.inner().body().map(|body| Chunks::of(&body));
+    let handle = async |Body { text, uploads }| {
+        let body = text.map(|body| in_utf8(plain.content_type, body));
+        let whole = Request {
+            body: body.as_deref(),
+            uploads: &uploads,
+            ..plain.clone()
+        };
+        answer(&world, &config, &whole).await
+    };
+    let mut answer = with_body(&world, &config, &plain, parts, handle).await;
     let to_publish = core::mem::take(&mut answer.to_publish);
     let sweeps = answer.sweeps;
     // Where all mails go through the queue, their consumer starts the webhook.
@@ -94,33 +84,6 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         });
     }
     respond(&answer)
-}
-
-/// Reads the body. A large one waits for its share of the memory, which the caller keeps until it has answered; `None` if it gets
-/// none in time.
-async fn read(
-    request: &worker::Request,
-    mut reader: BodyReader,
-    length: Option<usize>,
-) -> Option<(Body, Option<Share>)> {
-    let Some(mut chunks) = request.inner().body().map(|body| Chunks::of(&body)) else {
-        return Some((reader.finish(), None));
-    };
-    let (mut seen, mut share) = (0usize, None);
-    while let Some(part) = chunks.next().await.transpose() {
-        let Ok(part) = part else {
-            return Some((Body::default(), None));
-        };
-        seen = seen.saturating_add(part.len());
-        if seen > UNSHARED_BYTES_MAX && share.is_none() && reader.may_grow_large() {
-            let bytes = length.map_or(usize::MAX, |length| length.saturating_mul(SHARE_FACTOR));
-            share = Some(memory::share(bytes, SHARE_PATIENCE).await?);
-        }
-        if !reader.push(&part) {
-            break;
-        }
-    }
-    Some((reader.finish(), share))
 }
 
 fn respond(answer: &Response) -> worker::Result<HttpResponse> {

@@ -10,6 +10,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{ReadableStream, ReadableStreamDefaultReader, ReadableStreamReadResult};
 use worker::worker_sys::FixedLengthStream;
 
+use crate::ports::{BodyParts, BrokeOff};
+
 /// Runs `reader` with a stream of these pieces, which have `length` bytes together. Both R2 and the provider need to know the length.
 /// `None` if the stream cannot be made.
 pub(super) async fn with_stream<T>(
@@ -54,11 +56,22 @@ impl Chunks {
 
     /// The next chunk; `None` at the end.
     pub(super) async fn next(&mut self) -> Result<Option<Vec<u8>>, JsValue> {
+        let read = JsFuture::from(self.reader.read()).await;
         self.has_ended = true;
-        let read: ReadableStreamReadResult = JsFuture::from(self.reader.read()).await?.unchecked_into();
+        let read: ReadableStreamReadResult = read?.unchecked_into();
         let chunk = read.get_value().dyn_ref::<Uint8Array>().map(Uint8Array::to_vec);
         self.has_ended = chunk.is_none();
         Ok(chunk)
+    }
+}
+
+/// The body of a request, if it has one.
+impl BodyParts for Option<Chunks> {
+    async fn next(&mut self) -> Result<Option<Vec<u8>>, BrokeOff> {
+        match self {
+            Some(chunks) => chunks.next().await.map_err(|_| BrokeOff),
+            None => Ok(None),
+        }
     }
 }
 

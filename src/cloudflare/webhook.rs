@@ -1,29 +1,43 @@
 //! Posts events to the app, and starts the invocations that do so.
 
+use core::pin::pin;
+
+use futures_util::future::{Either, select};
 use js_sys::Reflect;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use worker::worker_sys::{Context, Fetcher};
-use worker::{Env, Headers};
+use worker::{AbortController, Delay, Env, Headers};
 
-use super::net::{options, post, time_limit};
+use super::net::{options, post};
 use super::world::EdgeWorld;
 use crate::config::Config;
-use crate::pipeline::app_events::webhook::deliver_events;
+use crate::pipeline::app_events::webhook::{Handover, deliver_events};
 use crate::ports::webhook::{Post, PostError, WebhookSender};
 
-/// The address at which the Worker calls itself, followed by the number of runs before this one. No request from outside has this
+/// The address at which the Worker calls itself, followed by what the run before hands over. No request from outside has this
 /// host, and one that had would only start a run.
 const RUN_URL: &str = "https://sealpost.internal/deliver-events/";
-/// The most runs that start each other. The platform allows a request 32 invocations, and the next tick goes on.
-const RUNS_MAX: u32 = 16;
 
 /// Posts with the Worker's `fetch`, or through a service binding.
 pub(super) struct EdgeWebhookSender(pub(super) Env);
 
+/// Ends a request that is dropped before its answer, which would otherwise keep its connection.
+struct OpenRequest(Option<AbortController>);
+
+impl Drop for OpenRequest {
+    fn drop(&mut self) {
+        if let Some(controller) = self.0.take() {
+            controller.abort();
+        }
+    }
+}
+
 impl WebhookSender for EdgeWebhookSender {
     async fn post(&self, event: Post<'_>) -> Result<u16, PostError> {
-        let signal = time_limit(event.timeout);
+        let controller = AbortController::default();
+        let signal = controller.signal();
+        let mut open = OpenRequest(Some(controller));
         let status = async {
             let headers = Headers::new();
             headers.set("content-type", "application/json")?;
@@ -36,13 +50,11 @@ impl WebhookSender for EdgeWebhookSender {
             let options = options("POST", headers, Some(event.body.into()), Some(&signal));
             call(&Reflect::get(&self.0, &binding.into())?, event.url, &options).await
         };
-        status.await.map_err(|_: worker::Error| {
-            if signal.aborted() {
-                PostError::TimedOut
-            } else {
-                PostError::Unreachable
-            }
-        })
+        let Either::Left((status, _)) = select(pin!(status), pin!(Delay::from(event.timeout))).await else {
+            return Err(PostError::TimedOut);
+        };
+        open.0.take();
+        status.map_err(|_: worker::Error| PostError::Unreachable)
     }
 }
 
@@ -61,40 +73,42 @@ fn released(response: web_sys::Response) -> u16 {
     response.status()
 }
 
-/// If the Worker has called itself with this address: the number of runs before this one.
-pub(super) fn runs_before(url: &str) -> Option<u32> {
-    url.strip_prefix(RUN_URL)?.parse().ok()
+/// If the Worker has called itself with this address: what the run before has handed over.
+pub(super) fn handover(url: &str) -> Option<Handover> {
+    Handover::from_text(url.strip_prefix(RUN_URL)?)
 }
 
-/// Runs the webhook in this invocation, and starts the next run if more is due.
-pub(super) async fn run(config: &Config, env: &Env, context: &Context, runs_before: u32) {
-    if deliver_events(&EdgeWorld::new(config, env), config).await && runs_before < RUNS_MAX {
-        start_invocation(context, runs_before.saturating_add(1)).await;
-    }
+/// Runs the webhook in this invocation.
+pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: Handover) {
+    let start_next = async |next| {
+        start_invocation(context, &next).await;
+    };
+    deliver_events(&EdgeWorld::new(config, env), config, before, start_next).await;
 }
 
 /// Starts a run without waiting for its end, if there is an endpoint. A project whose compatibility date has no `ctx.exports`
 /// cannot call itself, and runs it after this invocation's own work.
 pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
-    if config.app_endpoints.is_empty() || start_invocation(context, 0).await {
+    if config.app_endpoints.is_empty() || start_invocation(context, &Handover::default()).await {
         return;
     }
     let (config, env) = (config.clone(), env.clone());
-    let run = wasm_bindgen_futures::future_to_promise(core::panic::AssertUnwindSafe(async move {
-        deliver_events(&EdgeWorld::new(&config, &env), &config).await;
+    let own: Context = JsValue::from(context).unchecked_into();
+    let running = wasm_bindgen_futures::future_to_promise(core::panic::AssertUnwindSafe(async move {
+        run(&config, &env, &own, Handover::default()).await;
         Ok(JsValue::UNDEFINED)
     }));
     // If this fails, the run may be cut off, and the next one makes up for it.
-    drop(context.wait_until(&run));
+    drop(context.wait_until(&running));
 }
 
 /// Calls this Worker, which answers at once and then runs the webhook. Returns whether that worked.
-async fn start_invocation(context: &Context, runs_before: u32) -> bool {
+async fn start_invocation(context: &Context, handover: &Handover) -> bool {
     let called = async {
         let worker = Reflect::get(&Reflect::get(context, &"exports".into())?, &"default".into())?;
         call(
             &worker,
-            &format!("{RUN_URL}{runs_before}"),
+            &format!("{RUN_URL}{}", handover.to_text()),
             &options("POST", Headers::new(), None, None),
         )
         .await

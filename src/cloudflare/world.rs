@@ -7,12 +7,14 @@ use super::clock::{EdgeClock, EdgeRandom};
 use super::files::EdgeFileStore;
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
+use super::memory;
 use super::net::{DatabaseTransport, ProviderMailer};
 use super::webhook::EdgeWebhookSender;
 use super::zones::EdgeZones;
 use crate::config::Config;
 use crate::db::hrana::Hrana;
 use crate::ports::file_store::FileStore;
+use crate::ports::memory::Memory;
 use crate::ports::webhook::WebhookSender;
 use crate::ports::{AlarmSink, World};
 
@@ -23,6 +25,7 @@ pub(super) struct EdgeWorld {
     zones: EdgeZones,
     gate: EdgeGate,
     file_store: Option<EdgeFileStore>,
+    memory: Memory,
     webhook_sender: EdgeWebhookSender,
 }
 
@@ -52,6 +55,7 @@ impl EdgeWorld {
             zones: EdgeZones::default(),
             gate: EdgeGate::default(),
             file_store: EdgeFileStore::of(env),
+            memory: memory::of_instance(),
             webhook_sender: EdgeWebhookSender(env.clone()),
         }
     }
@@ -96,6 +100,10 @@ impl World for EdgeWorld {
 
     fn file_store(&self) -> Option<&impl FileStore> {
         self.file_store.as_ref()
+    }
+
+    fn memory(&self) -> Option<&Memory> {
+        Some(&self.memory)
     }
 
     fn webhook_sender(&self) -> &impl WebhookSender {

@@ -46,6 +46,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "passes_filter",
     "replaced_mails",
     "state",
+    "stored_bytes",
     "suppression_in_force",
     "suppression_stops_intent",
     "uncounted_rates",

@@ -240,6 +240,12 @@ fn late(cause: &str) -> Meaning {
             "R2 fails, or the Worker has lost the binding FILES. Look at Cloudflare's status page and at wrangler.toml. When it works again, try them now.",
             &[May::TryNow],
         ),
+        "worker_busy" => means(
+            Class::Ours,
+            "Mails with large files wait for memory",
+            "Other large files hold the Worker's memory. These mails go out in turn by themselves, and mails without files do not wait for them.",
+            &[],
+        ),
         "provider_scope_changed" => means(
             Class::Ours,
             "Mails wait for a former provider or account",

@@ -7,6 +7,7 @@ use crate::config::Config;
 use crate::db::watch::metrics::{Figures, Tally, metrics};
 use crate::db::watch::rates::RateRow;
 use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{Counts, WAIT_BOUNDS_MS};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
@@ -89,6 +90,16 @@ fn text(figures: &Figures, tallies: &[Tally], [age_ms, bulk_age_ms]: [i64; 2]) -
         "Mails of families in shadow mode that would not have gone out, by the reason.",
     );
     text.tallies("sealpost_shadow_would_suppress_total", "reason", &SHADOW, tallies);
+    text.metric(
+        "sealpost_large_requests_refused_total",
+        "counter",
+        "Large requests that arrived too slowly, or got no memory in time, by the code of the refusal.",
+    );
+    for code in [RefusalCode::UploadTooSlow, RefusalCode::WorkerBusy].map(RefusalCode::as_str) {
+        let tally = tallies.iter().find(|tally| tally.name == code);
+        let count = tally.map_or(0, |tally| tally.value).to_string();
+        text.sample("sealpost_large_requests_refused_total", &[("code", code)], &count);
+    }
     text.0
 }
 
@@ -268,7 +279,7 @@ mod tests {
         }
         let helps = text.lines().filter(|line| line.starts_with("# HELP ")).count();
         let types = text.lines().filter(|line| line.starts_with("# TYPE ")).count();
-        assert_eq!((helps, types), (10, 10));
+        assert_eq!((helps, types), (11, 11));
         assert!(!text.contains("of a later version"));
     }
 }

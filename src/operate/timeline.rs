@@ -118,6 +118,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
         (Status::Retry, "paused") => "It waited, because sending was paused.",
         (Status::Retry, "paced") => "It waited for its turn under the rate limit.",
         (Status::Retry, "outside_hours") => "It waited for the end of the recipient's quiet hours.",
+        (Status::Retry, "worker_busy") => "It waited, because other large files held the memory.",
         (Status::Retry, "files_unavailable") => "It waited, because its files could not be read.",
         (Status::Retry, "retried_by_operator") => "An operator gave it new tries.",
         (Status::Pending | Status::Enqueued | Status::Processing | Status::Retry, _) => return None,

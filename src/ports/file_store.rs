@@ -1,7 +1,5 @@
 //! The store for large files. In the Worker it is the R2 bucket behind the binding `FILES`.
 
-use core::any::Any;
-
 use crate::mail::message::attachment::Bytes;
 use crate::mail::time::Millis;
 
@@ -28,9 +26,6 @@ pub struct Listing {
     pub has_more: bool,
 }
 
-/// A share of the memory that all invocations of a Worker's instance have together. Dropping it gives the share back.
-pub type Room = Box<dyn Any>;
-
 /// Objects by key. Each function makes one request, bounded in time, and returns [`StoreError`] if that fails.
 #[allow(clippy::missing_errors_doc, reason = "the trait says it once")]
 pub trait FileStore {
@@ -45,11 +40,6 @@ pub trait FileStore {
 
     /// Lists up to `limit` objects whose keys begin with `prefix` and sort after `after`.
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError>;
-
-    /// Waits for a short time until this many bytes may be read; `None` if others hold the memory for longer.
-    async fn room_for(&self, _bytes: usize) -> Option<Room> {
-        Some(Box::new(()))
-    }
 }
 
 /// The type of the store in a world that has none.

@@ -39,7 +39,7 @@ pub enum PostError {
 
 /// The way to the app.
 pub trait WebhookSender {
-    /// Makes exactly one request, follows no redirect, and returns the status of the answer.
+    /// Makes exactly one request, follows no redirect, and returns the status of the answer. Dropping the future ends the request.
     ///
     /// # Errors
     /// [`PostError::TimedOut`] or [`PostError::Unreachable`]; the app may have got the event all the same.

@@ -32,7 +32,7 @@ const ELSEWHERE = {
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
   'events are kept for an hour at least: tests/paths/feed.rs': 'cursor_expired',
   'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable',
-  'other large requests hold the memory for a minute': 'worker_busy',
+  'they need time to pass: tests/paths/memory.rs': 'upload_too_slow worker_busy',
   'a letter or a body goes after an hour at the earliest (RETENTION_MS)': 'letter_gone body_gone',
   'a database that somebody changed by hand, or an error of the service': 'letter_unreadable database_constraint database_statement_failed database_row_shape',
 };

@@ -1,8 +1,10 @@
 // The largest uploads in workerd: what they take of the isolate's memory, and what becomes of those that are too large or break off.
 import assert from 'node:assert/strict';
 import { createHash, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { request } from 'node:http';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import { heapBytesMax } from '../../benches/profiler.ts';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
@@ -70,6 +72,20 @@ test('an upload that breaks off blocks nobody and keeps no memory', async () => 
   upload.destroy();
   await deliver([randomBytes(FILE_BYTES_MAX)]);
   await assertWasmIsSmall();
+});
+
+test('an upload that stalls is told to come again when another needs its memory', async () => {
+  const file = randomBytes(5 * MIB);
+  const headers = { authorization: `Bearer ${stack.secrets.producerToken}`, 'content-type': 'application/json' };
+  const upload = request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers, agent: false }).on('error', () => {});
+  const refused = once(upload, 'response');
+  upload.write(mailWith(file).slice(0, MIB));
+  const memory = async () => (await stack.fetch('/health', { token: stack.secrets.operatorToken })).body.memory;
+  await until(async () => (await memory()).reservedBytes === FILE_BYTES_MAX, { what: 'the upload has its share' });
+  await deliver([file]);
+  const [answer] = await refused;
+  assert.deepEqual([answer.statusCode, (await json(answer)).code, (await memory()).stalledUploads], [503, 'upload_too_slow', 1]);
+  upload.destroy();
 });
 
 test('three mails of 20 MiB at once arrive whole, and take the memory of one', async (context) => {

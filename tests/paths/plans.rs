@@ -139,6 +139,13 @@ impl Tour {
         assert!(!self.world.run_webhook().await.is_empty());
         self.look("/v1/webhook/undelivered").await;
         self.order("/v1/webhook/retry", json!({})).await;
+        // An upload that stalls is counted.
+        self.world.memory = Some(Default::default());
+        let mut stalled = crate::memory::stalled_file();
+        stalled.app = "producer";
+        self.world.upload(Duration::ZERO, &stalled).await;
+        self.world.memory = None;
+        self.keep();
     }
 
     /// Mails that are sent, paused, in a batch, asleep, not understood and called off.

@@ -155,7 +155,7 @@ async fn each_app_has_its_endpoint_and_one_that_hangs_holds_back_no_other() {
     ]);
     assert_eq!(json!(routes), wanted);
     world.app.answers(|_| Ok(200));
-    world.clock.advance(MINUTE);
+    world.clock.advance(60 * MINUTE);
     assert_eq!(world.run_webhook().await.len(), 40);
 }
 

@@ -52,6 +52,8 @@ pub struct Sim {
     pub mails: Cell<u64>,
     /// What the file store has.
     pub objects: RefCell<Objects>,
+    /// The memory for files. All instances share it here.
+    pub memory: sealpost::ports::memory::Memory,
     /// What the provider says afterwards.
     pub webhooks: Webhooks,
     /// What people do about it.
@@ -128,6 +130,7 @@ impl Sim {
             providers: RefCell::default(),
             mails: Cell::new(0),
             objects: RefCell::default(),
+            memory: Default::default(),
             instances: RefCell::new(instances),
             paused_at: Default::default(),
             letters: Default::default(),

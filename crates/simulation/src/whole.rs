@@ -132,6 +132,7 @@ pub fn start(sim: &Rc<Sim>) {
     if !whole.is_on {
         return;
     }
+    super::ports::take_memory(sim);
     let active = u32::try_from(sim.setting.active_ms).expect("hours");
     let some_time = || i64::from(sim.choices.below(ABOUT, sim.choices.one(ABOUT, &[20_000, active])));
     for _ in 0..(1 + sim.choices.below(ABOUT, 2)) * u32::from(!whole.emails.is_empty()) {

@@ -1,8 +1,14 @@
 //! The app's endpoint for events.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+use std::future::poll_fn;
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::Poll;
+use std::time::Duration;
 
-use sealpost::pipeline::app_events::webhook::deliver_events;
+use sealpost::mail::time::Millis;
+use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 use serde_json::Value as Json;
 
@@ -16,6 +22,7 @@ pub struct Posted {
     pub headers: Vec<(&'static str, String)>,
     pub body: String,
     pub event: Json,
+    pub at: Millis,
 }
 
 type Answer = Box<dyn Fn(&Posted) -> Result<u16, PostError>>;
@@ -25,6 +32,12 @@ pub struct TestApp {
     clock: HandClock,
     answer: RefCell<Answer>,
     posted: RefCell<Vec<Posted>>,
+    /// How long the endpoint with this address takes to answer.
+    pub takes: Cell<fn(&str) -> Duration>,
+    /// Each open post has a clone.
+    open: Rc<()>,
+    /// The most posts that were open at once.
+    pub open_max: Cell<usize>,
 }
 
 impl TestApp {
@@ -33,7 +46,15 @@ impl TestApp {
             clock,
             answer: RefCell::new(Box::new(|_| Ok(200))),
             posted: RefCell::default(),
+            takes: Cell::new(|_| Duration::ZERO),
+            open: Rc::default(),
+            open_max: Cell::new(0),
         }
+    }
+
+    /// What it has got since this was last asked.
+    pub fn take_posted(&self) -> Vec<Posted> {
+        self.posted.take()
     }
 
     pub fn answers(&self, answer: impl Fn(&Posted) -> Result<u16, PostError> + 'static) {
@@ -49,20 +70,45 @@ impl WebhookSender for TestApp {
             headers: post.headers.to_vec(),
             body: post.body.to_owned(),
             event: serde_json::from_str(post.body).unwrap(),
+            at: self.clock.now(),
         };
         let answer = self.answer.borrow()(&posted);
         self.posted.borrow_mut().push(posted);
-        if answer == Err(PostError::TimedOut) {
-            self.clock.sleep(post.timeout).await;
+        let open = Rc::clone(&self.open);
+        self.open_max.set(self.open_max.get().max(Rc::strong_count(&open) - 1));
+        let takes = match answer {
+            Err(PostError::TimedOut) => post.timeout,
+            _ => self.takes.get()(post.url),
+        };
+        if !takes.is_zero() {
+            self.clock.sleep(takes).await;
         }
         answer
     }
 }
 
 impl TestWorld {
-    /// One run of the webhook. Returns what the app got.
+    /// A run of the webhook, and those that it starts. Returns what the app got.
     pub async fn run_webhook(&self) -> Vec<Posted> {
-        deliver_events(self, &self.config).await;
-        self.app.posted.take()
+        let started = RefCell::new(vec![Handover::default()]);
+        let start = async |next: Handover| started.borrow_mut().extend(Handover::from_text(&next.to_text()));
+        let mut runs: Vec<Pin<Box<dyn Future<Output = ()>>>> = Vec::new();
+        poll_fn(|context| {
+            loop {
+                for before in started.take() {
+                    runs.push(Box::pin(deliver_events(self, &self.config, before, start)));
+                }
+                runs.retain_mut(|run| run.as_mut().poll(context).is_pending());
+                if started.borrow().is_empty() {
+                    return if runs.is_empty() {
+                        Poll::Ready(())
+                    } else {
+                        Poll::Pending
+                    };
+                }
+            }
+        })
+        .await;
+        self.app.take_posted()
     }
 }

@@ -66,6 +66,11 @@ impl HandClock {
         self.0.set(self.0.get() + i64::try_from(by.as_millis()).unwrap());
     }
 
+    /// Those who sleep now never wake, as in an invocation that the platform has ended.
+    pub fn forget_sleepers(&self) {
+        self.1.all.borrow_mut().clear();
+    }
+
     /// From now on whoever wakes first wakes first, where several sleep side by side.
     pub fn wake_in_order(&self) {
         self.1.in_order.set(true);

@@ -2,6 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::mail::time::Millis;
@@ -14,6 +15,8 @@ pub struct TestFileStore {
     pub objects: RefCell<BTreeMap<String, (Bytes, Millis)>>,
     /// Whether every request fails. A put is then written all the same, as if its answer was lost.
     pub is_down: Cell<bool>,
+    /// How long reading an object takes.
+    pub get_takes: Cell<Duration>,
 }
 
 impl TestFileStore {
@@ -22,6 +25,7 @@ impl TestFileStore {
             clock,
             objects: RefCell::default(),
             is_down: Cell::new(false),
+            get_takes: Cell::default(),
         }
     }
 
@@ -43,6 +47,9 @@ impl FileStore for TestFileStore {
     }
 
     async fn get(&self, key: &str, _bytes_max: usize) -> Result<Option<Bytes>, StoreError> {
+        if !self.get_takes.get().is_zero() {
+            self.clock.sleep(self.get_takes.get()).await;
+        }
         self.answers()?;
         Ok(self.objects.borrow().get(key).map(|(bytes, _)| bytes.clone()))
     }

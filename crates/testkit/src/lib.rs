@@ -36,6 +36,7 @@ mod requests;
 mod settings;
 mod situations;
 mod transport;
+mod uploads;
 mod world;
 mod zones;
 
@@ -62,5 +63,6 @@ pub use sealpost::ports::MailAnswer;
 pub use settings::{config_with, tokens_of};
 pub use situations::{bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, without};
 pub use transport::{EngineTransport, Wire};
-pub use world::{TestWorld, notice_with_key, text};
+pub use uploads::Sending;
+pub use world::{TestWorld, integer, notice_with_key, text};
 pub use zones::BundledZones;

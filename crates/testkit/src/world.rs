@@ -15,6 +15,7 @@ use sealpost::pipeline::relay::Tick;
 use sealpost::pipeline::relay::tick;
 use sealpost::ports::World;
 use sealpost::ports::database::{Database as _, Statement, Transaction};
+use sealpost::ports::memory::Memory;
 use serde_json::json;
 
 use super::app::TestApp;
@@ -42,6 +43,8 @@ pub struct TestWorld {
     pub app: TestApp,
     /// None, unless [`TestWorld::with_file_store`] gave it one.
     pub files: Option<TestFileStore>,
+    /// None, unless [`TestWorld::with_memory`] gave it a limit.
+    pub memory: Option<Memory>,
 }
 
 impl World for TestWorld {
@@ -77,6 +80,9 @@ impl World for TestWorld {
     fn file_store(&self) -> Option<&impl sealpost::ports::file_store::FileStore> {
         self.files.as_ref()
     }
+    fn memory(&self) -> Option<&Memory> {
+        self.memory.as_ref()
+    }
     fn webhook_sender(&self) -> &impl sealpost::ports::webhook::WebhookSender {
         &self.app
     }
@@ -105,6 +111,7 @@ impl TestWorld {
             broker: TestBroker::default(),
             gate: TestGate,
             files: None,
+            memory: None,
             config,
         }
     }

@@ -110,6 +110,7 @@ pub(super) fn phrase(code: &str) -> String {
         "paced" | "provider_braked" => "Waits for the rate limit",
         "outside_hours" => "Quiet hours of the recipient",
         "frozen_anew" | "batch_stopped" => "Needs a new call to the provider",
+        "worker_busy" => "Waits for memory for its files",
         "lease_too_short" | "invocation_full" => "Its Worker ran out of time",
         "queue_exhausted" => "The queue gave up its message",
         "provider_scope_changed" => "Waits for a former provider account",

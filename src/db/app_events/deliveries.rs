@@ -18,6 +18,8 @@ pub const RETRY_ROWS_MAX: u32 = 10_000;
 pub struct LeaseRequest<'a> {
     /// The names of all endpoints.
     pub endpoints: &'a [&'a str],
+    /// The positions of those whose deliveries are leased.
+    pub asked: &'a [usize],
     /// The apps whose events go to no endpoint but their own.
     pub kept_apart: &'a [&'a str],
     /// The most deliveries of each endpoint.
@@ -28,6 +30,8 @@ pub struct LeaseRequest<'a> {
     pub now: Millis,
     /// When the lease ends.
     pub until: Millis,
+    /// Another lease that ends before this time has lasted longer than a quick endpoint needs.
+    pub fresh_from: Millis,
     /// If this is the webhook's first run: the time of the first events that it takes.
     pub first_since: Millis,
     /// Where retention begins.
@@ -42,6 +46,8 @@ pub struct Delivery {
     pub tries: u32,
     /// When they began.
     pub since: Millis,
+    /// Whether its endpoint has deliveries that failed, or that another run has had for a while.
+    pub is_behind: bool,
 }
 
 impl FromRow for Delivery {
@@ -50,6 +56,7 @@ impl FromRow for Delivery {
             event: EventRow::from_row(row)?,
             tries: row.get("tries")?,
             since: Millis::new(row.get("since")?),
+            is_behind: row.get("is_behind")?,
         })
     }
 }
@@ -60,7 +67,7 @@ struct Taken {
 
 row!(Taken { has_more });
 
-/// Turns new events into deliveries, and leases those that are due. Returns them for each endpoint, and whether more new events
+/// Turns new events into deliveries, and leases those that are due. Returns them for each endpoint that is asked, and whether more new events
 /// follow.
 ///
 /// Not repeatable: after a lost answer the lease runs out.
@@ -88,7 +95,11 @@ pub async fn lease(
     ));
     let taken = transaction.fetch(query!("app_events/mark_taken", window = WINDOW_ROWS));
     let mut handles = Vec::new();
-    for endpoint in request.endpoints.iter().copied() {
+    for endpoint in request
+        .asked
+        .iter()
+        .filter_map(|at| request.endpoints.get(*at).copied())
+    {
         transaction.add(query!(
             "app_events/lease",
             endpoint = endpoint,
@@ -100,6 +111,8 @@ pub async fn lease(
         handles.push(transaction.fetch(query!(
             "app_events/leased",
             endpoint = endpoint,
+            now = now,
+            fresh_from = request.fresh_from,
             until = until,
             token = token
         )));

@@ -3,6 +3,7 @@
 use super::rates::{self, RateRow};
 use crate::db::row::row;
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -71,4 +72,14 @@ pub async fn metrics(
     let rates = transaction.fetch(rates::of_all_days());
     let results = transaction.run(database).await?;
     Ok((results.one(&figures)?, results.all(&tallies)?, results.all(&rates)?))
+}
+
+/// Counts a large request that was refused with this code.
+///
+/// # Errors
+/// [`DatabaseError`]; the request may have been counted.
+pub async fn count_refusal(database: &impl Database, code: RefusalCode) -> Result<(), DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(query!("watch/count_refusal", code = code.as_str()));
+    transaction.run(database).await.map(drop)
 }

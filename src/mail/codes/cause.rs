@@ -50,6 +50,8 @@ codes! {
         CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
         /// Its files could not be read from R2, or the binding `FILES` is missing. It is tried again, and this uses up no try.
         CauseGroup::General => FilesUnavailable = "files_unavailable";
+        /// Other large files hold the Worker's memory. It keeps its turn and is tried again in a second, and this uses up no try.
+        CauseGroup::General => WorkerBusy = "worker_busy";
         /// The app canceled it, or an operator canceled, purged or discarded it.
         CauseGroup::General =>
             CanceledByProducer = "canceled_by_producer",

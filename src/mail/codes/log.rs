@@ -47,6 +47,8 @@ codes! {
         "warn" => AlarmsNotCarried = "alarms_not_carried";
         /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
+        /// A [large request](api.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
+        "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
         /// Turnstile did not answer, and the visitor was asked to send the form again.
         "warn" => VisitorCheckFailed = "visitor_check_failed";
         /// Another consumer has taken over this mail; or the queue messages of `rows` mails have used up their retries, and the relay takes over.

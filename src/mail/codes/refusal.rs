@@ -110,6 +110,7 @@ codes! {
             DatabaseBusy = "database_busy",
             CheckUnavailable = "check_unavailable",
             FilesUnavailable = "files_unavailable",
+            UploadTooSlow = "upload_too_slow",
             WorkerBusy = "worker_busy";
         /// The request may have been recorded. Send exactly the same request again.
         503 => DatabaseAmbiguous = "database_ambiguous";

@@ -1,10 +1,12 @@
 //! Reads the stored files of a claim's requests, and checks each against the hash in its frozen body.
 //!
-//! This happens before any attempt is opened, so neither a failure nor a crash here makes a mail ambiguous. A claim takes 4 MiB or
-//! a single mail, which bounds what is in memory.
+//! This happens before any attempt is opened, so neither a failure nor a crash here makes a mail ambiguous. A claim takes 4 MiB of
+//! files or those of a single mail. Other mails must not wait for them, so a mail whose files cannot be had soon is put back.
 
+use core::pin::pin;
 use core::time::Duration;
 
+use futures_util::future::{Either, select};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
 use super::next_state::{NotCalled, not_called};
@@ -14,38 +16,50 @@ use crate::db::consume::change::Change;
 use crate::mail::codes::Cause;
 use crate::mail::message::attachment::{Bytes, StoredFile};
 use crate::mail::status::Status;
-use crate::mail::time::backoff::backoff;
+use crate::mail::time::Millis;
+use crate::mail::time::backoff::{backoff, doubled};
 use crate::pipeline::files::{CONNECTIONS_MAX, log_failure};
-use crate::ports::file_store::{FileStore, Room};
+use crate::ports::file_store::FileStore;
+use crate::ports::memory::{Holder, holding};
 use crate::ports::{Clock as _, World, random_number};
 
 /// The first wait of a mail whose files cannot be read. It doubles.
 const UNAVAILABLE_WAIT: Duration = Duration::from_secs(2);
+/// The wait of a mail whose files find no room in the memory. Its place in the line lasts longer.
+const BUSY_WAIT: Duration = Duration::from_secs(1);
+/// How long the files may take while the claim has other requests. It doubles each time that their mail is put back.
+const READ_TIME: Duration = Duration::from_secs(1);
+/// The most that it doubles to.
+const READ_TIME_MAX: Duration = Duration::from_secs(4);
 
 /// Gives each request its files. A request without all of them is taken out, and its mails wait or end, in `changes`. The caller
-/// keeps the returned room for as long as it keeps the requests.
+/// holds the returned share of the memory for as long as it keeps the requests.
 pub(super) async fn load_files<W: World>(
     world: &W,
     config: &Config,
     requests: &mut Vec<ProviderRequest>,
     changes: &mut Vec<Change>,
-) -> Option<Room> {
-    let bytes: usize = requests
-        .iter()
-        .flat_map(ProviderRequest::stored_files)
-        .map(|file| file.bytes)
-        .sum();
-    if bytes == 0 {
-        return None;
-    }
-    let room = match world.file_store() {
-        Some(store) => store.room_for(bytes).await,
-        None => None,
-    };
-    let mut store = world.file_store().filter(|_| room.is_some());
+) -> Option<Holder> {
+    let with_files = || requests.iter().filter(|request| !request.stored_files().is_empty());
+    let mails = with_files().flat_map(|request| &request.mails);
+    let idle_claims = mails.map(|claimed| claimed.mail.idle_claims).max()?;
+    let files = with_files().flat_map(ProviderRequest::stored_files);
+    let bytes = files.map(|file| file.bytes).sum();
+    let clock = world.clock();
+    let read_time = doubled(READ_TIME, idle_claims, READ_TIME_MAX);
+    let read_by = (with_files().count() < requests.len()).then(|| clock.now().plus(read_time));
+    let share = world
+        .memory()
+        .map(|memory| memory.share_for_consumer(bytes, clock.now()));
+    let (is_busy, share) = (matches!(share, Some(None)), share.flatten());
+    let mut store = world.file_store();
     for mut request in core::mem::take(requests) {
-        let reads = stream::iter(request.stored_files()).map(|file| read(world, store, file));
-        let cause = match reads.buffered(CONNECTIONS_MAX).try_collect().await {
+        let files = match request.stored_files() {
+            [] => Ok(Vec::new()),
+            _ if is_busy => Err(Cause::WorkerBusy),
+            files => holding(share.as_ref(), clock, read_all(world, store, files, read_by)).await,
+        };
+        let cause = match files {
             Ok(files) => {
                 request.files = files;
                 requests.push(request);
@@ -53,9 +67,11 @@ pub(super) async fn load_files<W: World>(
             }
             Err(cause) => cause,
         };
-        let (now, random) = (world.clock().now(), random_number(world.random()));
+        let (now, random) = (clock.now(), random_number(world.random()));
         for context in request.contexts(now, random) {
-            let reason = if cause == Cause::FilesUnavailable {
+            let reason = if cause == Cause::WorkerBusy {
+                NotCalled::Waits(cause, now.plus(BUSY_WAIT))
+            } else if cause == Cause::FilesUnavailable {
                 // A store that has failed is not asked again: each request could take its whole time limit out of the lease.
                 store = None;
                 NotCalled::Waits(
@@ -72,7 +88,27 @@ pub(super) async fn load_files<W: World>(
             });
         }
     }
-    room
+    share.filter(|_| requests.iter().any(|request| !request.files.is_empty()))
+}
+
+/// Reads the files of one request, and gives up at `read_by`.
+async fn read_all<W: World>(
+    world: &W,
+    store: Option<&impl FileStore>,
+    files: &[StoredFile],
+    read_by: Option<Millis>,
+) -> Result<Vec<Bytes>, Cause> {
+    let reads = stream::iter(files).map(|file| read(world, store, file));
+    let time_limit = async {
+        match read_by {
+            Some(at) => world.clock().sleep(at.since(world.clock().now())).await,
+            None => core::future::pending().await,
+        }
+        Err(Cause::FilesUnavailable)
+    };
+    let reads = reads.buffered(CONNECTIONS_MAX).try_collect();
+    let (Either::Left((files, _)) | Either::Right((files, _))) = select(pin!(reads), pin!(time_limit)).await;
+    files
 }
 
 async fn read<W: World>(world: &W, store: Option<&impl FileStore>, file: &StoredFile) -> Result<Bytes, Cause> {

@@ -16,7 +16,7 @@ use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most bytes of letters, attachments and frozen requests that one claim reads: the answer must fit into a Worker's
-/// memory several times. A larger mail is claimed alone.
+/// memory several times. A larger mail is claimed alone. Its files in the store may have as much again, or be one mail's.
 const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 /// The most poison messages that one invocation runs. Each costs three round trips and a call.
 const POISON_MESSAGES_MAX: usize = 4;

@@ -20,6 +20,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::DatabaseError;
+use crate::ports::memory::holding;
 use crate::ports::{Clock as _, World, random_number};
 
 impl<W: World> Run<'_, W> {
@@ -54,7 +55,7 @@ impl<W: World> Run<'_, W> {
         if !isolated {
             ready = merge_into_batches(ready, world, config, now);
         }
-        let _room = load_files(world, config, &mut ready, &mut selected.changes).await;
+        let share = load_files(world, config, &mut ready, &mut selected.changes).await;
         if ready.is_empty() && selected.changes.is_empty() {
             return 0;
         }
@@ -71,7 +72,8 @@ impl<W: World> Run<'_, W> {
                 ..CallResults::default()
             },
         };
-        let unwritten = dispatch.run_rounds(plan, outcomes).await;
+        let unwritten = holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan, outcomes)).await;
+        drop(share);
         if !unwritten.changes.is_empty() {
             self.settle_halving(claim, unwritten, outcomes).await;
         }

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use std::sync::LazyLock;
 
 use sealpost::config::Config;
-use sealpost::pipeline::app_events::webhook::deliver_events;
+use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -41,8 +41,12 @@ pub const ENDPOINTS: [(&str, &[&str]); 2] = [
 
 /// How many of a thousand runs have such apps.
 const RUNS_PERMILLE: u32 = 200;
-/// The most runs of the webhook that follow the first, as on the platform.
-const RUNS_MAX: u32 = 16;
+/// In how many of a thousand of those one endpoint hangs beside a healthy one, and nothing else is wrong.
+const HANGING_PERMILLE: u32 = 200;
+/// The subrequests of the webhook there: so few that the healthy endpoint needs several runs.
+const HANGING_SUBREQUESTS: u32 = 10;
+/// How long a run needs there to see that an endpoint hangs, in ms.
+const NOTICED_MS: i64 = 1_000;
 /// Awaits of such a run at which it may die.
 const AWAITS: u32 = 10;
 /// The quiet time leaves out ticks that would find no mail. While an event waits, their runs of the webhook come this often, in ms.
@@ -53,8 +57,10 @@ const SPARSE_TICK_MS: i64 = 10 * TICK_MS;
 pub struct Apps {
     is_on: bool,
     pub routes: Routes,
-    /// The webhook and the feed meet no fault and no endpoint hangs, so they are held to their times.
+    /// The webhook and the feed meet no fault, so they are held to their times.
     pub is_calm: bool,
+    /// The endpoint that hangs during its outage, although the run is calm.
+    pub hanging: Option<usize>,
     /// How many of a thousand posts meet a fault.
     pub fault_permille: u32,
     /// One endpoint is down for a while.
@@ -79,14 +85,36 @@ impl Apps {
             let until = from + choices.one(ABOUT, &[60_000, 600_000, 7_200_000, 72_000_000]);
             (choices.one(ABOUT, &[0, 1]), Outage { from, until })
         });
-        Self {
+        let apps = Self {
             is_on: true,
             routes,
             is_calm,
+            hanging: None,
             fault_permille: choices.one(ABOUT, &[0, 100, 500]) * u32::from(!is_calm),
             outage,
             refuses: Cell::new(choices.chance(ABOUT, 300).then(|| choices.below(ABOUT, 4) as usize)),
             readers: RefCell::default(),
+        };
+        if !choices.chance(ABOUT, HANGING_PERMILLE) {
+            return apps;
+        }
+        let hanging = choices.one(ABOUT, &[0, 1]);
+        Self {
+            routes: Routes {
+                has_endpoint: [true; 2],
+                ..routes
+            },
+            is_calm: true,
+            hanging: Some(hanging),
+            fault_permille: 0,
+            outage: Some((
+                hanging,
+                Outage {
+                    from: 0,
+                    until: 600_000,
+                },
+            )),
+            ..apps
         }
     }
 
@@ -163,13 +191,14 @@ pub fn wake(sim: &Rc<Sim>) {
     if !sim.apps.has_webhook() {
         return;
     }
-    run(sim, 0);
+    run(sim, Handover::default());
     // The events of a crowd take several runs.
     if sim.apps.is_calm && sim.setting.crowd == 0 {
         let (world, started) = (Rc::clone(sim), sim.now());
         sim.kernel.spawn(0, async move {
-            world.kernel.sleep(SOON_MS).await;
-            world.oracle.events_were_posted(started);
+            let hanging = world.apps.hanging;
+            world.kernel.sleep(SOON_MS + hanging.map_or(0, |_| NOTICED_MS)).await;
+            world.oracle.events_were_posted(started, hanging);
         });
     }
 }
@@ -178,7 +207,7 @@ fn any_instance(sim: &Sim) -> Instance {
     sim.choices.one(ABOUT, &sim.instances.borrow())
 }
 
-fn run(sim: &Rc<Sim>, runs_before: u32) {
+fn run(sim: &Rc<Sim>, before: Handover) {
     let instance = any_instance(sim);
     let worker = Worker::new(sim, Role::Webhook, instance);
     let invocation = worker.who.invocation;
@@ -195,10 +224,15 @@ fn run(sim: &Rc<Sim>, runs_before: u32) {
     });
     let group = if sim.apps.is_calm { 0 } else { instance.group };
     sim.kernel.spawn_mortal(group, dies_in, Some(on_death), async move {
-        if deliver_events(&worker, &worker.config()).await && runs_before < RUNS_MAX {
-            worker.sim.oracle.report().event("app: a run started the next");
-            run(&worker.sim, runs_before + 1);
+        let (sim, mut config) = (&worker.sim, worker.config());
+        if sim.apps.hanging.is_some() {
+            config.timing.subrequest_budget = HANGING_SUBREQUESTS;
         }
+        let start_next = async |next| {
+            sim.oracle.report().event("app: a run started the next");
+            run(sim, next);
+        };
+        deliver_events(&worker, &config, before, start_next).await;
     });
 }
 

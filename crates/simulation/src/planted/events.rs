@@ -6,7 +6,7 @@ use crate::report::Invariant::{E1, E2, E3, E4, E5, I8};
 
 const DUE: &str = "endpoint = :endpoint AND next_try_at <= :now";
 
-pub static ALL: [Planted; 10] = [
+pub static ALL: [Planted; 11] = [
     in_sql(
         "apps: the lease of a dead run never ends",
         E1,
@@ -62,6 +62,16 @@ pub static ALL: [Planted; 10] = [
             DUE,
             "endpoint = :endpoint AND next_try_at <= :now AND event_seq <= coalesce(
                (SELECT min(event_seq) FROM outbox_deliveries WHERE last_error = 'http_400'), event_seq)",
+        )],
+    ),
+    in_sql(
+        "apps: events wait behind another endpoint that hangs",
+        E4,
+        &[(
+            DUE,
+            "endpoint = :endpoint AND next_try_at <= :now AND NOT EXISTS (SELECT 1 FROM outbox_deliveries other
+               WHERE other.endpoint <> :endpoint AND other.lease_token IS NOT NULL
+                 AND other.next_try_at BETWEEN :now AND :until - 1000)",
         )],
     ),
     Planted {

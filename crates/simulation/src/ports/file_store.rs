@@ -6,6 +6,7 @@ use std::rc::Rc;
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::{FileStore, Listed, Listing, StoreError};
+use sealpost::ports::memory::Budget;
 
 use crate::choices::Subject;
 use crate::faults::FILE_STORE;
@@ -15,6 +16,28 @@ use crate::sim::Sim;
 
 /// The objects by their keys, each with the time at which it was written.
 pub type Objects = BTreeMap<String, (Bytes, Millis)>;
+
+/// How often strangers take the memory for files, in ms, and how many times.
+const STRANGERS: (i64, u32) = (7_000, 12);
+
+/// Where the store has faults, strangers ask for all the memory for files. The platform ends them, so they give nothing back.
+pub fn take_memory(sim: &Rc<Sim>) {
+    if sim.setting.whole.store_permille == 0 {
+        return;
+    }
+    let world = Rc::clone(sim);
+    sim.kernel.spawn(0, async move {
+        let mut ended = Vec::new();
+        for _ in (0..STRANGERS.1).take_while(|_| !world.quiet.get()) {
+            for bytes in [usize::MAX, 4 * 1024 * 1024] {
+                let holder = world.memory.holder("stranger");
+                holder.ask(Budget::Files, bytes, Millis::new(world.now()));
+                ended.push(holder);
+            }
+            world.kernel.sleep(STRANGERS.0).await;
+        }
+    });
+}
 
 pub struct SimFileStore {
     pub(super) sim: Rc<Sim>,

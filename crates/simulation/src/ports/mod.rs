@@ -17,6 +17,7 @@ use sealpost::db::hrana::Repeating;
 use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::FileStore;
+use sealpost::ports::memory::Memory;
 use sealpost::ports::webhook::WebhookSender;
 use sealpost::ports::{Clock, Field, Level, Log, Random, World, Zones};
 use sealpost_testkit::BundledZones;
@@ -24,8 +25,8 @@ use sealpost_testkit::OpenGate;
 
 pub use broker::SimBroker;
 use database::SimDatabase;
-pub use file_store::Objects;
 use file_store::SimFileStore;
+pub use file_store::{Objects, take_memory};
 use mailer::SimMailer;
 
 use super::choices::SplitMix;
@@ -160,6 +161,9 @@ impl World for Worker {
     }
     fn webhook_sender(&self) -> &impl WebhookSender {
         self
+    }
+    fn memory(&self) -> Option<&Memory> {
+        Some(&self.sim.memory)
     }
     fn file_store(&self) -> Option<&impl FileStore> {
         self.file_store.as_ref()

@@ -31,6 +31,7 @@ impl WebhookSender for Worker {
             Some(0) => (false, Ok(sim.choices.one(ABOUT, &[500, 429, 404, 302]))),
             Some(1) => (false, Err(PostError::TimedOut)),
             Some(2) => (true, Err(PostError::TimedOut)),
+            Some(3) if sim.apps.hanging.is_some() => (false, Err(PostError::TimedOut)),
             Some(3) if !sim.apps.is_calm && sim.choices.chance(ABOUT, 500) => (false, Err(PostError::TimedOut)),
             Some(3) => (false, Err(PostError::Unreachable)),
             Some(_) => (false, Ok(400)),

@@ -2,10 +2,10 @@
 -- claimed together or not at all, and a mail brings the others of its batch along. A repetition finds what the first
 -- run claimed, and claims no more. A possible poison message (`is_poison`) is claimed only with :alone; `lone_deaths`
 -- counts its crashes in isolation. Mails of priority 0 go first only for half of the calls, so that a flood of urgent
--- mails starves no other.
+-- mails starves no other. Files in the store have :bytes_max of their own, so that they keep no other mail out.
 WITH mails AS MATERIALIZED (
   SELECT o.id, o.priority, o.seq, coalesce(o.request_id, o.id) AS unit,
-    coalesce(o.request_bytes, o.letter_bytes) AS bytes,
+    coalesce(o.request_bytes, o.letter_bytes) AS bytes, {stored_bytes} AS stored,
     -- A hundred mails that go out together are one call.
     iif(o.goes_alone = 0 AND (o.batch_of IS NOT NULL OR o.family IN (SELECT value FROM json_each(:batch_families))),
       1, 100) AS hundredths,
@@ -21,16 +21,16 @@ WITH mails AS MATERIALIZED (
     JOIN outbox o ON o.id = wanted.id
   WHERE o.relay_at IS NOT NULL),
 units AS (
-  SELECT unit, min(priority) AS priority, min(seq) AS seq, sum(bytes) AS bytes, sum(hundredths) AS hundredths,
-    count(*) AS mails
+  SELECT unit, min(priority) AS priority, min(seq) AS seq, sum(bytes - stored) AS bytes, sum(stored) AS stored,
+    sum(hundredths) AS hundredths, count(*) AS mails
   FROM mails GROUP BY unit HAVING min(is_due) AND max(is_poison) = :alone),
 ranked AS (
-  SELECT *, priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS yields
-  FROM units),
+  SELECT *, priority = 0 AND sum(hundredths) OVER (ORDER BY priority, seq) - hundredths >= 50 * :calls_max AS yields,
+    stored = 0 OR sum(stored) OVER (ORDER BY priority, seq) <= max(stored, :bytes_max) AS files_fit FROM units),
 in_turn AS (
   SELECT unit, row_number() OVER turn AS place, sum(bytes) OVER turn AS bytes,
     sum(hundredths) OVER turn AS hundredths, sum(mails) OVER turn AS mails
-  FROM ranked WINDOW turn AS (ORDER BY yields, priority, seq))
+  FROM ranked WHERE files_fit WINDOW turn AS (ORDER BY yields, priority, seq))
 UPDATE outbox SET
   status = 'processing', cause = 'claimed', claim_token = :token, claim_expires_at = :expires_at,
   claim_count = claim_count + 1,

@@ -112,6 +112,14 @@ impl Extractor {
         }
     }
 
+    /// The bytes of the files so far, with those of the one that is being read.
+    pub fn file_bytes(&self) -> usize {
+        match self.file.as_ref().map(|file| &file.upload) {
+            Some(Upload::Read(bytes)) => self.total.saturating_add(bytes.len()),
+            Some(Upload::Invalid | Upload::TooLarge) | None => self.total,
+        }
+    }
+
     /// The files, in the order of their placeholders.
     pub fn finish(self) -> Vec<Upload> {
         self.uploads

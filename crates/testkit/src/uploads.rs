@@ -1,0 +1,102 @@
+//! Requests whose bodies take their time.
+
+use std::time::Duration;
+
+use sealpost::api::{Body, answer, with_body};
+use sealpost::http::{Request, Response};
+use sealpost::ports::{BodyParts, BrokeOff};
+
+use super::clock::HandClock;
+use super::world::TestWorld;
+
+/// A body of `POST /emails`, and how it arrives.
+#[derive(Clone)]
+pub struct Sending {
+    /// The token.
+    pub app: &'static str,
+    pub body: String,
+    /// `Content-Length`. It may promise more than `body` has, which then never ends.
+    pub length: Option<usize>,
+    /// The bytes that arrive at once.
+    pub start: usize,
+    /// The bytes that arrive in each second after that.
+    pub per_second: usize,
+}
+
+impl Sending {
+    /// A body that arrives at once.
+    pub fn at_once(app: &'static str, body: String) -> Self {
+        Self {
+            app,
+            length: Some(body.len()),
+            start: body.len(),
+            per_second: 0,
+            body,
+        }
+    }
+}
+
+struct Parts<'a> {
+    clock: &'a HandClock,
+    rest: &'a [u8],
+    /// The bytes of `rest` that have arrived.
+    arrived: usize,
+    per_second: usize,
+}
+
+impl BodyParts for Parts<'_> {
+    async fn next(&mut self) -> Result<Option<Vec<u8>>, BrokeOff> {
+        const PART_BYTES: usize = 64 * 1024;
+        if self.rest.is_empty() {
+            return Ok(None);
+        }
+        while self.arrived == 0 {
+            self.clock.sleep(Duration::from_secs(1)).await;
+            self.arrived = self.per_second;
+        }
+        let (part, rest) = self.rest.split_at(self.arrived.min(self.rest.len()).min(PART_BYTES));
+        (self.rest, self.arrived) = (rest, self.arrived - part.len());
+        Ok(Some(part.to_vec()))
+    }
+}
+
+impl TestWorld {
+    /// The same world with a limit on its memory. Whoever sleeps in it wakes in order.
+    pub fn with_memory(mut self) -> Self {
+        self.clock.wake_in_order();
+        self.memory = Some(Default::default());
+        self
+    }
+
+    /// Sends a body after `delay`. Returns the answer, and how long it took. Its mail stays `pending`.
+    pub async fn upload(&self, delay: Duration, sending: &Sending) -> (Response, Duration) {
+        self.clock.sleep(delay).await;
+        let (began, token) = (self.clock.now(), format!("Bearer {}", sending.app));
+        let length = sending.length.map(|length| length.to_string());
+        let headers: Vec<_> = length.iter().map(|length| ("content-length", &**length)).collect();
+        let request = Request {
+            method: "POST",
+            path: "/emails",
+            authorization: Some(&token),
+            content_type: Some("application/json"),
+            headers: &headers,
+            ..Request::default()
+        };
+        let parts = Parts {
+            clock: &self.clock,
+            rest: sending.body.as_bytes(),
+            arrived: sending.start,
+            per_second: sending.per_second,
+        };
+        let handle = async |Body { text, uploads }| {
+            let whole = Request {
+                body: text.as_deref(),
+                uploads: &uploads,
+                ..request.clone()
+            };
+            answer(self, &self.config, &whole).await
+        };
+        let answer = with_body(self, &self.config, &request, parts, handle).await;
+        (answer, self.clock.now().since(began))
+    }
+}

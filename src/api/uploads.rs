@@ -1,0 +1,219 @@
+//! Receives a request's body. A large one needs shares of the instance's memory, waits for them in turn, and loses them if it
+//! arrives too slowly. Nothing is recorded before the whole body is there, so a request that is refused here can be repeated.
+
+use core::pin::pin;
+use core::time::Duration;
+
+use futures_util::future::{Either, select};
+
+use super::bodies::{Body, BodyReader};
+use super::routes::for_caller;
+use crate::config::Config;
+use crate::db::watch::metrics::count_refusal;
+use crate::http::auth::bearer;
+use crate::http::message::{Request, Response};
+use crate::mail::codes::{LogCode, RefusalCode};
+use crate::ports::memory::{Budget, Holder, Memory, Waiter, holding};
+use crate::ports::{BodyParts, BrokeOff, Clock as _, Field, Level, Log as _, World};
+
+/// Bytes of text, and of files, that a body may have without a share (256 KiB).
+const UNSHARED_BYTES_MAX: usize = 256 * 1024;
+/// How often text is copied on its way into the database.
+const COPIES: usize = 5;
+/// How long a body waits for a share.
+const PATIENCE: Duration = Duration::from_secs(60);
+/// How often a waiting body asks again.
+const POLL: Duration = Duration::from_millis(50);
+/// How often the progress of a body is looked at. Time is counted in these steps and not read from the clock, so that an upload is
+/// not blamed for the time in which other invocations kept the instance busy.
+const STEP: Duration = Duration::from_millis(250);
+/// What a body with a share must bring at least, by who waits for that share: so many bytes in so much time. At the last of these
+/// speeds, the largest request arrives within a waiter's patience.
+const SPEEDS_MIN: [(Waiter, usize, Duration); 3] = [
+    (Waiter::Nobody, 16 * 1024, Duration::from_secs(10)),
+    (Waiter::SameApp, 16 * 1024, Duration::from_secs(2)),
+    (Waiter::Stranger, 1024 * 1024, Duration::from_secs(2)),
+];
+
+/// Why a body was not received.
+#[derive(Clone, Copy)]
+enum Refusal {
+    /// It got no share in time.
+    Busy,
+    /// It lost its share.
+    TooSlow,
+}
+
+/// Receives the body of `request`, which has none yet, and lets `handle` answer while the body has its memory.
+pub async fn with_body<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    parts: impl BodyParts,
+    handle: impl AsyncFnOnce(Body) -> Response,
+) -> Response {
+    let mut upload = Upload {
+        world,
+        config,
+        request,
+        holder: None,
+        budget: None,
+    };
+    match upload.receive(parts).await {
+        Ok(body) => holding(upload.holder.as_ref(), world.clock(), handle(body)).await,
+        Err(refusal) => upload.refuse(refusal).await,
+    }
+}
+
+struct Upload<'a, W> {
+    world: &'a W,
+    config: &'a Config,
+    request: &'a Request<'a>,
+    holder: Option<Holder>,
+    /// The budget whose share covers what is still to arrive.
+    budget: Option<Budget>,
+}
+
+impl<W: World> Upload<'_, W> {
+    async fn receive(&mut self, mut parts: impl BodyParts) -> Result<Body, Refusal> {
+        let clock = self.world.clock();
+        let mut reader = BodyReader::new(self.config, self.request);
+        let mut progress = Progress::default();
+        // It starts when it is first polled, so a small body needs no timer.
+        let mut step = pin!(clock.sleep(STEP));
+        loop {
+            let mut next = pin!(parts.next());
+            let part = loop {
+                let (Some(holder), Some(budget)) = (&self.holder, self.budget) else {
+                    break next.await;
+                };
+                holder.renew(clock.now());
+                if let Either::Left((part, _)) = select(next.as_mut(), step.as_mut()).await {
+                    break part;
+                }
+                step.set(clock.sleep(STEP));
+                if progress.is_too_slow_after_step(holder.waiter(budget, clock.now())) {
+                    return Err(Refusal::TooSlow);
+                }
+            };
+            match part {
+                Ok(Some(part)) if reader.push(&part) => progress.add(part.len()),
+                Ok(Some(_) | None) => break,
+                Err(BrokeOff) => return Ok(Body::default()),
+            }
+            self.reserve_for_rest(&reader).await?;
+        }
+        let body = reader.finish();
+        let bytes = body.database_bytes(self.world.file_store().is_some());
+        if bytes > UNSHARED_BYTES_MAX {
+            let bytes = bytes.saturating_mul(COPIES);
+            // The copies of the largest batches do not fit into an isolate beside the largest files.
+            let excess = bytes.saturating_sub(Budget::Copies.share_bytes_max());
+            if excess > 0 && self.budget != Some(Budget::Files) {
+                self.wait_for(Budget::Files, excess, None).await?;
+            }
+            self.wait_for(Budget::Copies, bytes, None).await?;
+        }
+        Ok(body)
+    }
+
+    /// Takes a share for the whole body once it has grown large: of the files' budget if its files have, or else of that for text.
+    async fn reserve_for_rest(&mut self, reader: &BodyReader) -> Result<(), Refusal> {
+        let Some((text_bytes, file_bytes)) = reader.kept_bytes() else {
+            (self.holder, self.budget) = (None, None);
+            return Ok(());
+        };
+        let length = self.request.header("content-length");
+        let length = length.and_then(|length| length.parse().ok()).unwrap_or(usize::MAX);
+        if file_bytes > UNSHARED_BYTES_MAX && self.budget != Some(Budget::Files) {
+            self.holder.iter().for_each(|own| own.shrink(Budget::Text, text_bytes));
+            // Otherwise a mail without files could wait for files through this one.
+            self.wait_for(Budget::Files, length, Some(Budget::Text)).await?;
+            self.holder.iter().for_each(|own| own.shrink(Budget::Text, 0));
+        } else if text_bytes > UNSHARED_BYTES_MAX && self.budget.is_none() {
+            self.wait_for(Budget::Text, length.min(reader.text_bytes_max()), None)
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Waits for a share. It gives up at once if somebody needs the share that it has of `needed_by_others`.
+    async fn wait_for(
+        &mut self,
+        budget: Budget,
+        bytes: usize,
+        needed_by_others: Option<Budget>,
+    ) -> Result<(), Refusal> {
+        let Some(memory) = self.world.memory() else {
+            return Ok(());
+        };
+        let (clock, app) = (self.world.clock(), self.app().to_owned());
+        let holder = self.holder.get_or_insert_with(|| memory.holder(&app));
+        let gives_up_at = clock.now().plus(PATIENCE);
+        while !holder.ask(budget, bytes, clock.now()) {
+            let is_in_the_way = needed_by_others.is_some_and(|held| holder.waiter(held, clock.now()) != Waiter::Nobody);
+            if is_in_the_way || clock.now() >= gives_up_at {
+                return Err(Refusal::Busy);
+            }
+            clock.sleep(POLL).await;
+        }
+        self.budget = Some(budget);
+        Ok(())
+    }
+
+    fn app(&self) -> &str {
+        let name = bearer(self.request).and_then(|token| self.config.producers.name_of(token));
+        name.unwrap_or_default()
+    }
+
+    /// Gives the shares back, tells the operators, and answers.
+    async fn refuse(mut self, refusal: Refusal) -> Response {
+        self.holder = None;
+        let memory = self.world.memory().map_or_else(Memory::default, Memory::clone);
+        let (code, log_code, detail) = match refusal {
+            Refusal::Busy => {
+                memory.note_refused(self.world.clock().now());
+                let detail =
+                    "Other large requests hold the Worker's memory, and nothing was recorded. Repeat the request.";
+                (RefusalCode::WorkerBusy, LogCode::WorkerBusy, detail)
+            }
+            Refusal::TooSlow => {
+                memory.note_stalled();
+                let detail = "The body stalled or arrived too slowly, and nothing was recorded. Repeat the request.";
+                (RefusalCode::UploadTooSlow, LogCode::UploadTooSlow, detail)
+            }
+        };
+        let log = self.world.log();
+        log.write(Level::Warn, log_code, &[("app", Field::Id(self.app()))]);
+        if let Err(error) = count_refusal(self.world.database(), code).await {
+            let fields = [("error", Field::Code(error.code()))];
+            log.write(Level::Warn, LogCode::DatabaseFailed, &fields);
+        }
+        let answer = Response::problem(code, detail).with_header("retry-after", "5");
+        for_caller(self.request, answer)
+    }
+}
+
+/// For each of [`SPEEDS_MIN`]: the bytes and the time since the body last met it.
+#[derive(Default)]
+struct Progress([(usize, Duration); SPEEDS_MIN.len()]);
+
+impl Progress {
+    fn add(&mut self, arrived: usize) {
+        for ((bytes, time), (_, bytes_min, _)) in self.0.iter_mut().zip(SPEEDS_MIN) {
+            *bytes = bytes.saturating_add(arrived);
+            if *bytes >= bytes_min {
+                (*bytes, *time) = (0, Duration::ZERO);
+            }
+        }
+    }
+
+    fn is_too_slow_after_step(&mut self, waiter: Waiter) -> bool {
+        let mut is_too_slow = false;
+        for ((_, time), (from, _, time_max)) in self.0.iter_mut().zip(SPEEDS_MIN) {
+            *time = time.saturating_add(STEP);
+            is_too_slow |= waiter >= from && *time >= time_max;
+        }
+        is_too_slow
+    }
+}

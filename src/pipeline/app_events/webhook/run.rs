@@ -1,0 +1,294 @@
+//! One run of the webhook: it shares its time, its subrequests and its connections among the endpoints.
+
+use core::future::poll_fn;
+use core::pin::pin;
+use core::task::Poll;
+use core::time::Duration;
+use std::rc::Rc;
+
+use futures_util::FutureExt as _;
+use futures_util::future::{LocalBoxFuture, join};
+
+use super::connections::{self, Line, Speed};
+use super::handover::Handover;
+use super::{Leased, POST_TIME_MAX, Tried, lease, post, settle};
+use crate::config::Config;
+use crate::db::app_events::deliveries::Delivery;
+use crate::mail::time::Millis;
+use crate::pipeline::files::CONNECTIONS_MAX;
+use crate::ports::webhook::PostError;
+use crate::ports::{Clock as _, World, random_number};
+
+/// No post begins later than this after the run began: the platform ends it after 30 s.
+const RUN_TIME_MAX: Duration = Duration::from_secs(15);
+/// The most runs that follow the first. The platform allows a request 32 invocations, and the next tick goes on.
+const RUNS_MAX: usize = 16;
+/// How long a run has its deliveries: longer than any run lives.
+const LEASE: Duration = Duration::from_secs(45);
+/// The most events of one lease: the database's answer has room for as many of the largest letters.
+const LEASE_EVENTS_MAX: usize = 30;
+/// The subrequests of a settle: it may be repeated.
+const SETTLE_SUBREQUESTS: usize = 2;
+/// The subrequests that are kept for a run's end: a settle, the start of the next run, and a settle of the posts that were open.
+const END_SUBREQUESTS: usize = 2 * SETTLE_SUBREQUESTS + 1;
+
+/// Delivers what is due, within bounds on time and subrequests. If more is due, it calls `start_next`, which starts another run in
+/// an invocation of its own and does not wait for it. It never fails: errors go into the log, and a later run makes up for them.
+pub async fn deliver_events<W: World>(
+    world: &W,
+    config: &Config,
+    before: Handover,
+    start_next: impl AsyncFnOnce(Handover),
+) {
+    let clock = world.clock();
+    let mut run = Run::new(world, config, before);
+    while !run.is_spent() || run.database.is_some() || !connections::must_hand_over(&run.lines, clock.now()) {
+        run.use_connections();
+        if run.posts.is_empty() && run.database.is_none() {
+            break;
+        }
+        run.await_one().await;
+    }
+    let (has_more, mut next) = (run.lines.iter().any(Line::waits), run.handover());
+    let not_tried = run.lines.iter_mut().flat_map(|line| line.leased.drain(..));
+    run.results.extend(not_tried.map(|delivery| (delivery, None)));
+    let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
+    let hand_over = async {
+        let is_settled = settle(world, &token, results).await;
+        if is_settled && !has_failed && next.runs_before <= RUNS_MAX && (has_more || !next.slow.is_empty()) {
+            if !has_more {
+                // Only the slow endpoints that this run has left alone may have more.
+                clock.sleep(Millis::new(next.until).since(clock.now())).await;
+                next.until = 0;
+            }
+            start_next(next).await;
+        }
+    };
+    let last_answers = async {
+        while !run.posts.is_empty() {
+            run.await_one().await;
+        }
+    };
+    join(hand_over, last_answers).await;
+    settle(world, &token, run.results).await;
+}
+
+/// A post that waits for its answer. Dropping it cuts it off.
+struct OpenPost<'a> {
+    endpoint: usize,
+    delivery: Rc<Delivery>,
+    began: Millis,
+    answer: LocalBoxFuture<'a, Result<(), PostError>>,
+}
+
+struct Run<'a, W> {
+    world: &'a W,
+    config: &'a Config,
+    before: Handover,
+    token: Rc<str>,
+    ends_at: Millis,
+    subrequests_left: usize,
+    /// The end of the latest lease, which tells it from the others of this run.
+    leased_until: Millis,
+    /// One for each endpoint of the settings.
+    lines: Vec<Line>,
+    posts: Vec<OpenPost<'a>>,
+    /// The settle or lease that is running; it gives `None` if it fails.
+    database: Option<LocalBoxFuture<'a, Option<Leased>>>,
+    has_failed: bool,
+    /// What is not settled yet.
+    results: Vec<Tried>,
+    /// Whether a quick endpoint has some of them.
+    has_quick_results: bool,
+}
+
+impl<'a, W: World> Run<'a, W> {
+    fn new(world: &'a W, config: &'a Config, before: Handover) -> Self {
+        let now = world.clock().now();
+        let budget = usize::try_from(config.timing.subrequest_budget).unwrap_or(usize::MAX);
+        let mut run = Self {
+            world,
+            config,
+            before: before.at(now),
+            token: format!("{:x}", random_number(world.random())).into(),
+            ends_at: now.plus(RUN_TIME_MAX),
+            subrequests_left: budget.saturating_sub(END_SUBREQUESTS),
+            leased_until: now,
+            lines: config.app_endpoints.iter().map(|_| Line::default()).collect(),
+            posts: Vec::new(),
+            database: None,
+            has_failed: false,
+            results: Vec::new(),
+            has_quick_results: false,
+        };
+        run.expect_more();
+        run
+    }
+
+    /// Any endpoint may have deliveries that are due.
+    fn expect_more(&mut self) {
+        for (at, line) in self.lines.iter_mut().enumerate() {
+            line.has_more = !self.before.slow.contains(&at);
+        }
+    }
+
+    /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
+    fn is_spent(&self) -> bool {
+        let needed = 1 + usize::from(self.lines.iter().any(Line::needs_lease));
+        self.subrequests_left < needed || self.world.clock().now() >= self.ends_at
+    }
+
+    /// Gives out the free connections, to the database first.
+    fn use_connections(&mut self) {
+        let now = self.world.clock().now();
+        let connections = CONNECTIONS_MAX.saturating_sub(self.before.connections).max(1);
+        while !self.is_spent() {
+            if self.posts.len().saturating_add(self.database.iter().len()) >= connections {
+                if self.database.is_some() || !connections::must_cut_off(&self.lines, now) || !self.cut_off(now) {
+                    return;
+                }
+            } else if !self.ask_database(now) && self.begin_post(now).is_none() {
+                return;
+            }
+        }
+    }
+
+    /// Ends the newest post of a hanging endpoint. That is no try: the event is posted again when there is room.
+    fn cut_off(&mut self, now: Millis) -> bool {
+        let hangs =
+            |post: &OpenPost<'_>| self.lines.get(post.endpoint).map(|line| line.speed(now)) == Some(Speed::Hanging);
+        let Some(post) = self.posts.iter().rposition(hangs).map(|at| self.posts.remove(at)) else {
+            return false;
+        };
+        if let Some(line) = self.lines.get_mut(post.endpoint) {
+            line.end(None, now);
+            line.leased.push_front(post.delivery);
+        }
+        true
+    }
+
+    fn begin_post(&mut self, now: Millis) -> Option<()> {
+        let at = connections::next_to_post(&self.lines, now)?;
+        let endpoint = self.config.app_endpoints.get(at)?;
+        let delivery = self.lines.get_mut(at)?.begin(now)?;
+        self.subrequests_left = self.subrequests_left.saturating_sub(1);
+        self.posts.push(OpenPost {
+            endpoint: at,
+            began: now,
+            answer: post(self.world, self.config, endpoint, Rc::clone(&delivery)).boxed_local(),
+            delivery,
+        });
+        Some(())
+    }
+
+    /// Begins a lease for the endpoints that have run out of deliveries. It settles first if there is much to settle, or if the
+    /// quick endpoints are done and others are not. Returns whether it has begun anything.
+    fn ask_database(&mut self, now: Millis) -> bool {
+        let lines = || self.lines.iter().enumerate();
+        let asked: Vec<usize> = lines()
+            .filter(|(_, line)| line.needs_lease())
+            .map(|(at, _)| at)
+            .collect();
+        let is_idle = self.has_quick_results && connections::fastest(&self.lines, now) > Some(Speed::Quick);
+        let settles =
+            (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests_left > SETTLE_SUBREQUESTS + 1;
+        if self.database.is_some() || (asked.is_empty() && !settles) {
+            return false;
+        }
+        let subrequests = usize::from(!asked.is_empty()) + usize::from(settles) * SETTLE_SUBREQUESTS;
+        self.subrequests_left = self.subrequests_left.saturating_sub(subrequests);
+        let sharing =
+            lines().filter(|(_, line)| line.needs_lease() || (line.has_more && line.speed(now) == Speed::Quick));
+        let events_max = LEASE_EVENTS_MAX.min(self.subrequests_left);
+        let rows_max = events_max.checked_div(sharing.count()).unwrap_or(0).max(1);
+        self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
+        self.has_quick_results &= !settles;
+        let results = if settles {
+            core::mem::take(&mut self.results)
+        } else {
+            Vec::new()
+        };
+        let (world, config, token, until) = (self.world, self.config, Rc::clone(&self.token), self.leased_until);
+        let step = async move {
+            settle(world, &token, results).await.then_some(())?;
+            if asked.is_empty() {
+                return Some(Leased::default());
+            }
+            lease(world, config, &token, until, &asked, rows_max).await
+        };
+        self.database = Some(step.boxed_local());
+        true
+    }
+
+    /// Waits until a post or the database has answered, or until an endpoint counts as hanging.
+    async fn await_one(&mut self) {
+        let clock = self.world.clock();
+        let now = clock.now();
+        let hangs_at = self
+            .lines
+            .iter()
+            .filter_map(Line::hangs_at)
+            .filter(|at| *at > now)
+            .min();
+        let wait = hangs_at.filter(|_| self.lines.len() > 1).map(|at| at.since(now));
+        let mut timer = pin!(clock.sleep(wait.unwrap_or_default()));
+        poll_fn(|context| {
+            let mut posts = self.posts.iter_mut().enumerate();
+            let answered = posts.find_map(|(at, post)| match post.answer.poll_unpin(context) {
+                Poll::Ready(result) => Some((at, result)),
+                Poll::Pending => None,
+            });
+            if let Some((at, result)) = answered {
+                self.end_post(at, result);
+            } else if let Some(Poll::Ready(leased)) = self.database.as_mut().map(|step| step.poll_unpin(context)) {
+                self.end_database(leased);
+            } else if wait.is_none() || timer.poll_unpin(context).is_pending() {
+                return Poll::Pending;
+            }
+            Poll::Ready(())
+        })
+        .await;
+    }
+
+    fn end_post(&mut self, at: usize, result: Result<(), PostError>) {
+        let (post, now) = (self.posts.remove(at), self.world.clock().now());
+        if let Some(line) = self.lines.get_mut(post.endpoint) {
+            line.end((result != Err(PostError::TimedOut)).then(|| now.since(post.began)), now);
+            self.has_quick_results |= line.speed(now) == Speed::Quick;
+        }
+        self.results.push((post.delivery, Some(result)));
+    }
+
+    fn end_database(&mut self, leased: Option<Leased>) {
+        self.database = None;
+        let Some((leased, has_more_events)) = leased else {
+            self.has_failed = true;
+            return self.lines.iter_mut().for_each(|line| line.has_more = false);
+        };
+        for (at, deliveries, has_more) in leased {
+            if let Some(line) = self.lines.get_mut(at) {
+                line.leased.extend(deliveries.into_iter().map(Rc::new));
+                line.has_more = has_more;
+            }
+        }
+        if has_more_events {
+            self.expect_more();
+        }
+    }
+
+    /// What the next run must know. While posts are open, it leaves their endpoints and the hanging ones alone.
+    fn handover(&self) -> Handover {
+        let now = self.world.clock().now();
+        let mut next = self.before.clone();
+        next.runs_before = next.runs_before.saturating_add(1);
+        if let Some(newest) = self.posts.last() {
+            next = next.at(now);
+            next.connections = next.connections.saturating_add(self.posts.len());
+            next.until = next.until.max(newest.began.plus(POST_TIME_MAX).get());
+            let lines = self.lines.iter().enumerate();
+            let slow = lines.filter(|(_, line)| line.open > 0 || line.speed(now) == Speed::Hanging);
+            next.slow.extend(slow.map(|(at, _)| at));
+        }
+        next
+    }
+}

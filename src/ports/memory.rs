@@ -1,0 +1,355 @@
+//! The memory that all invocations of one instance share, and the order in which they get it. An isolate has 128 MB, and the
+//! platform ends all its invocations when that is used up.
+//!
+//! The platform does not let one invocation wake another, so nothing here waits: whoever wants a share asks until it gets it.
+
+use core::cell::RefCell;
+use core::pin::pin;
+use core::time::Duration;
+use std::rc::Rc;
+
+use futures_util::future::{Either, select};
+
+use super::Clock;
+use crate::mail::message::attachment::ATTACHMENT_BYTES_MAX;
+use crate::mail::time::Millis;
+
+/// Bytes of each budget beyond its largest share (4 MiB), so that small shares pass a large one.
+const SPARE_BYTES: usize = 4 * 1024 * 1024;
+/// A share or a place in the line that is not renewed for this long does not count: an invocation that the platform has ended
+/// gives nothing back.
+const SILENCE_MAX: Duration = Duration::from_secs(5);
+/// How often a share is renewed while its holder works.
+const RENEWAL: Duration = Duration::from_secs(1);
+/// After this long a silent entry is removed. Until then it counts again if its holder was only late.
+const FORGOTTEN_AFTER: Duration = Duration::from_secs(120);
+/// The holder of the places that consumers leave in the line.
+const CONSUMERS: u64 = 0;
+
+/// What memory is used for. Each use has a budget of its own, so that text never waits for files. A holder asks for them in this
+/// order, so no two wait for each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Budget {
+    /// The text of a request without large files.
+    Text,
+    /// Files on their way into the file store or to the provider.
+    Files,
+    /// The copies of a complete request on its way into the database.
+    Copies,
+}
+
+impl Budget {
+    /// The largest share. Whoever asks for more gets this.
+    pub const fn share_bytes_max(self) -> usize {
+        match self {
+            Self::Text => 8 * 1024 * 1024,
+            Self::Files => ATTACHMENT_BYTES_MAX,
+            Self::Copies => 20 * 1024 * 1024,
+        }
+    }
+
+    const fn has_room_for(self, bytes: usize) -> bool {
+        bytes <= self.share_bytes_max().saturating_add(SPARE_BYTES)
+    }
+}
+
+/// Who waits for the memory of a holder.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Waiter {
+    /// Nobody does.
+    Nobody,
+    /// Another request of the same app.
+    SameApp,
+    /// Another app, or a consumer.
+    Stranger,
+}
+
+/// A share, or a place in the line for one.
+struct Entry {
+    holder: u64,
+    /// Empty for a consumer.
+    app: String,
+    budget: Budget,
+    bytes: usize,
+    /// An app has one entry in each round, so its many requests do not stand before another app's first.
+    round: u64,
+    /// Since when it waits; `None` once it is granted.
+    waits_since: Option<Millis>,
+    renewed_at: Millis,
+}
+
+impl Entry {
+    fn is_alive(&self, now: Millis) -> bool {
+        now.since(self.renewed_at) <= SILENCE_MAX
+    }
+}
+
+#[derive(Default)]
+struct Ledger {
+    /// In the order of their turns.
+    entries: Vec<Entry>,
+    last_holder: u64,
+    /// The latest round in which a share was granted.
+    round: u64,
+    stalled: usize,
+    refused_at: Option<Millis>,
+}
+
+impl Ledger {
+    fn alive(&self, budget: Budget, now: Millis) -> impl DoubleEndedIterator<Item = (usize, &Entry)> {
+        let entries = self.entries.iter().enumerate();
+        entries.filter(move |(_, entry)| entry.budget == budget && entry.is_alive(now))
+    }
+
+    /// Puts a new entry into the line, and returns its place.
+    fn join(&mut self, holder: u64, app: &str, budget: Budget, bytes: usize, now: Millis) -> usize {
+        self.entries
+            .retain(|entry| now.since(entry.renewed_at) <= FORGOTTEN_AFTER);
+        let own = self.alive(budget, now).filter(|(_, entry)| entry.app == app);
+        let round = own
+            .fold(self.round, |round, (_, entry)| round.max(entry.round))
+            .saturating_add(1);
+        let place = self.entries.partition_point(|entry| entry.round <= round);
+        let entry = Entry {
+            holder,
+            app: app.to_owned(),
+            budget,
+            bytes,
+            round,
+            waits_since: Some(now),
+            renewed_at: now,
+        };
+        self.entries.insert(place, entry);
+        place
+    }
+
+    /// Whether the entry at this place may have its bytes: there is room, and each waiter before it will still find room once
+    /// those before that waiter are done. So a small share passes a large one, and never delays it.
+    fn may_have(&self, place: usize, budget: Budget, bytes: usize, now: Millis) -> bool {
+        let mut behind = bytes;
+        for (at, entry) in self.alive(budget, now).rev() {
+            if entry.waits_since.is_none() {
+                behind = behind.saturating_add(entry.bytes);
+            } else if at < place && !budget.has_room_for(behind.saturating_add(entry.bytes)) {
+                return false;
+            }
+        }
+        budget.has_room_for(behind)
+    }
+
+    /// Joins the line or renews the place in it, and returns the entry if it is granted now.
+    fn ask(&mut self, holder: u64, app: &str, budget: Budget, bytes: usize, now: Millis) -> Option<&mut Entry> {
+        let bytes = bytes.min(budget.share_bytes_max());
+        let is_it = |entry: &Entry| (entry.holder, entry.budget, entry.bytes) == (holder, budget, bytes);
+        let known = self.entries.iter().position(is_it);
+        let place = known.unwrap_or_else(|| self.join(holder, app, budget, bytes, now));
+        let is_granted = self.may_have(place, budget, bytes, now);
+        let entry = self.entries.get_mut(place)?;
+        if !entry.is_alive(now) {
+            entry.waits_since = Some(now);
+        }
+        entry.renewed_at = now;
+        is_granted.then(|| {
+            self.round = self.round.max(entry.round);
+            entry.waits_since = None;
+            entry
+        })
+    }
+}
+
+/// The memory of one instance. A clone is the same memory.
+#[derive(Clone, Default)]
+pub struct Memory(Rc<RefCell<Ledger>>);
+
+/// How the memory of an instance is used.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Usage {
+    /// The bytes of all shares.
+    pub reserved_bytes: usize,
+    /// Requests and mails that wait for a share.
+    pub waiting: usize,
+    /// Since when the first of them waits.
+    pub waiting_since: Option<Millis>,
+    /// Uploads that have lost their share since the instance started.
+    pub stalled: usize,
+    /// When a request last gave up waiting.
+    pub refused_at: Option<Millis>,
+}
+
+impl Memory {
+    /// A holder for a request of this app. It has no share yet.
+    pub fn holder(&self, app: &str) -> Holder {
+        let mut ledger = self.0.borrow_mut();
+        ledger.last_holder = ledger.last_holder.saturating_add(1);
+        Holder {
+            memory: self.clone(),
+            id: ledger.last_holder,
+            app: app.to_owned(),
+        }
+    }
+
+    /// A share for a consumer's files, if there is room now. A consumer never waits, because other mails wait behind it. Its place
+    /// in the line stays for some seconds, for the consumer that asks for the same files again.
+    pub fn share_for_consumer(&self, bytes: usize, now: Millis) -> Option<Holder> {
+        let holder = self.holder("");
+        let mut ledger = self.0.borrow_mut();
+        let granted = ledger.ask(CONSUMERS, "", Budget::Files, bytes, now);
+        let is_granted = granted.map(|entry| entry.holder = holder.id).is_some();
+        drop(ledger);
+        is_granted.then_some(holder)
+    }
+
+    /// Counts an upload that has lost its share.
+    pub fn note_stalled(&self) {
+        let mut ledger = self.0.borrow_mut();
+        ledger.stalled = ledger.stalled.saturating_add(1);
+    }
+
+    /// Notes that a request has given up waiting.
+    pub fn note_refused(&self, now: Millis) {
+        self.0.borrow_mut().refused_at = Some(now);
+    }
+
+    /// How it is used now.
+    pub fn usage(&self, now: Millis) -> Usage {
+        let ledger = self.0.borrow();
+        let alive = || ledger.entries.iter().filter(|entry| entry.is_alive(now));
+        let waiting = || alive().filter_map(|entry| entry.waits_since);
+        let granted = alive().filter(|entry| entry.waits_since.is_none());
+        Usage {
+            reserved_bytes: granted.map(|entry| entry.bytes).sum(),
+            waiting: waiting().count(),
+            waiting_since: waiting().min(),
+            stalled: ledger.stalled,
+            refused_at: ledger.refused_at,
+        }
+    }
+}
+
+/// The shares of one invocation. Dropping it gives them back.
+pub struct Holder {
+    memory: Memory,
+    id: u64,
+    app: String,
+}
+
+impl Holder {
+    /// Asks for a share, and returns whether it is granted. If not, the holder has a place in the line, and asks again soon.
+    pub fn ask(&self, budget: Budget, bytes: usize, now: Millis) -> bool {
+        let mut ledger = self.memory.0.borrow_mut();
+        let is_granted = ledger.ask(self.id, &self.app, budget, bytes, now).is_some();
+        drop(ledger);
+        self.renew(now);
+        is_granted
+    }
+
+    /// Keeps at most this many bytes of a share.
+    pub fn shrink(&self, budget: Budget, bytes: usize) {
+        self.memory.0.borrow_mut().entries.retain_mut(|entry| {
+            if entry.holder == self.id && entry.budget == budget {
+                entry.bytes = entry.bytes.min(bytes);
+            }
+            entry.bytes > 0
+        });
+    }
+
+    /// Shows that the invocation is still running.
+    pub fn renew(&self, now: Millis) {
+        let mut ledger = self.memory.0.borrow_mut();
+        for entry in ledger.entries.iter_mut().filter(|entry| entry.holder == self.id) {
+            entry.renewed_at = now;
+        }
+    }
+
+    /// Who would still wait for this holder's share if all larger shares were given back.
+    pub fn waiter(&self, budget: Budget, now: Millis) -> Waiter {
+        let ledger = self.memory.0.borrow();
+        let alive = || ledger.alive(budget, now).map(|(_, entry)| entry);
+        let granted = || alive().filter(|entry| entry.waits_since.is_none());
+        let Some(own) = granted().find(|entry| entry.holder == self.id) else {
+            return Waiter::Nobody;
+        };
+        let held: usize = granted()
+            .map(|entry| entry.bytes)
+            .filter(|bytes| *bytes <= own.bytes)
+            .sum();
+        alive()
+            .filter(|entry| entry.waits_since.is_some() && !budget.has_room_for(held.saturating_add(entry.bytes)))
+            .map(|entry| {
+                if entry.app == own.app {
+                    Waiter::SameApp
+                } else {
+                    Waiter::Stranger
+                }
+            })
+            .max()
+            .unwrap_or(Waiter::Nobody)
+    }
+}
+
+impl Drop for Holder {
+    fn drop(&mut self) {
+        let mut ledger = self.memory.0.borrow_mut();
+        ledger.entries.retain(|entry| entry.holder != self.id);
+    }
+}
+
+/// Does `work`, and renews the holder's shares meanwhile.
+pub async fn holding<T>(holder: Option<&Holder>, clock: &impl Clock, work: impl Future<Output = T>) -> T {
+    let renewals = async {
+        let Some(holder) = holder else {
+            return core::future::pending().await;
+        };
+        loop {
+            holder.renew(clock.now());
+            clock.sleep(RENEWAL).await;
+        }
+    };
+    let (Either::Left((result, _)) | Either::Right((result, _))) = select(pin!(work), pin!(renewals)).await;
+    result
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MIB: usize = 1024 * 1024;
+    const NOW: Millis = Millis::new(0);
+
+    fn asks(memory: &Memory, app: &str, mib: usize) -> (Holder, bool) {
+        let holder = memory.holder(app);
+        let is_granted = holder.ask(Budget::Files, mib * MIB, NOW);
+        (holder, is_granted)
+    }
+
+    #[test]
+    fn small_shares_pass_a_large_waiter_only_in_the_room_that_it_does_not_need() {
+        let memory = Memory::default();
+        let (first, _) = asks(&memory, "a", 10);
+        let (large, is_granted) = asks(&memory, "b", 20);
+        let small: Vec<_> = ["c", "d", "e", "f"].map(|app| asks(&memory, app, 2)).into();
+        let granted: Vec<bool> = small.iter().map(|(_, is_granted)| *is_granted).collect();
+        assert_eq!((is_granted, granted), (false, vec![true, true, false, false]));
+        assert_eq!(first.waiter(Budget::Files, NOW), Waiter::Stranger);
+        assert_eq!(small[0].0.waiter(Budget::Files, NOW), Waiter::Nobody);
+        drop(first);
+        assert!(!small[2].0.ask(Budget::Files, 2 * MIB, NOW));
+        assert!(large.ask(Budget::Files, 20 * MIB, NOW));
+    }
+
+    #[test]
+    fn a_consumer_keeps_its_turn_for_some_seconds() {
+        let memory = Memory::default();
+        let (first, _) = asks(&memory, "a", 20);
+        assert!(memory.share_for_consumer(20 * MIB, NOW).is_none());
+        drop(first);
+        let (later, is_granted) = asks(&memory, "a", 20);
+        assert!(!is_granted);
+        assert!(memory.share_for_consumer(20 * MIB, NOW).is_some());
+        assert!(memory.share_for_consumer(19 * MIB, NOW).is_none());
+        assert!(later.ask(Budget::Files, 20 * MIB, NOW));
+        drop(later);
+        let never_back = NOW.plus(SILENCE_MAX * 2);
+        assert!(memory.holder("a").ask(Budget::Files, 20 * MIB, never_back));
+    }
+}

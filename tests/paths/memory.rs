@@ -1,0 +1,240 @@
+//! Large requests and files share the memory of an instance: nobody waits long behind a stranger.
+
+use std::time::Duration;
+
+use futures_util::future::{join, join_all, join3, select};
+use sealpost::ports::memory::Budget;
+use sealpost_testkit::{Response, Sending, TestWorld, config_with, file, look, refusal, tokens_of};
+use serde_json::json;
+
+use crate::emails::email;
+
+const MIB: usize = 1024 * 1024;
+/// Just enough to need a share.
+const LARGE: usize = 300_000;
+const NOW: Duration = Duration::ZERO;
+const SECOND: Duration = Duration::from_secs(1);
+const TOO_SLOW: (u16, &str) = (503, "upload_too_slow");
+
+async fn world() -> TestWorld {
+    let config = config_with(&[("PRODUCER_TOKENS", &tokens_of(&["shop", "blog"]))]);
+    TestWorld::with(config).await.with_file_store().with_memory()
+}
+
+fn with_file(app: &'static str, bytes: usize) -> Sending {
+    let mut mail = email(app);
+    mail["attachments"] = json!([file("a.pdf", bytes)]);
+    Sending::at_once(app, mail.to_string())
+}
+
+fn with_html(app: &'static str, bytes: usize) -> Sending {
+    let mut mail = email(app);
+    mail["html"] = json!("a".repeat(bytes));
+    Sending::at_once(app, mail.to_string())
+}
+
+/// It promises this length, and stops shortly before the end of what it has.
+fn stalled(sending: Sending, length: Option<usize>) -> Sending {
+    Sending {
+        length,
+        start: sending.body.len() - 1_000,
+        ..sending
+    }
+}
+
+/// The shop stalls with the largest share for files.
+pub fn stalled_file() -> Sending {
+    stalled(with_file("shop", LARGE), Some(27 * MIB))
+}
+
+/// Without a length, it needs the largest share.
+fn chunked(sending: Sending) -> Sending {
+    Sending {
+        length: None,
+        ..sending
+    }
+}
+
+fn id(answer: &Response) -> String {
+    answer.body["id"].as_str().unwrap().to_owned()
+}
+
+#[tokio::test]
+async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it() {
+    let trickling = Sending {
+        per_second: 1,
+        ..stalled_file()
+    };
+    let of_text = stalled(with_html("shop", LARGE), None);
+    let cases = [
+        (stalled_file(), chunked(with_file("blog", LARGE))),
+        (trickling, chunked(with_file("shop", LARGE))),
+        (chunked(stalled_file()), chunked(with_file("blog", LARGE))),
+        (of_text, chunked(with_html("blog", LARGE))),
+    ];
+    let world = world().await;
+    for (slow, victim) in &cases {
+        let ((lost, after), (won, waited)) = join(world.upload(NOW, slow), world.upload(SECOND / 10, victim)).await;
+        assert_eq!((refusal(&lost), after, won.status), (TOO_SLOW, 2 * SECOND, 200));
+        assert!(lost.headers.contains(&("retry-after", "5".to_owned())) && waited <= 2 * SECOND);
+    }
+    let (alone, after) = world.upload(NOW, &stalled_file()).await;
+    assert_eq!((refusal(&alone), after), (TOO_SLOW, 10 * SECOND));
+
+    let files = world.files.as_ref().unwrap().keys().len();
+    assert_eq!((world.count("pending").await, files), (4, 3));
+    let memory = json!({ "reservedBytes": 0, "waiting": 0, "stalledUploads": 5 });
+    assert_eq!(look(&world, "/health").await.body["memory"], memory);
+    assert!(world.notes.text().contains(r#"{"app":"shop","code":"upload_too_slow""#));
+    let metrics = String::from_utf8(look(&world, "/metrics").await.bytes()).unwrap();
+    assert!(metrics.contains("sealpost_large_requests_refused_total{code=\"upload_too_slow\"} 5\n"));
+}
+
+#[tokio::test]
+async fn many_stalled_uploads_that_are_repeated_at_once_cost_another_app_one_turn_each_time() {
+    let world = world().await;
+    let (slow, victim) = (stalled_file(), chunked(with_file("blog", LARGE)));
+    let stalls = join_all((0..6).map(async |_| {
+        loop {
+            world.upload(NOW, &slow).await;
+        }
+    }));
+    let victims = async {
+        for _ in 0..3 {
+            let (answer, waited) = world.upload(SECOND / 10, &victim).await;
+            assert!(answer.status == 200 && waited <= 5 * SECOND, "{waited:?}");
+        }
+    };
+    select(Box::pin(stalls), Box::pin(victims)).await;
+    assert_eq!(world.count("pending").await, 3);
+}
+
+#[tokio::test]
+async fn a_slow_upload_succeeds_unless_a_stranger_needs_its_memory() {
+    let world = world().await;
+    let slow = Sending {
+        start: 0,
+        per_second: 40_000,
+        ..chunked(with_file("shop", 2 * LARGE))
+    };
+    let others = [
+        (with_file("blog", LARGE), 200),
+        (chunked(with_file("shop", LARGE)), 200),
+        (chunked(with_file("blog", LARGE)), 503),
+    ];
+    for (other, status) in others {
+        let ((slow, _), (other, _)) = join(world.upload(NOW, &slow), world.upload(12 * SECOND, &other)).await;
+        assert_eq!((slow.status, other.status), (status, 200));
+    }
+}
+
+#[tokio::test]
+async fn the_share_of_an_invocation_that_the_platform_has_ended_runs_out() {
+    let world = world().await;
+    let slow = stalled_file();
+    let mut ended = Box::pin(world.upload(NOW, &slow));
+    select(ended.as_mut(), Box::pin(world.clock.sleep(SECOND))).await;
+    std::mem::forget(ended);
+    world.clock.forget_sleepers();
+    let (answer, waited) = world.upload(NOW, &chunked(with_file("blog", LARGE))).await;
+    assert!(
+        answer.status == 200 && (4..=5).contains(&waited.as_secs()),
+        "{waited:?}"
+    );
+}
+
+#[tokio::test]
+async fn a_request_that_gets_no_memory_is_told_to_come_again_and_health_says_so() {
+    let world = world().await;
+    let holder = world.memory.as_ref().unwrap().holder("shop");
+    assert!(holder.ask(Budget::Files, usize::MAX, world.clock.now()));
+    let is_short = async || {
+        let health = world.get("/health", None).await.body;
+        health["troubles"].as_array().unwrap().contains(&json!("memory_short"))
+    };
+    let looks = async {
+        assert!(!is_short().await);
+        world.clock.sleep(11 * SECOND).await;
+        assert!(is_short().await);
+    };
+    let victim = chunked(with_file("blog", LARGE));
+    let both = join(world.upload(NOW, &victim), looks);
+    let ((answer, waited), ()) = sealpost::ports::memory::holding(Some(&holder), &world.clock, both).await;
+    assert_eq!((refusal(&answer), waited), ((503, "worker_busy"), 60 * SECOND));
+    assert!(is_short().await);
+    world.clock.advance(61 * SECOND);
+    assert!(!is_short().await);
+}
+
+#[tokio::test]
+async fn a_request_without_files_waits_neither_for_files_nor_for_half_of_a_text() {
+    let world = world().await;
+    let mut both = email("shop");
+    both["Html first"] = json!("a".repeat(LARGE));
+    both["attachments"] = json!([file("a.pdf", LARGE)]);
+    let slow = [
+        stalled_file(),
+        stalled(Sending::at_once("shop", both.to_string()), None),
+        stalled(with_html("shop", LARGE), Some(4_400_000)),
+    ];
+    let plain = [with_html("blog", LARGE), with_html("blog", 2 * MIB)];
+    let slow = join_all(slow.iter().map(|sending| world.upload(NOW, sending)));
+    let (_, answers) = join(slow, join_all(plain.iter().map(|one| world.upload(SECOND / 10, one)))).await;
+    for (answer, waited) in answers {
+        assert_eq!((answer.status, waited), (200, NOW));
+    }
+}
+
+#[tokio::test]
+async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() {
+    let world = world().await;
+    let mut ids = Vec::new();
+    for sending in [
+        with_file("blog", LARGE),
+        with_file("blog", LARGE),
+        with_html("blog", LARGE),
+    ] {
+        ids.push(id(&world.upload(NOW, &sending).await.0));
+    }
+    // As if the first had 18 MB of files: more than a claim takes beside another mail.
+    let larger = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
+    world.sql(larger, vec![ids[0].as_str().into()]).await;
+    let larger = "UPDATE outbox SET letter_bytes = letter_bytes + 23600000 WHERE id = ?1";
+    world.sql(larger, vec![ids[0].as_str().into()]).await;
+    let (slow, batch) = (stalled_file(), [&*ids[0], &*ids[1], &*ids[2]]);
+    let first_batch = async {
+        world.clock.sleep(SECOND / 10).await;
+        let began = world.clock.now();
+        world.deliver_ids(&batch).await;
+        assert!(world.clock.now().since(began) < SECOND / 10);
+        assert_eq!(world.statuses(&ids).await, ["retry", "pending", "sent"]);
+        assert_eq!(world.state(&ids[0]).await.1, "worker_busy");
+    };
+    // The mail has kept its turn, before a later upload.
+    let later = chunked(with_file("shop", LARGE));
+    let mail_comes_back = async {
+        first_batch.await;
+        for _ in 0..3 {
+            world.clock.sleep(SECOND).await;
+            world.deliver_ids(&batch).await;
+        }
+        assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
+    };
+    let ((lost, _), (later, waited), ()) =
+        join3(world.upload(NOW, &slow), world.upload(SECOND, &later), mail_comes_back).await;
+    assert_eq!((refusal(&lost), later.status), (TOO_SLOW, 200));
+    assert!(waited > SECOND, "{waited:?}");
+}
+
+#[tokio::test]
+async fn a_store_that_hangs_keeps_the_other_mails_of_a_batch_for_a_second() {
+    let world = world().await;
+    let with_files = id(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
+    let plain = id(&world.upload(NOW, &with_html("blog", 10)).await.0);
+    world.files.as_ref().unwrap().get_takes.set(30 * SECOND);
+    let began = world.clock.now();
+    world.deliver_ids(&[&with_files, &plain]).await;
+    assert_eq!(world.clock.now().since(began).as_secs(), 1);
+    assert_eq!(world.state(&with_files).await.1, "files_unavailable");
+    assert_eq!(world.status(&plain).await, "sent");
+}
