@@ -98,6 +98,21 @@ async fn more_endpoints_hang_than_a_run_has_connections() {
 }
 
 #[tokio::test]
+async fn posts_that_hang_leave_connections_to_the_next_runs() {
+    let names: Vec<String> = (0..8).map(|number| format!("hangs{number}")).collect();
+    let apps: Vec<_> = [("healthy", 70)]
+        .into_iter()
+        .chain(names.iter().map(|name| (&**name, 1)))
+        .collect();
+    let world = world(&apps).await;
+    // It uses up the first run's subrequests before any endpoint is seen to hang.
+    world.app.takes.set(|_| Duration::from_millis(1));
+    let (posts, took) = run(&world).await;
+    assert!(posts == 70 && took < 3 * SECOND, "{posts} in {took:?}");
+    assert_eq!(left(&world).await, (8, 0));
+}
+
+#[tokio::test]
 async fn slow_endpoints_get_all_their_events_beside_a_healthy_one() {
     let world = world(&[("slow1", 10), ("slow2", 10), ("slow3", 10), ("healthy", 60)]).await;
     let (posts, took) = run(&world).await;

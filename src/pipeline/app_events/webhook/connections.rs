@@ -12,8 +12,12 @@ use crate::mail::time::Millis;
 
 /// A quick endpoint answers within this time. One that has not answered yet hangs after it.
 pub(super) const QUICK_TIME_MAX: Duration = Duration::from_secs(1);
-/// The connections that the endpoints of one speed get together while a faster one has work, and that the faster one may claim.
-const FEW_CONNECTIONS: usize = 2;
+
+/// The connections that the endpoints of one speed get together while a faster one has work, and that the faster one may claim: a
+/// third of those that the run has.
+fn few_of(connections: usize) -> usize {
+    (connections / 3).max(1)
+}
 
 /// What a run has seen of an endpoint, the fastest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -103,13 +107,13 @@ pub(super) fn fastest(lines: &[Line], now: Millis) -> Option<Speed> {
 }
 
 /// The endpoint whose turn it is to post, if one may.
-pub(super) fn next_to_post(lines: &[Line], now: Millis) -> Option<usize> {
+pub(super) fn next_to_post(lines: &[Line], connections: usize, now: Millis) -> Option<usize> {
     let fastest = fastest(lines, now)?;
     let is_shared = lines.iter().filter(|line| line.has_work()).count() > 1;
     let may_post = |line: &Line| {
         let speed = line.speed(now);
         let awaits_first_answer = speed == Speed::Unknown && is_shared && line.open > 0;
-        !awaits_first_answer && (speed == fastest || open_of(lines, speed, now) < FEW_CONNECTIONS)
+        !awaits_first_answer && (speed == fastest || open_of(lines, speed, now) < few_of(connections))
     };
     let turns = lines.iter().enumerate().filter_map(|(at, line)| {
         let next = line.leased.front().filter(|_| may_post(line))?;
@@ -119,11 +123,11 @@ pub(super) fn next_to_post(lines: &[Line], now: Millis) -> Option<usize> {
 }
 
 /// Whether a hanging post has to give up its connection, when none is free.
-pub(super) fn must_cut_off(lines: &[Line], now: Millis) -> bool {
-    let next = next_to_post(lines, now).and_then(|at| lines.get(at));
+pub(super) fn must_cut_off(lines: &[Line], connections: usize, now: Millis) -> bool {
+    let next = next_to_post(lines, connections, now).and_then(|at| lines.get(at));
     let mut waiting = next.into_iter().chain(lines.iter().filter(|line| line.needs_lease()));
-    open_of(lines, Speed::Hanging, now) > FEW_CONNECTIONS
-        && waiting.any(|line| line.open < FEW_CONNECTIONS && line.speed(now) != Speed::Hanging)
+    open_of(lines, Speed::Hanging, now) > few_of(connections)
+        && waiting.any(|line| line.open < few_of(connections) && line.speed(now) != Speed::Hanging)
 }
 
 /// Whether a run that can post no more should start the next one now: the posts that are still open are those of slow endpoints,

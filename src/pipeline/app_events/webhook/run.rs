@@ -23,6 +23,8 @@ use crate::ports::{Clock as _, World, random_number};
 const RUN_TIME_MAX: Duration = Duration::from_secs(15);
 /// The most runs that follow the first. The platform allows a request 32 invocations, and the next tick goes on.
 const RUNS_MAX: usize = 16;
+/// The most connections that earlier runs keep when they start the next.
+const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
 /// How long a run has its deliveries: longer than any run lives.
 const LEASE: Duration = Duration::from_secs(45);
 /// The most events of one lease: the database's answer has room for as many of the largest letters.
@@ -49,7 +51,7 @@ pub async fn deliver_events<W: World>(
         }
         run.await_one().await;
     }
-    let (has_more, mut next) = (run.lines.iter().any(Line::waits), run.handover());
+    let (has_more, mut next) = (run.lines.iter().any(Line::waits), run.hand_over());
     let not_tried = run.lines.iter_mut().flat_map(|line| line.leased.drain(..));
     run.results.extend(not_tried.map(|delivery| (delivery, None)));
     let (token, results, has_failed) = (run.token.clone(), core::mem::take(&mut run.results), run.has_failed);
@@ -144,31 +146,31 @@ impl<'a, W: World> Run<'a, W> {
         let connections = CONNECTIONS_MAX.saturating_sub(self.before.connections).max(1);
         while !self.is_spent() {
             if self.posts.len().saturating_add(self.database.iter().len()) >= connections {
-                if self.database.is_some() || !connections::must_cut_off(&self.lines, now) || !self.cut_off(now) {
+                let hangs = |post: &OpenPost<'_>| {
+                    self.lines.get(post.endpoint).map(|line| line.speed(now)) == Some(Speed::Hanging)
+                };
+                let must_cut_off = self.database.is_none() && connections::must_cut_off(&self.lines, connections, now);
+                let Some(newest) = self.posts.iter().rposition(hangs).filter(|_| must_cut_off) else {
                     return;
-                }
-            } else if !self.ask_database(now) && self.begin_post(now).is_none() {
+                };
+                self.cut_off(newest, now);
+            } else if !self.ask_database(now) && self.begin_post(connections, now).is_none() {
                 return;
             }
         }
     }
 
-    /// Ends the newest post of a hanging endpoint. That is no try: the event is posted again when there is room.
-    fn cut_off(&mut self, now: Millis) -> bool {
-        let hangs =
-            |post: &OpenPost<'_>| self.lines.get(post.endpoint).map(|line| line.speed(now)) == Some(Speed::Hanging);
-        let Some(post) = self.posts.iter().rposition(hangs).map(|at| self.posts.remove(at)) else {
-            return false;
-        };
+    /// Ends a post before its answer. That is no try: the event is posted again when there is room.
+    fn cut_off(&mut self, at: usize, now: Millis) {
+        let post = self.posts.remove(at);
         if let Some(line) = self.lines.get_mut(post.endpoint) {
             line.end(None, now);
             line.leased.push_front(post.delivery);
         }
-        true
     }
 
-    fn begin_post(&mut self, now: Millis) -> Option<()> {
-        let at = connections::next_to_post(&self.lines, now)?;
+    fn begin_post(&mut self, connections: usize, now: Millis) -> Option<()> {
+        let at = connections::next_to_post(&self.lines, connections, now)?;
         let endpoint = self.config.app_endpoints.get(at)?;
         let delivery = self.lines.get_mut(at)?.begin(now)?;
         self.subrequests_left = self.subrequests_left.saturating_sub(1);
@@ -276,18 +278,23 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// What the next run must know. While posts are open, it leaves their endpoints and the hanging ones alone.
-    fn handover(&self) -> Handover {
+    /// Leaves the next run its connections, and returns what it must know. While posts are open, it leaves their endpoints and the
+    /// hanging ones alone.
+    fn hand_over(&mut self) -> Handover {
         let now = self.world.clock().now();
         let mut next = self.before.clone();
         next.runs_before = next.runs_before.saturating_add(1);
         if let Some(newest) = self.posts.last() {
             next = next.at(now);
-            next.connections = next.connections.saturating_add(self.posts.len());
             next.until = next.until.max(newest.began.plus(POST_TIME_MAX).get());
             let lines = self.lines.iter().enumerate();
             let slow = lines.filter(|(_, line)| line.open > 0 || line.speed(now) == Speed::Hanging);
             next.slow.extend(slow.map(|(at, _)| at));
+            let kept = KEPT_CONNECTIONS_MAX.saturating_sub(next.connections);
+            while self.posts.len() > kept {
+                self.cut_off(kept, now);
+            }
+            next.connections = next.connections.saturating_add(self.posts.len());
         }
         next
     }
