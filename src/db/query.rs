@@ -58,6 +58,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "shared_mail",
     "shows_acceptance",
     "state",
+    "stored_bytes",
     "stored_mail",
     "suppression_in_force",
     "suppression_stops_intent",
