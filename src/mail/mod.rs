@@ -14,6 +14,7 @@ pub mod id;
 pub mod intent;
 pub mod json;
 pub mod message;
+pub(crate) mod money;
 pub mod next_step;
 pub mod problem;
 pub mod proof;

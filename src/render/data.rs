@@ -1,6 +1,4 @@
-//! Hands a mail's data to the engine, and finds the value that is at fault where rendering fails.
-//!
-//! The engine's errors name no place in the data. So a part that fails is rendered once more, with data that note each look-up.
+//! Hands a mail's data to the engine, refuses values, and notes what a rendering reads.
 
 #![allow(
     clippy::disallowed_types,
@@ -8,14 +6,15 @@
 )]
 
 use std::collections::BTreeMap;
-use std::error::Error as _;
 use std::sync::{Arc, Mutex};
 
 use minijinja::value::{Enumerator, Object, ObjectRepr};
-use minijinja::{Error, ErrorKind, Value};
+use minijinja::{Environment, Error, ErrorKind, Value};
 use serde_json::Value as Json;
 
-use crate::render::error::{InvalidData, RenderError};
+use crate::render::engine::SETTING;
+use crate::render::error::RenderError;
+use crate::render::filters::CHECKS;
 use crate::render::marks::without_marks;
 
 /// Converts data. With a trail, they note their look-ups.
@@ -31,6 +30,8 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
             let whole = number.as_i64().map(Value::from).or(number.as_u64().map(Value::from));
             return whole.unwrap_or_else(|| Value::from(number.as_f64()));
         }
+        // A short text would be copied, and lose its identity.
+        Json::String(text) if trail.is_some() => return Value::from(Arc::<str>::from(without_marks(text))),
         Json::String(text) => return Value::from(&*without_marks(text)),
         Json::Array(items) => items
             .iter()
@@ -50,15 +51,15 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
 /// A value that a check or filter refuses.
 #[derive(Debug, thiserror::Error)]
 #[error("{error}")]
-struct Refusal {
-    error: RenderError,
-    value: Value,
-    /// Its names in the template, such as `offer.name`.
-    written: String,
+pub(super) struct Refusal {
+    pub(super) error: RenderError,
+    pub(super) value: Value,
+    /// As [`Operand::site`]; empty where a filter refuses it.
+    pub(super) site: String,
 }
 
 /// The error for a value that cannot stand where the template puts it. A missing one is always incomplete.
-pub(super) fn refuse(error: RenderError, value: &Value, written: &str) -> Error {
+pub(super) fn refuse(error: RenderError, value: &Value, site: &str) -> Error {
     let is_missing = (value.is_undefined() || value.is_none()) && error != RenderError::TemplateFailed;
     // The engine's own error for a missing value says which expression it came from.
     let cause = Some(value)
@@ -68,7 +69,7 @@ pub(super) fn refuse(error: RenderError, value: &Value, written: &str) -> Error 
     cause.with_source(Refusal {
         error: if is_missing { RenderError::DataIncomplete } else { error },
         value: value.clone(),
-        written: written.to_owned(),
+        site: site.to_owned(),
     })
 }
 
@@ -77,23 +78,49 @@ pub(super) fn refuse_any(value: &Value) -> Error {
     if !value.is_none() {
         return refuse(RenderError::DataInvalid, value, "");
     }
-    let refusal = Refusal {
-        error: RenderError::DataInvalid,
-        value: value.clone(),
-        written: String::new(),
-    };
-    Error::from(ErrorKind::InvalidOperation).with_source(refusal)
+    invalid_as(ErrorKind::InvalidOperation.into(), value)
 }
 
-/// The look-ups of one rendering, in their order.
+/// Adds to an error which value is invalid.
+pub(super) fn invalid_as(error: Error, value: &Value) -> Error {
+    error.with_source(Refusal {
+        error: RenderError::DataInvalid,
+        value: value.clone(),
+        site: String::new(),
+    })
+}
+
+/// Takes the notes of one rendering.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Trail(Arc<Mutex<Vec<LookUp>>>);
+pub(super) struct Trail(Arc<Mutex<Notes>>);
+
+/// What a rendering has read, in its order.
+#[derive(Debug, Default)]
+pub(super) struct Notes {
+    pub(super) look_ups: Vec<LookUp>,
+    pub(super) operands: Vec<Operand>,
+}
 
 #[derive(Debug)]
-struct LookUp {
+pub(super) struct LookUp {
     parent: Arc<[String]>,
-    key: Value,
-    found: Value,
+    pub(super) key: Value,
+    pub(super) found: Value,
+}
+
+impl LookUp {
+    pub(super) fn place(&self) -> Vec<String> {
+        self.parent.iter().cloned().chain([self.key.to_string()]).collect()
+    }
+}
+
+/// A value that has passed one of the build's checks.
+#[derive(Debug)]
+pub(super) struct Operand {
+    pub(super) value: Value,
+    /// The check's argument, such as `price #120 cents`: the value as it is written, a sign for the type that it should have with
+    /// the check's offset in its file, and the value's other names in the data.
+    pub(super) site: String,
 }
 
 /// A list or map that notes its look-ups.
@@ -122,11 +149,13 @@ impl Object for Watched {
 
     fn get_value(self: &Arc<Self>, key: &Value) -> Option<Value> {
         let found = self.value.as_object()?.get_value(key);
-        self.trail.0.lock().ok()?.push(LookUp {
-            parent: self.path.clone(),
-            key: key.clone(),
-            found: found.clone().unwrap_or_default(),
-        });
+        if key.as_str() != Some(SETTING) {
+            self.trail.0.lock().ok()?.look_ups.push(LookUp {
+                parent: self.path.clone(),
+                key: key.clone(),
+                found: found.clone().unwrap_or_default(),
+            });
+        }
         found
     }
 }
@@ -140,83 +169,33 @@ impl Trail {
         })
     }
 
-    /// Says what went wrong and with which value. It empties the trail, whose values refer to it.
-    pub(super) fn blame(&self, error: &Error) -> InvalidData {
-        let look_ups = self
-            .0
-            .lock()
-            .map(|mut all| core::mem::take(&mut *all))
-            .unwrap_or_default();
-        let mut error = error;
-        while let Some(inner) = error.source().and_then(|source| source.downcast_ref::<Error>()) {
-            error = inner;
+    /// The same engine with checks that note what passes them.
+    pub(super) fn watch_checks(&self, engine: &Environment<'static>) -> Environment<'static> {
+        let mut engine = engine.clone();
+        // To describe an error, the engine would look up every name that the file has had so far.
+        engine.set_debug(false);
+        for (name, check) in CHECKS {
+            let trail = self.clone();
+            engine.add_filter(name, move |value: &Value, site: &str| {
+                let value = check(value, site)?;
+                if let Ok(mut notes) = trail.0.lock() {
+                    let (value, site) = (value.clone(), site.to_owned());
+                    notes.operands.push(Operand { value, site });
+                }
+                Ok::<_, Error>(value)
+            });
         }
-        let refusal = error.source().and_then(|source| source.downcast_ref::<Refusal>());
-        // The engine writes "`offer.name` is undefined".
-        let origin = error.detail().filter(|detail| detail.contains("` is undefined"));
-        let origin = origin.and_then(|detail| detail.split('`').nth(1));
-        let code = refusal.map_or_else(|| code_of(error.kind(), origin.is_some()), |refusal| refusal.error);
-        let written = origin
-            .or(refusal.map(|refusal| refusal.written.as_str()))
-            .unwrap_or_default();
-        let written = refusal
-            .map(|refusal| &*refusal.written)
-            .filter(|all| all.contains(written))
-            .unwrap_or(written);
-        let names: Vec<&str> = written.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
-        let value = refusal
-            .map(|refusal| &refusal.value)
-            .or(origin.map(|_| &Value::UNDEFINED));
-        let mut recent = look_ups
-            .iter()
-            .rev()
-            .filter(|look_up| !look_up.key.as_str().is_some_and(|key| key.starts_with('\0')));
-        let is_named = |look_up: &&LookUp| look_up.key.as_str().is_some_and(|key| names.contains(&key));
-        let has_value = |look_up: &&LookUp| value.is_none_or(|value| look_up.found == *value);
-        let culprit = recent.clone().filter(has_value).find(is_named);
-        let culprit = culprit
-            .or_else(|| recent.clone().find(is_named))
-            .or_else(|| recent.clone().find(has_value));
-        let is_about_data = !matches!(code, RenderError::LetterTooLarge | RenderError::TemplateFailed);
-        let culprit = culprit
-            .or_else(|| recent.find(|look_up| !look_up.found.is_undefined()))
-            .filter(|_| is_about_data);
-        let place = culprit.map(|look_up| {
-            let key = look_up.key.to_string();
-            // Where `offer` is missing, the place is that of what the template prints: `offer.name`.
-            let rest = written.split('.').skip_while(|name| *name != key).skip(1);
-            let rest = rest.filter(|_| code == RenderError::DataIncomplete).map(str::to_owned);
-            look_up
-                .parent
-                .iter()
-                .cloned()
-                .chain([key.clone()])
-                .chain(rest)
-                .collect()
-        });
-        InvalidData {
-            error: code,
-            place: place.unwrap_or_default(),
-            source: error
-                .name()
-                .zip(error.line())
-                .map(|(file, line)| (file.to_owned(), line)),
-        }
+        engine
+    }
+
+    /// Empties the trail, whose values refer to it.
+    pub(super) fn take(&self) -> Notes {
+        let notes = self.0.lock().map(|mut notes| core::mem::take(&mut *notes));
+        notes.unwrap_or_default()
     }
 }
 
-fn code_of(kind: ErrorKind, is_about_missing_value: bool) -> RenderError {
-    use ErrorKind::{CannotUnpack, InvalidOperation, OutOfFuel, UndefinedError, UnknownMethod, WriteFailure};
-    if matches!(kind, OutOfFuel | WriteFailure) {
-        RenderError::LetterTooLarge
-    } else if kind == UndefinedError || is_about_missing_value {
-        RenderError::DataIncomplete
-    } else if matches!(
-        kind,
-        InvalidOperation | UnknownMethod | CannotUnpack | ErrorKind::TemplateNotFound
-    ) {
-        RenderError::DataInvalid
-    } else {
-        RenderError::TemplateFailed
-    }
+/// The path of a watched list or map.
+pub(super) fn place_of_object(value: &Value) -> Option<Vec<String>> {
+    Some(value.downcast_object_ref::<Watched>()?.path.to_vec())
 }

@@ -11,7 +11,7 @@ use minijinja::{AutoEscape, Environment, Error, Output, State, UndefinedBehavior
 use crate::ports::intl::Intl;
 use crate::render::data::refuse;
 use crate::render::error::{RenderError, breaks_line};
-use crate::render::{filters, formats, jinja, marks};
+use crate::render::{filters, formats, jinja, marks, times};
 
 /// The work that one part may cost. A step of the engine is one unit, and so are 64 bytes that it makes: this is enough for ten
 /// thousand rows of a table, and holds a runaway template to a fraction of a second and 32 MB.
@@ -77,6 +77,7 @@ pub(super) fn language() -> Environment<'static> {
     jinja::add_to(&mut engine);
     filters::add_to(&mut engine);
     formats::add_to(&mut engine);
+    times::add_to(&mut engine);
     engine
 }
 

@@ -17,10 +17,20 @@ pub const LINK_BYTES_MAX: usize = 2048;
 /// The schemes beside `http` and `https` that every family's links may have.
 const LINK_SCHEMES: [&str; 2] = ["mailto", "tel"];
 
+type Check = fn(&Value, &str) -> Result<Value, Error>;
+
+/// The filters that the build puts behind values. `_seen` refuses nothing: it shows an optional value to the search for a fault.
+pub(super) const CHECKS: [(&str, Check); 4] = [
+    ("_needed", needed),
+    ("_looped", looped),
+    ("_number", number),
+    ("_seen", |value, _| Ok(value.clone())),
+];
+
 pub(super) fn add_to(engine: &mut Environment<'static>) {
-    engine.add_filter("_needed", needed);
-    engine.add_filter("_looped", looped);
-    engine.add_filter("_number", number);
+    for (name, check) in CHECKS {
+        engine.add_filter(name, check);
+    }
     engine.add_filter("link", link);
     engine.add_filter("paragraph", paragraph);
     engine.add_filter("isolate", isolate);
@@ -28,25 +38,25 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
 }
 
 /// The check that the build puts behind each value that goes into the mail.
-pub(super) fn needed(value: &Value, written: &str) -> Result<Value, Error> {
+pub(super) fn needed(value: &Value, site: &str) -> Result<Value, Error> {
     if value.is_undefined() || value.is_none() {
-        return Err(refuse(RenderError::DataIncomplete, value, written));
+        return Err(refuse(RenderError::DataIncomplete, value, site));
     }
     Ok(value.clone())
 }
 
 /// The same for what a loop goes over. A text there would come out letter by letter.
-fn looped(value: &Value, written: &str) -> Result<Value, Error> {
+fn looped(value: &Value, site: &str) -> Result<Value, Error> {
     let list = value.as_object().map(|_| value.clone());
-    list.ok_or_else(|| refuse(RenderError::DataInvalid, value, written))
+    list.ok_or_else(|| refuse(RenderError::DataInvalid, value, site))
 }
 
 /// The same for what is calculated with. Twice the text `"105"` would be 105105.
-fn number(value: &Value, written: &str) -> Result<Value, Error> {
+fn number(value: &Value, site: &str) -> Result<Value, Error> {
     if value.as_str().is_some_and(|text| text.trim().parse::<f64>().is_ok()) {
-        return Err(refuse(RenderError::DataInvalid, value, written));
+        return Err(refuse(RenderError::DataInvalid, value, site));
     }
-    needed(value, written)
+    needed(value, site)
 }
 
 pub(super) fn is_html(state: &State<'_, '_>) -> bool {

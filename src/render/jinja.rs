@@ -4,6 +4,9 @@ use minijinja::value::{Kwargs, Rest, ValueKind, ValueOrKwargs, from_args};
 use minijinja::{Environment, Error, ErrorKind, State, Value, filters as built_in};
 use minijinja_contrib::{filters as contributed, pycompat};
 
+use crate::render::blame::ITEM;
+use crate::render::data::{invalid_as, refuse};
+use crate::render::error::RenderError;
 use crate::render::filters::{escape, is_html, link_to, needed};
 use crate::render::plain_text::without_tags;
 
@@ -94,13 +97,19 @@ pub(super) fn add_to(engine: &mut Environment<'static>) {
                 let arguments = arguments.into_values();
                 let (list, rest, named): (&Value, &[Value], Kwargs) = from_args(&arguments)?;
                 let attribute = rest.get(position).and_then(Value::as_str).or(named.peek("attribute")?);
+                let start: Option<&Value> = rest.get(1).or(named.peek("start")?);
+                let takes_numbers = name == "sum" && start.is_none_or(Value::is_number);
+                let site = attribute.map_or(ITEM.to_owned(), |attribute| format!("{ITEM}.{attribute}"));
                 for mut item in list.try_iter()? {
                     state.consume_fuel(1)?;
                     for step in attribute.iter().flat_map(|path| path.split('.')) {
                         let key = step.parse::<usize>().map_or_else(|_| Value::from(step), Value::from);
                         item = item.get_item(&key).unwrap_or_default();
                     }
-                    needed(&item, attribute.unwrap_or_default())?;
+                    needed(&item, &site)?;
+                    if takes_numbers && !matches!(item.kind(), ValueKind::Number | ValueKind::Bool) {
+                        return Err(refuse(RenderError::DataInvalid, &item, &site));
+                    }
                 }
                 filter.call(state, &arguments)
             },
@@ -157,7 +166,10 @@ fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Val
             let parts = Vec::from_iter(text.rsplitn(most.map_or(usize::MAX, |most| most.saturating_add(1)), separator));
             Ok(parts.into_iter().rev().collect())
         }
-        (Some(_) | None, _) => pycompat::unknown_method_callback(state, value, name, arguments),
+        (Some(_) | None, _) => pycompat::unknown_method_callback(state, value, name, arguments).map_err(|error| {
+            let is_wrong_type = error.kind() == ErrorKind::UnknownMethod && !value.is_undefined();
+            if is_wrong_type { invalid_as(error, value) } else { error }
+        }),
     }
 }
 

@@ -321,7 +321,7 @@ proptest! {
     }
 
     #[test]
-    fn any_html_has_a_text(html in "(</?(a|p|div|pre|li|ol|style|img)( (hidden|href=é|alt=a))?>|é|&amp|<|\n| ){0,30}") {
+    fn any_html_has_a_text(html in "(</?(a|p|div|pre|li|ol|style|img|table|tr|td)( (hidden|href=é|alt=a|style=mso-hide:all))?>|é|&amp|<|\n| ){0,30}") {
         prop_assert!(!super::plain_text::of_html(&html).contains("href"));
     }
 }

@@ -2,14 +2,20 @@
 
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
-/// Elements whose content nobody reads.
-const UNREAD: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"svg"];
+use crate::render::hidden::{Sight, StyleSheet, attribute};
+
 /// Elements without an end tag.
 const VOID: [&[u8]; 10] = [
     b"area", b"base", b"br", b"col", b"hr", b"img", b"input", b"link", b"meta", b"wbr",
 ];
 /// Spaces without width, with which builders pad the preview line.
 const PADDING: [char; 4] = ['\u{34f}', '\u{ad}', '\u{200b}', '\u{feff}'];
+/// A cell with more characters than this holds a paragraph, and no label or figure.
+const LABEL_CHARS_MAX: usize = 80;
+/// A cell with this many words holds a paragraph if it ends as a sentence does.
+const SENTENCE_WORDS_MIN: usize = 4;
+/// Rows within more tables than this are not joined, since each level reads its text again.
+const TABLE_DEPTH_MAX: usize = 32;
 
 fn tokens(html: &str) -> impl Iterator<Item = Token> {
     let mut emitter = DefaultEmitter::default();
@@ -32,51 +38,83 @@ pub(super) fn without_tags(html: &str) -> String {
 
 /// The text of a mail, in paragraphs, with each link's address behind its words. Tables are read row by row, because most are layout.
 pub(super) fn of_html(html: &str) -> String {
-    let mut writer = Writer::default();
-    // The element that hides its content, and how many of its name are open.
-    let mut hidden: Option<(Vec<u8>, usize)> = None;
+    let (mut writer, mut sheet) = (Writer::default(), StyleSheet::default());
+    let (mut hidden, mut preview): (Option<Element>, Option<Element>) = (None, None);
+    // What the last tag makes of the text that follows it.
+    let (mut is_css, mut is_tiny) = (false, false);
     for token in tokens(html) {
-        match (token, &mut hidden) {
-            (Token::StartTag(tag), Some((name, open))) => *open += usize::from(*tag.name == *name),
-            (Token::EndTag(tag), Some((name, open))) => {
-                *open -= usize::from(*tag.name == *name);
-                hidden.take_if(|(_, open)| *open == 0);
+        // What Outlook hides before all other text is the preview line, if it is one paragraph without a link.
+        if preview.take_if(|preview| preview.ends_with(&token)).is_some()
+            && !writer.has_link
+            && !writer.text.contains("\n\n")
+        {
+            writer.text.clear();
+        }
+        let is_hidden = hidden.is_some();
+        hidden.take_if(|hidden| hidden.ends_with(&token));
+        match token {
+            Token::String(css) if is_css => sheet.read(&String::from_utf8_lossy(&css.value)),
+            Token::String(text) if !is_hidden && !is_tiny => writer.words(&String::from_utf8_lossy(&text.value)),
+            Token::StartTag(tag) if !is_hidden => {
+                let sight = sheet.sight(&tag);
+                let has_content = !VOID.contains(&tag.name.as_slice()) && !tag.self_closing;
+                let element = || has_content.then(|| Element(tag.name.to_vec(), 1));
+                is_css = *tag.name == b"style" && attribute(&tag, "media").is_none_or(|media| !media.contains('('));
+                is_tiny = has_content && sight == Sight::OnlyChildren;
+                if sight == Sight::Nothing {
+                    hidden = element();
+                    continue;
+                }
+                if sight == Sight::NotInOutlook && writer.text.is_empty() && preview.is_none() {
+                    preview = element();
+                }
+                writer.open(&tag);
             }
-            (Token::StartTag(tag), None) if is_hidden(&tag) => {
-                let is_empty = VOID.contains(&tag.name.as_slice()) || tag.self_closing;
-                hidden = (!is_empty).then_some((tag.name.0, 1));
+            Token::EndTag(tag) => {
+                (is_css, is_tiny) = (false, false);
+                if !is_hidden {
+                    writer.close(&tag.name);
+                }
             }
-            (Token::StartTag(tag), None) => writer.open(&tag),
-            (Token::EndTag(tag), None) => writer.close(&tag.name),
-            (Token::String(text), None) => writer.words(&String::from_utf8_lossy(&text.value)),
-            (
-                Token::String(_)
-                | Token::Comment(_)
-                | Token::Doctype(_)
-                | Token::ProcessingInstruction(_)
-                | Token::Error(_),
-                _,
-            ) => {}
+            Token::String(_)
+            | Token::StartTag(_)
+            | Token::Comment(_)
+            | Token::Doctype(_)
+            | Token::ProcessingInstruction(_)
+            | Token::Error(_) => {}
         }
     }
     writer.text
 }
 
-fn attribute(tag: &StartTag<()>, name: &str) -> Option<String> {
-    let value = tag.attributes.get(name.as_bytes())?;
-    Some(String::from_utf8_lossy(&value.value).trim().to_owned())
+/// An open element's name, and how many of that name are open.
+struct Element(Vec<u8>, usize);
+
+impl Element {
+    fn ends_with(&mut self, token: &Token) -> bool {
+        if let Token::StartTag(tag) = token {
+            self.1 += usize::from(*tag.name == self.0);
+        } else if let Token::EndTag(tag) = token {
+            self.1 -= usize::from(*tag.name == self.0);
+        }
+        self.1 == 0
+    }
 }
 
-fn is_hidden(tag: &StartTag<()>) -> bool {
-    let hides = |style: String| {
-        style
-            .replace(' ', "")
-            .split(';')
-            .any(|rule| rule.starts_with("display:none"))
-    };
-    UNREAD.contains(&tag.name.as_slice())
-        || attribute(tag, "hidden").is_some()
-        || attribute(tag, "style").is_some_and(hides)
+/// The open row of a table.
+#[derive(Default)]
+struct Row {
+    /// The line breaks before it, without those that its cells' content asks for.
+    breaks: usize,
+    /// Where each cell begins in the text.
+    cells: Vec<usize>,
+}
+
+/// Whether a cell's text is more than a label or a figure. Addresses of links do not count.
+fn is_prose(cell: &str) -> bool {
+    let words = Vec::from_iter(cell.split(' ').filter(|word| !word.contains("://")));
+    let is_sentence = words.len() >= SENTENCE_WORDS_MIN && cell.ends_with(['.', '!', '?']);
+    is_sentence || cell.contains(['\n', '\u{3002}']) || words.join(" ").chars().count() > LABEL_CHARS_MAX
 }
 
 #[derive(Default)]
@@ -87,6 +125,9 @@ struct Writer {
     spaces: usize,
     /// The open link's address, and where its words begin.
     link: Option<(String, usize)>,
+    has_link: bool,
+    /// The open tables, each with its last row.
+    tables: Vec<Row>,
     /// The open lists; a numbered one has its last number.
     lists: Vec<Option<usize>>,
     /// The sign of a list item that has no word yet.
@@ -96,10 +137,25 @@ struct Writer {
 
 impl Writer {
     fn open(&mut self, tag: &StartTag<()>) {
+        if *tag.name == b"tr" {
+            self.end_row();
+        }
         self.separate(&tag.name);
         match tag.name.as_slice() {
+            b"table" => self.tables.push(Row::default()),
+            b"td" | b"th" => {
+                if let Some(row) = self.tables.last_mut() {
+                    if row.cells.is_empty() {
+                        row.breaks = self.breaks;
+                    }
+                    row.cells.push(self.text.len());
+                }
+            }
             b"br" => self.breaks = (self.breaks + 1).min(2),
-            b"a" => self.link = attribute(tag, "href").map(|url| (url, self.text.len())),
+            b"a" => {
+                self.link = attribute(tag, "href").map(|url| (url, self.text.len()));
+                self.has_link = true;
+            }
             b"img" => self.words(&attribute(tag, "alt").unwrap_or_default()),
             b"pre" => self.is_preformatted = true,
             b"ul" | b"ol" => self.lists.push((*tag.name == b"ol").then_some(0)),
@@ -131,11 +187,41 @@ impl Writer {
                     self.words(&address);
                 }
             }
+            b"tr" => self.end_row(),
+            b"table" => {
+                self.end_row();
+                self.tables.pop();
+            }
             b"pre" => self.is_preformatted = false,
             b"ul" | b"ol" => drop(self.lists.pop()),
             _ => {}
         }
         self.separate(name);
+    }
+
+    /// Puts a row on one line although its cells hold blocks, unless they are columns of paragraphs.
+    fn end_row(&mut self) {
+        let row = self.tables.last_mut().map(core::mem::take).unwrap_or_default();
+        let Some(&start) = row.cells.first().filter(|_| self.tables.len() <= TABLE_DEPTH_MAX) else {
+            return;
+        };
+        let ends = row.cells.iter().skip(1).copied().chain([self.text.len()]);
+        let cells = row
+            .cells
+            .iter()
+            .zip(ends)
+            .filter_map(|(&start, end)| self.text.get(start..end));
+        let cells = Vec::from_iter(cells.map(str::trim).filter(|cell| !cell.is_empty()));
+        if cells.len() < 2
+            || cells.iter().any(|cell| cell.contains("\n\n"))
+            || cells.iter().filter(|cell| is_prose(cell)).count() > 1
+        {
+            return;
+        }
+        let line = "\n".repeat(if start == 0 { 0 } else { row.breaks.max(1) }) + &cells.join("  ");
+        self.text.truncate(start);
+        self.text.push_str(&line);
+        self.breaks = 1;
     }
 
     /// Notes the room that an element has on both sides.

@@ -9,9 +9,11 @@ use minijinja::{Environment, Value};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
+use crate::mail::message::fallbacks::{is_same_language, keys};
 use crate::mail::message::locale;
 use crate::ports::intl::Intl;
 use crate::render::Context;
+use crate::render::blame::blame;
 use crate::render::data::{Trail, value_of};
 use crate::render::engine::{self, Part, SETTING, Setting};
 pub use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, SUBJECT_BYTES_MAX, check_subject};
@@ -46,6 +48,9 @@ struct Compiled {
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
     unsubscribe_page: BTreeMap<String, Texts>,
+    /// Whether the page's texts without a language are the project's, and not the built-in English.
+    #[serde(default)]
+    has_own_page: bool,
 }
 
 #[derive(Deserialize)]
@@ -150,8 +155,9 @@ impl Templates {
             let Some(file) = file else { continue };
             *text = engine::render(engine, part, file, values.clone(), room).map_err(|error| {
                 let trail = Trail::default();
-                let again = engine::render(engine, part, file, trail.watch(with_data(Some(&trail)), &[]), room);
-                trail.blame(&again.err().unwrap_or(error))
+                let (engine, data) = (trail.watch_checks(engine), trail.watch(with_data(Some(&trail)), &[]));
+                let again = engine::render(&engine, part, file, data, room);
+                blame(&trail.take(), &error, again.err().as_ref())
             })?;
             room = room.saturating_sub(text.len());
             if part == Part::Subject {
@@ -179,6 +185,17 @@ impl Templates {
         })
     }
 
+    pub(super) fn unsubscribe_page(&self, wanted: &[String], own: Option<&str>) -> (Option<&Texts>, String) {
+        let (pages, own) = (&self.compiled.unsubscribe_page, own.unwrap_or(DEFAULT_LOCALE));
+        let found = wanted.iter().map(String::as_str).chain([own]).find_map(|tag| {
+            let is_own = is_same_language(tag, own);
+            translation(tag, is_own && self.compiled.has_own_page, |key| pages.contains_key(key))
+                .or_else(|| is_own.then(|| (String::new(), tag.to_owned())))
+        });
+        let (key, lang) = found.unwrap_or_default();
+        (pages.get(&key), lang)
+    }
+
     /// Renders each template once. That parses its files and loads the platform's formats, which would otherwise cost the first
     /// mail its time.
     pub fn warm_up(&self) {
@@ -197,16 +214,30 @@ impl Templates {
 impl Template {
     /// Chooses the texts for a reader. Returns their key, and the language that the mail is then in.
     fn language(&self, wanted: Option<&str>, own: Option<&str>) -> (String, String) {
-        let key_of = |tag: &str| locale::fallbacks(tag).find(|key| self.languages.contains_key(key));
-        if let Some((key, wanted)) = wanted.and_then(|wanted| Some((key_of(wanted)?, wanted))) {
-            return (key, wanted.to_owned());
-        }
+        let has = |key: &String| self.languages.contains_key(key);
         let default = own.unwrap_or(DEFAULT_LOCALE);
+        let is_own = wanted.is_some_and(|wanted| is_same_language(wanted, default));
+        if let Some(found) = wanted.and_then(|wanted| translation(wanted, is_own && has(&String::new()), has)) {
+            return found;
+        }
         // Where nothing says what language the texts are in, the app knows best.
         let is_unknown = own.is_none() && self.languages.keys().all(String::is_empty);
-        let lang = wanted.filter(|wanted| is_unknown || locale::is_same_language(wanted, default));
-        (key_of(default).unwrap_or_default(), lang.unwrap_or(default).to_owned())
+        let lang = wanted.filter(|_| is_unknown || is_own).unwrap_or(default);
+        (
+            keys(default, true).into_iter().find(has).unwrap_or_default(),
+            lang.to_owned(),
+        )
     }
+}
+
+/// The key of the best translation for a reader, and the language of its texts: the reader's own, unless they are a neighbour's.
+fn translation(wanted: &str, is_own: bool, has: impl Fn(&String) -> bool) -> Option<(String, String)> {
+    let key = keys(wanted, is_own)
+        .into_iter()
+        .take_while(|key| !key.is_empty())
+        .find(has)?;
+    let neighbour = locale::parse(&key).filter(|_| !is_same_language(wanted, &key));
+    Some((key, neighbour.unwrap_or_else(|| wanted.to_owned())))
 }
 
 /// The templates compiled into the native program. A Worker installs its own.
@@ -264,14 +295,7 @@ pub fn render(template: &str, data: &Json) -> Result<Rendered, RenderError> {
 
 /// The texts of the unsubscribe page in the first of these languages that the project has, and that language.
 pub fn unsubscribe_page(wanted: &[String], own: Option<&str>) -> (Option<&'static Texts>, String) {
-    let (pages, own) = (&templates().compiled.unsubscribe_page, own.unwrap_or(DEFAULT_LOCALE));
-    let texts_of = |tag: &str| {
-        let translated = locale::fallbacks(tag).find_map(|key| pages.get(&key));
-        translated.or(pages.get("").filter(|_| locale::is_same_language(tag, own)))
-    };
-    let mut tags = wanted.iter().map(String::as_str).chain([own]);
-    tags.find_map(|tag| Some((Some(texts_of(tag)?), tag.to_owned())))
-        .unwrap_or_default()
+    templates().unsubscribe_page(wanted, own)
 }
 
 #[cfg(test)]

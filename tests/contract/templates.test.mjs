@@ -75,7 +75,7 @@ describe('a new version of the Worker', () => {
   });
   after(async () => {
     // The released version does not know the families of the corpus.
-    for (const family of ['one', 'choices', 'invoice', 'newsletter']) await call('POST /v1/queues/main/purge', { scope: 'dead', family, note: 'test' });
+    for (const family of ['one', 'choices', 'invoice', 'formats', 'newsletter']) await call('POST /v1/queues/main/purge', { scope: 'dead', family, note: 'test' });
     await restart(vars, build);
   });
 
@@ -117,6 +117,24 @@ describe('a new version of the Worker', () => {
     const wrong = [{ data: { ...data, dueOn: '8.1.2027' } }, { data: { ...data, total: '1.279,90' } }, { data: { ...data, currency: '€' } }];
     const { body } = await stack.intents(wrong.map((change, number) => ({ family: 'invoice', key: { case: `wrong-${number}` }, to: 'invoice@example.org', data, ...change })));
     assert.deepEqual(body.errors.map(({ path }) => path), ['/intents/0/data/dueOn', '/intents/1/data/total', '/intents/2/data/currency']);
+  });
+
+  test('writes amounts and times as the preview does, also in a language that workerd lacks', async () => {
+    const data = { at: '2027-01-08T09:30:00Z', items: [{ count: 1, cents: 499000 }, { count: 1, cents: 50 }] };
+    const intent = (locale, number) => ({ family: 'formats', key: { case: number }, to: `formats-${number}@example.org`, locale, data });
+    const ids = await record(['en', 'kk', 'nn', 'zh-TW'].map(intent));
+    await settled(ids);
+    const mails = await Promise.all((await arrived(ids)).map(([{ id }]) => letter(id)));
+    const english = 'January 8, 2027 at 9:30 AM UTC: HUF 4,990; HUF 0.50; ';
+    assert.deepEqual(mails.map(({ subject, text }) => [subject, text.replaceAll(/\s/g, ' ')]), [
+      ['en', english],
+      ['Kazakh', english],
+      ['Nynorsk', '8. januar 2027 kl. 09:30 UTC: 4 990 HUF; 0,50 HUF; '],
+      ['Traditional', '2027年1月8日 上午9:30 [UTC]: HUF 4,990; HUF 0.50; '],
+    ]);
+
+    const { body } = await stack.intents([{ ...intent('en', 'wrong'), data: { ...data, items: [{ count: 2, cents: 'many' }] } }]);
+    assert.deepEqual(body.errors.map(({ path }) => path), ['/intents/0/data/items/0/cents']);
   });
 
   test("the unsubscribe page speaks the mail's language, or else the browser's", async () => {

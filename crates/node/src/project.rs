@@ -5,9 +5,10 @@ use serde_json::{Value as Json, json};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast as _, JsValue};
 
-use sealpost::intl::RuntimeIntl;
+use sealpost::intl::{RuntimeIntl, substitute};
 use sealpost::mail::family::{self, Family};
 use sealpost::mail::message::locale;
+use sealpost::ports::intl::{Formatter, Intl as _};
 use sealpost::render::template::{InvalidData, Templates};
 use sealpost::render::{Context, RenderError, callables};
 use sealpost_templates::{Callable, Folder, Samples, compile};
@@ -33,12 +34,13 @@ pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, Js
         read: &bytes,
         templates: &files,
     };
-    let compiled = compile(&folder, &|callable, name| match callable {
+    let mut compiled = compile(&folder, &|callable, name| match callable {
         Callable::Filter => callables::has_filter(name),
         Callable::Test => callables::has_test(name),
         Callable::Function => callables::has_function(name),
         Callable::Method => callables::has_method(name),
     })?;
+    compiled.warn_of_languages(&substitute, &plural_forms);
     let templates = Templates::parse(&compiled.templates, Some(&RuntimeIntl))?;
     let (mut previews, mut mistakes) = (Vec::new(), Vec::new());
     for family in family::parse(&compiled.families)? {
@@ -62,6 +64,19 @@ pub fn compile_project(read: &Function, files: Vec<String>) -> Result<String, Js
         "warnings": compiled.warnings,
     })
     .to_string())
+}
+
+/// Counts up to this meet every plural form but those for fractions and for whole millions, where `other` will do.
+const COUNT_MAX: u8 = 111;
+
+/// The plural forms that a language needs.
+fn plural_forms(language: &str) -> Vec<String> {
+    let form = |count| RuntimeIntl.format(Formatter::Plural, language, &json!({}), &json!(count));
+    let used = Vec::from_iter((0..=COUNT_MAX).filter_map(form));
+    let all = ["zero", "one", "two", "few", "many", "other"].map(str::to_owned);
+    all.into_iter()
+        .filter(|form| form == "other" || used.contains(form))
+        .collect()
 }
 
 /// Each sample in each language, with the mistake if it is one of the project's and does not render.

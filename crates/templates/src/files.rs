@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use minijinja::machinery::{ast::Stmt, parse};
 use minijinja::syntax::SyntaxConfig;
 
+use crate::fallbacks::keys;
 use crate::{Folder, encoding, mistake, rewrite};
 
 /// Syntax errors that are reported for one file.
@@ -87,7 +88,7 @@ impl Files {
 
     /// The translation of a file that is nearest to a language; with no language, the file itself.
     pub(crate) fn in_language(&self, name: &str, language: &str) -> Option<&str> {
-        fallbacks(language).find_map(|language| self.exactly(name, language))
+        keys(language, false).iter().find_map(|key| self.exactly(name, key))
     }
 
     /// The file in just this language.
@@ -97,6 +98,16 @@ impl Files {
         }
         let mut translations = self.translations(name);
         translations.find(|(other, _)| other == language).map(|(_, file)| file)
+    }
+
+    /// Whether a file has a language in its name.
+    pub(crate) fn is_translation(&self, file: &str) -> bool {
+        let mut pieces = file.rsplitn(3, '.');
+        let (Some(ending), Some(stem)) = (pieces.next(), pieces.nth(1)) else {
+            return false;
+        };
+        self.translations(&format!("{stem}.{ending}"))
+            .any(|(_, other)| other == file)
     }
 
     /// The languages that any of these files is translated into.
@@ -124,13 +135,6 @@ impl Files {
 /// A language as the compiled project names it: `de-at`.
 pub(crate) fn language_key(language: &str) -> String {
     language.to_ascii_lowercase().replace('_', "-")
-}
-
-/// `de-at`, `de`, and the empty name of the files without a language.
-pub(crate) fn fallbacks(language: &str) -> impl Iterator<Item = &str> {
-    core::iter::successors(Some(language), |language| {
-        (!language.is_empty()).then(|| language.rsplit_once('-').map_or("", |(wider, _)| wider))
-    })
 }
 
 /// The parser stops at its first error. After one in a `{{ … }}`, the rest is parsed without that tag. After one in a `{% … %}`,

@@ -2,8 +2,11 @@
 //! deployment. The build script and the Node.js tools use this crate; the Worker does not contain it.
 
 mod encoding;
+#[path = "../../../src/mail/message/fallbacks.rs"]
+mod fallbacks;
 pub mod families;
 mod files;
+mod languages;
 mod mistake;
 mod page;
 mod rewrite;
@@ -56,6 +59,7 @@ pub struct Compiled {
     pub samples: BTreeMap<String, Samples>,
     /// What builds, and is probably a mistake.
     pub warnings: Vec<String>,
+    demands: Vec<languages::Demand>,
 }
 
 /// The data that a template is previewed with.
@@ -78,7 +82,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
     let files = Files::read(folder);
     let parsed = files.parse();
     let (mut findings, mut mistakes) = (Findings::default(), Vec::new());
-    let mut templates = BTreeMap::new();
+    let (mut templates, mut demands) = (BTreeMap::new(), Vec::new());
     for (family_name, family) in &families {
         let Some(name) = family.template.as_deref() else {
             continue;
@@ -86,7 +90,15 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
         let template = templates
             .entry(name)
             .or_insert_with(|| Template::compile(name, &files, Usage::new(&files, &parsed, is_known, &mut findings)));
-        let lacks = template.lacks(name, &files, &language_key(family.locale.as_deref().unwrap_or("en")));
+        let own = language_key(family.locale.as_deref().unwrap_or("en"));
+        demands.extend(languages::check(
+            family_name,
+            &own,
+            name,
+            template,
+            &mut findings.warnings,
+        ));
+        let lacks = template.lacks(name, &files, &own);
         let named = |lack: String| match template.languages.is_empty() {
             true => format!("{FILE}: family {family_name:?}: {lack}"),
             false => lack,
@@ -117,6 +129,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             "translations": translations(&templates, &files),
             "templates": compiled,
             "unsubscribe_page": page,
+            "has_own_page": files.get(page::FILE).is_some(),
         })
         .to_string(),
         types: families
@@ -125,6 +138,7 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
             .collect(),
         samples,
         warnings: findings.warnings.into_iter().collect(),
+        demands,
     })
 }
 

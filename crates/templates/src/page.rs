@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::files::Files;
 
-const FILE: &str = "unsubscribe.toml";
+pub(crate) const FILE: &str = "unsubscribe.toml";
 
 /// The English texts. A project may replace any of them.
 const ENGLISH: &str = include_str!("unsubscribe.toml");

@@ -18,6 +18,8 @@ pub(crate) enum Kind {
     Asked,
     /// It is handed to something that the build does not follow.
     Passed,
+    /// It is added to something that is no text of the template: a number, as a rule.
+    Summand,
     /// It is printed.
     Word,
     /// A number, or its digits as a text.
@@ -109,7 +111,7 @@ impl Shape {
                     .join(" | ");
             }
             Kind::Asked if !self.choices.is_empty() => "Word",
-            Kind::Asked | Kind::Passed | Kind::Choice | Kind::List => "unknown",
+            Kind::Asked | Kind::Passed | Kind::Summand | Kind::Choice | Kind::List => "unknown",
             Kind::Word => "Word",
             Kind::Amount => "number | string",
             Kind::Number => "number",
@@ -140,7 +142,7 @@ impl Shape {
                     .collect()
             }
             (_, Some(choice)) => json!(choice),
-            (Kind::Amount | Kind::Number, None) => json!(2),
+            (Kind::Summand | Kind::Amount | Kind::Number, None) => json!(2),
             (Kind::Time, None) => json!("2030-01-08T09:30:00Z"),
             (Kind::Currency, None) => json!("EUR"),
             (Kind::Link, None) => json!(format!("https://example.com/{name}")),

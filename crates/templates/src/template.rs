@@ -5,8 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
+use crate::fallbacks::keys;
 use crate::families::FileFamily;
-use crate::files::{Files, fallbacks};
+use crate::files::Files;
+use crate::languages::Wording;
 use crate::shape::{Kind, Shape};
 use crate::usage::{Needs, Usage};
 
@@ -28,6 +30,8 @@ const UNSUBSCRIBE_URL: &str = "unsubscribe_url";
 pub(crate) struct Template<'a> {
     /// The files of [`PARTS`] in each language; the empty one stands for files without a language.
     pub(crate) languages: BTreeMap<String, [Option<&'a str>; 3]>,
+    /// What those parts say, in each language.
+    pub(crate) wordings: BTreeMap<String, [Wording; 3]>,
     /// The files in use, by their names without a language.
     pub(crate) used: BTreeSet<&'a str>,
     data: Shape,
@@ -40,7 +44,7 @@ impl<'a> Template<'a> {
     /// Follows the template in each language that any of its files is translated into.
     pub(crate) fn compile(name: &str, files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let own = PARTS.map(|part| format!("{name}/{part}"));
-        let (mut languages, mut seen) = (BTreeMap::new(), BTreeSet::new());
+        let (mut languages, mut wordings, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
         let mut needs: Option<Needs> = None;
         loop {
             let names = own.iter().map(String::as_str).chain(usage.used.iter().copied());
@@ -51,11 +55,14 @@ impl<'a> Template<'a> {
             seen.insert(language.clone());
             let [subject, html, text] = &own;
             // Both bodies come from one language: a missing text part is made from the HTML, not taken from another language.
-            let mut bodies = fallbacks(&language).map(|wider| [html, text].map(|body| files.exactly(body, wider)));
+            let mut bodies = keys(&language, false)
+                .into_iter()
+                .map(|key| [html, text].map(|body| files.exactly(body, &key)));
             let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
             if let (Some(subject), Some([html, text])) = (files.in_language(subject, &language), bodies) {
                 let parts = [Some(subject), html, text];
-                let more = usage.mail(parts.into_iter().flatten(), &language);
+                let (more, wording) = usage.mail(parts, &language);
+                wordings.insert(language.clone(), wording);
                 needs = Some(if let Some(needs) = needs {
                     needs.either(more)
                 } else {
@@ -77,6 +84,7 @@ impl<'a> Template<'a> {
         }
         Self {
             languages,
+            wordings,
             used: usage.used,
             data,
             secret,
@@ -91,7 +99,7 @@ impl<'a> Template<'a> {
         let mut lacks: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
-        if !fallbacks(language).any(|wider| self.languages.contains_key(wider)) {
+        if !keys(language, true).iter().any(|key| self.languages.contains_key(key)) {
             let has_subject = files.in_language(&format!("{name}/subject.txt"), language).is_some();
             let file = if has_subject {
                 "body.html or body.txt"

@@ -15,7 +15,6 @@ pub mod applications;
 pub mod demo_requests;
 pub mod invitations;
 mod links;
-mod money;
 pub mod pledges;
 pub mod renewals;
 #[cfg(feature = "schemas")]

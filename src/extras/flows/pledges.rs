@@ -2,12 +2,13 @@
 
 use serde_json::{Value, json};
 
-use super::{Done, checked, intents_of, money, record_form, text};
+use super::{Done, checked, intents_of, record_form, text};
 use crate::config::Config;
 use crate::db::extras::forms::{Fact, Submission};
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
 use crate::mail::message::fields::{self, Fields};
+use crate::mail::money;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Clock as _, World};

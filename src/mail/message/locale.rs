@@ -36,17 +36,6 @@ pub fn parse(text: &str) -> Option<String> {
     parts.next().is_none().then(|| tag.join("-"))
 }
 
-/// The keys under which texts for a tag may be kept, the nearest first: `de-at`, then `de`.
-pub fn fallbacks(tag: &str) -> impl Iterator<Item = String> {
-    let wider = core::iter::successors(Some(tag), |tag| Some(tag.rsplit_once('-')?.0));
-    wider.map(str::to_ascii_lowercase)
-}
-
-/// Whether two tags name the same language, in whatever region.
-pub fn is_same_language(one: &str, other: &str) -> bool {
-    one.split('-').next() == other.split('-').next()
-}
-
 /// The value of HTML's attribute `dir` for a tag from [`parse`].
 pub fn direction(tag: &str) -> &'static str {
     let mut parts = tag.split('-');

@@ -3,6 +3,7 @@
 pub mod address;
 pub mod attachment;
 pub mod content;
+pub(crate) mod fallbacks;
 pub(crate) mod fields;
 pub mod head;
 pub mod headers;

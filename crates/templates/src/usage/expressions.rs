@@ -2,7 +2,6 @@
 
 use minijinja::machinery::Span;
 use minijinja::machinery::ast::{BinOp, BinOpKind, CallArg, Expr, UnaryOpKind};
-use serde_json::json;
 
 use super::{Meaning, Usage};
 use crate::Callable;
@@ -20,6 +19,8 @@ pub(super) enum Use {
     Needed,
     /// Its items do.
     Looped,
+    /// It is an amount of money that is made with `+`, which would join two texts of digits.
+    Counted,
 }
 
 impl Use {
@@ -37,17 +38,19 @@ impl<'a> Usage<'a, '_> {
     /// Notes the use of an expression, and has the Worker check its value if that is needed and comes from the data.
     pub(super) fn expression(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
         let meaning = self.meaning(expression, usage, kind);
-        let is_needed = matches!(usage, Use::Needed | Use::Looped);
+        let is_needed = matches!(usage, Use::Needed | Use::Looped | Use::Counted);
         self.note(&meaning, is_needed, kind);
         let is_checked_within = matches!(expression, Expr::IfExpr(_) | Expr::BinOp(_));
-        if is_needed && !is_checked_within && matches!(meaning, Meaning::Data(_) | Meaning::Unknown) {
+        // Asking about a value or making a text of it cannot fail.
+        let may_fail = is_needed || !matches!(kind, Kind::Asked | Kind::Word);
+        if may_fail && !is_checked_within && matches!(meaning, Meaning::Data(_) | Meaning::Unknown) {
             let check = match (usage, kind) {
+                (Use::Asked | Use::Passed, _) => "_seen",
                 (Use::Looped, _) => "_looped",
-                (_, Kind::Number) => "_number",
+                (Use::Counted, _) | (_, Kind::Number) => "_number",
                 _ => "_needed",
             };
-            let text = format!("|{check}({})", json!(written(expression)));
-            self.edit(Edit::insert(expression.span().end_offset as usize, 0, text));
+            self.check(check, expression, &meaning, kind, "");
         }
         meaning
     }
@@ -64,8 +67,11 @@ impl<'a> Usage<'a, '_> {
 
     pub(super) fn meaning(&mut self, expression: &'a Expr<'a>, usage: Use, kind: Kind) -> Meaning<'a> {
         match expression {
-            Expr::Const(_) => {}
+            Expr::Const(_) => {
+                self.wording.has_words |= usage != Use::Asked && kind <= Kind::Word && has_letters(expression)
+            }
             Expr::Var(name) => {
+                self.wording.reads_language |= matches!(name.id, "lang" | "locale");
                 return match self.look_up(name.id) {
                     Some(Meaning::Lacking(module, member)) => self.export(module, member, name.span()),
                     meaning => meaning.unwrap_or(Meaning::Data(vec![name.id.to_owned()])),
@@ -104,6 +110,11 @@ impl<'a> Usage<'a, '_> {
                 UnaryOpKind::Neg => {
                     let number = self.meaning(&operation.expr, usage, Kind::Number);
                     self.note(&number, true, Kind::Number);
+                    // A filter binds less tightly than the sign.
+                    if let Some(start) = start_of_path(&operation.expr) {
+                        self.edit(Edit::insert(start, 2, "("));
+                        self.check("_seen", &operation.expr, &number, Kind::Number, ")");
+                    }
                 }
             },
             Expr::BinOp(operation) => return self.operation(operation, operation.span(), usage, kind),
@@ -218,7 +229,9 @@ impl<'a> Usage<'a, '_> {
                 return Meaning::Own;
             }
             BinOpKind::Concat => ([usage.of_parts(); 2], Kind::Word),
-            BinOpKind::Add => ([Use::Needed; 2], Kind::Passed),
+            BinOpKind::Add if has_text(left) || has_text(right) => ([Use::Needed; 2], Kind::Passed),
+            BinOpKind::Add if usage == Use::Counted => ([usage; 2], Kind::Summand),
+            BinOpKind::Add => ([Use::Needed; 2], Kind::Summand),
             BinOpKind::Sub
             | BinOpKind::Mul
             | BinOpKind::Div
@@ -274,12 +287,17 @@ pub(super) fn value_of<'a>(argument: &'a CallArg<'a>) -> &'a Expr<'a> {
     value
 }
 
-/// The names at the end of an expression, such as `offer.name`. The Worker completes a path with them.
-fn written(expression: &Expr<'_>) -> String {
+/// Whether an expression is a text of the template, or joins one to something.
+fn has_text(expression: &Expr<'_>) -> bool {
     match expression {
-        Expr::GetAttr(member) => format!("{}.{}", written(&member.expr), member.name),
-        other => name_of(other).unwrap_or_default().to_owned(),
+        Expr::BinOp(operation) => has_text(&operation.left) || has_text(&operation.right),
+        other => other.as_const().is_some_and(|value| value.as_str().is_some()),
     }
+}
+
+fn has_letters(constant: &Expr<'_>) -> bool {
+    let value = constant.as_const().unwrap_or_default();
+    value.as_str().is_some_and(|text| text.contains(char::is_alphabetic))
 }
 
 /// Where a name with its members, such as `offer.name`, begins.

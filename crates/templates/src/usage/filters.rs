@@ -1,11 +1,12 @@
 //! What each filter says about the value that it takes.
 
 use minijinja::machinery::Span;
-use minijinja::machinery::ast::{CallArg, Filter};
+use minijinja::machinery::ast::{BinOpKind, CallArg, Expr, Filter};
 
 use super::expressions::{Use, value_of};
 use super::{Meaning, Usage};
 use crate::Callable;
+use crate::languages::{Plural, WHAT};
 use crate::shape::{ITEM, Kind};
 
 fn kind_taken_by(filter: &str) -> Kind {
@@ -45,10 +46,17 @@ impl<'a> Usage<'a, '_> {
         } else {
             usage.of_parts()
         };
-        let value = filter
-            .expr
-            .as_ref()
-            .map_or(Meaning::Own, |value| self.expression(value, parts, taken));
+        let value = match &filter.expr {
+            Some(value @ Expr::BinOp(sum)) if name == "money" && matches!(sum.op, BinOpKind::Add) => {
+                self.expression(value, Use::Counted, taken)
+            }
+            Some(value) => self.expression(value, parts, taken),
+            None => Meaning::Own,
+        };
+        let (had_words, is_format) = (
+            self.wording.has_words,
+            matches!(name, "money" | "number") || taken == Kind::Time,
+        );
         for (position, argument) in filter.args.iter().enumerate() {
             let kind = if (name, position) == ("money", 0) {
                 Kind::Currency
@@ -58,6 +66,21 @@ impl<'a> Usage<'a, '_> {
             // The arguments of a test are compared, not printed.
             let is_test = name.starts_with("select") || name.starts_with("reject");
             self.expression(value_of(argument), if is_test { Use::Asked } else { parts }, kind);
+        }
+        if is_format {
+            // Its arguments are options, and no words.
+            (self.wording.has_formats, self.wording.has_words) = (true, had_words);
+        }
+        if name == "plural" {
+            let form = |argument: &CallArg<'_>| match argument {
+                CallArg::Kwarg(form, _) => Some((*form).to_owned()),
+                _ => None,
+            };
+            let forms = filter.args.iter().map(form).collect::<Option<_>>();
+            let warning = self.describe(self.file, span, WHAT);
+            self.wording
+                .plurals
+                .extend(forms.map(|forms| Plural { warning, forms }));
         }
         if name == "refuse" {
             self.note(&value, true, taken);

@@ -10,6 +10,7 @@
 )]
 
 mod calls;
+mod checks;
 mod expressions;
 mod filters;
 mod statements;
@@ -21,6 +22,7 @@ use minijinja::machinery::Span;
 use minijinja::machinery::ast::{Block, Expr, Macro, Stmt};
 
 use crate::files::{Files, Parsed};
+use crate::languages::Wording;
 use crate::rewrite::Edit;
 use crate::shape::{Kind, Path, Shape};
 use crate::{Callable, mistake};
@@ -89,6 +91,8 @@ pub(crate) struct Usage<'a, 'f> {
     /// The values at the top of the data that are tested with `is defined`.
     pub(crate) tested: BTreeSet<String>,
     language: String,
+    /// What the part that is being followed says.
+    wording: Wording,
     file: &'a str,
     scopes: Vec<Scope<'a>>,
     modules: BTreeMap<&'a str, Scope<'a>>,
@@ -121,6 +125,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             used: BTreeSet::new(),
             tested: BTreeSet::new(),
             language: String::new(),
+            wording: Wording::default(),
             file: "",
             scopes: Vec::new(),
             modules: BTreeMap::new(),
@@ -135,13 +140,14 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     /// Follows the parts of a mail in one language.
-    pub(crate) fn mail(&mut self, parts: impl IntoIterator<Item = &'a str>, language: &str) -> Needs {
+    pub(crate) fn mail(&mut self, parts: [Option<&'a str>; 3], language: &str) -> (Needs, [Wording; 3]) {
         language.clone_into(&mut self.language);
-        for part in parts {
+        let wordings = parts.map(|part| {
             self.scopes = vec![Scope::new()];
-            self.include(part);
-        }
-        take(&mut self.needs)
+            part.into_iter().for_each(|part| self.include(part));
+            take(&mut self.wording)
+        });
+        (take(&mut self.needs), wordings)
     }
 
     /// Follows a file and its layouts, with blocks of their own.
@@ -174,6 +180,9 @@ impl<'a, 'f> Usage<'a, 'f> {
             Some(Ok(_)) | None => return,
         };
         self.findings.edits.entry(file.to_owned()).or_default();
+        if self.files.is_translation(file) {
+            self.wording.translations.push(file.to_owned());
+        }
         self.within(file, "", |usage| {
             usage.collect_blocks(statements);
             usage.statements(statements);

@@ -47,7 +47,8 @@ impl<'a> Usage<'a, '_> {
                 self.warn_of_lost_text(span);
             }
             Stmt::Block(block) if is_printed => self.print_block(block.name, 0),
-            Stmt::EmitRaw(_) | Stmt::Block(_) | Stmt::Template(_) => {}
+            Stmt::EmitRaw(text) => self.wording.has_words |= text.raw.contains(char::is_alphabetic),
+            Stmt::Block(_) | Stmt::Template(_) => {}
             Stmt::IfCond(choice) => {
                 self.expression(&choice.expr, Use::Asked, Kind::Asked);
                 let then = self.branch(|usage| {
@@ -147,6 +148,9 @@ impl<'a> Usage<'a, '_> {
             self.scopes.push(Scope::new());
             self.captured(|usage| usage.include(name));
             let file = self.files.in_language(name, &self.language).unwrap_or(name);
+            if self.files.is_translation(file) && self.open.first().is_some_and(|(part, _)| *part == self.file) {
+                self.wording.imports.push(file.to_owned());
+            }
             self.modules.insert(file, self.scopes.pop().unwrap_or_default());
             module = self.parsed.get(file).is_some_and(Result::is_ok).then_some(file);
         }

@@ -1,0 +1,112 @@
+//! Warns of what a template lacks in one of its languages.
+
+use std::collections::BTreeSet;
+
+use crate::Compiled;
+use crate::fallbacks::{is_same_language, keys};
+use crate::families::FILE;
+use crate::template::Template;
+
+/// What the walk through one part of a mail met.
+#[derive(Clone, Default)]
+pub(crate) struct Wording {
+    /// The translated files.
+    pub(crate) translations: Vec<String>,
+    /// Those of them that the part itself imports.
+    pub(crate) imports: Vec<String>,
+    /// Whether it has words of its own, beside values.
+    pub(crate) has_words: bool,
+    /// Whether it reads `lang` or `locale`, and so may choose its words itself.
+    pub(crate) reads_language: bool,
+    /// Whether it writes a time, a number or an amount.
+    pub(crate) has_formats: bool,
+    pub(crate) plurals: Vec<Plural>,
+}
+
+/// One use of the filter `plural`.
+#[derive(Clone)]
+pub(crate) struct Plural {
+    /// A warning at its place, with [`WHAT`] in place of what is wrong.
+    pub(crate) warning: String,
+    pub(crate) forms: Vec<String>,
+}
+
+pub(crate) const WHAT: &str = "\0";
+
+/// What a family's template asks of the platform in one language.
+pub(crate) struct Demand {
+    language: String,
+    /// Where the project names that language, if the template has formats.
+    formats: Option<String>,
+    plurals: Vec<Plural>,
+}
+
+/// Returns a family's demands in each language, and warns of each subject that stays untranslated.
+pub(crate) fn check(
+    family: &str,
+    own: &str,
+    name: &str,
+    template: &Template<'_>,
+    warnings: &mut BTreeSet<String>,
+) -> Vec<Demand> {
+    let mut demands = Vec::new();
+    let default = keys(own, true)
+        .into_iter()
+        .find(|key| template.wordings.contains_key(key));
+    for (key, parts @ [subject, bodies @ ..]) in &template.wordings {
+        if key.is_empty() && default.as_ref() != Some(key) {
+            continue;
+        }
+        let language = if key.is_empty() { own } else { key };
+        // Layouts and included files are shared: they may be translated for the sake of other templates.
+        let is_of_template = |file: &&String| file.starts_with(&format!("{name}/"));
+        let body = bodies.iter().flat_map(|body| &body.translations).find(is_of_template);
+        let body = body.or(bodies.iter().flat_map(|body| &body.imports).next());
+        let is_untranslated = subject.has_words && subject.translations.is_empty() && !subject.reads_language;
+        if let Some(body) = body.filter(|_| is_untranslated && !is_same_language(language, own)) {
+            let spelt = body.rsplit('.').nth(1).unwrap_or(language);
+            warnings.insert(format!(
+                "templates/{body}: the body is translated, and the subject is not. Write templates/{name}/subject.{spelt}.txt."
+            ));
+        }
+        let file = body.or(parts.iter().flat_map(|part| &part.translations).next());
+        let place = file.map_or(format!("{FILE}: family {family:?}"), |file| format!("templates/{file}"));
+        demands.push(Demand {
+            language: language.to_owned(),
+            formats: parts.iter().any(|part| part.has_formats).then_some(place),
+            plurals: parts.iter().flat_map(|part| part.plurals.clone()).collect(),
+        });
+    }
+    demands
+}
+
+impl Compiled {
+    /// Adds the warnings that depend on the platform. For a language, `substitute` names the one whose formats the Worker takes in
+    /// its place, and `forms` gives the plural forms that it needs.
+    pub fn warn_of_languages(
+        &mut self,
+        substitute: &dyn Fn(&str) -> Option<&'static str>,
+        forms: &dyn Fn(&str) -> Vec<String>,
+    ) {
+        let mut warnings = BTreeSet::new();
+        for demand in &self.demands {
+            let language = &demand.language;
+            if let Some((place, other)) = demand.formats.as_ref().zip(substitute(language)) {
+                warnings.insert(format!(
+                    "{place}: Cloudflare Workers have no formats for {language}, so times, numbers and amounts are written in \
+                     {other}. To avoid that, have the app send them as ready texts, and print those without a filter."
+                ));
+            }
+            for plural in &demand.plurals {
+                let mut lacking = forms(language);
+                lacking.retain(|form| !plural.forms.contains(form));
+                if !lacking.is_empty() {
+                    let cure = Vec::from_iter(lacking.iter().map(|form| format!("{form}=\"…\""))).join(", ");
+                    let what = format!("this plural lacks forms that {language} needs. Add {cure}.");
+                    warnings.insert(plural.warning.replacen(WHAT, &what, 1));
+                }
+            }
+        }
+        self.warnings.extend(warnings);
+    }
+}

@@ -1,0 +1,79 @@
+//! Which texts serve the reader of a language. `crates/templates` compiles this file too, so it uses nothing else of the Worker.
+//!
+//! Texts are kept under keys: language tags in lower case, and the empty key for the files without a language.
+
+/// Codes that name one language.
+const SAME: [[&str; 2]; 5] = [["he", "iw"], ["id", "in"], ["yi", "ji"], ["fil", "tl"], ["nb", "no"]];
+
+/// Languages with two scripts: the usual one, the other, and the regions that use the other (CLDR's likely subtags).
+const SCRIPTS: [(&str, &str, &str, &str); 6] = [
+    ("zh", "hans", "hant", "au bn gb gf hk id mo pa pf ph sr th tw us vn"),
+    ("sr", "cyrl", "latn", "me ro tr"),
+    ("az", "latn", "arab", "iq ir"),
+    ("pa", "guru", "arab", "pk"),
+    ("sd", "arab", "deva", "in"),
+    ("uz", "latn", "arab", "af"),
+];
+
+/// Who can read which other texts where there are none of their own. The first row that fits counts.
+const NEIGHBOURS: [(&str, &[&str]); 5] = [
+    ("zh-mo", &["zh-hk", "zh-hant-hk", "zh-tw", "zh-hant-tw"]),
+    (
+        "zh-hant",
+        &["zh-tw", "zh-hant-tw", "zh-hk", "zh-hant-hk", "zh-mo", "zh-hant-mo"],
+    ),
+    ("zh-hans", &["zh-cn", "zh-hans-cn", "zh-sg", "zh-hans-sg"]),
+    ("nn", &["nb", "no", "nb-no", "no-no"]),
+    ("nb", &["nn", "nn-no"]),
+];
+
+/// The keys to look for, the best first. `is_own` says that the files without a language are in this one.
+///
+/// The empty key is always among them. What follows it serves only where there are no such files.
+pub(crate) fn keys(tag: &str, is_own: bool) -> Vec<String> {
+    let mut keys = spellings(tag);
+    let row = NEIGHBOURS.iter().find(|(of, _)| keys.iter().any(|key| key == of));
+    let neighbours = row.into_iter().flat_map(|(_, neighbours)| *neighbours);
+    keys.extend(is_own.then(String::new));
+    keys.extend(neighbours.map(|key| (*key).to_owned()));
+    keys.push(String::new());
+    keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
+    keys
+}
+
+/// Whether two tags name the same language, in whatever region. Simplified and traditional Chinese count as two.
+pub(crate) fn is_same_language(one: &str, other: &str) -> bool {
+    let others = spellings(other);
+    spellings(one).iter().any(|key| others.contains(key))
+}
+
+/// The keys of the tag's own language, from narrow to wide: `de-at`, `de`; `zh-hant-tw`, `zh-tw`, `zh-hant`.
+fn spellings(tag: &str) -> Vec<String> {
+    let tag = tag.to_ascii_lowercase();
+    let mut parts = tag.split('-').peekable();
+    let language = parts.next().unwrap_or_default();
+    let script = parts.next_if(|part| part.len() == 4 && part.starts_with(char::is_alphabetic));
+    let rest = Vec::from_iter(parts);
+    let region = rest.first().copied().unwrap_or_default();
+    let scripts = SCRIPTS.iter().find(|(name, ..)| *name == language);
+    let likely = scripts.map(|&(_, usual, other, regions)| {
+        let is_other = regions.split(' ').any(|known| known == region);
+        if is_other { other } else { usual }
+    });
+    let script = script.or(likely);
+    let same = SAME.iter().filter(|codes| codes.contains(&language)).flatten().copied();
+    let mut keys = Vec::new();
+    for code in [language].into_iter().chain(same.filter(|code| *code != language)) {
+        for narrower in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
+            let key = |start: &[&str]| [start, narrower].concat().join("-");
+            keys.extend(script.map(|script| key(&[code, script])));
+            // A key without a script has the likely one. The bare language serves all but readers of traditional Chinese.
+            let fits = match narrower {
+                [] => code != "zh" || script == Some("hans"),
+                _ => likely.is_none() || script == likely,
+            };
+            keys.extend(fits.then(|| key(&[code])));
+        }
+    }
+    keys
+}

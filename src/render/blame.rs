@@ -1,0 +1,208 @@
+//! Finds the value that is at fault where rendering fails.
+//!
+//! The engine's errors name no place in the data. So a part that fails is rendered once more, with data that note each look-up and
+//! checks that note each operand. Where several values may be at fault, the place is that of what holds them all.
+
+use std::error::Error as _;
+
+use minijinja::value::ValueKind;
+use minijinja::{Error, ErrorKind, Value};
+
+use crate::render::data::{LookUp, Notes, Operand, Refusal, place_of_object};
+use crate::render::error::{InvalidData, RenderError, breaks_line};
+
+/// A value's path in the data.
+type Place = Vec<String>;
+
+/// The step by which the build names any item of a list.
+pub(super) const ITEM: &str = "[]";
+
+/// Says what went wrong and with which value. `error` is that of the first rendering, and `again` that of the watched one.
+pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> InvalidData {
+    let error = innermost(error);
+    let refusal = again.map_or(error, innermost).source();
+    let refusal = refusal.and_then(|source| source.downcast_ref::<Refusal>());
+    // The engine writes "`offer.name` is undefined".
+    let missing = error.detail().filter(|detail| detail.contains("` is undefined"));
+    let missing = missing.and_then(|detail| detail.split('`').nth(1));
+    let code = refusal.map_or_else(|| code_of(error.kind(), missing.is_some()), |refusal| refusal.error);
+    let site = refusal.map_or("", |refusal| &refusal.site);
+    let expression = expression_of(error).unwrap_or_default();
+    let place = match refusal.map(|refusal| &refusal.value) {
+        _ if matches!(code, RenderError::LetterTooLarge | RenderError::TemplateFailed) => None,
+        Some(value) if !value.is_undefined() => origin(notes, value, if site.is_empty() { expression } else { site })
+            .or_else(|| among_operands(notes, expression, code))
+            .or_else(|| made_from(notes, value.as_str()?)),
+        None if error.kind() == ErrorKind::CannotUnpack => notes.look_ups.last().map(LookUp::place),
+        None if missing.is_none() => among_operands(notes, expression, code),
+        Some(_) | None => {
+            let written = site.split(' ').next().unwrap_or_default();
+            let written = missing.filter(|missing| !written.contains(missing)).unwrap_or(written);
+            gap(notes, written).or_else(|| among_operands(notes, expression, code))
+        }
+    };
+    InvalidData {
+        error: code,
+        place: place.unwrap_or_default(),
+        source: error
+            .name()
+            .zip(error.line())
+            .map(|(file, line)| (file.to_owned(), line)),
+    }
+}
+
+fn innermost(error: &Error) -> &Error {
+    let inner = error.source().and_then(|source| source.downcast_ref::<Error>());
+    inner.map_or(error, innermost)
+}
+
+/// The text of the expression that failed. The engine marks a filter or a call without what it is applied to.
+fn expression_of(error: &Error) -> Option<&str> {
+    let source = error.template_source()?;
+    let Some(range) = error.range() else {
+        return source.lines().nth(error.line()?.checked_sub(1)?);
+    };
+    if let Some(tag) = source.get(range.clone()).filter(|text| text.starts_with('{')) {
+        return Some(tag);
+    }
+    let (mut start, mut depth) = (range.start, 0_usize);
+    for (at, character) in source.get(..range.start)?.char_indices().rev() {
+        let is_beside_bar = || {
+            let (before, after) = source.split_at_checked(at).unwrap_or_default();
+            before.trim_end().ends_with('|') || after.trim_start().starts_with('|')
+        };
+        match character {
+            ')' | ']' | '}' => depth += 1,
+            '(' | '[' | '{' if depth > 0 => depth -= 1,
+            '|' | '.' | '_' => {}
+            _ if depth > 0 || character.is_alphanumeric() || (character.is_whitespace() && is_beside_bar()) => {}
+            _ => break,
+        }
+        start = at;
+    }
+    source.get(start..range.end)
+}
+
+/// Whether some text of a template has the name that was looked up.
+fn is_named(look_up: &LookUp, text: &str) -> bool {
+    let mut names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
+    match look_up.key.as_str() {
+        Some(key) => !key.is_empty() && names.any(|name| name == key),
+        None => text.contains(ITEM) || text.contains(&format!("[{}]", look_up.key)),
+    }
+}
+
+/// The place of a missing value. Where `offer` is missing, it is that of what the template prints: `offer.name`.
+fn gap(notes: &Notes, written: &str) -> Option<Place> {
+    let recent = || notes.look_ups.iter().rev();
+    let absent = recent().find(|look_up| look_up.found.is_undefined() && is_named(look_up, written));
+    // Or a text, a number or null stands where the template looks for members.
+    let (holders, _) = written.rsplit_once('.').unwrap_or_default();
+    let flat = || {
+        let holder = recent().find(|look_up| look_up.key.is_number() || is_named(look_up, holders));
+        holder.filter(|look_up| !holders.is_empty() && look_up.found.kind() != ValueKind::Map)
+    };
+    let look_up = absent.or_else(flat)?;
+    let key = look_up.key.as_str();
+    let rest = written.split('.').skip_while(|name| Some(*name) != key).skip(1);
+    Some(look_up.place().into_iter().chain(rest.map(str::to_owned)).collect())
+}
+
+/// Where a value stands in the data; `None` for one that the template made. Texts, lists and maps are known by their identity.
+/// Of equal numbers, booleans or nulls it is the last that `names` has.
+fn origin(notes: &Notes, value: &Value, names: &str) -> Option<Place> {
+    if value.as_object().is_some() {
+        return place_of_object(value);
+    }
+    let is_it = |look_up: &&LookUp| match value.as_str().zip(look_up.found.as_str()) {
+        Some((text, found)) => core::ptr::eq(text, found),
+        None => look_up.found.kind() == value.kind() && look_up.found == *value,
+    };
+    let equal = || notes.look_ups.iter().rev().filter(is_it);
+    let named = equal().find(|look_up| is_named(look_up, names));
+    named
+        .map(LookUp::place)
+        .or_else(|| holder_of(equal().map(LookUp::place)))
+}
+
+/// The place of the operands that an expression may have failed for.
+fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<Place> {
+    let mut operands: Vec<&Operand> = Vec::new();
+    for operand in notes.operands.iter().rev() {
+        // What follows is of another expression, or of an earlier round of a loop.
+        let is_repeated = operands.iter().any(|later| later.site == operand.site);
+        if is_repeated || !expression.contains(&format!("\"{}\"", operand.site)) {
+            break;
+        }
+        operands.push(operand);
+    }
+    let Some(last) = operands.first().copied() else {
+        let last = notes.look_ups.last().filter(|look_up| is_named(look_up, expression));
+        return last.map(LookUp::place);
+    };
+    let fits = |operand: &Operand| match code {
+        RenderError::SubjectInvalid => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
+        _ => fits(operand),
+    };
+    // Those of a wrong type; or those whose type the build cannot tell; or a divisor of zero.
+    let has_misfit = operands.iter().any(|operand| fits(operand) == Some(false));
+    operands.retain(|operand| fits(operand) == has_misfit.then_some(false));
+    if operands.is_empty() && last.value == Value::from(0) && expression.contains(['/', '%']) {
+        operands.push(last);
+    }
+    let places = operands.iter().filter(|operand| !operand.value.is_undefined());
+    holder_of(places.filter_map(|operand| origin(notes, &operand.value, &operand.site)))
+}
+
+/// Whether an operand has the type that the build's sign asks for; `None` where that is not known.
+fn fits(operand: &Operand) -> Option<bool> {
+    let is_number = operand.value.is_number();
+    match operand.site.split(' ').nth(1)?.chars().next()? {
+        '#' => Some(is_number),
+        '$' => Some(is_number || operand.value.as_str().is_some_and(|text| text.parse::<f64>().is_ok())),
+        '!' => Some(true),
+        _ => None,
+    }
+}
+
+/// The place of the text that an earlier tag has made this one from, by calculating with it or by tidying it.
+fn made_from(notes: &Notes, made: &str) -> Option<Place> {
+    let is_source = |operand: &&Operand| {
+        operand.value.as_str().is_some_and(|text| match fits(operand) {
+            Some(false) => made.contains(text) || made.is_empty(),
+            Some(true) | None => made.trim().eq_ignore_ascii_case(text.trim()),
+        })
+    };
+    let mut sources = notes.operands.iter().rev().filter(is_source);
+    sources.find_map(|operand| origin(notes, &operand.value, ""))
+}
+
+/// The longest path that all of these begin with.
+fn holder_of(places: impl Iterator<Item = Place>) -> Option<Place> {
+    places.reduce(|mut common, place| {
+        common.truncate(
+            common
+                .iter()
+                .zip(&place)
+                .take_while(|(one, other)| one == other)
+                .count(),
+        );
+        common
+    })
+}
+
+fn code_of(kind: ErrorKind, is_about_missing_value: bool) -> RenderError {
+    use ErrorKind::{CannotUnpack, InvalidOperation, OutOfFuel, UndefinedError, UnknownMethod, WriteFailure};
+    if matches!(kind, OutOfFuel | WriteFailure) {
+        RenderError::LetterTooLarge
+    } else if kind == UndefinedError || is_about_missing_value {
+        RenderError::DataIncomplete
+    } else if matches!(
+        kind,
+        InvalidOperation | UnknownMethod | CannotUnpack | ErrorKind::TemplateNotFound
+    ) {
+        RenderError::DataInvalid
+    } else {
+        RenderError::TemplateFailed
+    }
+}

@@ -1,0 +1,148 @@
+//! The filters `date`, `time` and `datetime`. They follow the mail's language and time zone.
+
+use minijinja::value::Kwargs;
+use minijinja::{Environment, Error, ErrorKind, State, Value};
+use serde_json::{Map, Value as Json, json};
+
+use crate::mail::time::Millis;
+use crate::ports::intl::Formatter;
+use crate::render::engine::Setting;
+use crate::render::formats::{call, invalid, options_of};
+
+/// A Unix time below this is in seconds: as milliseconds it would lie before 1974.
+const SECONDS_MAX: f64 = 1e11;
+/// The platform knows no time beyond this, in Unix ms.
+const TIME_MS_MAX: f64 = 8.64e15;
+
+/// The options that name a style for the date, and for the time of day.
+const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
+/// The options that name a main part of the date, and of the time of day.
+const MAIN_PARTS: [&[&str]; 2] = [&["weekday", "year", "month", "day"], &["hour", "minute"]];
+/// The options that name a part which only goes with others.
+const FURTHER_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
+
+/// 2033-04-05T06:07:00Z in Unix ms. How a style writes it shows which parts it fills up with zeros.
+const PROBE_MS: i64 = 1_996_294_020_000;
+
+pub(super) fn add_to(engine: &mut Environment<'static>) {
+    for (name, defaults) in [
+        ("date", [Some("long"), None]),
+        ("time", [None, Some("short")]),
+        ("datetime", [Some("long"), Some("short")]),
+    ] {
+        engine.add_filter(
+            name,
+            move |state: &State<'_, '_>, value: &Value, style: Option<&str>, named: Kwargs| {
+                time(state, value, style, defaults, &named)
+            },
+        );
+    }
+}
+
+fn time(
+    state: &State<'_, '_>,
+    value: &Value,
+    style: Option<&str>,
+    defaults: [Option<&str>; 2],
+    named: &Kwargs,
+) -> Result<String, Error> {
+    let at = unix_ms(value).filter(|(at, _)| at.abs() <= TIME_MS_MAX);
+    let (at, is_instant) = at.ok_or_else(|| invalid(value))?;
+    let mut options = options_of(named)?;
+    let names = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
+    let has_parts = MAIN_PARTS.into_iter().any(names) || names(&FURTHER_PARTS);
+    // Options replace the default only if they name a main part of each half that the filter writes, and no style.
+    let mut halves = defaults.iter().zip(MAIN_PARTS);
+    if style.is_some() || names(&STYLES) || halves.any(|(default, parts)| default.is_some() && !names(parts)) {
+        let styles = match defaults {
+            [None, time] => [None, style.or(time)],
+            [date, time] => [style.or(date), time],
+        };
+        for (name, style) in STYLES.into_iter().zip(styles) {
+            if let Some(style) = style {
+                options.entry(name).or_insert(json!(style));
+            }
+        }
+        if has_parts {
+            spell_out_styles(state, &mut options)?;
+        }
+    }
+    let zone = options
+        .remove("timeZone")
+        .unwrap_or(json!(Setting::of(state)?.time_zone));
+    options.insert("timeZone".to_owned(), if is_instant { zone } else { json!("UTC") });
+    call(state, Formatter::DateTime, &options.into(), &json!(at))
+}
+
+/// Replaces the styles with the parts that they write, because the platform takes no part beside a style.
+fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> Result<(), Error> {
+    for name in STYLES {
+        let Some(style) = options.remove(name) else { continue };
+        let mut plain = Map::from_iter([
+            (name.to_owned(), style.clone()),
+            ("timeZone".to_owned(), json!("UTC")),
+            ("calendar".to_owned(), json!("gregory")),
+            ("numberingSystem".to_owned(), json!("latn")),
+        ]);
+        for clock in ["hour12", "hourCycle"] {
+            plain.extend(options.get(clock).map(|value| (clock.to_owned(), value.clone())));
+        }
+        let probe = call(state, Formatter::DateTime, &plain.into(), &json!(PROBE_MS))?;
+        let digits = |padded: &str| if probe.contains(padded) { "2-digit" } else { "numeric" };
+        let style = style.as_str().ok_or(ErrorKind::InvalidOperation)?;
+        let parts = if name == "dateStyle" {
+            let month = match style {
+                "full" | "long" => "long",
+                "medium" if !probe.contains('4') => "short",
+                _ => digits("04"),
+            };
+            [
+                ("weekday", (style == "full").then_some("long")),
+                ("year", Some(if probe.contains("2033") { "numeric" } else { "2-digit" })),
+                ("month", Some(month)),
+                ("day", Some(digits("05"))),
+            ]
+        } else {
+            let has_seconds = style != "short" || options.contains_key("fractionalSecondDigits");
+            let zone = match style {
+                "full" => Some("long"),
+                "long" => Some("short"),
+                _ => None,
+            };
+            [
+                ("hour", Some(digits("06"))),
+                ("minute", Some("2-digit")),
+                ("second", has_seconds.then_some("2-digit")),
+                ("timeZoneName", zone),
+            ]
+        };
+        for (part, form) in parts {
+            if let Some(form) = form {
+                options.entry(part).or_insert(json!(form));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Reads a time, and whether it is an instant. A day, or a time without an offset, is printed as it is written in every zone.
+fn unix_ms(value: &Value) -> Option<(f64, bool)> {
+    let Some(text) = value.as_str() else {
+        let number = f64::try_from(value.clone()).ok().filter(|_| value.is_number())?;
+        return Some((
+            if number.abs() < SECONDS_MAX {
+                number * 1_000.0
+            } else {
+                number
+            },
+            true,
+        ));
+    };
+    let mut completed = ["", "Z", ":00Z", "T00:00:00Z"].into_iter();
+    completed.find_map(|rest| {
+        Some((
+            Millis::parse_rfc3339(&format!("{text}{rest}")).ok()?.get() as f64,
+            rest.is_empty(),
+        ))
+    })
+}

@@ -1,0 +1,143 @@
+// Amounts, times and plurals as the build writes them, held against the formats that workerd has.
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
+import { root } from '../../npm/lib/paths.mjs';
+import { compileProject } from '../../npm/lib/project.mjs';
+
+const AT = '2027-01-08T09:30:00Z';
+
+/** Compiles a project with one template, whose files these are. */
+function build(files, rules = '') {
+  const home = mkdtempSync(join(tmpdir(), 'sealpost-formats-'));
+  try {
+    mkdirSync(join(home, 'templates/tea'), { recursive: true });
+    writeFileSync(join(home, 'families.toml'), `[family.tea]\nkey = ["id"]\ntemplate = "tea"\n${rules}`);
+    const all = { 'subject.txt': 'Tea', 'sample.json': JSON.stringify({ data: { at: AT, count: 2 } }), ...files };
+    for (const [name, text] of Object.entries(all)) writeFileSync(join(home, 'templates/tea', name), text);
+    return compileProject(home);
+  } finally {
+    rmSync(home, { recursive: true });
+  }
+}
+
+/** What each expression prints. The platform chooses the kind of space. */
+function printed(expressions, locale = 'en') {
+  const { previews } = build({ 'body.txt': expressions.map((expression) => `{{ ${expression} }}`).join('\n') }, `locale = "${locale}"`);
+  return previews[0].text.replaceAll(/[\u00a0\u202f]/g, ' ').split('\n');
+}
+
+function assertPrints(cases, locale) {
+  const expressions = Object.keys(cases);
+  assert.deepEqual(Object.fromEntries(printed(expressions, locale).map((text, at) => [expressions[at], text])), cases);
+}
+
+/** Runs a function in workerd. */
+async function inWorkerd(work, ...values) {
+  const script = `export default { fetch: () => Response.json((${work})(...${JSON.stringify(values)})) };`;
+  const runtime = new Miniflare(convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, modules: true, compatibilityDate: '2026-11-01', script }));
+  try {
+    return await (await runtime.dispatchFetch('http://127.0.0.1/')).json();
+  } finally {
+    await runtime.dispose();
+  }
+}
+
+test('an amount has the minor unit of ISO 4217, and is rounded to nothing coarser', () => {
+  assertPrints({
+    '499000|money("HUF", minor=true)': 'HUF 4,990',
+    '499050|money("huf", minor=true)': 'HUF 4,990.50',
+    '499050|money("HUF", minor=1, minimumFractionDigits=0)': 'HUF 4,990.5',
+    '499050|money("HUF", minor=true, maximumFractionDigits=0)': 'HUF 4,991',
+    '"4990.50"|money("HUF", minor=false)': 'HUF 4,990.50',
+    '499001|money("IDR", minor=true)': 'IDR 4,990.01',
+    '499000|money("COP", minor=true)': 'COP 4,990',
+    '499000|money("TWD", minor=true)': 'NT$4,990.00',
+    '499000|money("ISK", minor=true)': 'ISK 499,000',
+    '499000|money("jpy", minor=true)': '¥499,000',
+    '499000|money("KWD", minor=true)': 'KWD 499.000',
+    '-499001|money("IQD", minor=true)': '-IQD 499.001',
+    '499001|money("CLF", minor=true)': 'CLF 49.9001',
+    '499000|money("ZZZ", minor=true)': 'ZZZ 4,990.00',
+    '"900719925474099301"|money("EUR", minor=true)': '€9,007,199,254,740,993.01',
+    '(19.99 * 1.19)|money("EUR")': '€23.79',
+  });
+});
+
+test('an option adds to a time or changes it, unless the options name its parts', () => {
+  const manual = readFileSync(join(root, 'docs/templates.md'), 'utf8').matchAll(/^\| `(date[^`]*)` \| `(.*)` \|$/gm);
+  assertPrints({
+    ...Object.fromEntries([...manual].map(([, filter, text]) => [`at|${filter}`, text])),
+    'at|datetime(timeZoneName="short", timeZone="America/New_York", hour12=false)': 'January 8, 2027 at 04:30 EST',
+    'at|datetime("short", timeZoneName="short")': '1/8/27, 9:30 AM UTC',
+    'at|datetime(weekday="long")': 'Friday, January 8, 2027 at 9:30 AM',
+    'at|datetime(dateStyle="medium")': 'Jan 8, 2027, 9:30 AM',
+    'at|datetime(timeStyle="medium")': 'January 8, 2027 at 9:30:00 AM',
+    'at|datetime(calendar="gregory", numberingSystem="latn")': 'January 8, 2027 at 9:30 AM',
+    'at|time(timeZoneName="short")': '9:30 AM UTC',
+    'at|time(second="2-digit")': '9:30:00 AM',
+    'at|time(hour="numeric")': '9 AM',
+    'at|date(era="short")': 'January 8, 2027 AD',
+    'at|date(month="long", year="numeric")': 'January 2027',
+  });
+  assertPrints({ 'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC', 'at|datetime("medium", timeZoneName="short")': '08.01.2027, 09:30 UTC' }, 'de');
+});
+
+test('the build has the formats of just the languages that workerd has, and its whole currencies', async () => {
+  const letters = [...'abcdefghijklmnopqrstuvwxyz'];
+  const pairs = Intl.DateTimeFormat.supportedLocalesOf(letters.flatMap((first) => letters.map((second) => first + second)));
+  const scripts = 'az-Cyrl bs-Cyrl kk-Arab kok-Latn pa-Arab pa-PK sd-Deva sr-Latn uz-Arab uz-Cyrl uz-Latn zh-TW';
+  const tags = [...new Set([...pairs, ...`${scripts} ceb ckb kok yue iw kk-KZ nn-NO`.split(' ')])];
+  const currencies = Intl.supportedValuesOf('currency');
+  const measure = (tags, currencies, at) => {
+    const date = (tag) => new Intl.DateTimeFormat([tag, 'en'], { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(at));
+    const substitute = (tag) => (tag.startsWith('nn') ? 'nb' : 'en');
+    const has = (tag) => Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0 && !date(tag).includes('M01');
+    const amount = (currency) => new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'code' }).format(7);
+    return [tags.map((tag) => [tag.toLowerCase(), date(has(tag) ? tag : substitute(tag)), !has(tag)]), currencies.map(amount)];
+  };
+  const [dates, amounts] = await inWorkerd(measure, tags, currencies, AT);
+
+  const { previews, warnings } = build({ 'body.txt': '{{ at|date }}', ...Object.fromEntries(tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])) });
+  const built = dates.map(([tag]) => [
+    tag,
+    previews.find(({ lang }) => lang.toLowerCase() === tag).text,
+    warnings.some((warning) => warning.includes(`no formats for ${tag},`)),
+  ]);
+  assert.deepEqual(built, dates);
+
+  const written = printed(currencies.map((currency) => `7|money("${currency}", currencyDisplay="code")`));
+  assert.deepEqual(
+    written,
+    amounts.map((amount) => amount.replace('\u00a0', ' ')),
+  );
+});
+
+test('a reader of Chinese or Serbian gets the script that the platform thinks likely', () => {
+  const regions = 'AU BN CA CN DE GB GF HK ID JP MO MY PA PF PH SG SR TH TW US VN'.split(' ').map((region) => `zh-${region}`);
+  const tags = [...regions, 'sr-BA', 'sr-ME', 'sr-RO', 'sr-RS', 'sr-TR', 'sr-XK'];
+  const bodies = ['zh-Hans', 'zh-Hant', 'sr-Latn', 'sr-Cyrl'].map((tag) => [`body.${tag}.txt`, tag.slice(3)]);
+  const { previews } = build(Object.fromEntries([['body.txt', 'None'], ...bodies, ...tags.map((tag) => [`subject.${tag}.txt`, 'Tea'])]));
+  assert.deepEqual(
+    tags.map((tag) => [tag, previews.find(({ lang }) => lang === tag).text]),
+    tags.map((tag) => [tag, new Intl.Locale(tag).maximize().script]),
+  );
+});
+
+test('the build warns of what a language lacks, and of nothing in the starter', () => {
+  const plural = '{{ count|plural(one="a", other="b") }}';
+  const bodies = { pl: plural, fr: plural, ja: '{{ count|plural(other="b") }}', kk: '{{ at|date }}', is: 'No formats' };
+  const files = Object.entries(bodies).flatMap(([tag, body]) => [
+    [`body.${tag}.txt`, body],
+    [`subject.${tag}.txt`, 'Tea'],
+  ]);
+  assert.deepEqual(build({ 'body.txt': plural, ...Object.fromEntries(files) }).warnings, [
+    'templates/tea/body.kk.txt: Cloudflare Workers have no formats for kk, so times, numbers and amounts are written in English. To avoid that, have the app send them as ready texts, and print those without a filter.',
+    `templates/tea/body.pl.txt: line 1: this plural lacks forms that pl needs. Add few="…", many="…".\n    ${plural}`,
+  ]);
+  assert.match(build({ 'body.txt': '{{ count|number }}' }, 'locale = "nn"').warnings[0], /^families\.toml: family "tea": .* for nn, .* in Bokmål/);
+  for (const project of ['npm/starter', 'tests/package/released', '.']) assert.deepEqual(compileProject(join(root, project)).warnings, []);
+});
