@@ -140,9 +140,9 @@ fn among_operands(notes: &Notes, expression: &str, code: RenderError) -> Option<
         let last = notes.look_ups.last().filter(|look_up| is_named(look_up, expression));
         return last.map(LookUp::place);
     };
-    let fits = |operand: &Operand| match code {
-        RenderError::SubjectInvalid => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
-        _ => fits(operand),
+    let fits = |operand: &Operand| match code == RenderError::SubjectInvalid {
+        true => Some(!operand.value.as_str().is_some_and(|text| text.contains(breaks_line))),
+        false => fits(operand),
     };
     // Those of a wrong type; or those whose type the build cannot tell; or a divisor of zero.
     let has_misfit = operands.iter().any(|operand| fits(operand) == Some(false));

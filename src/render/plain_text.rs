@@ -202,7 +202,8 @@ impl Writer {
     /// Puts a row on one line although its cells hold blocks, unless they are columns of paragraphs.
     fn end_row(&mut self) {
         let row = self.tables.last_mut().map(core::mem::take).unwrap_or_default();
-        let Some(&start) = row.cells.first().filter(|_| self.tables.len() <= TABLE_DEPTH_MAX) else {
+        let start = row.cells.first().filter(|start| self.text.is_char_boundary(**start));
+        let Some(&start) = start.filter(|_| self.tables.len() <= TABLE_DEPTH_MAX) else {
             return;
         };
         let ends = row.cells.iter().skip(1).copied().chain([self.text.len()]);

@@ -83,7 +83,10 @@ test('an option adds to a time or changes it, unless the options name its parts'
     'at|date(era="short")': 'January 8, 2027 AD',
     'at|date(month="long", year="numeric")': 'January 2027',
   });
-  assertPrints({ 'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC', 'at|datetime("medium", timeZoneName="short")': '08.01.2027, 09:30 UTC' }, 'de');
+  assertPrints(
+    { 'at|datetime(timeZoneName="short")': '8. Januar 2027 um 09:30 UTC', 'at|datetime("medium", timeZoneName="short")': '08.01.2027, 09:30 UTC' },
+    'de',
+  );
 });
 
 test('the build has the formats of just the languages that workerd has, and its whole currencies', async () => {
