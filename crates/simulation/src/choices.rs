@@ -43,6 +43,8 @@ pub enum Subject {
     Apps,
     /// Urgent families, shared calls, and deaths after an answer.
     Urgent,
+    /// Deployments with other settings, and the requests that are repeated across them.
+    Deploys,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -64,10 +66,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "whole",
     "apps",
     "urgent",
+    "deploys",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 17;
+pub const SUBJECTS: usize = 18;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

@@ -37,6 +37,9 @@ pub struct Ask {
     pub body: String,
     pub authorization: Option<&'static str>,
     pub idempotency_key: Option<&'static str>,
+    pub is_permissive: bool,
+    /// The site of the page that sends it.
+    pub origin: Option<&'static str>,
     /// Id, timestamp and signature of an event.
     pub signature: Option<[String; 3]>,
 }
@@ -106,11 +109,13 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         .into_iter()
         .zip(signature)
         .chain(what.idempotency_key.map(|key| ("idempotency-key", key)))
+        .chain(what.is_permissive.then_some(("x-batch-validation", "permissive")))
         .collect();
     let request = Request {
         method: what.method,
         path: &what.path,
         authorization: what.authorization,
+        origin: what.origin,
         content_type: Some("application/json"),
         headers: &headers,
         ..Request::default()

@@ -144,6 +144,7 @@ pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::ne
     all.extend(PROVIDER.iter().map(|(_, name)| *name));
     all.extend(QUEUE);
     all.extend(OTHERS);
+    all.extend(super::deploys::CHANGES);
     all.extend(WEBHOOKS);
     all.extend(FILE_STORE);
     all.extend(APP_ENDPOINT);

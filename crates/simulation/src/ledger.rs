@@ -22,6 +22,8 @@ const DAY: i64 = 86_400_000;
 
 /// The family whose mails carry a link that is made anew by every caller.
 pub const SECRET_FAMILY: &str = "renewal_notice";
+/// Where that link begins.
+pub const LINK: &str = "https://example.org/cancel?t=";
 
 /// What a run's callers do beside stating facts.
 #[derive(Clone, Copy, Debug, Default)]
@@ -108,7 +110,7 @@ pub fn minted(intent: &Json, caller: u64) -> Json {
     let mut intent = intent.clone();
     if intent["family"] == SECRET_FAMILY && !intent["revision"].is_null() {
         let revision = &intent["revision"];
-        let link = format!("https://example.org/cancel?t={MARKER}.{caller}.{revision}.");
+        let link = format!("{LINK}{MARKER}.{caller}.{revision}.");
         intent["secret"] = json!({ "cancelUrl": link });
     }
     intent

@@ -44,7 +44,7 @@ pub fn start(sim: &Rc<Sim>) {
     }
 }
 
-async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
+pub async fn put(sim: &Rc<Sim>, fact: &Fact, id: &str, other: bool) {
     sim.oracle.stated(&fact.name, other);
     let number = id
         .bytes()
@@ -97,7 +97,7 @@ pub fn end(sim: &Rc<Sim>) {
                 let contradicted =
                     code == "key_known_with_other_meaning" && sim.oracle.stated_both([fact.as_str()].into_iter());
                 let too_old = code == "family_unknown" && sim.setting.programs.contains(&Program::RolledBack);
-                if !contradicted && !too_old {
+                if !contradicted && !too_old && !sim.seen.is_new_letter(id) {
                     let what = format!("{id} ({fact}) was refused as {code}");
                     sim.oracle.violation(Invariant::I1, what);
                 }

@@ -14,6 +14,7 @@ mod callers;
 mod checks;
 mod choices;
 mod command;
+mod deploys;
 mod endpoints;
 mod exhaustive;
 mod faults;

@@ -29,6 +29,10 @@ pub enum Invariant {
     I11,
     /// Rows that cannot move never hold back rows that can.
     I12,
+    /// Whatever was deployed since, a request that was recorded gets its first answer and no refusal.
+    D1,
+    /// Whatever was deployed since, a corrected notice does not go out any more.
+    D2,
     /// Every call has a slot of its own in the buckets of the provider, of its family and of its domain.
     P1,
     /// What is urgent goes first, and no more bulk mails are handed over than the pace drains.
@@ -53,7 +57,7 @@ pub enum Invariant {
     E5,
 }
 
-pub const INVARIANTS: [Invariant; 23] = [
+pub const INVARIANTS: [Invariant; 25] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -66,6 +70,8 @@ pub const INVARIANTS: [Invariant; 23] = [
     Invariant::I10,
     Invariant::I11,
     Invariant::I12,
+    Invariant::D1,
+    Invariant::D2,
     Invariant::P1,
     Invariant::P2,
     Invariant::P3,
@@ -94,6 +100,8 @@ impl Invariant {
             Self::I10 => "states add up and events replay",
             Self::I11 => "one decision, after its write",
             Self::I12 => "nobody is held back",
+            Self::D1 => "a repetition gets the first answer",
+            Self::D2 => "a correction replaces the notice",
             Self::P1 => "no call without its slot of the pace",
             Self::P2 => "the urgent first, bulk mails as the pace drains",
             Self::P3 => "a pause stops, probes once and wakes",
@@ -215,7 +223,11 @@ impl Report {
                 .filter(|name| !self.arrows.contains_key(name))
                 .map(|name| format!("arrow {name}")),
         );
-        let bound = BOUND.iter().filter(|event| !self.events.contains_key(**event));
+        let ways = super::deploys::WAYS.iter().map(|(_, event)| event);
+        let bound = BOUND
+            .iter()
+            .chain(ways)
+            .filter(|event| !self.events.contains_key(**event));
         zeros.extend(bound.map(|event| format!("event {event}")));
         zeros.extend(self.unchecked());
         zeros

@@ -8,6 +8,7 @@ use sealpost::mail::envelope::Envelope;
 use super::apps;
 use super::callers;
 use super::choices::{Choices, Tapes};
+use super::deploys;
 use super::ledger;
 use super::letters;
 use super::oracle::Violation;
@@ -66,6 +67,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     whole::start(&sim);
     urgent::start(&sim);
     apps::start(&sim);
+    deploys::start(&sim);
     let end = sim.now() + sim.setting.active_ms;
     run_until(&sim, end);
     settle(&sim);
@@ -82,6 +84,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
     if sim.setting.after_life {
         after_life(&sim);
     }
+    deploys::end(&sim);
     whole::end(&sim);
     apps::end(&sim);
     let outcome = finish(&sim);

@@ -11,6 +11,7 @@ use sealpost::mail::time::Millis;
 use serde_json::{Value as Json, json};
 
 use super::choices::{Choices, Subject};
+use super::deploys::Deploys;
 use super::faults::Mix;
 use super::ledger::Ledger;
 use super::paced::{self, Pace};
@@ -265,6 +266,8 @@ pub struct Setting {
     pub whole: Whole,
     /// Urgent families, and those that share calls.
     pub urgency: Urgency,
+    /// Other settings, and the requests that are repeated across them.
+    pub deploys: Deploys,
 }
 
 /// A row that kills whoever touches it, for as long as there is one.
@@ -331,6 +334,7 @@ impl Setting {
             pace: Pace::default(),
             whole: Whole::default(),
             urgency: Urgency::default(),
+            deploys: Deploys::default(),
         }
         .perhaps_together(choices)
         .perhaps_paced(choices)

@@ -9,6 +9,7 @@ use sealpost_provider_model::model::{Model, Settings};
 
 use super::apps::Apps;
 use super::choices::{Choices, Subject, mix};
+use super::deploys::{CHANGED_FAMILIES, Deployment, Seen};
 use super::faults::Mix;
 use super::kernel::Kernel;
 use super::oracle::{Limits, Oracle, Role, Who};
@@ -71,6 +72,8 @@ pub struct Sim {
     pub recovery: Recovery,
     /// Those of the scenes that end runs with urgent families.
     pub scenes: Scenes,
+    /// What callers have seen across deployments.
+    pub seen: Seen,
     invocations: Cell<u64>,
     invocations_for_apps: Cell<u64>,
     randomness: Cell<u64>,
@@ -84,6 +87,8 @@ impl Sim {
         planted: &'static Planted,
         keep_trace: bool,
     ) -> Rc<Self> {
+        let apps = Apps::draw(&choices);
+        let setting = setting.perhaps_deploying(&choices, apps.is_on);
         let kernel = Kernel::starting_at(setting.start_ms);
         let config = &setting.version(Program::First).config;
         let timing = config.timing_of(config.providers.usual);
@@ -97,7 +102,12 @@ impl Sim {
                 .collect(),
             skew_ms: ms(timing.skew),
             call_ms: ms(timing.provider_timeout),
-            is_restricted: setting.whole.is_restricted.contains(&true),
+            is_restricted: setting.whole.is_restricted.contains(&true) || setting.deploys.any(|one| one.is_restricted),
+            removed: if setting.deploys.any(Deployment::removes_families) {
+                &CHANGED_FAMILIES
+            } else {
+                &[]
+            },
         });
         oracle.paced_by(super::paced::Intervals::of(&setting));
         let crowd = super::setting::crowd(setting.crowd);
@@ -118,7 +128,7 @@ impl Sim {
             kernel,
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
-            apps: Apps::draw(&choices),
+            apps,
             choices,
             store,
             setting,
@@ -134,6 +144,7 @@ impl Sim {
             quiet: Cell::new(false),
             recovery: Recovery::default(),
             scenes: Scenes::default(),
+            seen: Seen::default(),
             invocations: Cell::new(0),
             invocations_for_apps: Cell::new(FOR_APPS_FROM),
             randomness: Cell::new(0),

@@ -40,7 +40,7 @@ const GRACE_MS: i64 = 3_660_000;
 /// What a run has beside its intents.
 #[derive(Clone, Debug, Default)]
 pub struct Whole {
-    is_on: bool,
+    pub is_on: bool,
     pub has_store: bool,
     /// How many of a thousand requests to the store meet a fault.
     pub store_permille: u32,

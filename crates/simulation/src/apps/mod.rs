@@ -51,7 +51,7 @@ const SPARSE_TICK_MS: i64 = 10 * TICK_MS;
 /// The apps of one run.
 #[derive(Default)]
 pub struct Apps {
-    is_on: bool,
+    pub is_on: bool,
     pub routes: Routes,
     /// The webhook and the feed meet no fault and no endpoint hangs, so they are held to their times.
     pub is_calm: bool,

@@ -5,14 +5,21 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{Oracle, State};
-use crate::ledger::SECRET_FAMILY;
+use crate::ledger::{LINK, SECRET_FAMILY};
 use crate::report::Invariant;
 use crate::store::{OutboxRow, Store};
 
-/// Where the link of a letter begins.
-const LINK: &str = "https://example.org/cancel?t=";
-
 impl Oracle {
+    /// The link in the letter of a row, and so in its mail.
+    pub fn link_of(&self, row: &str) -> Option<String> {
+        let state = self.inner.borrow();
+        state
+            .links
+            .iter()
+            .find(|(id, _)| id == row)
+            .map(|(_, link)| link.clone())
+    }
+
     /// Somebody was told that a fact is known to have been sent by another system: `made` now, or known before.
     pub fn backfilled(&self, fact: &str, id: &str, made: bool) {
         let mut state = self.inner.borrow_mut();

@@ -179,6 +179,7 @@ struct State {
     skew_ms: i64,
     call_ms: i64,
     is_restricted: bool,
+    removed: &'static [&'static str],
     pace: pace::Account,
     order: order::Account,
     pauses: pauses::Account,
@@ -196,6 +197,8 @@ pub struct Limits {
     pub call_ms: i64,
     /// Whether any version has `ALLOWED_RECIPIENTS`.
     pub is_restricted: bool,
+    /// The families that a deployment removes.
+    pub removed: &'static [&'static str],
 }
 
 impl Oracle {
@@ -207,6 +210,7 @@ impl Oracle {
             state.skew_ms = limits.skew_ms;
             state.call_ms = limits.call_ms;
             state.is_restricted = limits.is_restricted;
+            state.removed = limits.removed;
         }
         oracle
     }

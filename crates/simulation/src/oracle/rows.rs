@@ -189,6 +189,7 @@ impl State {
         }
         let own = match row.cause.as_str() {
             "paused" => store.one_number("SELECT count(*) FROM pauses WHERE scope IN ('*', ?1)", &row.family) > 0,
+            "held" if self.removed.contains(&row.family.as_str()) => true,
             // A version that was rolled back knows no invitations.
             "held" => [HELD_FAMILY, SWITCHED_FAMILY, "invitation"].contains(&row.family.as_str()),
             _ => return,

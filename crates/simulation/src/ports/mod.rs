@@ -29,6 +29,7 @@ use file_store::SimFileStore;
 use mailer::SimMailer;
 
 use super::choices::SplitMix;
+use super::deploys::Deployment;
 use super::oracle::{Role, Who};
 use super::script::Io;
 use super::setting::Program;
@@ -41,6 +42,7 @@ pub struct Worker {
     pub sim: Rc<Sim>,
     pub who: Who,
     pub program: Program,
+    deployed: Option<Deployment>,
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
     file_store: Option<SimFileStore>,
@@ -62,6 +64,8 @@ impl Worker {
             who,
         };
         let config = sim.config(instance.program);
+        let deployed = sim.setting.deployed_at(sim.now());
+        let has_store = deployed.map_or(sim.setting.whole.has_store, |one| one.has_store);
         let exchange = SimDatabase {
             sim: Rc::clone(sim),
             who,
@@ -80,11 +84,11 @@ impl Worker {
                 sim: Rc::clone(sim),
                 who,
                 scope: config.provider_scope.clone(),
-                policy: config.policy,
-                is_restricted: sim.setting.whole.restricts(instance.program),
+                policy: deployed.map_or(config.policy, |one| one.policy(config.policy)),
+                is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |one| one.is_restricted),
                 timeout: ms(config.timing.provider_timeout),
             },
-            file_store: sim.setting.whole.has_store.then(|| SimFileStore {
+            file_store: has_store.then(|| SimFileStore {
                 sim: Rc::clone(sim),
                 who,
             }),
@@ -95,13 +99,14 @@ impl Worker {
             zones: SimZones(Rc::clone(sim), who),
             clock,
             program: instance.program,
+            deployed: deployed.cloned(),
             sim: Rc::clone(sim),
             who,
         }
     }
 
     pub fn config(&self) -> Config {
-        told(&self.sim, self.program)
+        told(&self.sim, self.program, self.deployed.as_ref())
     }
 
     pub fn broker(&self) -> SimBroker {
@@ -113,13 +118,16 @@ impl Worker {
 }
 
 /// The configuration as the program has it, with what a planted bug does to it.
-fn told(sim: &Sim, program: Program) -> Config {
+fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>) -> Config {
     static RESTRICTED: LazyLock<Config> = LazyLock::new(|| config_with(&[("ALLOWED_RECIPIENTS", ALLOWED)]));
     let mut config = sim.config(program).clone();
     if sim.setting.whole.restricts(program) {
         config.allowed.clone_from(&RESTRICTED.allowed);
     }
     sim.apps.configure(&mut config);
+    if let Some(deployed) = deployed {
+        deployed.configure(&mut config);
+    }
     (sim.planted.config)(&mut config);
     config
 }

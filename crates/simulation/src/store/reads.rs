@@ -194,12 +194,17 @@ impl Store {
 
     /// Every text of every table that must not hold personal data.
     pub fn public_texts(&self) -> Vec<(String, String)> {
-        const PERSONAL: [&str; 6] = [
+        const PERSONAL: [&str; 11] = [
             "attachments",
             "letters",
             "provider_requests",
             "letterbox",
             "parking",
+            "form_submissions",
+            "leads",
+            "applications",
+            "invitations",
+            "pledges",
             "sqlite_sequence",
         ];
         let mut tables = self

@@ -1,0 +1,239 @@
+//! The requests that callers repeat, for each way in.
+//!
+//! The blog may send the shop's very request, with the same keys to the same people. It spells their addresses with another capital
+//! letter, as each revision does, so that a mail tells its fact.
+
+use sealpost::mail::message::attachment::{Bytes, SMALL_FILE_BYTES_MAX};
+use sealpost::mail::time::Millis;
+use serde_json::{Value as Json, json};
+
+use super::ABOUT;
+use super::settings::team;
+use crate::choices::Choices;
+use crate::ledger::{LINK, SECRET_FAMILY};
+use crate::setting::{Fact, HELD_FAMILY, MARKER, PLAIN_FAMILY, SHADOW_FAMILY, fact_of};
+
+/// How many of a thousand runs use one way, and how many of those the blog uses too.
+const WAY_PERMILLE: u32 = 220;
+const BLOG_PERMILLE: u32 = 300;
+/// The number of the first fact.
+const FACTS_FROM: u32 = 700;
+/// The window of a renewal notice opens this long before the charge, in ms.
+const NOTICE_MS: i64 = 72 * 3_600_000;
+/// The id of the application.
+pub const APPLICATION: &str = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// Now and then as a replay.
+    Intents,
+    /// The same for revisions of one fact with a secret.
+    Revisions,
+    Email,
+    StrictBatch,
+    PermissiveBatch,
+    /// By the shop or by a page.
+    Pledge,
+    Demo,
+    Invitations,
+    /// The application comes first.
+    Decision,
+    Renewals,
+    Letterbox,
+}
+
+/// Each way, and what is counted when a recorded request comes that way again.
+pub const WAYS: [(Way, &str); 11] = [
+    (Way::Intents, "repeated: intents"),
+    (Way::Revisions, "repeated: a revision"),
+    (Way::Email, "repeated: /emails"),
+    (Way::StrictBatch, "repeated: a strict batch"),
+    (Way::PermissiveBatch, "repeated: a permissive batch"),
+    (Way::Pledge, "repeated: a pledge"),
+    (Way::Demo, "repeated: a demo request"),
+    (Way::Invitations, "repeated: invitations"),
+    (Way::Decision, "repeated: a decision"),
+    (Way::Renewals, "repeated: a renewal notice"),
+    (Way::Letterbox, "repeated: a letter"),
+];
+
+#[derive(Clone, Debug)]
+pub struct Request {
+    pub way: Way,
+    pub is_blogs: bool,
+    pub body: Json,
+    /// In the order of the answer.
+    pub mails: Vec<Fact>,
+    /// The facts whose mails it takes the place of.
+    pub replaces: Vec<String>,
+}
+
+/// What a request is made of, besides its way. The blog's has the shop's.
+#[derive(Clone, Copy)]
+struct Maker {
+    way: Way,
+    is_blogs: bool,
+    /// For each mail: its sender, whether its recipient is on the allow list, and whether it has something that not every
+    /// deployment takes.
+    mails: [(&'static str, bool, bool); 3],
+    charge_at: Millis,
+}
+
+pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
+    let mut requests = Vec::new();
+    for (way, _) in WAYS {
+        if !choices.chance(ABOUT, WAY_PERMILLE) {
+            continue;
+        }
+        let mail = |_| {
+            let from = choices.one(ABOUT, &["App <app@example.com>", "Shop <app@shop.example>"]);
+            (from, !choices.chance(ABOUT, 200), choices.chance(ABOUT, 300))
+        };
+        let maker = Maker {
+            way,
+            is_blogs: false,
+            mails: std::array::from_fn(mail),
+            charge_at: Millis::new(start + NOTICE_MS + choices.one(ABOUT, &[0, 600_000])),
+        };
+        requests.extend(maker.requests());
+        // Forms and letters are nobody's own.
+        let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
+        if !is_common && choices.chance(ABOUT, BLOG_PERMILLE) {
+            let is_blogs = true;
+            requests.extend(Maker { is_blogs, ..maker }.requests());
+        }
+    }
+    requests
+}
+
+impl Maker {
+    fn requests(self) -> Vec<Request> {
+        match self.way {
+            Way::Intents => {
+                let all = [(0, "invitation"), (1, "report"), (2, PLAIN_FAMILY)].map(|(at, of)| self.intent(at, of));
+                let list = |mails: &[Fact]| self.request(json!({ "intents": intents(mails) }), mails.to_vec());
+                vec![list(&all[..2]), list(&[all[2].clone(), all[0].clone()])]
+            }
+            Way::Letterbox => {
+                let mail = self.intent(0, if self.mails[0].2 { "notice" } else { "invitation" });
+                vec![self.request(json!({ "intents": [mail.intent] }), vec![mail])]
+            }
+            Way::Email => vec![self.request(self.email(0).intent, vec![self.email(0)])],
+            Way::StrictBatch | Way::PermissiveBatch => {
+                let mails = [0, 1, 2].map(|at| self.email(at));
+                vec![self.request(intents(&mails), mails.to_vec())]
+            }
+            Way::Pledge => {
+                let mail = self.mail(0, 0, "pledge_receipt");
+                let form = json!({ "id": "0f8fad5b-d9cb-469f-a165-70867728950e", "name": "Ada", "email": mail.to,
+                    "amount": "49.90", "currency": "EUR", "beneficiary": "The library" });
+                vec![self.request(form, vec![mail])]
+            }
+            Way::Demo => {
+                // The team's letter names the visitor, too, and the oracle takes the first fact that a letter names.
+                let (visitor, mut to_team) = (self.mail(1, 0, SHADOW_FAMILY), self.mail(0, 0, HELD_FAMILY));
+                to_team.to = team();
+                let form = json!({ "id": "1b4e28ba-2fa1-41d2-883f-0016d3cca427", "name": "Ada", "email": visitor.to });
+                vec![self.request(form, vec![visitor, to_team])]
+            }
+            Way::Invitations => {
+                let mails = [0, 1].map(|at| self.mail(at, 0, "invitation"));
+                let body = json!({ "programmeId": "mentoring-2027", "programme": "Mentoring", "inviterName": "Grace",
+                    "acceptUrl": "https://example.org/{invitation}", "colleagues": [mails[0].to, mails[1].to] });
+                vec![self.request(body, mails.to_vec())]
+            }
+            Way::Decision => {
+                let mail = self.mail(0, 0, "application_decision");
+                let form = json!({ "id": APPLICATION, "name": "Ada", "email": mail.to, "programme": "Mentoring" });
+                vec![self.request(form, vec![mail])]
+            }
+            Way::Revisions | Way::Renewals => (0..2).map(|revision| self.notice(revision)).collect(),
+        }
+    }
+
+    fn request(self, body: Json, mails: Vec<Fact>) -> Request {
+        Request {
+            way: self.way,
+            is_blogs: self.is_blogs,
+            body,
+            mails,
+            replaces: Vec::new(),
+        }
+    }
+
+    const fn app(self) -> &'static str {
+        if self.is_blogs { "blog" } else { "shop" }
+    }
+
+    /// A fact whose intent has the same key, whichever app sends it.
+    fn mail(self, at: usize, revision: usize, family: &'static str) -> Fact {
+        let number = FACTS_FROM + 3 * self.way as u32 + at as u32;
+        let mut word = "person".to_owned();
+        if let Some(capital) = (2 * revision + usize::from(self.is_blogs)).checked_sub(1) {
+            word[capital..=capital].make_ascii_uppercase();
+        }
+        let domain = if self.mails[at].1 { "org" } else { "net" };
+        let mut fact = fact_of(number, family, (None, None), true);
+        fact.name = format!("{:?} {at} of the {}", self.way, self.app());
+        fact.to = format!("{MARKER}.{word}.{number}@example.{domain}");
+        fact.intent["to"] = json!([fact.to]);
+        fact
+    }
+
+    fn intent(self, at: usize, family: &'static str) -> Fact {
+        let (mut fact, (from, _, is_special)) = (self.mail(at, 0, family), self.mails[at]);
+        fact.intent["from"] = json!(from);
+        if is_special && family == "report" {
+            let large = Bytes::from(&[7; SMALL_FILE_BYTES_MAX + 1][..]);
+            fact.intent["attachments"][0]["content"] = large.base64_pieces().collect::<String>().into();
+        } else if is_special {
+            fact.intent["replyTo"] = two_addresses();
+        }
+        fact
+    }
+
+    fn email(self, at: usize) -> Fact {
+        let (mut fact, (from, _, is_special)) = (self.mail(at, 0, "notice"), self.mails[at]);
+        fact.family = "emails";
+        fact.intent = json!({ "from": from, "to": [fact.to], "subject": "News", "text": "Good news." });
+        if is_special {
+            fact.intent["reply_to"] = two_addresses();
+        }
+        fact
+    }
+
+    /// One revision of a renewal notice with a link of its own, as an intent or for the flow.
+    fn notice(self, revision: usize) -> Request {
+        let mut mail = self.mail(0, revision, "notice");
+        let name = mail.name.clone();
+        let named = |revision| format!("{name} revision {revision}");
+        (mail.name, mail.family) = (named(revision), SECRET_FAMILY);
+        let link = format!("{LINK}{MARKER}.{}.{revision}.", self.app());
+        let (at, manage) = (self.charge_at.to_string(), "https://example.org/manage");
+        if self.way == Way::Revisions {
+            let intent = json!({ "family": SECRET_FAMILY, "to": mail.to, "revision": revision, "businessAt": at,
+                "key": { "subscriptionId": "s2", "periodStart": "p1", "kind": "t72" }, "secret": { "cancelUrl": link },
+                "data": { "customerName": "Ada", "plan": "Tea", "renewsOn": "soon", "amount": "EUR 1", "manageUrl": manage } });
+            return self.request(json!({ "intents": [intent] }), vec![mail]);
+        }
+        let notice = json!({ "subscriptionId": "s3", "periodStart": "p1", "revision": revision, "email": mail.to,
+            "name": "Ada", "chargeAt": at, "plan": "Tea", "amount": "EUR 1", "manageUrl": manage, "cancelUrl": link });
+        Request {
+            replaces: (0..revision).map(named).collect(),
+            ..self.request(json!({ "notices": [notice] }), vec![mail])
+        }
+    }
+}
+
+fn intents(mails: &[Fact]) -> Json {
+    mails.iter().map(|mail| mail.intent.clone()).collect()
+}
+
+/// Resend carries two reply addresses, and Cloudflare does not.
+fn two_addresses() -> Json {
+    json!(["help@example.com", "sales@example.com"])
+}
+
+pub fn needs_resend(mail: &Fact) -> bool {
+    mail.intent["replyTo"].is_array() || mail.intent["reply_to"].is_array()
+}

@@ -1,0 +1,250 @@
+//! What a deployment changes. The shop's token and rules change; the blog is always kept apart.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Mutex;
+
+use sealpost::config::Config;
+use sealpost::config::policy::{FamilyVersion, Policy};
+use sealpost::render::template::version_of;
+use sha2::{Digest, Sha256};
+
+use super::{ABOUT, PROGRAMS};
+use crate::choices::Choices;
+use crate::setting::{MARKER, Program};
+use crate::settings::config_with;
+use crate::whole::ALLOWED;
+
+/// The site whose pages may post forms.
+pub const ORIGIN: &str = "https://www.example.com";
+
+/// The families that a deployment removes or changes.
+pub const CHANGED_FAMILIES: [&str; 8] = [
+    "application_decision",
+    "demo_request_team",
+    "demo_request_visitor",
+    "invitation",
+    "notice",
+    "pledge_receipt",
+    "renewal_notice",
+    "report",
+];
+
+/// The names of the faults, in the order of [`Deployment::changes_from`].
+pub const CHANGES: [&str; 13] = [
+    "deployed: mails=own given",
+    "deployed: mails=own taken away",
+    "deployed: another families=",
+    "deployed: another senders=",
+    "deployed: a token gets its name",
+    "deployed: a name together with mails=own",
+    "deployed: a token is rotated",
+    "deployed: another provider or sender",
+    "deployed: ALLOWED_RECIPIENTS",
+    "deployed: the file store",
+    "deployed: families removed",
+    "deployed: other options of families",
+    "deployed: other templates",
+];
+
+/// The life of the shop's token, which only moves on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Token {
+    Unnamed,
+    Named,
+    /// A new one has the same name, and the shop uses it.
+    Both,
+    /// The old one is removed.
+    New,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Families {
+    Usual,
+    Removed,
+    OtherOptions,
+    /// They need data that no request has.
+    OtherTemplates,
+}
+
+#[derive(Clone, Debug)]
+pub struct Deployment {
+    pub(super) program: Program,
+    token: Token,
+    /// The shop's `mails=own`, `families=` and `senders=`; empty where it has no such rule.
+    rules: [&'static str; 3],
+    families: Families,
+    /// Whether `ALLOWED_RECIPIENTS` is set.
+    pub is_restricted: bool,
+    pub has_store: bool,
+    /// What the program reads of these settings.
+    read: Rc<Config>,
+}
+
+impl Deployment {
+    /// The last one refuses nothing and has every family, so that all mails can come to their end.
+    pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
+        // Nothing tells Sealpost whose a removed token was, so one that was used without a name stays.
+        let lives: [&[Token]; 2] = [
+            &[Token::Named, Token::Both, Token::New],
+            &[Token::Unnamed, Token::Named, Token::Both],
+        ];
+        let (life, mut age) = (choices.one(ABOUT, &lives), 0);
+        let last = 2 + choices.below(ABOUT, 3);
+        let draw = |number| {
+            let token = life[age.min(life.len() - 1)];
+            age += usize::from(choices.chance(ABOUT, 500));
+            let now_and_then = || number < last && choices.chance(ABOUT, 300);
+            let rule = |all: &[&'static str]| if now_and_then() { choices.one(ABOUT, all) } else { "" };
+            let rules = [
+                choices.one(ABOUT, &["", "mails=own"]),
+                rule(&["families=report_test", "families=emails,notice,invitation"]),
+                rule(&["senders=example.com", "senders=shop.example"]),
+            ];
+            let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
+            let families = now_and_then().then(|| choices.one(ABOUT, &other));
+            let is_restricted = now_and_then() && choices.chance(ABOUT, 500);
+            Self {
+                program: choices.one(ABOUT, &PROGRAMS),
+                token,
+                rules,
+                families: families.unwrap_or(Families::Usual),
+                is_restricted,
+                has_store: !now_and_then(),
+                read: Rc::new(read(token, &rules.join(" "), is_restricted)),
+            }
+        };
+        (0..=last).map(draw).collect()
+    }
+
+    /// What the shop sends with a request.
+    pub(super) fn authorization(&self) -> &'static str {
+        if self.token < Token::Both {
+            "Bearer old"
+        } else {
+            "Bearer new"
+        }
+    }
+
+    /// Whether a new mail may be refused. Rules are the shop's alone.
+    pub(super) fn may_refuse(&self, is_shop: bool) -> bool {
+        self.families != Families::Usual || (is_shop && self.rules[1..] != ["", ""])
+    }
+
+    pub fn removes_families(&self) -> bool {
+        self.families == Families::Removed
+    }
+
+    /// Whether the shop's rules keep it from applications.
+    pub(super) fn hides_applications(&self) -> bool {
+        self.rules[..2] != ["", ""]
+    }
+
+    pub(super) fn changes_from(&self, old: &Self) -> impl Iterator<Item = &'static str> {
+        let gets_own = self.rules[0] > old.rules[0];
+        let gets_name = old.token == Token::Unnamed && self.token != old.token;
+        let gets = |families| self.families == families && old.families != families;
+        let changed = [
+            gets_own,
+            self.rules[0] < old.rules[0],
+            self.rules[1] != old.rules[1],
+            self.rules[2] != old.rules[2],
+            gets_name,
+            gets_name && gets_own,
+            self.token != old.token && !gets_name,
+            self.program != old.program,
+            self.is_restricted != old.is_restricted,
+            self.has_store != old.has_store,
+            gets(Families::Removed),
+            gets(Families::OtherOptions),
+            gets(Families::OtherTemplates),
+        ];
+        CHANGES.into_iter().zip(changed).filter(|one| one.1).map(|one| one.0)
+    }
+
+    /// Adds its settings to a version's.
+    pub fn configure(&self, config: &mut Config) {
+        config.producers.clone_from(&self.read.producers);
+        config.apps.clone_from(&self.read.apps);
+        config.allowed.clone_from(&self.read.allowed);
+        config.forms.clone_from(&self.read.forms);
+        config.policy = self.policy(config.policy);
+    }
+
+    /// A version's families as it has them; made once.
+    pub fn policy(&self, usual: &'static Policy) -> &'static Policy {
+        static MADE: Mutex<BTreeMap<(usize, Families), &Policy>> = Mutex::new(BTreeMap::new());
+        let make = || {
+            let kinds = usual.kinds().iter().filter_map(|kind| self.families.changed(*kind));
+            &*Box::leak(Box::new(Policy::of(kinds.collect())))
+        };
+        let mut made = MADE.lock().expect("nothing panics with it");
+        made.entry((std::ptr::from_ref(usual).addr(), self.families))
+            .or_insert_with(make)
+    }
+}
+
+impl std::fmt::Display for Deployment {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let (program, rules) = (self.program.name(), self.rules.join(" "));
+        write!(out, "{program}, token {:?}, rules {:?}", self.token, rules.trim())?;
+        write!(out, ", families {:?}", self.families)?;
+        write!(out, ", allow list {}, store {}", self.is_restricted, self.has_store)
+    }
+}
+
+impl Families {
+    fn changed(self, mut kind: FamilyVersion) -> Option<FamilyVersion> {
+        let family = &mut kind.family;
+        match self {
+            _ if !CHANGED_FAMILIES.contains(&family.name) => {}
+            Self::Usual => {}
+            Self::Removed => return None,
+            Self::OtherOptions => {
+                family.attachments = false;
+                family.unsubscribe = true;
+                family.from = Some("Shop <family@shop.example>");
+                family.window_hours = family.window_hours.map(|_| (-96, -12));
+            }
+            Self::OtherTemplates => {
+                let other = |own| {
+                    if own == "invitation" {
+                        "pledge_receipt"
+                    } else {
+                        "invitation"
+                    }
+                };
+                family.template = family.template.map(other);
+                kind.version = family.template.and_then(version_of);
+            }
+        }
+        Some(kind)
+    }
+}
+
+/// Whom a demo request is told to.
+pub fn team() -> String {
+    format!("{MARKER}.team@example.org")
+}
+
+fn read(token: Token, rules: &str, is_restricted: bool) -> Config {
+    let hash = |token: &str| Sha256::digest(token).iter().map(|byte| format!("{byte:02x}")).collect();
+    let [producer, blog, old, new]: [String; 4] = ["producer", "blog", "old", "new"].map(hash);
+    let (name, tokens) = match token {
+        Token::Unnamed => (&old[..8], old.clone()),
+        Token::Named => ("shop", format!("shop:{old}")),
+        Token::Both => ("shop", format!("shop:{old},shop:{new}")),
+        Token::New => ("shop", format!("shop:{new}")),
+    };
+    let of_shop = (!rules.trim().is_empty()).then(|| format!("{name}: {rules}"));
+    let rules = format!("blog: mails=own; {}", of_shop.unwrap_or_default());
+    let (tokens, team) = (format!("{producer},blog:{blog},{tokens}"), team());
+    let mut settings = vec![
+        ("PRODUCER_TOKENS", tokens.as_str()),
+        ("PRODUCER_RULES", &rules),
+        ("FORM_ORIGINS", ORIGIN),
+        ("TEAM_MAIL", &team),
+    ];
+    settings.extend(is_restricted.then_some(("ALLOWED_RECIPIENTS", ALLOWED)));
+    config_with(&settings)
+}
