@@ -14,7 +14,7 @@ use crate::ledger::{LINK, SECRET_FAMILY};
 use crate::setting::{Fact, HELD_FAMILY, MARKER, PLAIN_FAMILY, SHADOW_FAMILY, fact_of};
 
 /// How many of a thousand runs use one way, and how many of those the blog uses too.
-const WAY_PERMILLE: u32 = 220;
+const WAY_PERMILLE: u32 = 300;
 const BLOG_PERMILLE: u32 = 300;
 /// The number of the first fact.
 const FACTS_FROM: u32 = 700;

@@ -102,7 +102,7 @@ impl Deployment {
                 rule(&["senders=example.com", "senders=shop.example"]),
             ];
             let other = [Families::Removed, Families::OtherOptions, Families::OtherTemplates];
-            let families = now_and_then().then(|| choices.one(ABOUT, &other));
+            let families = (now_and_then() || now_and_then()).then(|| choices.one(ABOUT, &other));
             let is_restricted = now_and_then() && choices.chance(ABOUT, 500);
             Self {
                 program: choices.one(ABOUT, &PROGRAMS),
