@@ -20,14 +20,7 @@ static KEY_OF_THE_ROW: Planted = Planted {
     breaks: Invariant::I2,
     sql: &[
         ("k.value ->> 'key'", "((j.value ->> 'id') || (k.value ->> 'key'))"),
-        (
-            "other.value ->> 'key'",
-            "((j.value ->> 'id') || (other.value ->> 'key'))",
-        ),
-        (
-            "known.key = j.value ->> '$.keys[0].key'",
-            "known.key = ((j.value ->> 'id') || (j.value ->> '$.keys[0].key'))",
-        ),
+        ("own.value ->> 'key'", "((j.value ->> 'id') || (own.value ->> 'key'))"),
         ("j.value ->> 'idempotency_key'", "'sealpost-' || (j.value ->> 'id')"),
     ],
     ..BASE
@@ -46,13 +39,10 @@ static KEY_BEFORE_ROW: Planted = Planted {
              AND NOT j.value",
         ),
         (
-            "k.value ->> 'secret_id', o.id\n",
-            "k.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
-               JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')\n",
-        ),
-        (
-            "'$.keys') k\n  JOIN outbox o ON o.id = coalesce(",
-            "'$.keys') k\n  LEFT JOIN outbox o ON o.id = coalesce(",
+            "own.value ->> 'secret_id', before.id\nFROM json_each(:intents) j CROSS JOIN",
+            "own.value ->> 'secret_id', coalesce((SELECT known.outbox_id FROM json_each(j.value, '$.keys') other
+               JOIN intent_keys known ON known.key = other.value ->> 'key' LIMIT 1), j.value ->> 'id')
+             FROM json_each(:intents) j LEFT JOIN",
         ),
         (
             "SELECT j.key AS position, o.id, o.seq, o.status,\n",

@@ -35,11 +35,10 @@ static NAME_OUTRANKS_KEY: Planted = Planted {
     name: "a send's name outranks the key",
     breaks: Invariant::I2,
     sql: &[(
-        "(\n    SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key'),\n      (SELECT named",
-        "(SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
-           ORDER BY named.seq LIMIT 1),
-         (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key'),
-         (SELECT named",
+        "FROM json_each(:intents) j\n  JOIN outbox o ON o.id = coalesce(",
+        "FROM json_each(:intents) j JOIN outbox o ON o.id = coalesce(
+           (SELECT named.id FROM outbox named WHERE named.send_id = j.value ->> 'send_id' AND named.relay_at IS NOT NULL
+             ORDER BY named.seq LIMIT 1), ",
     )],
     ..BASE
 };

@@ -4,6 +4,7 @@
 
 mod batches;
 mod claims;
+mod deploys;
 mod designs;
 mod doubt;
 mod events;
@@ -130,6 +131,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(letters::ALL);
     all.extend(pace::ALL);
     all.extend(&whole::ALL);
+    all.extend(&deploys::ALL);
     all.extend(&events::ALL);
     all.extend(&urgent::ALL);
     all

@@ -1,0 +1,105 @@
+//! Bugs of deployments: a repetition is judged by today's settings, or looked for only under its app's present name and rule.
+
+use super::Planted;
+use super::whole::in_sql;
+use crate::report::Invariant::{D1, D2, I2, I5};
+
+/// Where a key of an intent finds its mail.
+const KNOWN: &str = "known.key = k.value ->> 'key'";
+
+pub static ALL: [Planted; 11] = [
+    // Two guards are removed: the fingerprint tells a mail's place, and a batch is known whole or not at all.
+    in_sql(
+        "deploys: a batch is numbered by what is accepted today",
+        I2,
+        &[
+            (
+                "SELECT 'meaning'\nFROM json_each(:intents) j CROSS JOIN outbox before ON ",
+                "SELECT 'meaning'\nFROM json_each(:intents) j CROSS JOIN outbox before ON NOT before.via_emails AND ",
+            ),
+            ("WHERE known NOT IN (0, mails)", "WHERE false"),
+        ],
+    ),
+    in_sql(
+        "deploys: /emails refuses before it looks for the key",
+        D1,
+        &[(
+            "WHERE o.created_at > :recorded_until",
+            "WHERE false AND :recorded_until",
+        )],
+    ),
+    in_sql(
+        "deploys: the intake refuses before it looks for the key",
+        D1,
+        &[(
+            "AS is_own\nFROM json_each(:intents) j CROSS JOIN outbox before ON ",
+            "AS is_own\nFROM json_each(:intents) j CROSS JOIN outbox before ON false AND ",
+        )],
+    ),
+    // The key of the provider's request would refuse the second row.
+    in_sql(
+        "deploys: a form's mails have the keys of their sender",
+        I2,
+        &[
+            (
+                KNOWN,
+                "known.key = k.value ->> 'key' AND NOT EXISTS (SELECT 1 FROM outbox f WHERE f.id = known.outbox_id
+                   AND f.family IN ('pledge_receipt', 'demo_request_team') AND f.app IS NOT j.value ->> 'app')",
+            ),
+            ("j.value ->> 'idempotency_key'", "'sealpost-' || (j.value ->> 'id')"),
+        ],
+    ),
+    in_sql(
+        "deploys: a correction misses a notice from before the rule",
+        D2,
+        &[(
+            "WHERE j.value ->> 'recipient_hash' IS NULL OR ",
+            "WHERE j.value ->> 'recipient_hash' IS NULL OR false AND ",
+        )],
+    ),
+    in_sql(
+        "deploys: a revision misses a secret from before the rule",
+        I5,
+        &[("'$.former_facts'", "'$.none'")],
+    ),
+    in_sql(
+        "deploys: a token with a name disowns its earlier mails",
+        I2,
+        &[
+            (
+                "json_each(:owners, '$.own')",
+                "json_each(:owners, '$.own') WHERE key = 0",
+            ),
+            ("coalesce(before.app, '') NOT IN", "before.app IS NULL AND '' NOT IN"),
+        ],
+    ),
+    in_sql(
+        "deploys: a token with a name forgets its earlier keys",
+        I2,
+        &[(
+            KNOWN,
+            "known.key = k.value ->> 'key' AND coalesce(k.value ->> 'fingerprint', k.value ->> 'is_sought') IS NOT NULL",
+        )],
+    ),
+    in_sql(
+        "deploys: an app that loses mails=own loses its keys",
+        I2,
+        &[(
+            KNOWN,
+            "known.key = k.value ->> 'key' AND k.value ->> 'is_sought' IS NULL",
+        )],
+    ),
+    in_sql(
+        "deploys: a colleague is invited again under a new id",
+        I2,
+        &[(
+            "SELECT 'invitation'\nFROM json_each(:invited) j\nWHERE ",
+            "SELECT 'invitation'\nFROM json_each(:invited) j\nWHERE false AND ",
+        )],
+    ),
+    in_sql(
+        "deploys: an app takes another's mail for its own",
+        I2,
+        &[("'$.others'", "'$.none'")],
+    ),
+];
