@@ -69,8 +69,11 @@ const BULK_WAITS: &str = "bulk_mails_wait";
 const END_SUBREQUESTS: u32 = 7;
 /// Requests that each further hundred rows of a page need: send.
 const CHUNK_SUBREQUESTS: u32 = 1;
-/// Requests that an adoption needs: read, ask for known ones, record, send, mark.
-const ADOPT_SUBREQUESTS: u32 = 5;
+/// Requests that an adoption needs: read, record, send, mark.
+const ADOPT_SUBREQUESTS: u32 = 4;
+/// It makes one more if it has to ask whether a refused letter is known. That is rare, and must not keep a small budget from
+/// adopting at all: the end of the tick has a request to spare.
+const KNOWN_SUBREQUESTS: u32 = 1;
 /// The most mails of a page with bulk mails. Each page reads all admitted mails, so there should be few pages; a
 /// thousand envelopes are 100 kB.
 const BULK_ROWS_MAX: usize = 1_000;
@@ -171,7 +174,7 @@ async fn publish_pages<W: World>(
         requests_left = requests_left.saturating_sub(CHUNK_SUBREQUESTS.saturating_mul(more_chunks));
         let letters = page.letters && adopts && requests_left >= ADOPT_SUBREQUESTS;
         if letters {
-            requests_left = requests_left.saturating_sub(ADOPT_SUBREQUESTS);
+            requests_left = requests_left.saturating_sub(ADOPT_SUBREQUESTS + KNOWN_SUBREQUESTS);
             // A failed adoption does not stop the pages, and the next tick tries the letters again.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
             letters_left = !adopts;
