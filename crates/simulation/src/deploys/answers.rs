@@ -171,8 +171,11 @@ impl Try<'_> {
         }
         oracle.report().checked(D1);
         let name = &request.mails[mails.start].name;
-        let has_reason =
-            self.deployment.may_refuse(!request.is_blogs) || request.mails[mails.clone()].iter().any(needs_resend);
+        // What a permissive batch refused at first, it refuses again.
+        let is_first_answer = status == 200 && request.mails.iter().any(|mail| oracle.row_of(&mail.name).is_some());
+        let has_reason = is_first_answer
+            || self.deployment.may_refuse(!request.is_blogs)
+            || request.mails[mails.clone()].iter().any(needs_resend);
         if !self.recorded[mails].contains(&false) {
             oracle.violation(D1, format!("{name} is recorded, and was refused with {status} {code}"));
         } else if status == 409 || !has_reason {

@@ -25,7 +25,7 @@ const RUNS_PERMILLE: u32 = 450;
 const ASKED_PERMILLE: u32 = 700;
 /// All deployments come within this time, in ms.
 const WITHIN_MS: i64 = 480_000;
-/// What may be deployed: another provider, or another sender with a second key secret.
+/// What may be deployed: another provider, or another sender with the other key secret first.
 const PROGRAMS: [Program; 3] = [Program::First, Program::OtherProvider, Program::Changed];
 
 /// The deployments of a run and the requests that meet them; none in most runs.

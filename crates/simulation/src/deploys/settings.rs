@@ -31,7 +31,7 @@ pub const CHANGED_FAMILIES: [&str; 8] = [
 ];
 
 /// The names of the faults, in the order of [`Deployment::changes_from`].
-pub const CHANGES: [&str; 13] = [
+pub const CHANGES: [&str; 14] = [
     "deployed: mails=own given",
     "deployed: mails=own taken away",
     "deployed: another families=",
@@ -39,6 +39,7 @@ pub const CHANGES: [&str; 13] = [
     "deployed: a token gets its name",
     "deployed: a name together with mails=own",
     "deployed: a token is rotated",
+    "deployed: a token gets another name, or none",
     "deployed: another provider or sender",
     "deployed: ALLOWED_RECIPIENTS",
     "deployed: the file store",
@@ -47,11 +48,12 @@ pub const CHANGES: [&str; 13] = [
     "deployed: other templates",
 ];
 
-/// The life of the shop's token, which only moves on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// A stage in the life of the shop's token.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Token {
     Unnamed,
     Named,
+    Renamed,
     /// A new one has the same name, and the shop uses it.
     Both,
     /// The old one is removed.
@@ -85,9 +87,11 @@ impl Deployment {
     /// The last one refuses nothing and has every family, so that all mails can come to their end.
     pub(super) fn draw_all(choices: &Choices) -> Vec<Self> {
         // Nothing tells Sealpost whose a removed token was, so one that was used without a name stays.
-        let lives: [&[Token]; 2] = [
+        let lives: [&[Token]; 4] = [
             &[Token::Named, Token::Both, Token::New],
             &[Token::Unnamed, Token::Named, Token::Both],
+            &[Token::Unnamed, Token::Named, Token::Renamed],
+            &[Token::Named, Token::Renamed, Token::Unnamed],
         ];
         let (life, mut age) = (choices.one(ABOUT, &lives), 0);
         let last = 2 + choices.below(ABOUT, 3);
@@ -119,11 +123,11 @@ impl Deployment {
 
     /// What the shop sends with a request.
     pub(super) fn authorization(&self) -> &'static str {
-        if self.token < Token::Both {
-            "Bearer old"
-        } else {
-            "Bearer new"
-        }
+        if self.is_rotated() { "Bearer new" } else { "Bearer old" }
+    }
+
+    fn is_rotated(&self) -> bool {
+        [Token::Both, Token::New].contains(&self.token)
     }
 
     /// Whether a new mail may be refused. Rules are the shop's alone.
@@ -151,7 +155,8 @@ impl Deployment {
             self.rules[2] != old.rules[2],
             gets_name,
             gets_name && gets_own,
-            self.token != old.token && !gets_name,
+            self.token != old.token && self.is_rotated(),
+            self.token != old.token && !gets_name && !self.is_rotated(),
             self.program != old.program,
             self.is_restricted != old.is_restricted,
             self.has_store != old.has_store,
@@ -168,6 +173,10 @@ impl Deployment {
         config.apps.clone_from(&self.read.apps);
         config.allowed.clone_from(&self.read.allowed);
         config.forms.clone_from(&self.read.forms);
+        // A secret that has made fingerprints stays while requests are repeated.
+        if config.keys.accepted().count() == 1 {
+            config.keys.clone_from(&self.read.keys);
+        }
         config.policy = self.policy(config.policy);
     }
 
@@ -233,6 +242,7 @@ fn read(token: Token, rules: &str, is_restricted: bool) -> Config {
     let (name, tokens) = match token {
         Token::Unnamed => (&old[..8], old.clone()),
         Token::Named => ("shop", format!("shop:{old}")),
+        Token::Renamed => ("store", format!("store:{old}")),
         Token::Both => ("shop", format!("shop:{old},shop:{new}")),
         Token::New => ("shop", format!("shop:{new}")),
     };
@@ -244,6 +254,7 @@ fn read(token: Token, rules: &str, is_restricted: bool) -> Config {
         ("PRODUCER_RULES", &rules),
         ("FORM_ORIGINS", ORIGIN),
         ("TEAM_MAIL", &team),
+        ("KEY_SECRETS", "k1:MDEyMzQ1Njc4OWFiY2RlZg==,k2:bmV3LXNlY3JldC1vZi0xNg=="),
     ];
     settings.extend(is_restricted.then_some(("ALLOWED_RECIPIENTS", ALLOWED)));
     config_with(&settings)

@@ -36,18 +36,10 @@ pub static ALL: [Planted; 11] = [
             "AS is_own\nFROM json_each(:intents) j CROSS JOIN outbox before ON false AND ",
         )],
     ),
-    // The key of the provider's request would refuse the second row.
     in_sql(
         "deploys: a form's mails have the keys of their sender",
         I2,
-        &[
-            (
-                KNOWN,
-                "known.key = k.value ->> 'key' AND NOT EXISTS (SELECT 1 FROM outbox f WHERE f.id = known.outbox_id
-                   AND f.family IN ('pledge_receipt', 'demo_request_team') AND f.app IS NOT j.value ->> 'app')",
-            ),
-            ("j.value ->> 'idempotency_key'", "'sealpost-' || (j.value ->> 'id')"),
-        ],
+        &[("'$.anybodys'", "'$.none'")],
     ),
     in_sql(
         "deploys: a correction misses a notice from before the rule",
