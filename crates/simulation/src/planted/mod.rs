@@ -5,6 +5,7 @@
 mod batches;
 mod claims;
 mod copies;
+mod deploys;
 mod designs;
 mod doubt;
 mod events;
@@ -132,6 +133,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(letters::ALL);
     all.extend(pace::ALL);
     all.extend(&whole::ALL);
+    all.extend(&deploys::ALL);
     all.extend(&events::ALL);
     all.extend(&urgent::ALL);
     all
