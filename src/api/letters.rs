@@ -6,7 +6,7 @@
 
 use serde::Deserialize;
 
-use crate::config::{App, Config};
+use crate::config::Config;
 use crate::db::intake::statuses::{KnownStatus, standings};
 use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
@@ -38,7 +38,6 @@ pub(super) struct WakeRequest {
 pub(crate) async fn wake<W: World>(
     world: &W,
     config: &Config,
-    app: Option<&App>,
     request: &Request<'_>,
 ) -> Result<Response, DatabaseError> {
     let body: WakeRequest = match request.json_body() {
@@ -59,7 +58,7 @@ pub(crate) async fn wake<W: World>(
             break;
         }
     }
-    let rows = standings(world.database(), &ids, app).await?;
+    let rows = standings(world.database(), &ids, None).await?;
     Ok(Response {
         to_publish,
         ..shown(&rows)
@@ -80,7 +79,7 @@ pub(crate) async fn list<W: World>(
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
-    Ok(shown(&standings(world.database(), &ids, config.caller.as_ref()).await?))
+    Ok(shown(&standings(world.database(), &ids, config.owner()).await?))
 }
 
 fn are_ids(ids: &[&str]) -> bool {

@@ -4,7 +4,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::config::Config;
-use crate::db::intake::statuses::standings;
+use crate::db::intake::origin::origin;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
@@ -25,9 +25,8 @@ pub(super) async fn for_producer<W: World>(
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
-    if let Some(app) = &config.caller
-        && (app.has_own_mails || app.families().is_some())
-        && standings(world.database(), &[id], Some(app)).await?.is_empty()
+    if let Some(names) = config.owner()
+        && origin(world.database(), id, names).await?.is_none()
     {
         return Ok(no_such_intent());
     }

@@ -96,7 +96,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Unsubscribe(token) => unsubscribe::answer(world, config, request, token).await,
         // The letterbox is shared, and its mails name no app.
         Endpoint::Wake if of_app.owner().is_some() => Response::not_allowed(),
-        Endpoint::Wake => letters::wake(world, config, of_app.caller.as_ref(), request).await?,
+        Endpoint::Wake => letters::wake(world, config, request).await?,
     })
 }
 

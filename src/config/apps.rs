@@ -11,6 +11,9 @@ const NAME: &str = "PRODUCER_RULES";
 pub struct App {
     /// The name of its token, or the beginning of the token's hash.
     pub name: String,
+    /// The names under which its mails may be recorded: `name`, and then the beginnings of its tokens' hashes. Only the
+    /// caller of a request has them.
+    pub names: Vec<String>,
     /// `mails=own`: it reaches only the mails that it recorded, and its keys are its own.
     pub has_own_mails: bool,
     /// `families=`: the only families that it may use.

@@ -183,15 +183,17 @@ impl Config {
         let ruled = self.apps.iter().find(|app| app.name == name).cloned();
         let mut app = ruled.unwrap_or_default();
         name.clone_into(&mut app.name);
+        app.names = self.producers.names_of(name);
         Self {
             caller: Some(app),
             ..self.clone()
         }
     }
 
-    /// The caller's name, if it reaches only its own mails.
-    pub fn owner(&self) -> Option<&str> {
-        self.caller.as_ref()?.owner()
+    /// The caller's names, if it reaches only its own mails.
+    pub fn owner(&self) -> Option<&[String]> {
+        let app = self.caller.as_ref()?;
+        app.has_own_mails.then_some(&app.names)
     }
 
     /// The names of the apps that reach only their own mails. No other app hears of those mails.

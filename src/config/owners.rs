@@ -8,9 +8,9 @@ use super::Config;
 /// The names under which mails are recorded, divided into the caller's and the others.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Owners {
-    /// The caller's name, and then the names that its tokens would have without it: the beginnings of their hashes.
-    pub own: Vec<String>,
-    /// The same for all other apps. A mail whose app is in neither list is nobody's.
+    /// See [`App::names`](super::App::names).
+    own: Vec<String>,
+    /// The same for all other apps.
     others: Vec<String>,
     /// Whether the caller's keys are its own.
     #[serde(skip)]
@@ -36,24 +36,21 @@ impl Owners {
         let Some(caller) = &config.caller else {
             return Self::default();
         };
-        let (mut own, mut others) = (vec![caller.name.clone()], Vec::new());
-        for (name, unnamed) in config.producers.names_with_and_without() {
-            let list = if name == caller.name { &mut own } else { &mut others };
-            let is_taken = config.producers.names().any(|name| name == unnamed);
-            list.extend((!list.iter().any(|known| known == name)).then(|| name.to_owned()));
-            list.extend((!is_taken).then_some(unnamed));
-        }
+        let others = config.producers.names().filter(|name| *name != caller.name);
         Self {
-            own,
-            others,
+            own: caller.names.clone(),
+            others: others.flat_map(|name| config.producers.names_of(name)).collect(),
             is_apart: caller.has_own_mails,
         }
     }
 
     /// The spaces in which any app or page may have a key of this family.
     pub fn all_key_spaces(config: &Config, family: &str) -> Vec<String> {
-        let names = config.producers.names_with_and_without();
-        let own = names.flat_map(|(name, unnamed)| [format!("{name}/{family}"), format!("{unnamed}/{family}")]);
+        let names = config
+            .producers
+            .names()
+            .flat_map(|name| config.producers.names_of(name));
+        let own = names.map(|name| format!("{name}/{family}"));
         [family.to_owned()].into_iter().chain(own).collect()
     }
 

@@ -52,9 +52,12 @@ impl TokenList {
         self.0.iter().map(|token| token.name.as_str())
     }
 
-    /// Each token's name, and the one that it would have if it were given none.
-    pub fn names_with_and_without(&self) -> impl Iterator<Item = (&str, String)> {
-        self.0.iter().map(|token| (token.name.as_str(), unnamed(&token.hash)))
+    /// This name, and then those that its tokens would have without it, unless a token is called so.
+    pub fn names_of(&self, name: &str) -> Vec<String> {
+        let own = self.0.iter().filter(|token| token.name == name);
+        let unnamed = own.map(|token| unnamed(&token.hash));
+        let free = unnamed.filter(|unnamed| self.names().all(|taken| taken != unnamed));
+        [name.to_owned()].into_iter().chain(free).collect()
     }
 
     /// Whether the role has no token, so that its endpoints are closed.

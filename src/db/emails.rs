@@ -1,5 +1,6 @@
 //! Reads and moves the mails that an app sent through Resend's API.
 
+use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
@@ -38,8 +39,8 @@ row!(Email {
 ///
 /// # Errors
 /// [`DatabaseError`].
-pub async fn one(database: &impl Database, app: &str, id: &str) -> Result<Option<Email>, DatabaseError> {
-    read_first(database, query!("emails/one", app = app, id = id)).await
+pub async fn one(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
+    read_first(database, query!("emails/one", names = json(&names), id = id)).await
 }
 
 /// Lists the app's mails from before the one with this id, or from the newest on. The newest is first.
@@ -82,12 +83,18 @@ pub async fn newer(
 /// [`DatabaseError`].
 pub async fn reschedule(
     database: &impl Database,
-    app: &str,
+    names: &[String],
     id: &str,
     at: Millis,
     now: Millis,
 ) -> Result<bool, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
-    let moved = transaction.fetch(query!("emails/reschedule", app = app, id = id, at = at, now = now));
+    let moved = transaction.fetch(query!(
+        "emails/reschedule",
+        names = json(&names),
+        id = id,
+        at = at,
+        now = now
+    ));
     Ok(transaction.run(database).await?.affected(&moved)? > 0)
 }

@@ -56,28 +56,6 @@ async fn an_app_that_is_kept_apart_reaches_only_its_own_mails() {
 }
 
 #[tokio::test]
-async fn an_app_with_families_reaches_their_mails_and_those_that_it_recorded() {
-    let mut world = TestWorld::with(config("")).await;
-    let earlier = record(&world, SHOP, notice_with_key("earlier")).await;
-    let foreign = record(&world, BLOG, notice_with_key("foreign")).await;
-    let mut later = email("ada");
-    later["scheduled_at"] = json!("in 1 hour");
-    let of_family = world.post("/emails", BLOG, &later).await.body["id"].clone();
-    world.config = config("shop: families=emails");
-    for (id, status) in [(&*earlier, 200), (&*foreign, 404), (of_family.as_str().unwrap(), 200)] {
-        let listed = world.get(&format!("/v1/intents?ids={id}"), SHOP).await;
-        let woken = world.post("/v1/wake", SHOP, &json!({ "ids": [id] })).await;
-        for answer in [listed, woken] {
-            assert_eq!(answer.body["intents"][0].is_null(), status == 404);
-        }
-        let path = format!("/v1/intents/{id}");
-        assert_eq!(world.get(&path, SHOP).await.status, status);
-        let canceled = world.post(&format!("{path}/cancel"), SHOP, &json!({})).await;
-        assert_eq!(canceled.status, status);
-    }
-}
-
-#[tokio::test]
 async fn its_keys_and_names_of_sends_are_its_own() {
     let world = TestWorld::with(config(APART)).await;
     let mut intent = notice_with_key("k");

@@ -219,6 +219,20 @@ async fn what_is_new_or_anothers_is_still_refused() {
 }
 
 #[tokio::test]
+async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
+    let mut world = TestWorld::with(deployed(None, "")).await;
+    let mut later = email("ada");
+    later["scheduled_at"] = json!("in 1 hour");
+    let id = ask(&world, SHOP, "/emails", &later).await.remove(0);
+    world.config = deployed(Some("shop"), "mails=own");
+    for path in [format!("/emails/{id}"), format!("/v1/intents/{id}")] {
+        assert_eq!(world.get(&path, SHOP).await.status, 200, "{path}");
+    }
+    world.post(&format!("/emails/{id}/cancel"), SHOP, &Json::Null).await;
+    assert_eq!(world.status(&id).await, "canceled");
+}
+
+#[tokio::test]
 async fn files_are_recognised_after_their_store_is_gone() {
     let mut world = TestWorld::with(deployed(Some("shop"), "")).await.with_file_store();
     let intents: Json = ["a", "b"]

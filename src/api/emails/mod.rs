@@ -39,13 +39,14 @@ pub(super) async fn answer<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
+    let names = config.caller.as_ref().map_or(&[][..], |app| &app.names);
     let answer = match endpoint {
         Emails::Send => send::send(world, config, request, false).await,
         Emails::SendBatch => send::send(world, config, request, true).await,
         Emails::List => stored::list(world, config, request, app).await,
-        Emails::Get(id) => stored::get(world, config, app, id).await,
-        Emails::Update(id) => stored::update(world, request, app, id).await,
-        Emails::Cancel(id) => stored::cancel(world, app, id).await,
+        Emails::Get(id) => stored::get(world, config, names, id).await,
+        Emails::Update(id) => stored::update(world, request, names, id).await,
+        Emails::Cancel(id) => stored::cancel(world, names, id).await,
     };
     Ok(answer?.with_header("cache-control", "no-store"))
 }

@@ -36,8 +36,8 @@ fn not_found() -> Response {
 }
 
 /// `GET /emails/{id}`
-pub(super) async fn get<W: World>(world: &W, config: &Config, app: &str, id: &str) -> Result<Response, Failure> {
-    let email = emails::one(world.database(), app, id).await?;
+pub(super) async fn get<W: World>(world: &W, config: &Config, names: &[String], id: &str) -> Result<Response, Failure> {
+    let email = emails::one(world.database(), names, id).await?;
     let shown = email
         .as_ref()
         .and_then(|email| shown(email, config, world.clock().now()));
@@ -93,7 +93,7 @@ pub(super) async fn list<W: World>(
 pub(super) async fn update<W: World>(
     world: &W,
     request: &Request<'_>,
-    app: &str,
+    names: &[String],
     id: &str,
 ) -> Result<Response, Failure> {
     let now = world.clock().now();
@@ -106,8 +106,8 @@ pub(super) async fn update<W: World>(
             let error = fault.at(&Pointer::default().field("scheduled_at"));
             Response::refused(&invalid(vec![in_resends_names(error)]))
         })?;
-    require_own(world, app, id).await?;
-    if !emails::reschedule(world.database(), app, id, at, now).await? {
+    require_own(world, names, id).await?;
+    if !emails::reschedule(world.database(), names, id, at, now).await? {
         return Ok(Response::problem(
             RefusalCode::TooLate,
             "Only a mail that still waits for its scheduled time can be moved.",
@@ -118,8 +118,8 @@ pub(super) async fn update<W: World>(
 }
 
 /// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
-pub(super) async fn cancel<W: World>(world: &W, app: &str, id: &str) -> Result<Response, Failure> {
-    require_own(world, app, id).await?;
+pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> Result<Response, Failure> {
+    require_own(world, names, id).await?;
     let answer = cancel::cancel(world, id, None).await?;
     Ok(match answer.body.get("canceled").and_then(Value::as_bool) {
         Some(true) => Response::json(200, ChangedEmail { object: "email", id }),
@@ -131,8 +131,8 @@ pub(super) async fn cancel<W: World>(world: &W, app: &str, id: &str) -> Result<R
     })
 }
 
-async fn require_own<W: World>(world: &W, app: &str, id: &str) -> Result<(), Failure> {
-    match origin(world.database(), id, app).await? {
+async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<(), Failure> {
+    match origin(world.database(), id, names).await? {
         Some(Origin::Emails) => Ok(()),
         Some(Origin::Intents) | None => Err(not_found().into()),
     }

@@ -18,8 +18,8 @@ pub struct FeedRequest<'a> {
     pub after: Option<i64>,
     /// The most events.
     pub limit: usize,
-    /// The caller's name, if it reaches only its own mails.
-    pub owner: Option<&'a str>,
+    /// The caller's names, if it reaches only its own mails.
+    pub owner: Option<&'a [String]>,
     /// The caller's families, if it may use only some.
     pub families: Option<&'a [String]>,
     /// The apps whose events no other caller gets.
@@ -86,7 +86,7 @@ async fn read_in(
         "app_events/feed",
         after = request.after,
         window = WINDOW_ROWS,
-        owner = request.owner,
+        owner = json(&request.owner),
         families = json(&request.families.unwrap_or_default()),
         kept_apart = json(&request.kept_apart),
         rows_max = request.limit,

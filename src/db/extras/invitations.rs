@@ -164,8 +164,8 @@ pub async fn list(
 pub async fn invitation(
     database: &impl Database,
     id: &str,
-    owner: Option<&str>,
+    owner: Option<&[String]>,
 ) -> Result<Option<Invitation>, DatabaseError> {
-    let statement = query!("extras/invitation", id = id, owner = owner);
+    let statement = query!("extras/invitation", id = id, owner = json(&owner));
     read_first(database, statement).await
 }

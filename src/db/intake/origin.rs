@@ -1,5 +1,6 @@
 //! Tells whether a mail is an app's own.
 
+use crate::db::query::json;
 use crate::db::transaction::read_first;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -12,11 +13,11 @@ pub enum Origin {
     Emails,
 }
 
-/// How this app recorded the mail; `None` if it did not. That never changes, so it may be read before the transaction that relies on it.
+/// How the app with these names recorded the mail; `None` if it did not. That never changes, so it may be read before the transaction that relies on it.
 ///
 /// # Errors
 /// [`DatabaseError`].
-pub async fn origin(database: &impl Database, id: &str, app: &str) -> Result<Option<Origin>, DatabaseError> {
-    let via_emails: Option<bool> = read_first(database, query!("intake/origin", id = id, app = app)).await?;
+pub async fn origin(database: &impl Database, id: &str, names: &[String]) -> Result<Option<Origin>, DatabaseError> {
+    let via_emails: Option<bool> = read_first(database, query!("intake/origin", id = id, names = json(&names))).await?;
     Ok(via_emails.map(|via_emails| if via_emails { Origin::Emails } else { Origin::Intents }))
 }

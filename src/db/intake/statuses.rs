@@ -1,6 +1,5 @@
 //! Reads the states of many intents at once.
 
-use crate::config::App;
 use crate::db::query::json;
 use crate::db::row::row;
 use crate::db::transaction::read_all;
@@ -39,21 +38,15 @@ row!(KnownStatus {
     updated_at,
 });
 
-/// Reads the states in the order of `ids`. An unknown id is left out, and so are the mails that the app's rules keep from it.
+/// Reads the states in the order of `ids`. An unknown id is left out, and with an `owner` the mails of other apps.
 ///
 /// # Errors
 /// [`DatabaseError`].
 pub async fn standings(
     database: &impl Database,
     ids: &[&str],
-    app: Option<&App>,
+    owner: Option<&[String]>,
 ) -> Result<Vec<KnownStatus>, DatabaseError> {
-    let statement = query!(
-        "intake/statuses",
-        ids = json(&ids),
-        owner = app.and_then(App::owner),
-        app = app.map(|app| app.name.as_str()),
-        families = json(&app.and_then(App::families).unwrap_or_default())
-    );
+    let statement = query!("intake/statuses", ids = json(&ids), owner = json(&owner));
     read_all(database, statement).await
 }

@@ -1,4 +1,4 @@
--- The caller's events among the next :window rows of `events`: those of the app :owner, or else of every app that is
+-- The caller's events among the next :window rows of `events`: those of the names :owner, or else of every app that is
 -- not kept apart, and only of :families unless that list is empty. `matches` counts them, also those that the bound on
 -- bytes leaves for the next page.
 WITH start (seq) AS (SELECT coalesce(:after, kept_after) FROM outbox_feed WHERE id = 1),
@@ -6,7 +6,8 @@ found AS MATERIALIZED (
   SELECT e.seq, min(o.letter_bytes, :letter_bytes_max) AS bytes
   FROM events e CROSS JOIN outbox o ON o.id = e.outbox_id
   WHERE e.seq > (SELECT seq FROM start) AND e.seq <= (SELECT seq + :window FROM start) AND {is_for_app}
-    AND iif(:owner IS NULL, coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)), o.app = :owner)
+    AND iif(:owner = 'null', coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)),
+      o.app IN (SELECT value FROM json_each(:owner)))
     AND (:families = '[]' OR o.family IN (SELECT value FROM json_each(:families)))
   ORDER BY e.seq
   LIMIT :rows_max + 1)

@@ -3,5 +3,6 @@
 UPDATE outbox
 SET not_before = :at, relay_at = max(:at, :now), next_attempt_at = iif(status = 'retry', max(:at, :now), NULL),
   publish_count = publish_count + 1, updated_at = :now
-WHERE id = :id AND app = :app AND via_emails = 1 AND status IN ('pending', 'enqueued', 'retry')
+WHERE id = :id AND app IN (SELECT value FROM json_each(:names)) AND via_emails = 1
+  AND status IN ('pending', 'enqueued', 'retry')
   AND not_before > :now AND request_sha256 IS NULL AND coalesce(:at < not_after, 1)
