@@ -196,9 +196,10 @@ impl Config {
         app.has_own_mails.then_some(&app.names)
     }
 
-    /// The names of the apps that reach only their own mails. No other app hears of those mails.
-    pub fn apps_kept_apart(&self) -> Vec<&str> {
-        self.apps.iter().filter_map(App::owner).collect()
+    /// All [names](App::names) of the apps that reach only their own mails. No other app hears of those mails.
+    pub fn apps_kept_apart(&self) -> Vec<String> {
+        let apart = self.apps.iter().filter_map(App::owner);
+        apart.flat_map(|name| self.producers.names_of(name)).collect()
     }
 
     /// The part of the configuration that `next_step` needs.

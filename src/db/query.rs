@@ -38,6 +38,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "formerly_named",
     "found_mail",
     "high_rates",
+    "in_its_place",
     "is_callers",
     "is_for_app",
     "is_in_stored_request",

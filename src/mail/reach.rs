@@ -93,7 +93,10 @@ impl Reach {
         let own = own.filter_map(|one| Some((EventKind::of(&one.news)?, one)));
         let has = |kind| own.clone().any(|(other, _)| other == kind);
         let was_read = has(EventKind::Opened) || has(EventKind::Clicked);
+        // The mail's delivery is the worst that counts, also by events that are about everybody.
+        let none_counts = self.delivery.is_some_and(|delivery| !delivery.is_worse());
         let is_void = |one: &RecipientNews| match one.detail.as_deref().and_then(BounceKind::of) {
+            Some(BounceKind::Transient | BounceKind::Undetermined) if none_counts => true,
             Some(BounceKind::Transient) if one.is_refusal == 0 => was_read || has(EventKind::Delivered),
             Some(BounceKind::Transient | BounceKind::Undetermined) => was_read,
             Some(BounceKind::Permanent) | None => false,

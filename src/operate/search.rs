@@ -120,7 +120,10 @@ fn filter<'a>(arguments: &'a SearchArguments, page: &Page) -> Result<Filter<'a>,
 fn keys(config: &Config, text: &str, only: Option<&str>) -> Vec<String> {
     // Resend's API has no revisions. Of a batch, its key finds the first mail.
     let of_emails = Identity::Caller(format!("0 key {text}"));
-    let apps = config.producers.names();
+    let apps = config
+        .producers
+        .names()
+        .flat_map(|name| config.producers.names_of(name));
     let mut readings: Vec<_> = apps.map(|app| (format!("{app}/"), of_emails.clone(), 1)).collect();
     let families = config.policy.families();
     for family in families.filter(|family| only.is_none_or(|name| name == family.name)) {

@@ -241,7 +241,7 @@ fn new_row<W: World>(
     Ok(NewIntent {
         app: first.app.clone(),
         letter_bytes: row.letter_bytes.saturating_add(file_bytes),
-        // No revision follows that would repeat its codes.
+        // It gets the facts of the first mail instead.
         facts: Vec::new(),
         ..row
     })

@@ -92,7 +92,7 @@ fn about(position: usize, text: &str) -> String {
 
 /// Whether the webhook posts this app's events: to its own endpoint, or to the common one unless it is kept apart.
 fn has_endpoint(config: &Config, app: Option<&str>) -> bool {
-    let is_apart = app.is_some_and(|app| config.apps_kept_apart().contains(&app));
+    let is_apart = app.is_some_and(|app| config.apps_kept_apart().iter().any(|name| name == app));
     let mut names = config.app_endpoints.iter().map(|endpoint| endpoint.name.as_str());
     names.any(|name| Some(name) == app || (name.is_empty() && !is_apart))
 }

@@ -230,6 +230,10 @@ async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
     }
     world.post(&format!("/emails/{id}/cancel"), SHOP, &Json::Null).await;
     assert_eq!(world.status(&id).await, "canceled");
+    for (token, events) in [(SHOP, 1), (BLOG, 0)] {
+        let feed = world.get("/v1/events", token).await.body;
+        assert_eq!(feed["items"].as_array().unwrap().len(), events);
+    }
 }
 
 #[tokio::test]

@@ -227,6 +227,19 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
 }
 
 #[tokio::test]
+async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
+    let world = world().await;
+    let with_files = id(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
+    world.files.as_ref().unwrap().get_takes.set(5 * SECOND);
+    for _ in 0..4 {
+        let plain = id(&world.upload(NOW, &with_html("blog", 10)).await.0);
+        world.deliver_ids(&[&with_files, &plain]).await;
+        world.clock.advance(60 * SECOND);
+    }
+    assert_eq!(world.status(&with_files).await, "sent");
+}
+
+#[tokio::test]
 async fn a_store_that_hangs_keeps_the_other_mails_of_a_batch_for_a_second() {
     let world = world().await;
     let with_files = id(&world.upload(NOW, &with_file("blog", LARGE)).await.0);

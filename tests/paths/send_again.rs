@@ -299,6 +299,40 @@ async fn a_dead_letter_that_an_earlier_version_sent_again_does_not_go_out_too() 
 }
 
 #[tokio::test]
+async fn a_dead_letter_that_an_earlier_version_copied_for_somebody_else_still_goes_out() {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
+    let as_before = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
+      settled_at = NULL WHERE copy_of IS NULL";
+    world.sql(as_before, vec![]).await;
+    run_to_the_end(&world).await;
+    assert_eq!(mentions(&world, "n0@example.com"), [false, true]);
+}
+
+#[tokio::test]
+async fn the_app_hears_of_the_copy_of_its_dead_letter_under_the_id_that_it_was_given() {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    sent_again(&world, &id, json!({})).await;
+    let producer = sealpost_testkit::PRODUCER;
+    let events = world.get("/v1/events", producer).await.body["items"].take();
+    let told = events.as_array().unwrap().iter();
+    let told: Vec<_> = told
+        .map(|event| json!([event["type"], event["data"]["email_id"]]))
+        .collect();
+    assert_eq!(told, [json!(["sealpost.dead_letter", id]), json!(["email.sent", id])]);
+    let repeated = json!({ "intents": [sealpost_testkit::notice_with_key("n0")] });
+    for answer in [
+        world.get(&format!("/v1/intents?ids={id}"), producer).await,
+        world.post("/v1/intents", producer, &repeated).await,
+    ] {
+        let mail = &answer.body["intents"][0];
+        assert_eq!(json!([mail["id"], mail["status"]]), json!([id, "sent"]));
+    }
+}
+
+#[tokio::test]
 async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() {
     let mut world = TestWorld::new().await;
     let first = unknown_row(&world).await;

@@ -177,6 +177,22 @@ async fn stored_requests(world: &TestWorld) -> String {
 }
 
 #[tokio::test]
+async fn a_mail_leaves_a_shared_call_after_its_retention_though_another_is_still_unknown() {
+    let world = world().await;
+    let ids = world.notices(2).await;
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    world.clock.advance(Duration::from_secs(25 * 3_600));
+    world.deliver_ids(&[&ids[0]]).await;
+    hear(&world, "evt_0", &message_ids(&world)[0], "email.delivered", json!({})).await;
+    assert!(stored_requests(&world).await.contains("n0@"));
+    world.clock.advance(world.config.timing.retention);
+    world.tick().await;
+    let stored = stored_requests(&world).await;
+    assert_eq!([stored.contains("n0@"), stored.contains("n1@")], [false, true]);
+}
+
+#[tokio::test]
 async fn a_forgotten_mail_leaves_a_shared_call_as_soon_as_that_is_not_repeated_any_more() {
     let world = world().await;
     let ids = world.notices(3).await;

@@ -239,6 +239,24 @@ async fn only_a_recipients_own_delivery_makes_their_bounce_an_absence_note() {
 }
 
 #[tokio::test]
+async fn a_delivery_to_everybody_makes_anybodys_bounce_an_absence_note() {
+    let world = TestWorld::new().await;
+    let id = world.record(&[to_four("1")]).await.remove(0);
+    world.deliver().await;
+    let everybody = json!({ "to": ["a@one.example.com", "b@one.example.com"] });
+    hear(&world, "evt_all", &message_ids(&world)[0], "email.delivered", everybody).await;
+    hear_of(
+        &world,
+        "b@one",
+        "email.bounced",
+        json!({ "bounce": { "type": "Transient", "subType": "General" } }),
+    )
+    .await;
+    assert_eq!(world.intent(&id).await["delivery"], "delivered");
+    assert_eq!(states(&world).await, "delivered delivered delivered delivered");
+}
+
+#[tokio::test]
 async fn cloudflares_soft_bounce_is_no_absence_note() {
     let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
     let id = world.record(&[notice_with_key("ada")]).await.remove(0);

@@ -21,7 +21,7 @@ pub struct LeaseRequest<'a> {
     /// The positions of those whose deliveries are leased.
     pub asked: &'a [usize],
     /// The apps whose events go to no endpoint but their own.
-    pub kept_apart: &'a [&'a str],
+    pub kept_apart: &'a [String],
     /// The most deliveries of each endpoint.
     pub rows_max: usize,
     /// Tells this lease from all others.

@@ -23,7 +23,7 @@ pub struct FeedRequest<'a> {
     /// The caller's families, if it may use only some.
     pub families: Option<&'a [String]>,
     /// The apps whose events no other caller gets.
-    pub kept_apart: &'a [&'a str],
+    pub kept_apart: &'a [String],
     /// Where retention begins.
     pub kept_since: Millis,
 }

@@ -1,8 +1,11 @@
 -- The columns of an event `e` for the app, with its mail `o`, its receipt `r` and its letter `l`. A mail that an
--- operator sent again is named by the id that the app was given.
+-- operator sent in the place of another is named by the id that the app was given.
 e.seq, e.outbox_id, coalesce(e.news, e.to_status) AS word, e.news IS NOT NULL AS is_news, e.cause,
   coalesce(r.at, e.at) AS at, r.recipient_hash, r.details, {stored_mail}, o.created_at,
-  iif(o.resend_of IS NULL, o.id, (WITH RECURSIVE earlier (id, resend_of) AS (SELECT o.id, o.resend_of
-      UNION ALL SELECT first.id, first.resend_of FROM earlier JOIN outbox first ON first.id = earlier.resend_of)
-    SELECT id FROM earlier WHERE resend_of IS NULL)) AS email_id,
+  iif(coalesce(o.resend_of, o.copy_of) IS NULL, o.id, (WITH RECURSIVE earlier (id, resend_of, copy_of, seq) AS (
+      SELECT o.id, o.resend_of, o.copy_of, o.seq
+      UNION ALL SELECT first.id, first.resend_of, first.copy_of, first.seq FROM earlier
+        CROSS JOIN outbox first ON first.id = coalesce(earlier.resend_of, earlier.copy_of)
+      WHERE earlier.resend_of IS NOT NULL OR first.cause = 'replaced_by_copy')
+    SELECT id FROM earlier ORDER BY seq LIMIT 1)) AS email_id,
   iif(json_valid(l.body), json_remove(l.body, '$.content.html', '$.content.text'), NULL) AS letter

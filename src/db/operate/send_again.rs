@@ -61,9 +61,9 @@ pub async fn record_copy(
     transaction.add(query!("operate/name_original", id = id, new_id = new.id.as_str()));
     if status == Status::DeadLetter {
         transaction.add(query!("operate/replace_dead", id = id, now = by.now));
-        // A later revision must repeat the codes that go out with the copy.
-        transaction.add(query!("receipts/copy_secrets", id = id, new_id = new.id.as_str()));
     }
+    // A later revision must repeat the codes that go out with the copy.
+    transaction.add(query!("receipts/copy_secrets", id = id, new_id = new.id.as_str()));
     transaction.guard(
         ONE_COPY_EACH,
         query!("operate/one_copy_each", id = id, new_id = new.id.as_str()),

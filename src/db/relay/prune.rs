@@ -82,6 +82,11 @@ pub(super) fn add(transaction: &mut TransactionBuilder, now: Millis, settled_unt
         rows_max = ROWS_MAX
     ));
     transaction.add(query!(
+        "relay/prune_in_requests",
+        settled_until = settled_until,
+        rows_max = ROWS_MAX
+    ));
+    transaction.add(query!(
         "relay/prune_attempts",
         settled_until = settled_until,
         rows_max = ROWS_MAX

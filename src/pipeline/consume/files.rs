@@ -29,8 +29,8 @@ const UNAVAILABLE_WAIT: Duration = Duration::from_secs(2);
 const BUSY_WAIT: Duration = Duration::from_secs(1);
 /// How long the files may take while the claim has other requests. It doubles each time that their mail is put back.
 const READ_TIME: Duration = Duration::from_secs(1);
-/// The most that it doubles to.
-const READ_TIME_MAX: Duration = Duration::from_secs(4);
+/// The most that it doubles to: as long as one request to the store may take, so that a slow store keeps no mail back for ever.
+const READ_TIME_MAX: Duration = Duration::from_secs(30);
 
 /// Gives each request its files. A request without all of them is taken out, and its mails wait or end, in `changes`. The caller
 /// holds the returned share of the memory for as long as it keeps the requests.

@@ -121,14 +121,17 @@ impl State {
         for change in changes.iter().filter(|one| one.from.as_ref() != Some(&one.to)) {
             let id = &change.outbox_id;
             if change.from.is_none() {
-                let first = self
+                let is_replaced = |id: &&String| self.rows.get(*id).is_some_and(|row| row.cause == "replaced_by_copy");
+                let in_place_of = self
                     .rows
                     .get(id)
-                    .and_then(|row| account.mails.get(row.resend_of.as_ref()?));
+                    .and_then(|row| row.resend_of.as_ref().or(row.copy_of.as_ref().filter(is_replaced)));
+                let first = in_place_of.and_then(|first| account.mails.get(first));
                 let own = || (id.clone(), account.of_shop.contains(&who.invocation));
                 account.mails.insert(id.clone(), first.cloned().unwrap_or_else(own));
             }
             let kind = match change.to.as_str() {
+                _ if change.cause == "replaced_by_copy" => continue,
                 to @ ("sent" | "failed" | "suppressed") => format!("email.{to}"),
                 to @ ("unknown" | "dead_letter" | "expired" | "canceled") => format!("sealpost.{to}"),
                 _ => continue,

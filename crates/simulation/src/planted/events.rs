@@ -34,7 +34,7 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "apps: a mail that is sent again has an id of its own",
         E2,
-        &[("iif(o.resend_of IS NULL, o.id,", "iif(true, o.id,")],
+        &[("iif(coalesce(o.resend_of, o.copy_of) IS NULL, o.id,", "iif(true, o.id,")],
     ),
     in_sql(
         "apps: news of a sent mail says sent once more",

@@ -45,10 +45,10 @@ static KEY_BEFORE_ROW: Planted = Planted {
              FROM json_each(:intents) j LEFT JOIN",
         ),
         (
-            "SELECT j.key AS position, o.id, o.seq, o.status,\n",
+            "SELECT j.key AS position, o.id, o.seq, (SELECT status FROM",
             "SELECT j.key AS position,
                (SELECT known.outbox_id FROM intent_keys known WHERE known.key = j.value ->> '$.keys[0].key') AS id,
-               coalesce(o.seq, 0) AS seq, coalesce(o.status, 'pending') AS status, ",
+               coalesce(o.seq, 0) AS seq, (SELECT coalesce(max(status), 'pending') FROM",
         ),
         (
             "FROM json_each(:intents) j\n  JOIN outbox o ON o.id = coalesce(",

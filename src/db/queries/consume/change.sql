@@ -1,14 +1,14 @@
 -- processing -> the state that the program has decided, only for the claim that holds the mail. A mail that may have
 -- been accepted ends as unknown, whatever else would have ended it. A poison message (`suspect`) that is released
--- without an attempt stays one. A claim that ends in a pause does not lengthen later waits. :changes lists only mails
--- that were not accepted.
+-- without an attempt stays one. A claim that ends in a pause, or finds no memory, does not lengthen later waits.
+-- :changes lists only mails that were not accepted.
 UPDATE outbox SET
   status = change.status, cause = change.cause, last_error = coalesce(change.error, last_error),
   dead_class = iif(change.status = 'dead_letter', change.dead_class, NULL),
   settled_at = iif(change.status IN ('failed', 'suppressed', 'expired', 'canceled'), :now, NULL),
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   attempt_count = attempt_count + change.counts_as_try,
-  claims_before = claims_before + (change.cause = 'paused'),
+  claims_before = claims_before + (change.cause IN ('paused', 'worker_busy')),
   template_version = coalesce(outbox.template_version, change.template_version),
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim), lone_claim = 0,
   lone_deaths = iif(change.was_opened, 0, lone_deaths),

@@ -1,4 +1,5 @@
 -- One invitation, for the page behind its link.
-SELECT i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, o.status, o.delivery
-FROM invitations i JOIN outbox o ON o.id = i.outbox_id
+SELECT i.seq, i.id, i.programme, i.email, i.name, i.inviter_name, i.invited_at, i.outbox_id, told.status,
+  told.delivery
+FROM invitations i JOIN outbox o ON o.id = i.outbox_id CROSS JOIN outbox told ON told.seq = {in_its_place}
 WHERE i.id = :id AND (:owner = 'null' OR o.app IN (SELECT value FROM json_each(:owner)))

@@ -1,5 +1,5 @@
 -- The mail of each intent: found by key, or else by the name of the send among open mails and those of this request.
-SELECT j.key AS position, o.id, o.seq, o.status,
+SELECT j.key AS position, o.id, o.seq, (SELECT status FROM outbox WHERE seq = {in_its_place}) AS status,
   {known_mail} IS NOT NULL AS by_key,
   :replay IS NOT NULL AND {other_meaning} AS changed,
   CASE

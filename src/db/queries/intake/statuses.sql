@@ -1,7 +1,8 @@
 -- The states of these mails, in the order asked. An id may be a mail's or that of a letter in the letterbox.
-SELECT j.value AS asked, o.id, o.family, o.status, coalesce(o.cause, l.refused) AS cause, o.delivery, l.secret,
-  coalesce(o.updated_at, l.closed_at, l.created_at) AS updated_at
+SELECT j.value AS asked, o.id, o.family, told.status, coalesce(told.cause, l.refused) AS cause, told.delivery, l.secret,
+  coalesce(told.updated_at, l.closed_at, l.created_at) AS updated_at
 FROM json_each(:ids) j LEFT JOIN letterbox l ON l.id = j.value
   LEFT JOIN outbox o ON o.id = coalesce(l.outbox_id, j.value)
+  LEFT JOIN outbox told ON told.seq = {in_its_place}
 WHERE (l.id IS NOT NULL OR o.id IS NOT NULL) AND (:owner = 'null' OR o.app IN (SELECT value FROM json_each(:owner)))
 ORDER BY j.key

@@ -2,8 +2,8 @@
 -- row counts too, once its receipt is pruned. A bad event outranks a good one. Otherwise the later one counts, and at
 -- the same time the one of higher rank. An out-of-office reply arrives as a transient bounce that is no refusal, which
 -- does not count if the mail was delivered to that recipient. No bounce but a permanent one counts if they opened it.
--- `Reach` weighs the events of one recipient in the same way. The last condition on the ids is redundant, but without
--- it the planner scans the whole outbox.
+-- An event that is about nobody in particular counts for everybody. `Reach` weighs the events of one recipient in the
+-- same way. The last condition on the ids is redundant, but without it the planner scans the whole outbox.
 WITH touched (id) AS MATERIALIZED (
   SELECT outbox_id FROM receipts WHERE outbox_id IS NOT NULL AND processed_at IS NULL
   UNION ALL SELECT outbox_id FROM receipts WHERE event_id = :event_id),
@@ -21,9 +21,11 @@ weighed AS (
   SELECT said.id, said.at, said.detail, k.value ->> 'word' AS word, k.value ->> 'rank' AS rank,
     k.value ->> 'worse' AS worse,
     CASE WHEN said.detail = 'transient' AND NOT said.is_refusal THEN max(k.value ->> 'word' = 'delivered') OVER own
-      WHEN said.detail <> 'permanent' THEN max(said.news IN ('opened', 'clicked')) OVER own ELSE 0 END AS is_void
+        OR max(k.value ->> 'word' = 'delivered' AND said.person IS NULL) OVER mail
+      WHEN said.detail <> 'permanent' THEN max(said.news IN ('opened', 'clicked')) OVER own
+        OR max(said.news IN ('opened', 'clicked') AND said.person IS NULL) OVER mail ELSE 0 END AS is_void
   FROM said CROSS JOIN json_each(:ranks) k ON k.key = said.news
-  WINDOW own AS (PARTITION BY said.id, said.person))
+  WINDOW own AS (PARTITION BY said.id, said.person), mail AS (PARTITION BY said.id))
 UPDATE outbox
 SET delivery = news.word, delivery_at = news.at, delivery_rank = news.rank, delivery_detail = news.detail,
   updated_at = :now
