@@ -168,7 +168,6 @@ async fn open_with_other_settings(record: &Json) -> Program {
 }
 
 #[tokio::test]
-#[ignore = "the intake does not yet find a key after a change of settings"]
 async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
     for record in records_with_apps() {
         let program = open_with_other_settings(&record).await;
@@ -192,7 +191,6 @@ async fn after_a_change_of_settings_a_repeated_request_finds_the_same_mail() {
 }
 
 #[tokio::test]
-#[ignore = "a dead letter can still be retried after it was sent again"]
 async fn a_dead_letter_that_was_sent_again_is_not_retried() {
     for record in records_with_apps() {
         let program = open_whole(&record).await;
@@ -204,7 +202,6 @@ async fn a_dead_letter_that_was_sent_again_is_not_retried() {
 }
 
 #[tokio::test]
-#[ignore = "events still have links from `secret`, and recipients who were left out"]
 async fn stored_events_tell_no_secret_and_name_nobody_who_was_left_out() {
     for record in records_with_apps() {
         let events = feed(&open_whole(&record).await, "producer").await;
