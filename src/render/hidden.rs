@@ -7,8 +7,27 @@ use html5gum::StartTag;
 /// Elements whose content nobody reads.
 const UNREAD: [&[u8]; 5] = [b"style", b"script", b"title", b"template", b"svg"];
 
-/// The most that is kept of one class's rules, in bytes: they are read again for each of its elements.
-const CLASS_BYTES_MAX: usize = 2_000;
+/// The most selectors that are kept of a mail's style sheets.
+const SELECTORS_MAX: usize = 10_000;
+/// An element with a longer name, in bytes, is not looked up as `name.class`: the name is copied for each class.
+const NAME_BYTES_MAX: usize = 32;
+
+/// The properties that bear on what is seen.
+const PROPERTIES: [&str; 13] = [
+    "display",
+    "visibility",
+    "opacity",
+    "animation",
+    "height",
+    "max-height",
+    "width",
+    "max-width",
+    "overflow",
+    "overflow-x",
+    "overflow-y",
+    "mso-hide",
+    "font-size",
+];
 
 /// How much of an element is seen.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,9 +40,82 @@ pub(super) enum Sight {
     NotInOutlook,
 }
 
-/// The declarations of each selector such as `.preheader` or `span.preheader`.
+/// What a declaration says. Whether it hides an element may depend on others, as with `height:0`.
+#[derive(Clone, Copy)]
+struct Declaration {
+    hides: bool,
+    is_important: bool,
+}
+
+/// What is declared for each of [`PROPERTIES`]. Its size is the same for any amount of CSS.
+#[derive(Clone, Copy, Default)]
+struct Style([Option<Declaration>; PROPERTIES.len()]);
+
+impl Style {
+    fn parse(css: &str) -> Self {
+        let mut css = css.to_ascii_lowercase();
+        css.retain(|character| !character.is_ascii_whitespace());
+        let mut style = Self::default();
+        for (name, value) in css.split(';').filter_map(|declaration| declaration.split_once(':')) {
+            let name = name.trim_start_matches("-webkit-").trim_end_matches("-name");
+            let (value, is_important) = (value.trim_end_matches("!important"), value.ends_with("!important"));
+            let digits = value.trim_end_matches(|c: char| c.is_alphabetic() || c == '%');
+            let is_zero = digits.contains('0') && digits.trim_matches(['0', '.']).is_empty();
+            let hides = match name {
+                "display" | "animation" => value == "none",
+                "visibility" => matches!(value, "hidden" | "collapse"),
+                "overflow" | "overflow-x" | "overflow-y" => matches!(value, "hidden" | "clip"),
+                "mso-hide" => value == "all",
+                "font-size" => is_zero || value == "1px",
+                _ => is_zero,
+            };
+            let one = PROPERTIES.map(|known| (known == name).then_some(Declaration { hides, is_important }));
+            style.follow_with(Self(one));
+        }
+        style
+    }
+
+    /// Takes the declarations of a later rule.
+    fn follow_with(&mut self, later: Self) {
+        self.merge(later, |old, new| new.is_important || !old.is_important);
+    }
+
+    /// Takes the declarations of another class. Where the two disagree, the text is kept.
+    fn join(&mut self, other: Self) {
+        self.merge(other, |old, new| {
+            if old.hides == new.hides {
+                new.is_important
+            } else {
+                old.hides
+            }
+        });
+    }
+
+    fn merge(&mut self, other: Self, replaces: fn(Declaration, Declaration) -> bool) {
+        for (old, new) in self.0.iter_mut().zip(other.0) {
+            *old = new.filter(|new| old.is_none_or(|old| replaces(old, *new))).or(*old);
+        }
+    }
+
+    /// `None` where the property is not declared.
+    fn hides_by(&self, property: &str) -> Option<bool> {
+        let (_, declaration) = PROPERTIES.into_iter().zip(self.0).find(|(name, _)| *name == property)?;
+        Some(declaration?.hides)
+    }
+}
+
+/// The style of each selector such as `.preheader` or `span.preheader`.
 #[derive(Default)]
-pub(super) struct StyleSheet(BTreeMap<String, String>);
+pub(super) struct StyleSheet(BTreeMap<String, Style>);
+
+/// Whether an element is a style sheet that holds on every screen.
+pub(super) fn is_for_screens(tag: &StartTag<()>) -> bool {
+    let media = || attribute(tag, "media").unwrap_or_default().to_ascii_lowercase();
+    *tag.name == b"style"
+        && media()
+            .split(',')
+            .any(|medium| matches!(medium.trim(), "" | "all" | "screen"))
+}
 
 pub(super) fn attribute(tag: &StartTag<()>, name: &str) -> Option<String> {
     let value = tag.attributes.get(name.as_bytes())?;
@@ -37,10 +129,14 @@ impl StyleSheet {
         let mut depth = 0_usize;
         for rule in String::from_iter(pieces).split('}') {
             if let (0, &[selectors, declarations]) = (depth, Vec::from_iter(rule.split('{')).as_slice()) {
-                for selector in selectors.split([',', ';']).filter(|selector| selector.contains('.')) {
-                    let known = self.0.entry(selector.trim().to_owned()).or_default();
-                    if known.len() + declarations.len() <= CLASS_BYTES_MAX {
-                        known.extend([declarations, ";"]);
+                let style = Style::parse(declarations);
+                for selector in selectors
+                    .split([',', ';'])
+                    .map(str::trim)
+                    .filter(|selector| selector.contains('.'))
+                {
+                    if self.0.len() < SELECTORS_MAX || self.0.contains_key(selector) {
+                        self.0.entry(selector.to_owned()).or_default().follow_with(style);
                     }
                 }
             }
@@ -50,43 +146,32 @@ impl StyleSheet {
 
     pub(super) fn sight(&self, tag: &StartTag<()>) -> Sight {
         let (name, classes) = (String::from_utf8_lossy(&tag.name), attribute(tag, "class"));
-        let mut style = String::new();
+        let mut style = Style::default();
         for class in classes.iter().flat_map(|classes| classes.split_ascii_whitespace()) {
-            let selectors = [format!(".{class}"), format!("{name}.{class}")];
-            style.extend(
-                selectors
-                    .iter()
-                    .filter_map(|selector| Some(self.0.get(selector)?.as_str())),
-            );
+            for start in ["", &*name].into_iter().filter(|start| start.len() <= NAME_BYTES_MAX) {
+                if let Some(more) = self.0.get(&format!("{start}.{class}")) {
+                    style.join(*more);
+                }
+            }
         }
-        style.extend(attribute(tag, "style"));
-        style.retain(|character| !character.is_ascii_whitespace());
-        style.make_ascii_lowercase();
-        let declarations = Vec::from_iter(style.split(';').filter_map(|declaration| declaration.split_once(':')));
-        let value = |property: &str| {
-            let all = declarations.iter().filter(|(name, _)| *name == property);
-            let (_, value) = all.max_by_key(|(_, value)| value.ends_with("!important"))?;
-            Some(value.trim_end_matches("!important"))
-        };
-        let is_zero = |property: &str| {
-            let digits = value(property).map(|value| value.trim_end_matches(|c: char| c.is_alphabetic() || c == '%'));
-            digits.is_some_and(|digits| digits.contains('0') && digits.trim_matches(['0', '.']).is_empty())
-        };
+        style.follow_with(Style::parse(&attribute(tag, "style").unwrap_or_default()));
+        let hides = |property: &str| style.hides_by(property) == Some(true);
+        let is_animated = style.hides_by("animation") == Some(false);
         // A table or a cell grows with its content, whatever its `height` and `width`.
-        let is_flat = |side: &str| is_zero(&format!("max-{side}")) || (is_zero(side) && !name.starts_with('t'));
-        let cuts = |axis: &str| matches!(value(axis).or(value("overflow")), Some("hidden" | "clip"));
+        let is_flat = |side: &str| hides(&format!("max-{side}")) || (hides(side) && !name.starts_with('t'));
+        let cuts = |axis: &str| style.hides_by(axis).unwrap_or(hides("overflow"));
         if UNREAD.contains(&tag.name.as_slice())
             || attribute(tag, "hidden").is_some()
-            || value("display") == Some("none")
-            || matches!(value("visibility"), Some("hidden" | "collapse"))
-            || is_zero("opacity")
+            || hides("display")
+            || hides("visibility")
+            || (hides("opacity") && !is_animated)
             || (is_flat("height") && cuts("overflow-y"))
             || (is_flat("width") && cuts("overflow-x"))
         {
             Sight::Nothing
-        } else if value("mso-hide") == Some("all") {
+        } else if hides("mso-hide") {
             Sight::NotInOutlook
-        } else if is_zero("font-size") || value("font-size") == Some("1px") {
+        } else if hides("font-size") {
             Sight::OnlyChildren
         } else {
             Sight::All

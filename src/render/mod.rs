@@ -24,6 +24,8 @@ mod plain_text_tests;
 pub mod template;
 mod times;
 #[cfg(test)]
+mod times_tests;
+#[cfg(test)]
 mod translation_tests;
 
 pub use context::Context;

@@ -2,7 +2,7 @@
 
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
-use crate::render::hidden::{Sight, StyleSheet, attribute};
+use crate::render::hidden::{Sight, StyleSheet, attribute, is_for_screens};
 
 /// Elements without an end tag.
 const VOID: [&[u8]; 10] = [
@@ -59,7 +59,7 @@ pub(super) fn of_html(html: &str) -> String {
                 let sight = sheet.sight(&tag);
                 let has_content = !VOID.contains(&tag.name.as_slice()) && !tag.self_closing;
                 let element = || has_content.then(|| Element(tag.name.to_vec(), 1));
-                is_css = *tag.name == b"style" && attribute(&tag, "media").is_none_or(|media| !media.contains('('));
+                is_css = is_for_screens(&tag);
                 is_tiny = has_content && sight == Sight::OnlyChildren;
                 if sight == Sight::Nothing {
                     hidden = element();

@@ -46,6 +46,7 @@ fn what_is_hidden_is_left_out() {
         "overflow-y: hidden; height: 0px",
         "max-width:0.0em;overflow:hidden",
         "opacity:0",
+        "opacity:0;animation:none",
         "visibility:hidden",
         "mso-hide:all",
     ] {
@@ -62,6 +63,28 @@ fn what_is_hidden_is_left_out() {
 }
 
 #[test]
+fn a_style_sheet_for_screens_hides() {
+    for media in ["", "all", "Screen", "print, screen"] {
+        let html = format!("<style media='{media}'>.a{{display:none}}</style><p class='a'>Preview</p>Hello");
+        assert_eq!(of_html(&html), "Hello", "{media}");
+    }
+}
+
+#[test]
+fn long_rules_are_not_multiplied_by_classes_or_selectors() {
+    let rule = format!("{{{}display:none}}", "a:b;".repeat(495));
+    let html = format!(
+        "<style>.a{rule}</style><p class='{}'>Preview</p>Hello",
+        "a ".repeat(100_000)
+    );
+    assert_eq!(of_html(&html), "Hello");
+    // Only so many selectors are kept.
+    let selectors = String::from_iter((0..=10_000).map(|number| format!(".a{number},")));
+    let html = format!("<style>{selectors}p{rule}</style><p class='a9999'>Preview</p><p class='a10000'>Hello</p>");
+    assert_eq!(of_html(&html), "Hello");
+}
+
+#[test]
 fn what_only_looks_hidden_stays() {
     for html in [
         "<td style='font-size:0px;padding:0'><div style='font-size:13px'>Hello</div></td>",
@@ -71,6 +94,13 @@ fn what_only_looks_hidden_stays() {
         "<style>@media (max-width:480px){.a{color:red}.b{display:none}}</style><p class='b'>Hello</p>",
         "<style>.a{display:none} .c .b{display:none}</style><p class='a b' style='display:block'>Hello</p>",
         "<img style='font-size:0'>Hello",
+        "<style media='print'>.noprint{display:none}</style><p class='noprint'>Hello</p>",
+        "<style media='not screen'>.a{display:none}</style><p class='a'>Hello</p>",
+        "<style media='screen and (max-width:480px)'>.a{display:none}</style><p class='a'>Hello</p>",
+        "<style>.hide{display:none}.show{display:block}</style><p class='show hide'>Hello</p>",
+        "<style>.hide{display:none}.show{display:block}</style><p class='hide show'>Hello</p>",
+        "<style>.fade{opacity:0;animation:in 1s forwards}</style><p class='fade'>Hello</p>",
+        "<style>.fade{-webkit-animation-name:in}</style><p class='fade' style='opacity:0'>Hello</p>",
     ] {
         assert_eq!(of_html(html), "Hello", "{html}");
     }

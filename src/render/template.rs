@@ -44,7 +44,7 @@ pub type Texts = BTreeMap<String, String>;
 #[derive(Default, Deserialize)]
 struct Compiled {
     files: Texts,
-    /// For each language, the files that take the place of others.
+    /// For each language, the files that take the place of others; under `nb own`, those for templates whose own language is `nb`.
     translations: BTreeMap<String, Texts>,
     templates: Vec<Template>,
     unsubscribe_page: BTreeMap<String, Texts>,
@@ -59,6 +59,9 @@ struct Template {
     version: String,
     /// The files of [`PARTS`] in each language.
     languages: BTreeMap<String, [Option<String>; 3]>,
+    /// Those of the languages that its files without a language are in.
+    #[serde(default)]
+    own_languages: Vec<String>,
     /// The secrets that it prints; `None` where that may be any.
     secrets: Option<Vec<String>>,
     /// Whether it expects that `lang`, `dir` or `locale` can be missing.
@@ -112,7 +115,15 @@ impl Templates {
         let template = self.find(name).ok_or(RenderError::TemplateMissing)?;
         let own_locale = context.family.and_then(|family| family.locale);
         let (key, lang) = template.language(context.locale, own_locale);
-        let files = template.languages.get(&key).zip(self.engines.get(&key));
+        let own = if template.own_languages.contains(&key) {
+            " own"
+        } else {
+            ""
+        };
+        let files = template
+            .languages
+            .get(&key)
+            .zip(self.engines.get(&format!("{key}{own}")));
         let (files, engines) = files.ok_or(RenderError::TemplateFailed)?;
         let dir = locale::direction(&lang);
         let is_translated = template.languages.keys().any(|key| !key.is_empty());
@@ -236,7 +247,8 @@ fn translation(wanted: &str, is_own: bool, has: impl Fn(&String) -> bool) -> Opt
         .into_iter()
         .take_while(|key| !key.is_empty())
         .find(has)?;
-    let neighbour = locale::parse(&key).filter(|_| !is_same_language(wanted, &key));
+    let is_wider = wanted.to_ascii_lowercase().starts_with(&format!("{key}-"));
+    let neighbour = locale::parse(&key).filter(|_| !is_wider && !is_same_language(wanted, &key));
     Some((key, neighbour.unwrap_or_else(|| wanted.to_owned())))
 }
 

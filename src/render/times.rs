@@ -16,8 +16,8 @@ const TIME_MS_MAX: f64 = 8.64e15;
 
 /// The options that name a style for the date, and for the time of day.
 const STYLES: [&str; 2] = ["dateStyle", "timeStyle"];
-/// The options that name a main part of the date, and of the time of day.
-const MAIN_PARTS: [&[&str]; 2] = [&["weekday", "year", "month", "day"], &["hour", "minute"]];
+/// The options that name a main part of the date or of the time of day.
+const MAIN_PARTS: [&str; 6] = ["weekday", "year", "month", "day", "hour", "minute"];
 /// The options that name a part which only goes with others.
 const FURTHER_PARTS: [&str; 5] = ["era", "dayPeriod", "second", "fractionalSecondDigits", "timeZoneName"];
 
@@ -50,10 +50,9 @@ fn time(
     let (at, is_instant) = at.ok_or_else(|| invalid(value))?;
     let mut options = options_of(named)?;
     let names = |parts: &[&str]| parts.iter().any(|part| options.contains_key(*part));
-    let has_parts = MAIN_PARTS.into_iter().any(names) || names(&FURTHER_PARTS);
-    // Options replace the default only if they name a main part of each half that the filter writes, and no style.
-    let mut halves = defaults.iter().zip(MAIN_PARTS);
-    if style.is_some() || names(&STYLES) || halves.any(|(default, parts)| default.is_some() && !names(parts)) {
+    let has_parts = names(&MAIN_PARTS) || names(&FURTHER_PARTS);
+    // Options that say what to write replace the default, but not a style that the template names.
+    if style.is_some() || !(names(&MAIN_PARTS) || names(&STYLES)) {
         let styles = match defaults {
             [None, time] => [None, style.or(time)],
             [date, time] => [style.or(date), time],
@@ -63,9 +62,9 @@ fn time(
                 options.entry(name).or_insert(json!(style));
             }
         }
-        if has_parts {
-            spell_out_styles(state, &mut options)?;
-        }
+    }
+    if has_parts {
+        spell_out_styles(state, &mut options)?;
     }
     let zone = options
         .remove("timeZone")

@@ -27,7 +27,14 @@ fn mail_and_unsubscribe_page_take_the_same_nearest_translation() {
             "zh-Hant-HK:zh-HK zh-TW:zh-Hant zh-Hans-HK: zh: zh-CN:",
         ),
         ("en", "zh-TW zh-HK", "zh-MO:zh-HK zh-Hant:zh-TW"),
-        ("en", "zh", "zh-CN:zh zh-Hans-TW:zh zh-TW: zh-Hant: zh-HK-u-nu-latn:"),
+        (
+            "en",
+            "zh",
+            "zh-CN:zh zh-Hans-TW:zh zh-TW:zh zh-Hant:zh zh-HK-u-nu-latn:zh",
+        ),
+        ("en", "zh zh-Hans", "zh-TW:zh zh-HK:zh zh-CN:zh-Hans"),
+        ("en", "zh zh-HK", "zh-TW:zh-HK zh-CN:zh"),
+        ("en", "zh-Hans zh-CN", "zh-TW: zh-Hant:"),
         ("zh-TW", "zh zh-HK", "zh-TW: zh-Hant: zh-HK:zh-HK zh-CN:zh fr:"),
         (
             "en",
@@ -76,7 +83,7 @@ fn the_files_of_one_mail_may_spell_their_language_differently() {
         ("tea/body.zh-Hant.txt", "{{ lang }} {% include 'foot.txt' %}"),
         ("tea/body.nb.txt", "{{ lang }}"),
         ("foot.txt", "plain"),
-        ("foot.zh.txt", "simplified"),
+        ("foot.zh-Hans.txt", "simplified"),
     ];
     let templates = Templates::parse(&compile("", &files).unwrap().templates, None).unwrap();
     for (reader, expected) in [("zh-HK", ["traditional", "zh-HK plain"]), ("nn", ["Tea", "nb"])] {
@@ -86,6 +93,61 @@ fn the_files_of_one_mail_may_spell_their_language_differently() {
         };
         let mail = templates.fill("tea", &json!({}), &context).unwrap();
         assert_eq!([mail.subject, mail.text], expected);
+    }
+}
+
+/// The text of the family `tea` for a reader.
+fn text_for(reader: &str, rules: &str, files: &[(&str, &str)]) -> String {
+    let compiled = compile(rules, files).unwrap();
+    let families = family::parse(&compiled.families).unwrap();
+    let context = Context {
+        locale: Some(reader),
+        ..Context::of_family(families.iter().find(|family| family.name == "tea"), "Us")
+    };
+    let templates = Templates::parse(&compiled.templates, None).unwrap();
+    templates.fill("tea", &json!({}), &context).unwrap().text
+}
+
+#[test]
+fn plain_chinese_serves_readers_of_traditional_and_leads_them_to_no_simplified_file() {
+    let files = [("tea/body.txt", "English"), ("tea/body.zh.txt", "{{ lang }}")];
+    assert_eq!(text_for("zh-TW", "", &files), "zh-TW");
+    let files = [
+        ("tea/body.txt", "English"),
+        ("tea/subject.zh.txt", "a"),
+        ("tea/body.zh-CN.txt", "simplified"),
+    ];
+    assert_eq!(
+        ["zh-TW", "zh"].map(|reader| text_for(reader, "", &files)),
+        ["English", "simplified"]
+    );
+}
+
+#[test]
+fn the_files_of_a_familys_own_language_come_before_a_neighbours() {
+    for (own, neighbour) in [("nb", "nn"), ("zh-TW", "zh-HK"), ("zh-TW", "zh")] {
+        let names = [
+            format!("tea/body.{neighbour}.txt"),
+            format!("head.{neighbour}.txt"),
+            format!("foot.{own}.txt"),
+        ];
+        let files = [
+            ("tea/body.txt", "{% include 'head.txt' %} own {% include 'foot.txt' %}"),
+            ("head.txt", "own"),
+            ("foot.txt", "plain"),
+            (names[0].as_str(), "{% include 'head.txt' %} neighbour"),
+            (names[1].as_str(), "neighbour"),
+            (names[2].as_str(), "foot"),
+            ("jam/subject.txt", "Jam"),
+            ("jam/body.txt", "{% include 'head.txt' %}{% include 'foot.txt' %}"),
+        ];
+        // Another family's language changes nothing.
+        let rules = |tea: &str, jam: &str| {
+            format!("locale = '{tea}'\n[family.jam]\ntemplate = 'jam'\nkey = ['id']\nlocale = '{jam}'")
+        };
+        assert_eq!(text_for(own, &rules(own, "en"), &files), "own own foot");
+        assert_eq!(text_for(neighbour, &rules(own, "en"), &files), "neighbour neighbour");
+        assert_eq!(text_for(own, &rules("en", own), &files), "neighbour neighbour");
     }
 }
 

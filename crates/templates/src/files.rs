@@ -86,9 +86,9 @@ impl Files {
         })
     }
 
-    /// The translation of a file that is nearest to a language; with no language, the file itself.
-    pub(crate) fn in_language(&self, name: &str, language: &str) -> Option<&str> {
-        keys(language, false).iter().find_map(|key| self.exactly(name, key))
+    /// The translation of a file that is nearest to a language; with no language, the file itself. `is_own` is that of [`keys`].
+    pub(crate) fn in_language(&self, name: &str, language: &str, is_own: bool) -> Option<&str> {
+        keys(language, is_own).iter().find_map(|key| self.exactly(name, key))
     }
 
     /// The file in just this language.

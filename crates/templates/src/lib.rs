@@ -87,10 +87,17 @@ pub fn compile(folder: &Folder<'_>, is_known: &dyn Fn(Callable, &str) -> bool) -
         let Some(name) = family.template.as_deref() else {
             continue;
         };
-        let template = templates
-            .entry(name)
-            .or_insert_with(|| Template::compile(name, &files, Usage::new(&files, &parsed, is_known, &mut findings)));
-        let own = language_key(family.locale.as_deref().unwrap_or("en"));
+        let template = templates.entry(name).or_insert_with(|| {
+            let users = families.iter().filter(|(_, user)| user.template == family.template);
+            let locales = Vec::from_iter(users.map(|(_, user)| own_language(user)));
+            Template::compile(
+                name,
+                &locales,
+                &files,
+                Usage::new(&files, &parsed, is_known, &mut findings),
+            )
+        });
+        let own = own_language(family);
         demands.extend(languages::check(
             family_name,
             &own,
@@ -170,20 +177,27 @@ pub fn compile_folder(root: &Path) -> Result<Compiled, String> {
     compile(&folder, &|_, _| true)
 }
 
-/// For each language, the files that take the place of others.
+fn own_language(family: &FileFamily) -> String {
+    language_key(family.locale.as_deref().unwrap_or("en"))
+}
+
+/// For each language, the files that take the place of others; under `nb own`, those for templates whose own language is `nb`.
 fn translations(templates: &BTreeMap<&str, Template<'_>>, files: &Files) -> Json {
     let used: BTreeSet<&str> = templates
         .values()
         .flat_map(|template| &template.used)
         .copied()
         .collect();
-    let languages = templates.values().flat_map(|template| template.languages.keys());
-    let of = |language: &String| {
+    let languages = templates.values().flat_map(|template| {
+        let all = template.languages.keys();
+        all.map(|language| (language.clone(), template.own_languages.contains(language)))
+    });
+    let of = |(language, is_own): (String, bool)| {
         let chosen = used
             .iter()
-            .filter_map(|name| Some((*name, files.in_language(name, language)?)));
+            .filter_map(|name| Some((*name, files.in_language(name, &language, is_own)?)));
         (
-            language.clone(),
+            format!("{language}{}", if is_own { " own" } else { "" }),
             chosen.filter(|(name, file)| name != file).collect::<Json>(),
         )
     };

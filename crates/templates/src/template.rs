@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
-use crate::fallbacks::keys;
+use crate::fallbacks::{is_same_language, keys};
 use crate::families::FileFamily;
 use crate::files::Files;
 use crate::languages::Wording;
@@ -30,6 +30,8 @@ const UNSUBSCRIBE_URL: &str = "unsubscribe_url";
 pub(crate) struct Template<'a> {
     /// The files of [`PARTS`] in each language; the empty one stands for files without a language.
     pub(crate) languages: BTreeMap<String, [Option<&'a str>; 3]>,
+    /// Those of the languages that a family of the template has as its own.
+    pub(crate) own_languages: BTreeSet<String>,
     /// What those parts say, in each language.
     pub(crate) wordings: BTreeMap<String, [Wording; 3]>,
     /// The files in use, by their names without a language.
@@ -40,28 +42,42 @@ pub(crate) struct Template<'a> {
     tests_language: bool,
 }
 
+/// Plain `zh` takes simplified files where there are some, so its readers of traditional Chinese then need their own choice.
+fn with_traditional(mut languages: BTreeSet<String>) -> BTreeSet<String> {
+    let has = |script: &str| languages.iter().any(|key| key != "zh" && is_same_language(key, script));
+    if languages.contains("zh") && has("zh-hans") && !has("zh-hant") {
+        languages.insert("zh-hant".to_owned());
+    }
+    languages
+}
+
 impl<'a> Template<'a> {
-    /// Follows the template in each language that any of its files is translated into.
-    pub(crate) fn compile(name: &str, files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
+    /// Follows the template in each language that any of its files is translated into. `locales` are those of its families.
+    pub(crate) fn compile(name: &str, locales: &[String], files: &'a Files, mut usage: Usage<'a, '_>) -> Self {
         let own = PARTS.map(|part| format!("{name}/{part}"));
         let (mut languages, mut wordings, mut seen) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
+        let mut own_languages = BTreeSet::new();
         let mut needs: Option<Needs> = None;
         loop {
             let names = own.iter().map(String::as_str).chain(usage.used.iter().copied());
-            let mut all = [String::new()].into_iter().chain(files.languages(names));
+            let mut all = [String::new()]
+                .into_iter()
+                .chain(with_traditional(files.languages(names)));
             let Some(language) = all.find(|language| !seen.contains(language)) else {
                 break;
             };
             seen.insert(language.clone());
+            let is_own = locales.iter().any(|locale| is_same_language(locale, &language));
             let [subject, html, text] = &own;
             // Both bodies come from one language: a missing text part is made from the HTML, not taken from another language.
-            let mut bodies = keys(&language, false)
+            let mut bodies = keys(&language, is_own)
                 .into_iter()
                 .map(|key| [html, text].map(|body| files.exactly(body, &key)));
             let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
-            if let (Some(subject), Some([html, text])) = (files.in_language(subject, &language), bodies) {
+            if let (Some(subject), Some([html, text])) = (files.in_language(subject, &language, is_own), bodies) {
                 let parts = [Some(subject), html, text];
-                let (more, wording) = usage.mail(parts, &language);
+                let (more, wording) = usage.mail(parts, &language, is_own);
+                own_languages.extend(is_own.then(|| language.clone()));
                 wordings.insert(language.clone(), wording);
                 needs = Some(if let Some(needs) = needs {
                     needs.either(more)
@@ -84,6 +100,7 @@ impl<'a> Template<'a> {
         }
         Self {
             languages,
+            own_languages,
             wordings,
             used: usage.used,
             data,
@@ -100,7 +117,9 @@ impl<'a> Template<'a> {
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
         if !keys(language, true).iter().any(|key| self.languages.contains_key(key)) {
-            let has_subject = files.in_language(&format!("{name}/subject.txt"), language).is_some();
+            let has_subject = files
+                .in_language(&format!("{name}/subject.txt"), language, true)
+                .is_some();
             let file = if has_subject {
                 "body.html or body.txt"
             } else {
@@ -125,6 +144,7 @@ impl<'a> Template<'a> {
             "name": name,
             "version": self.version(name, files),
             "languages": self.languages,
+            "own_languages": self.own_languages,
             "secrets": secrets,
             "tests_language": self.tests_language,
             "placeholder": placeholder,

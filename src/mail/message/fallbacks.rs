@@ -36,8 +36,9 @@ pub(crate) fn keys(tag: &str, is_own: bool) -> Vec<String> {
     let neighbours = row.into_iter().flat_map(|(_, neighbours)| *neighbours);
     keys.extend(is_own.then(String::new));
     keys.extend(neighbours.map(|key| (*key).to_owned()));
-    keys.push(String::new());
+    // A plain `zh` file may be in either script.
     keys.extend(tag.split('-').next().map(str::to_ascii_lowercase));
+    keys.push(String::new());
     keys
 }
 
@@ -67,7 +68,7 @@ fn spellings(tag: &str) -> Vec<String> {
         for narrower in (0..=rest.len()).rev().filter_map(|count| rest.get(..count)) {
             let key = |start: &[&str]| [start, narrower].concat().join("-");
             keys.extend(script.map(|script| key(&[code, script])));
-            // A key without a script has the likely one. The bare language serves all but readers of traditional Chinese.
+            // A key without a script has the likely one. Plain `zh` is likely to be simplified.
             let fits = match narrower {
                 [] => code != "zh" || script == Some("hans"),
                 _ => likely.is_none() || script == likely,

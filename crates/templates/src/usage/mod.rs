@@ -91,6 +91,8 @@ pub(crate) struct Usage<'a, 'f> {
     /// The values at the top of the data that are tested with `is defined`.
     pub(crate) tested: BTreeSet<String>,
     language: String,
+    /// Whether the files without a language are in that one.
+    is_own: bool,
     /// What the part that is being followed says.
     wording: Wording,
     file: &'a str,
@@ -125,6 +127,7 @@ impl<'a, 'f> Usage<'a, 'f> {
             used: BTreeSet::new(),
             tested: BTreeSet::new(),
             language: String::new(),
+            is_own: false,
             wording: Wording::default(),
             file: "",
             scopes: Vec::new(),
@@ -140,7 +143,8 @@ impl<'a, 'f> Usage<'a, 'f> {
     }
 
     /// Follows the parts of a mail in one language.
-    pub(crate) fn mail(&mut self, parts: [Option<&'a str>; 3], language: &str) -> (Needs, [Wording; 3]) {
+    pub(crate) fn mail(&mut self, parts: [Option<&'a str>; 3], language: &str, is_own: bool) -> (Needs, [Wording; 3]) {
+        self.is_own = is_own;
         language.clone_into(&mut self.language);
         let wordings = parts.map(|part| {
             self.scopes = vec![Scope::new()];
@@ -173,7 +177,10 @@ impl<'a, 'f> Usage<'a, 'f> {
 
     fn follow(&mut self, name: &'a str) {
         self.used.insert(name);
-        let file = self.files.in_language(name, &self.language).unwrap_or(name);
+        let file = self
+            .files
+            .in_language(name, &self.language, self.is_own)
+            .unwrap_or(name);
         let statements = match self.parsed.get(file) {
             Some(Ok(Stmt::Template(template))) => &template.children,
             Some(Err(mistakes)) => return self.findings.mistakes.extend(mistakes.iter().cloned()),

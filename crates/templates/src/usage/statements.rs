@@ -147,7 +147,10 @@ impl<'a> Usage<'a, '_> {
         for name in &files {
             self.scopes.push(Scope::new());
             self.captured(|usage| usage.include(name));
-            let file = self.files.in_language(name, &self.language).unwrap_or(name);
+            let file = self
+                .files
+                .in_language(name, &self.language, self.is_own)
+                .unwrap_or(name);
             if self.files.is_translation(file) && self.open.first().is_some_and(|(part, _)| *part == self.file) {
                 self.wording.imports.push(file.to_owned());
             }
