@@ -156,7 +156,13 @@ impl Try<'_> {
             }
         }
         for fact in &request.replaces {
-            if sim.oracle.row_of(fact).is_none_or(|row| row.status != "processing") {
+            let status = sim.oracle.row_of(fact).map(|row| row.status).unwrap_or_default();
+            // A later repetition could still cancel it, and so hide this from the provider.
+            if status == "pending" {
+                sim.oracle
+                    .violation(D2, format!("{fact} still waits after its correction"));
+            }
+            if status != "processing" {
                 sim.seen.corrected.borrow_mut().entry(fact.clone()).or_insert(sim.now());
             }
         }

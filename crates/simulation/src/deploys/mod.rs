@@ -19,8 +19,8 @@ use super::urgent::Urgency;
 use requests::Request;
 
 const ABOUT: Subject = Subject::Deploys;
-/// How many of a thousand runs deploy, of those that have no other theme.
-const RUNS_PERMILLE: u32 = 450;
+/// How many of twenty runs deploy, of those that have no other theme.
+const RUNS_OF_TWENTY: u32 = 8;
 /// How many of a thousand requests are made under one deployment.
 const ASKED_PERMILLE: u32 = 700;
 /// All deployments come within this time, in ms.
@@ -42,7 +42,7 @@ impl Setting {
     /// Perhaps these requests take the place of all facts but one. Drawn from a tape of its own.
     pub fn perhaps_deploying(mut self, choices: &Choices, has_apps: bool) -> Self {
         let has_theme = has_apps || self.whole.is_on || self.urgency != Urgency::None || self.crowd > 0;
-        if !choices.chance(ABOUT, RUNS_PERMILLE) || has_theme {
+        if choices.below(ABOUT, 20) < 20 - RUNS_OF_TWENTY || has_theme {
             return self;
         }
         self.facts = vec![fact_of(0, PLAIN_FAMILY, (None, None), true)];
