@@ -196,6 +196,14 @@ impl Config {
         app.has_own_mails.then_some(&app.names)
     }
 
+    /// Where the caller has a name: the beginnings of its tokens' hashes.
+    pub fn caller_tokens(&self) -> Vec<String> {
+        self.caller
+            .iter()
+            .flat_map(|app| app.names.iter().skip(1).cloned())
+            .collect()
+    }
+
     /// All [names](App::names) of the apps that reach only their own mails. No other app hears of those mails.
     pub fn apps_kept_apart(&self) -> Vec<String> {
         let apart = self.apps.iter().filter_map(App::owner);

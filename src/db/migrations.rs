@@ -100,8 +100,8 @@ pub const MIGRATIONS: &[Migration] = &[
     },
     Migration {
         version: 12,
-        name: "0012_refusals",
-        script: include_str!("../../migrations/0012_refusals.sql"),
+        name: "0012_owners_and_refusals",
+        script: include_str!("../../migrations/0012_owners_and_refusals.sql"),
         serves_from: 7,
     },
 ];

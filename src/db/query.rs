@@ -49,6 +49,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "mails_about_person",
     "mails_to_forget",
     "mails_to_recipient",
+    "may_be_callers",
     "other_fingerprint",
     "other_meaning",
     "pace_has_room",

@@ -257,6 +257,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 },
                 requested: false,
                 app: config.caller.as_ref().map(|app| app.name.clone()),
+                app_tokens: config.caller_tokens(),
                 via_emails: false,
                 batch_of: None,
                 priority: PRIORITY_LAST,

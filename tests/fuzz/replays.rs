@@ -70,7 +70,7 @@ proptest! {
                             prop_assert!(Letter::from_json(&intent.letter.to_json()).as_ref() == Ok(&intent.letter));
                         }
                         // What the replay takes, the intake takes as well.
-                        let whole: Value = serde_json::from_slice(&body).unwrap();
+                        let whole = sealpost::mail::json::read(&body).unwrap();
                         let alone = json!({ "intents": whole["intents"] }).to_string();
                         prop_assert!(parse_intents(alone.as_bytes(), &[], &families()) == Ok(intents));
                     }

@@ -356,6 +356,20 @@ async fn an_app_that_is_kept_apart_shares_no_mail_with_the_letterbox_or_with_a_f
     assert_eq!(mails(&world).await, 3);
 }
 
+#[tokio::test]
+async fn the_mails_of_an_app_with_a_new_name_do_not_become_anothers() {
+    let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+    let ask_as = async |world: &TestWorld, token| {
+        ask(world, token, "/v1/flows/invitations", &invitation(0)).await;
+        record(world, token, &notice_with_key("k")).await;
+    };
+    ask_as(&world, SHOP).await;
+    let tokens = tokens_of(&["shop", "blog"]).replace("shop:", "store:");
+    world.config = config_with(&[("PRODUCER_TOKENS", &tokens), ("PRODUCER_RULES", "blog: mails=own")]);
+    ask_as(&world, BLOG).await;
+    assert_eq!(mails(&world).await, 6);
+}
+
 /// Three mails to one person, from these domains.
 fn from_three_domains() -> Json {
     let from = |domain| {

@@ -50,6 +50,9 @@ pub struct NewIntent {
     pub requested: bool,
     /// The app that records it.
     pub app: Option<String>,
+    /// Where that app has a name: the beginnings of its tokens' hashes.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub app_tokens: Vec<String>,
     /// Whether it came through Resend's API, whose keys last a day.
     pub via_emails: bool,
     /// The first mail of the batch that it came in, where they can share a call.

@@ -22,9 +22,8 @@ pub struct RevisionKey {
     /// Set only for a fact key that is to be stored: the secret that made it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub secret_id: Option<String>,
-    /// Set only for a key that the caller shared with other apps before it was kept apart: the hash of the new mail's recipient.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub recipient_hash: Option<String>,
+    /// Whether the caller shared this key with other apps before it was kept apart.
+    pub is_shared: bool,
 }
 
 /// The statements that cancel replaced revisions, as their producer could. They run once the new mails have their keys.

@@ -10,7 +10,7 @@ use crate::mail::intent::Intent;
 use crate::mail::message::fields::{self, Fields};
 use crate::mail::message::letter::Body;
 use crate::mail::problem::{Fault, Pointer, Problem, Problems};
-use crate::mail::proof::keys::{business_keys, facts_for, recipient_hash};
+use crate::mail::proof::keys::{business_keys, facts_for};
 use crate::mail::time::{Millis, written_offset_ms};
 use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
 use crate::pipeline::quiet_hours::is_zone;
@@ -77,7 +77,6 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
         family,
         identity,
         revision,
-        letter,
         ..
     } in intents
     {
@@ -89,12 +88,11 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
         for space in spaces.former().chain([spaces.current.as_str()]) {
             let is_stored = space == spaces.current || spaces.stored.iter().any(|stored| stored == space);
             let is_shared = spaces.shared.as_deref() == Some(space);
-            let recipient_hash = is_shared.then(|| recipient_hash(&config.recipient_secret, letter.recipients.first()));
             let key_of = |key, secret_id| RevisionKey {
                 fact,
                 key,
                 secret_id,
-                recipient_hash: recipient_hash.clone(),
+                is_shared,
             };
             // There is one fact key for each secret and spelling, in the order of the business keys.
             let mut fact_keys = facts_for(&config.keys, space, identity).into_iter();

@@ -215,6 +215,7 @@ fn new_intent(
         },
         requested: family.is_some_and(|family| family.requested),
         app,
+        app_tokens: config.caller_tokens(),
         via_emails,
         batch_of: None,
         former: hashes.former,

@@ -48,12 +48,10 @@ impl Setting {
         self.facts = vec![fact_of(0, PLAIN_FAMILY, (None, None), true)];
         self.programs = PROGRAMS.to_vec();
         let deployments = Deployment::draw_all(choices);
-        // Nothing tells whose the mails under a former name are, so the blog could take those that say the same for its own.
-        let has_blog = !deployments.iter().any(Deployment::is_renamed);
         self.deploys = Deploys {
             every_ms: self.active_ms.min(WITHIN_MS) / deployments.len() as i64,
             deployments,
-            requests: requests::draw(choices, self.start_ms, has_blog),
+            requests: requests::draw(choices, self.start_ms),
         };
         self
     }

@@ -79,7 +79,7 @@ struct Maker {
     charge_at: Millis,
 }
 
-pub fn draw(choices: &Choices, start: i64, has_blog: bool) -> Vec<Request> {
+pub fn draw(choices: &Choices, start: i64) -> Vec<Request> {
     let mut requests = Vec::new();
     for (way, _) in WAYS {
         if !choices.chance(ABOUT, WAY_PERMILLE) {
@@ -98,7 +98,7 @@ pub fn draw(choices: &Choices, start: i64, has_blog: bool) -> Vec<Request> {
         requests.extend(maker.requests());
         // Forms and letters are nobody's own.
         let is_common = [Way::Pledge, Way::Demo, Way::Decision, Way::Letterbox].contains(&way);
-        if !is_common && choices.chance(ABOUT, BLOG_PERMILLE) && has_blog {
+        if !is_common && choices.chance(ABOUT, BLOG_PERMILLE) {
             let is_blogs = true;
             requests.extend(Maker { is_blogs, ..maker }.requests());
         }

@@ -126,10 +126,6 @@ impl Deployment {
         if self.is_rotated() { "Bearer new" } else { "Bearer old" }
     }
 
-    pub(super) fn is_renamed(&self) -> bool {
-        self.token == Token::Renamed
-    }
-
     fn is_rotated(&self) -> bool {
         [Token::Both, Token::New].contains(&self.token)
     }

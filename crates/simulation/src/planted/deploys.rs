@@ -45,8 +45,8 @@ pub static ALL: [Planted; 11] = [
         "deploys: a correction misses a notice from before the rule",
         D2,
         &[(
-            "WHERE j.value ->> 'recipient_hash' IS NULL OR ",
-            "WHERE j.value ->> 'recipient_hash' IS NULL OR false AND ",
+            "WHERE NOT j.value ->> 'is_shared' OR ",
+            "WHERE NOT j.value ->> 'is_shared' OR false AND ",
         )],
     ),
     in_sql(
@@ -92,6 +92,6 @@ pub static ALL: [Planted; 11] = [
     in_sql(
         "deploys: an app takes another's mail for its own",
         I2,
-        &[("'$.others'", "'$.none'")],
+        &[("'$.others'", "'$.none'"), ("before.app_tokens IS NULL AND ", "")],
     ),
 ];
