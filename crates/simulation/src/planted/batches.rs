@@ -106,7 +106,7 @@ fn as_a_bad_address(answer: MailAnswer) -> MailAnswer {
             retry_after: None,
             body: Some(br#"{"name":"validation_error","message":"Invalid `to` field."}"#.to_vec()),
         },
-        other => other,
+        other @ (MailAnswer::Response { .. } | MailAnswer::TimedOut | MailAnswer::Disconnected) => other,
     }
 }
 
