@@ -108,7 +108,8 @@ async function shrink() {
   const wasm = join(buildDir, 'index_bg.wasm');
   const features = ['mutable-globals', 'sign-ext', 'nontrapping-float-to-int', 'bulk-memory', 'multivalue', 'reference-types', 'exception-handling'];
   const inline = `--one-caller-inline-max-function-size=${ONE_CALLER_INLINE_SIZE_MAX}`;
-  const flags = ['-Oz', inline, '--strip-debug', '--strip-producers', ...features.map((feature) => `--enable-${feature}`)];
+  // The copies of a generic function then lie side by side, where gzip finds what they share: about 100 kB.
+  const flags = ['-Oz', inline, '--reorder-functions-by-name', '--strip-debug', '--strip-producers', ...features.map((feature) => `--enable-${feature}`)];
   await mustRun('wasm-opt', process.execPath, [nodeModule('binaryen', 'bin', 'wasm-opt'), ...flags, wasm, '-o', wasm], {
     label: 'wasm-opt',
     about: '30 s',
