@@ -243,7 +243,7 @@ describe('settings', () => {
     await show({ KEY_SECRETS: `new:${base64(32)},k1:${keySecret}` }, again(fact), known(true));
     await show({ KEY_SECRETS: `new:${base64(32)}` }, again(other), known(false));
     for (const [rule, code] of [['families=report', 'family_not_allowed'], ['senders=shop.example', 'sender_not_allowed']]) {
-      await show({ PRODUCER_TOKENS: `shop:${sha256(producerToken)}`, PRODUCER_RULES: `shop: ${rule}` }, again(fact), ({ status, body }) => assert.deepEqual([status, body.code, body.errors[0].code], [403, 'not_allowed', code]));
+      await show({ PRODUCER_TOKENS: `shop:${sha256(producerToken)}`, PRODUCER_RULES: `shop: ${rule}` }, again({ ...fact, revision: 7 }), ({ status, body }) => assert.deepEqual([status, body.code, body.errors[0].code], [403, 'not_allowed', code]));
     }
     const hashOf = { path: '/v1/suppressions/look-up', method: 'POST', headers: { ...json, ...asOperator.headers }, body: JSON.stringify({ address: 'ada@example.org' }) };
     const { recipientHash } = (await operator('/v1/suppressions/look-up', { address: 'ada@example.org' })).body;

@@ -71,6 +71,8 @@ pub struct AttemptRow {
     pub outbox_id: String,
     pub token: String,
     pub outcome: Option<String>,
+    /// Whether a verdict or a later refusal has shown that it was not accepted.
+    pub is_ruled_out: bool,
 }
 
 /// One event, as the triggers wrote it.

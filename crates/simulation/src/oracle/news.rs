@@ -183,6 +183,7 @@ impl State {
     fn was_never_in_doubt(&mut self, id: &str) {
         let attempts = self.attempts.values().filter(|attempt| attempt.outbox_id == id);
         let outcomes: Vec<Option<&str>> = attempts
+            .filter(|attempt| !attempt.is_ruled_out)
             .map(|attempt| attempt.outcome.as_deref())
             .filter(|outcome| !matches!(outcome, Some("refused" | "throttled" | "not_sent")))
             .collect();

@@ -115,7 +115,7 @@ impl Store {
     fn read_attempts(&self) -> BTreeMap<String, AttemptRow> {
         let mut statement = self
             .connection
-            .prepare_cached("SELECT id, outbox_id, claim_token, outcome FROM attempts")
+            .prepare_cached("SELECT id, outbox_id, claim_token, outcome, ruled_out_at IS NOT NULL FROM attempts")
             .expect("the schema is as the oracle knows it");
         let rows = statement
             .query_map([], |row| {
@@ -123,6 +123,7 @@ impl Store {
                     outbox_id: row.get(1)?,
                     token: row.get(2)?,
                     outcome: row.get(3)?,
+                    is_ruled_out: row.get(4)?,
                 };
                 Ok((row.get(0)?, attempt))
             })
