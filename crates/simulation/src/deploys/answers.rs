@@ -211,7 +211,13 @@ pub fn end(sim: &Sim) {
             |other: &Request| other.replaces.contains(&mail.name) && oracle.row_of(&other.mails[0].name).is_some();
         // The other states ask for a person, or have promises of their own.
         let is_lost = match row.status.as_str() {
-            "canceled" => !by_people.contains(&true) && !requests.iter().any(corrects),
+            "canceled" => {
+                let has_copy = oracle
+                    .rows()
+                    .values()
+                    .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
+                !by_people.contains(&true) && !requests.iter().any(corrects) && !has_copy
+            }
             "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
             _ => false,
         };
