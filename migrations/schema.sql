@@ -102,8 +102,8 @@ CREATE TABLE outbox (
   app TEXT,
   via_emails INTEGER NOT NULL DEFAULT 0,
   batch_of TEXT,
-  left_out TEXT, copy_of TEXT,
-  app_tokens TEXT,
+  left_out TEXT,
+  copy_of TEXT, app_tokens TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
