@@ -127,7 +127,13 @@ impl State {
                     .get(id)
                     .and_then(|row| row.resend_of.as_ref().or(row.copy_of.as_ref().filter(is_replaced)));
                 let first = in_place_of.and_then(|first| account.mails.get(first));
-                let own = || (id.clone(), account.of_shop.contains(&who.invocation));
+                // Any other copy has an id of its own, and belongs to the app of its original.
+                let original = self
+                    .rows
+                    .get(id)
+                    .and_then(|row| account.mails.get(row.copy_of.as_ref()?));
+                let is_shops = original.map_or(account.of_shop.contains(&who.invocation), |(_, is_shops)| *is_shops);
+                let own = || (id.clone(), is_shops);
                 account.mails.insert(id.clone(), first.cloned().unwrap_or_else(own));
             }
             let kind = match change.to.as_str() {
