@@ -278,7 +278,7 @@ impl State {
         }
         let mut broken = Vec::new();
         for (id, attempt) in self.attempts.iter() {
-            let changed = before.get(id) != Some(attempt);
+            let changed = before.get(id).is_none_or(|old| old.outcome != attempt.outcome);
             let owner = self.tokens.get(&attempt.token).map(|(owner, _)| *owner);
             if changed && owner != Some(who.invocation) {
                 broken.push(format!(
