@@ -61,7 +61,7 @@ impl BodyReader {
             Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, true)),
             Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, true)),
             Some(Endpoint::RecordIntents | Endpoint::RecordReplay) => Some(Extractor::new(3, false)),
-            Some(_) | None => None,
+            _ => None,
         };
         Self {
             text: Some(Vec::new()),
@@ -92,7 +92,7 @@ impl BodyReader {
             (Some(text), Some(extractor)) => extractor.push(part, text),
             (Some(text), None) if self.text_bytes_max > 0 => text.extend_from_slice(part),
             // Where no handler would look at the body, it counts as empty.
-            (Some(_) | None, _) => {}
+            _ => {}
         }
         let goes_on = part.len() <= self.seen_bytes_left;
         self.seen_bytes_left = self.seen_bytes_left.saturating_sub(part.len());

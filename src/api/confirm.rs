@@ -45,9 +45,6 @@ pub(crate) enum Step {
 
 /// Runs the operation if the token in `proof` is valid, and otherwise only its dry run. `note` is the note of the real run, for a
 /// caller that asks for it together with the confirmation. A note changes no result, so the token need not cover it.
-///
-/// # Errors
-/// [`ArgumentError`].
 pub(crate) async fn step<W: World>(
     world: &W,
     config: &Config,
@@ -125,7 +122,7 @@ fn stable_part(value: &Value, began: Millis, ended: Millis) -> Value {
         Value::Array(items) => items.iter().map(|item| stable_part(item, began, ended)).collect(),
         Value::String(text) => match Millis::parse_rfc3339(text) {
             Ok(at) if began <= at && at <= ended => Value::Null,
-            Ok(_) | Err(_) => value.clone(),
+            _ => value.clone(),
         },
         Value::Null | Value::Bool(_) | Value::Number(_) => value.clone(),
     }

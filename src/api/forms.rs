@@ -122,7 +122,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
     };
     let mut take = |name: &str| match fields.remove(name) {
         Some(Value::String(text)) if !text.is_empty() => Some(text),
-        Some(_) | None => None,
+        _ => None,
     };
     let redirect = take(REDIRECT);
     let honeypot = take(HONEYPOT);
@@ -164,7 +164,7 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
 fn read_json(body: &[u8]) -> Result<Map<String, Value>, Response> {
     match crate::mail::json::read(body) {
         Ok(Value::Object(fields)) => Ok(fields),
-        Ok(_) | Err(_) => Err(Response::problem(
+        _ => Err(Response::problem(
             RefusalCode::JsonInvalid,
             "Send one JSON object, each name once.",
         )),
@@ -223,10 +223,7 @@ impl Form {
             Err(IntakeError::Database(error)) => return self.refuse(&[], database_failed(world, &error)),
         };
         let fields = [
-            (
-                "mails",
-                Field::Number(i64::try_from(done.mails.len()).unwrap_or(i64::MAX)),
-            ),
+            ("mails", Field::count(done.mails.len())),
             ("duplicate", Field::Number(i64::from(done.duplicate))),
         ];
         world.log().write(Level::Info, LogCode::FormRecorded, &fields);

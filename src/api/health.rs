@@ -135,17 +135,20 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
     let body = Health {
         status,
         troubles: &troubles,
+        version: env!("CARGO_PKG_VERSION"),
         details,
     };
     Response::json(if troubles.is_empty() { 200 } else { 503 }, body).with_header("cache-control", "no-store")
 }
 
 answers! {
-    /// Whether the pipeline moves. Only an operator gets more than `status` and `troubles`.
+    /// Whether the pipeline moves. Only an operator gets more than `status`, `troubles` and `version`.
     struct Health<'a> {
         /// `ok` or `troubled`.
         status: &'static str,
         troubles: &'a [Trouble],
+        /// The release of Sealpost that answers.
+        version: &'static str,
         #[serde(flatten)]
         details: Option<HealthDetails<'a>>,
     }

@@ -32,9 +32,6 @@ pub(super) struct WakeRequest {
 }
 
 /// Adopts the letters that the app names and returns their states.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn wake<W: World>(
     world: &W,
     config: &Config,
@@ -66,9 +63,6 @@ pub(crate) async fn wake<W: World>(
 }
 
 /// `GET /v1/intents?ids=...`
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn list<W: World>(
     world: &W,
     config: &Config,

@@ -23,9 +23,6 @@ pub(super) struct ResubscribeRequest {
 }
 
 /// Subscribes somebody again.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn answer<W: World>(
     world: &W,
     config: &Config,

@@ -39,7 +39,7 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     }
     match unsubscribe(world.database(), outbox_id, world.clock().now()).await {
         Ok(Some(done)) => {
-            let ended = Field::Number(i64::try_from(done.ended).unwrap_or(i64::MAX));
+            let ended = Field::count(done.ended);
             world.log().write(
                 Level::Info,
                 LogCode::RecipientUnsubscribed,

@@ -98,7 +98,7 @@ impl<W: World> Upload<'_, W> {
             };
             match part {
                 Ok(Some(part)) if reader.push(&part) => progress.add(part.len()),
-                Ok(Some(_) | None) => break,
+                Ok(_) => break,
                 Err(BrokeOff) => return Ok(Body::default()),
             }
             self.reserve_for_rest(&reader).await?;

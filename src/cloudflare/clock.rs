@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
+
 use crate::mail::time::Millis;
 use crate::ports::{Clock, Random};
 
@@ -11,7 +13,7 @@ pub(super) struct EdgeClock;
 
 impl Clock for EdgeClock {
     fn now(&self) -> Millis {
-        Millis::new(i64::try_from(worker::Date::now().as_millis()).unwrap_or(i64::MAX))
+        Millis::new(worker::Date::now().as_millis().saturating_as::<i64>())
     }
 
     async fn sleep(&self, duration: Duration) {

@@ -3,6 +3,7 @@
 use core::pin::pin;
 use core::time::Duration;
 
+use az::SaturatingAs;
 use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use worker::{Bucket, Delay, Env};
@@ -62,11 +63,7 @@ impl FileStore for EdgeFileStore {
     }
 
     async fn list(&self, prefix: &str, after: &str, limit: usize) -> Result<Listing, StoreError> {
-        let list = self
-            .0
-            .list()
-            .prefix(prefix)
-            .limit(u32::try_from(limit).unwrap_or(u32::MAX));
+        let list = self.0.list().prefix(prefix).limit(limit.saturating_as::<u32>());
         let page = in_time(
             if after.is_empty() {
                 list
@@ -78,7 +75,7 @@ impl FileStore for EdgeFileStore {
         .await?;
         let listed = |object: worker::Object| Listed {
             key: object.key(),
-            written_at: Millis::new(i64::try_from(object.uploaded().as_millis()).unwrap_or(i64::MAX)),
+            written_at: Millis::new(object.uploaded().as_millis().saturating_as::<i64>()),
         };
         Ok(Listing {
             objects: page.objects().into_iter().map(listed).collect(),

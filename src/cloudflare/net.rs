@@ -3,6 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use az::SaturatingAs;
 use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{RequestInit, RequestRedirect, Response, WorkerGlobalScope};
@@ -107,7 +108,7 @@ impl ProviderMailer {
                 let answer = with_stream(body.size(), pieces, async |stream| call(Some(stream.into())).await);
                 answer.await.unwrap_or(MailAnswer::Disconnected)
             }
-            Some(_) | None => call(body.map(|body| JsValue::from(&*body.whole()))).await,
+            _ => call(body.map(|body| JsValue::from(&*body.whole()))).await,
         }
     }
 }
@@ -127,7 +128,7 @@ async fn mail_answer(response: worker::Result<Response>, signal: &AbortSignal, b
 
 /// One limit for the whole exchange: the signal also ends the reading of the body.
 pub(super) fn time_limit(timeout: Duration) -> AbortSignal {
-    let ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX);
+    let ms = timeout.as_millis().saturating_as::<u32>();
     AbortSignal::from(web_sys::AbortSignal::timeout_with_u32(ms))
 }
 

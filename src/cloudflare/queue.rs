@@ -45,10 +45,7 @@ async fn route_batch(name: &str, env: &Env, context: &Context, received: &[Recei
                 LogCode::ConfigurationInvalid,
                 &[
                     ("error", Field::Code(error.code())),
-                    (
-                        "messages",
-                        Field::Number(i64::try_from(received.len()).unwrap_or(i64::MAX)),
-                    ),
+                    ("messages", Field::count(received.len())),
                 ],
             );
             return retry_all(received);
@@ -98,13 +95,7 @@ fn text_of(body: &JsValue) -> String {
         None => body.dyn_ref::<Uint8Array>().cloned(),
     };
     let shown = match bytes {
-        Some(bytes) => Some(
-            bytes
-                .to_vec()
-                .iter()
-                .map(|byte| format!("{byte:02x}"))
-                .collect::<String>(),
-        ),
+        Some(bytes) => Some(hex::encode(bytes.to_vec())),
         None => JSON::stringify(body).ok().and_then(|json| json.as_string()),
     };
     format!("{NOT_TEXT_MARK}{}", shown.unwrap_or_default())

@@ -69,7 +69,7 @@ fn setting(name: &str) -> Option<String> {
         "MAIL_FROM" => "A <a@example.com>".to_owned(),
         "KEY_SECRETS" => format!("a:{}", "A".repeat(24)),
         "RECIPIENT_SECRET" => "A".repeat(24),
-        "PRODUCER_TOKENS" => Sha256::digest("a").iter().map(|byte| format!("{byte:02x}")).collect(),
+        "PRODUCER_TOKENS" => hex::encode(Sha256::digest("a")),
         _ => return None,
     })
 }

@@ -90,6 +90,6 @@ fn entries(list: &str) -> impl Iterator<Item = (&str, &str)> {
     let entries = list.split([',', '\n']).map(str::trim).filter(|entry| !entry.is_empty());
     entries.map(|entry| match entry.split_once(':') {
         Some((name, value)) if !value.starts_with("//") => (name.trim(), value.trim()),
-        Some(_) | None => ("", entry),
+        _ => ("", entry),
     })
 }

@@ -81,7 +81,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, policy: &Policy) 
                     let domains: Option<_> = list.split(',').map(read::domain).collect();
                     app.sender_domains = Some(domains.ok_or_else(|| wrong("has a sender that is no domain"))?);
                 }
-                Some(_) | None => return Err(malformed()),
+                _ => return Err(malformed()),
             }
         }
         if rules.is_empty() || apps.iter().any(|other| other.name == app.name) {

@@ -31,8 +31,6 @@ impl core::fmt::Debug for Forms {
 }
 
 impl Forms {
-    /// # Errors
-    /// [`SettingError`].
     pub(super) fn read(lookup: &dyn Lookup, sender: &Sender) -> Result<Self, SettingError> {
         let answers = sender.reply_to.as_ref().unwrap_or(&sender.from);
         Ok(Self {
@@ -47,9 +45,6 @@ impl Forms {
     }
 
     /// Reads only the origins, for answers while the rest of the configuration is invalid.
-    ///
-    /// # Errors
-    /// [`SettingError`].
     pub(crate) fn origins(lookup: &dyn Lookup) -> Result<Vec<String>, SettingError> {
         const NAME: &str = "FORM_ORIGINS";
         const RULE: &str = "must be up to 16 origins such as https://www.example.com, comma separated";
@@ -77,9 +72,6 @@ fn as_browsers_send(origin: &str) -> String {
 }
 
 /// `COMPANY_NAME`: the sender's name in templates. The default comes from the sender's mailbox.
-///
-/// # Errors
-/// [`SettingError`].
 pub(super) fn company(lookup: &dyn Lookup, from: &str) -> Result<String, SettingError> {
     match read::optional(lookup, "COMPANY_NAME") {
         Some(name) if name.chars().count() <= COMPANY_CHARS_MAX && !name.contains(char::is_control) => Ok(name),

@@ -21,6 +21,8 @@ pub use tokens::TokenList;
 
 use std::collections::BTreeMap;
 
+use az::SaturatingAs;
+
 use crate::config::policy::Policy;
 use crate::mail::facts::Program;
 use crate::mail::family::Family;
@@ -166,8 +168,8 @@ impl Config {
             producers,
             operators: TokenList::parse("OPERATOR_TOKENS", read::list(lookup, "OPERATOR_TOKENS"))?,
             webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
-            parked_alarm_at: u32::try_from(read::number(lookup, "PARKED_ALARM_AT", 1, (0, PARKED_ALARM_AT_MAX))?)
-                .unwrap_or(u32::MAX),
+            parked_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, PARKED_ALARM_AT_MAX))?
+                .saturating_as::<u32>(),
             alarm_url: read::hook(lookup, "ALARM_URL")?,
             timing,
             policy,

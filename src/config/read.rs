@@ -118,7 +118,7 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
         Some(host) if is_plain(host) && (text.starts_with("https://") || is_loopback(&text)) => {
             Ok(text.trim_end_matches('/').to_owned())
         }
-        Some(_) | None => Err(SettingError::invalid(
+        _ => Err(SettingError::invalid(
             name,
             "must be an https:// (locally http://) address",
         )),

@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
+
 use super::policy::Policy;
 use super::read::{Lookup, SettingError, TimingError, number};
 use crate::mail::time::pace::Lane;
@@ -76,13 +78,12 @@ impl Timing {
     /// Reads all of them and checks them against each other.
     pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
         let ms = |name, default, bounds| number(lookup, name, default, bounds).map(Duration::from_millis);
-        let count = |name, default, bounds| {
-            number(lookup, name, default, bounds).map(|value| u32::try_from(value).unwrap_or(u32::MAX))
-        };
+        let count =
+            |name, default, bounds| number(lookup, name, default, bounds).map(|value| value.saturating_as::<u32>());
         let mut timing = Self {
             provider_timeout: ms("PROVIDER_TIMEOUT_MS", 10_000, (100, 60_000))?,
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
-            calls_at_once: usize::try_from(count("CALLS_AT_ONCE", 5, (1, 100))?).unwrap_or(1),
+            calls_at_once: count("CALLS_AT_ONCE", 5, (1, 100))?.saturating_as(),
             pace_per_second: count("PACE_PER_SECOND", 8, (0, 10_000))?,
             urgent_per_second: 0,
             pace_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
@@ -136,9 +137,6 @@ impl Timing {
     }
 
     /// The rules between the numbers.
-    ///
-    /// # Errors
-    /// [`TimingError`] says what would be enough.
     pub fn check(&self) -> Result<(), TimingError> {
         let needed_ms = self.lease_needed_ms();
         if whole_ms(self.lease) < needed_ms {
@@ -154,7 +152,10 @@ impl Timing {
 
     /// How long one batch may take: its calls, the wait for the pace and two requests to the database.
     fn lease_needed_ms(&self) -> u64 {
-        let rounds = u64::try_from(self.rows_per_invocation().div_ceil(self.calls_at_once)).unwrap_or(u64::MAX);
+        let rounds = self
+            .rows_per_invocation()
+            .div_ceil(self.calls_at_once)
+            .saturating_as::<u64>();
         rounds
             .saturating_mul(whole_ms(self.provider_timeout))
             .saturating_add(whole_ms(self.pace_wait))
@@ -188,7 +189,9 @@ impl Timing {
 
     /// How many provider calls one invocation may make.
     pub fn calls_per_invocation(&self) -> usize {
-        usize::try_from(self.subrequest_budget.saturating_sub(DATABASE_SUBREQUESTS)).unwrap_or(usize::MAX)
+        self.subrequest_budget
+            .saturating_sub(DATABASE_SUBREQUESTS)
+            .saturating_as::<usize>()
     }
 
     /// How many rows one invocation claims at most.
@@ -226,7 +229,7 @@ impl Timing {
 }
 
 fn whole_ms(duration: Duration) -> u64 {
-    u64::try_from(duration.as_millis()).unwrap_or(u64::MAX)
+    duration.as_millis().saturating_as::<u64>()
 }
 
 /// Returns the interval in ms for `count` events in `within_ms`, rounded up so that the pace is never exceeded; 0 for no limit.

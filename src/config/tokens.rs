@@ -75,7 +75,7 @@ impl TokenList {
     /// The whole hash of `token`, in hex; `None` where it is not one of them.
     pub fn hash_of(&self, token: &str) -> Option<String> {
         let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
-        self.admits(token).then(|| hex(&hash))
+        self.admits(token).then(|| hex::encode(hash))
     }
 
     /// The whole hashes, in hex, of the tokens with this name.
@@ -83,7 +83,7 @@ impl TokenList {
         self.0
             .iter()
             .filter(move |token| token.name == name)
-            .map(|token| hex(&token.hash))
+            .map(|token| hex::encode(token.hash))
     }
 
     /// Whether `token` is one of them. Every hash is compared, in constant time.
@@ -114,23 +114,12 @@ fn token(entry: &str) -> Option<Token> {
 
 /// What a token without a name is called.
 fn unnamed(hash: &[u8; 32]) -> String {
-    hex(hash.get(..4).unwrap_or_default())
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(hash.get(..4).unwrap_or_default())
 }
 
 fn unhex(text: &str) -> Option<[u8; 32]> {
     let mut bytes = [0; 32];
-    // Each digit is checked, because `from_str_radix` would accept a sign.
-    if text.len() != 64 || !text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-        return None;
-    }
-    for (byte, pair) in bytes.iter_mut().zip(text.as_bytes().chunks_exact(2)) {
-        *byte = u8::from_str_radix(core::str::from_utf8(pair).ok()?, 16).ok()?;
-    }
-    Some(bytes)
+    hex::decode_to_slice(text, &mut bytes).ok().map(|()| bytes)
 }
 
 #[cfg(test)]

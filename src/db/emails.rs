@@ -1,7 +1,7 @@
 //! Reads and moves the mails that an app sent through Resend's API.
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
@@ -14,6 +14,7 @@ use crate::ports::database::{Database, DatabaseError};
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct Email {
     pub status: Status,
     pub cause: String,
@@ -25,28 +26,12 @@ pub struct Email {
     pub mail: StoredMail,
 }
 
-row!(Email {
-    status,
-    cause,
-    delivery,
-    created_at,
-    not_before,
-    engagement;
-    mail
-});
-
 /// Reads one of the app's mails; `None` if it has none with this id, or the letter is gone.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn one(database: &impl Database, names: &[String], id: &str) -> Result<Option<Email>, DatabaseError> {
     read_first(database, query!("emails/one", names = json(&names), id = id)).await
 }
 
 /// Lists the app's mails from before the one with this id, or from the newest on. The newest is first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn older(
     database: &impl Database,
     app: &str,
@@ -61,9 +46,6 @@ pub async fn older(
 }
 
 /// Lists the app's mails from after the one with this id. The oldest is first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn newer(
     database: &impl Database,
     app: &str,
@@ -78,9 +60,6 @@ pub async fn newer(
 }
 
 /// Gives a scheduled mail of the app another time. Returns whether it was still waiting for its time.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn reschedule(
     database: &impl Database,
     names: &[String],

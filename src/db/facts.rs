@@ -6,8 +6,6 @@ use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::facts::{Mail, Pause, Program, Recipient, Suppression, Surroundings};
 use crate::ports::database::{Database, DatabaseError};
 
-json_lists!(Recipient, usize);
-
 row!(Mail {
     id,
     seq,
@@ -44,14 +42,12 @@ row!(Mail {
     earlier_was_sent,
     has_live_copy,
 });
-
 row!(Pause {
     scope,
     reason,
     until,
     probing
 });
-
 row!(Suppression {
     recipient_hash,
     family,
@@ -60,6 +56,8 @@ row!(Suppression {
     spares_from,
     complained_about
 });
+
+json_lists!(Recipient, usize);
 
 /// The handles of the statements that read the facts.
 pub(in crate::db) struct Facts {
@@ -96,9 +94,6 @@ impl Facts {
 }
 
 /// Reads these mails and everything that decides their next step.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn about<'a>(
     database: &impl Database,
     ids: &[&str],

@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use super::guard::SCHEMA_VERSION;
 use super::hrana::{Hrana, Transport};
-use crate::db::row::{FromRow, row};
+use crate::db::row::{FromRow, derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::Clock;
@@ -174,9 +174,6 @@ const LEDGER: &str = "CREATE TABLE IF NOT EXISTS schema_migrations (
 ) STRICT";
 
 /// Applies what is missing. Safe to run again after any failure, and from two places at once.
-///
-/// # Errors
-/// [`MigrateError`].
 pub async fn migrate<T: Transport, C: Clock>(
     database: &Hrana<T, C>,
     migrations: &[Migration],
@@ -190,13 +187,18 @@ pub async fn migrate<T: Transport, C: Clock>(
     if found > known {
         // The shared migrations must match. Otherwise the database belongs to another program, not to a newer one.
         for migration in migrations {
-            is_applied(database, migration, &hex(&Sha256::digest(migration.script.as_bytes()))).await?;
+            is_applied(
+                database,
+                migration,
+                &hex::encode(Sha256::digest(migration.script.as_bytes())),
+            )
+            .await?;
         }
         return Err(MigrateError::Newer { found, known });
     }
     let mut migrated = Migrated::default();
     for migration in migrations {
-        let sha256 = hex(&Sha256::digest(migration.script.as_bytes()));
+        let sha256 = hex::encode(Sha256::digest(migration.script.as_bytes()));
         if !is_applied(database, migration, &sha256).await? {
             match database.run_script(&script(migration, &sha256, now)).await {
                 Ok(()) => migrated.applied.push(migration.name),
@@ -227,6 +229,7 @@ async fn why_failed<D: Database>(database: &D, migration: &Migration, error: Dat
 
 /// A migration that a database has had.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Applied {
     /// Its version.
     pub version: u32,
@@ -236,16 +239,7 @@ pub struct Applied {
     pub applied_at: i64,
 }
 
-row!(Applied {
-    version,
-    name,
-    applied_at
-});
-
 /// The migrations that the database has had, in order; none if it was never migrated.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn applied<D: Database>(database: &D) -> Result<Vec<Applied>, DatabaseError> {
     let exists = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = 'schema_migrations'";
     if read::<()>(database, Statement::new(exists, Vec::new()))
@@ -288,8 +282,4 @@ async fn is_applied<D: Database>(database: &D, migration: &Migration, sha256: &s
         Some(recorded) if recorded == sha256 => Ok(true),
         Some(_) => Err(MigrateError::OtherHistory { name: migration.name }),
     }
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

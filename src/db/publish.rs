@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
@@ -91,6 +91,7 @@ pub struct PageRequest<'a> {
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct Waiting {
     pub id: String,
     pub family: String,
@@ -101,18 +102,9 @@ pub struct Waiting {
     pub due_at: i64,
 }
 
-row!(Waiting {
-    id,
-    family,
-    domain_hash,
-    goes_alone,
-    publish_count,
-    claim_count,
-    due_at
-});
-
 /// Bulk mails that were admitted and are not settled.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct Admitted {
     /// Their family.
     pub family: String,
@@ -124,23 +116,15 @@ pub struct Admitted {
     pub mails: i64,
 }
 
-row!(Admitted {
-    family,
-    domain_hash,
-    goes_alone,
-    mails
-});
-
 /// A bucket of the pace that has no room now.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct Bucket {
     /// Its name.
     pub name: String,
     /// From when on it has (Unix ms).
     pub next_free_at: i64,
 }
-
-row!(Bucket { name, next_free_at });
 
 /// What a page of the relay brought.
 #[derive(Clone, Debug, Default)]
@@ -166,10 +150,8 @@ pub struct Page {
 ///
 /// Not repeated after a lost answer: the reserved mails would be skipped until their reservation ends, which is the
 /// same as losing this page; the next tick finds them.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -> Result<Page, DatabaseError> {
+    #[derive_with(row)]
     struct Reserved {
         id: String,
         seq: i64,
@@ -178,14 +160,6 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
         claim_count: i64,
         due_at: i64,
     }
-    row!(Reserved {
-        id,
-        seq,
-        priority,
-        publish_count,
-        claim_count,
-        due_at
-    });
     let now = request.now;
     // Each minute another domain is the first that is looked at.
     let first_domain = format!(

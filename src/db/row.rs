@@ -26,7 +26,7 @@ pub trait Column: Sized {
     fn read(value: &Value) -> Option<Self>;
 }
 
-/// What a row becomes; the macro `row!` writes it.
+/// What a row becomes; the macro `row` writes it.
 pub trait FromRow: Sized {
     /// The row as a value.
     ///
@@ -73,21 +73,45 @@ impl Rows {
     }
 }
 
-/// Says that a row becomes this struct: `row!(Name { member, other = "column" })`. A member is read from the column of
-/// its name, or from the one that is given. A member that is left out does not compile. One after a semicolon is a struct,
-/// which is read from the same row.
+/// A member of a struct that a row becomes.
+pub(crate) trait Member: Sized {
+    fn of_row(row: Row<'_>, name: &str) -> Result<Self, DatabaseError>;
+}
+
+impl<C: Column> Member for C {
+    fn of_row(row: Row<'_>, name: &str) -> Result<Self, DatabaseError> {
+        row.get(name)
+    }
+}
+
+/// Says that a row becomes this struct, each member from the column of its name: `#[derive_with(row)]`. A struct of
+/// `mail`, which knows no database, is named with its members instead: `row!(Name { member, other = "column" })`.
 macro_rules! row {
-    ($name:ident { $($member:ident $(= $column:literal)?),* $(,)? $(; $part:ident)? }) => {
+    ($(#[$_meta:meta])* $_vis:vis struct $name:ident { $($(#[$_doc:meta])* $_pub:vis $member:ident: $_type:ty),* $(,)? }) => {
+        $crate::db::row::row!($name { $($member),* });
+    };
+    ($name:ident { $($member:ident $(= $column:literal)?),* $(,)? }) => {
         impl $crate::db::row::FromRow for $name {
             fn from_row(row: $crate::db::row::Row<'_>) -> Result<Self, $crate::ports::database::DatabaseError> {
-                let _ = row;
-                Ok(Self { $($member: row.get([$($column,)? stringify!($member)][0])?,)*
-                    $($part: $crate::db::row::FromRow::from_row(row)?)? })
+                Ok(Self { $($member: $crate::db::row::Member::of_row(row, [$($column,)? stringify!($member)][0])?),* })
             }
         }
     };
 }
+pub(crate) use macro_rules_attribute::macro_rules_derive as derive_with;
 pub(crate) use row;
+
+/// Lets these structs be members of others, read from the same row.
+macro_rules! parts {
+    ($($part:ty),*) => {
+        $(impl $crate::db::row::Member for $part {
+            fn of_row(row: $crate::db::row::Row<'_>, _: &str) -> Result<Self, $crate::ports::database::DatabaseError> {
+                $crate::db::row::FromRow::from_row(row)
+            }
+        })*
+    };
+}
+pub(crate) use parts;
 
 /// Lets a column be read as this enum, through its function `of`: `words!(Name)`.
 macro_rules! words {
@@ -205,12 +229,12 @@ mod tests {
     use super::*;
 
     #[derive(Debug, PartialEq, Eq)]
+    #[derive_with(row)]
     struct Example {
         id: String,
         times: u8,
         at: Option<i64>,
     }
-    row!(Example { id, times, at });
 
     fn decode(columns: &[&str], values: Vec<Value>) -> Result<Vec<Example>, DatabaseError> {
         Rows {

@@ -1,14 +1,13 @@
 //! The columns from which a stored mail is shown.
 
 use crate::db::query::json;
-use crate::db::row::{json_lists, row};
+use crate::db::row::{derive_with, json_lists, parts, row};
 use crate::db::transaction::read_first;
 use crate::mail::reach::{Reach, RecipientNews};
 use crate::ports::database::{Database, DatabaseError};
 use crate::provider;
 
-json_lists!(String, RecipientNews);
-
+parts!(Reach, StoredMail);
 row!(Reach {
     status,
     delivery,
@@ -17,9 +16,12 @@ row!(Reach {
     news
 });
 
+json_lists!(String, RecipientNews);
+
 /// A mail with its letter. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment stored_mail")]
+#[derive_with(row)]
 pub struct StoredMail {
     pub id: String,
     pub family: String,
@@ -31,20 +33,7 @@ pub struct StoredMail {
     pub letter: Option<String>,
 }
 
-row!(StoredMail {
-    id,
-    family,
-    template,
-    template_version,
-    revision,
-    left_out,
-    letter
-});
-
 /// Reads a mail from a template that has one of these texts as its id, or as its id at a provider.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn named_by(database: &impl Database, texts: &[String]) -> Result<Option<StoredMail>, DatabaseError> {
     let providers = provider::ALL.map(|provider| provider.name());
     let statement = query!("operate/named_mail", texts = json(&texts), providers = json(&providers));

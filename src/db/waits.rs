@@ -6,7 +6,7 @@ use core::time::Duration;
 use libsql::Value;
 
 use super::query::json;
-use crate::mail::time::backoff::doubled;
+use crate::mail::time::{backoff::doubled, whole_ms};
 
 /// No wait is doubled more often than this.
 const DOUBLINGS_MAX: u32 = 20;
@@ -14,7 +14,7 @@ const DOUBLINGS_MAX: u32 = 20;
 /// The argument `:waits`: a JSON array of the waits after 0, 1, 2, ... doublings, in ms. Its last entry holds for all higher counts.
 pub(in crate::db) fn doubling_waits(base_ms: i64, cap_ms: i64) -> Value {
     let [base, cap] = [base_ms, cap_ms].map(|ms| Duration::from_millis(ms.unsigned_abs()));
-    let wait = |doublings| i64::try_from(doubled(base, doublings, cap).as_millis()).unwrap_or(cap_ms);
+    let wait = |doublings| whole_ms(doubled(base, doublings, cap));
     let mut waits: Vec<i64> = (0..=DOUBLINGS_MAX).map(wait).collect();
     waits.dedup();
     json(&waits)

@@ -212,7 +212,7 @@ async fn record<W: World>(
     let done = work
         .done(config, &recorded)
         .ok_or(IntakeError::Database(DatabaseError::Shape))?;
-    let count = |outcome| Field::Number(i64::try_from(done.count(outcome)).unwrap_or(i64::MAX));
+    let count = |outcome| Field::count(done.count(outcome));
     let fields = [
         ("batch", Field::Id(batch)),
         ("mode", Field::Code(mode.as_str())),

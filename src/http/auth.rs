@@ -46,9 +46,6 @@ impl Operator {
 }
 
 /// Requires an operator token, and returns its holder.
-///
-/// # Errors
-/// As for [`require`].
 pub(crate) fn operator(role: &TokenList, request: &Request<'_>) -> Result<Operator, Response> {
     require(role, request)?;
     let name = bearer(request)

@@ -1,5 +1,6 @@
 //! Paging of operators' lists, and the checks that several operations share.
 
+use az::SaturatingAs;
 use serde::Serialize;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
@@ -73,7 +74,7 @@ impl Page {
 
     /// The rows to read: one more than the page holds, to tell whether another page follows.
     pub(crate) fn rows_max(&self) -> i64 {
-        i64::try_from(self.limit.saturating_add(1)).unwrap_or(i64::MAX)
+        self.limit.saturating_add(1).saturating_as::<i64>()
     }
 
     /// The answer: `{"items": [...], "next": "..." or null}`.
@@ -160,11 +161,7 @@ pub(crate) fn selection(mut chosen: Value) -> String {
 pub(crate) fn mark(mut ids: Vec<String>) -> String {
     ids.sort_unstable();
     let digest = Sha256::digest(ids.join(" ").as_bytes());
-    digest
-        .iter()
-        .take(MARK_BYTES)
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
+    hex::encode(digest.get(..MARK_BYTES).unwrap_or_default())
 }
 
 #[cfg(test)]

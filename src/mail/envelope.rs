@@ -65,9 +65,6 @@ impl Envelope {
     }
 
     /// Reads a body. Unknown keys are ignored: a newer program may add telemetry.
-    ///
-    /// # Errors
-    /// [`EnvelopeError`] names the first thing that is wrong.
     pub fn read(body: Option<&str>) -> Result<Self, EnvelopeError> {
         let text = body
             .filter(|text| !text.starts_with(NOT_TEXT_MARK))

@@ -1,5 +1,7 @@
 //! Generates and checks the ids of mails, attempts and claims.
 
+use az::SaturatingAs;
+
 use crate::mail::time::Millis;
 
 /// The only source of randomness: ids, claim tokens, jitter.
@@ -87,7 +89,7 @@ pub fn message_id_names(header: &str) -> Option<(&str, &str)> {
 fn named_in_order<const BYTES: usize>(prefix: &str, now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; BYTES];
     random.fill(&mut bytes);
-    let seconds = u32::try_from(now.get().div_euclid(1_000)).unwrap_or(u32::MAX);
+    let seconds = now.get().div_euclid(1_000).saturating_as::<u32>();
     for (byte, of_time) in bytes.iter_mut().zip(seconds.to_be_bytes()) {
         *byte = of_time;
     }

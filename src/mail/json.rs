@@ -224,7 +224,7 @@ impl<'de> Visitor<'de> for Node<'_> {
     fn visit_f64<E: Error>(self, value: f64) -> Result<Value, E> {
         match Number::from_f64(value) {
             Some(number) if value.abs() < EXACT_BELOW => Ok(Value::Number(number)),
-            Some(_) | None => Err(self.refuse(NUMBER_INEXACT)),
+            _ => Err(self.refuse(NUMBER_INEXACT)),
         }
     }
 

@@ -38,9 +38,6 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
 }
 
 /// Cancels a mail unless it is being sent.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn cancel<W: World>(
     world: &W,
     id: &str,

@@ -18,9 +18,6 @@ const ROUNDS_MAX: u32 = 3;
 /// Retries these mails by the rules of this version, as if each had just been dequeued. A mail that must not be sent any more is
 /// stopped, one that this version cannot render stays dead, and the rest go back to `retry`. Unknown ids are left out of the
 /// result. `unsendable` has the `seq` of further mails that are known to fail again.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn retry<W: World>(
     world: &W,
     config: &Config,

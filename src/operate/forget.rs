@@ -1,5 +1,6 @@
 //! `POST /v1/recipients/forget`: removes one person's personal data, and says what it removed.
 
+use az::SaturatingAs;
 use serde::Deserialize;
 
 use super::handler::{Context, Failure};
@@ -71,7 +72,11 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         Forgotten {
             recipient_hash: &hash,
             removed: done.removed,
-            open: i64::try_from(done.kept.unfinished.saturating_add(done.kept.shared)).unwrap_or(i64::MAX),
+            open: done
+                .kept
+                .unfinished
+                .saturating_add(done.kept.shared)
+                .saturating_as::<i64>(),
             mentions: done.kept.mentions,
             warning: Some(warning.as_str()).filter(|warning| !warning.is_empty()),
         },

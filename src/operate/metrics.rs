@@ -19,9 +19,6 @@ const CONTENT_TYPE: &str = "text/plain; version=0.0.4; charset=utf-8";
 const MS: i64 = 1_000;
 
 /// Answers with the metrics.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Response, DatabaseError> {
     let now = world.clock().now();
     let (figures, tallies, rates) = metrics(world.database(), now, config.policy.held_families()).await?;

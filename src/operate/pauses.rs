@@ -85,7 +85,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
     let latest = now.get().saturating_add(UNTIL_MS_MAX);
     let until = match Millis::parse_rfc3339(&arguments.until) {
         Ok(until) if until > now && until.get() <= latest => until,
-        Ok(_) | Err(_) => {
+        _ => {
             return Ok(Response::problem(
                 RefusalCode::UntilInvalid,
                 "Send an RFC 3339 time with an offset that is still to come, at most 90 days from now.",

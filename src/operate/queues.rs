@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -48,7 +49,7 @@ pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
 
 /// Lists the queues with their settings and families.
 pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Response, Failure> {
-    let ms = |duration: Duration| u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
+    let ms = |duration: Duration| duration.as_millis().saturating_as::<u64>();
     let timing = &config.timing;
     let families: Vec<_> = config
         .policy
@@ -245,7 +246,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
                 family: family.as_deref(),
             };
             // One extra row tells whether there is another page.
-            let rows_max = i64::try_from(limit.saturating_add(1)).unwrap_or(i64::MAX);
+            let rows_max = limit.saturating_add(1).saturating_as::<i64>();
             let known = config.policy.known_templates();
             let mut chosen = queues::next_dead(world.database(), filter, after, rows_max, known).await?;
             let more = chosen.len() > limit;

@@ -35,9 +35,6 @@ pub(crate) async fn answer<W: World>(Context { world, value, .. }: Context<'_, W
 }
 
 /// Answers with a mail's state, attempts, state changes and receipts.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Response, DatabaseError> {
     let Some(story) = inspect::story(world.database(), id).await? else {
         return Ok(no_such_intent());

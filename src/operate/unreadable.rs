@@ -1,6 +1,7 @@
 //! The parking holds unreadable input until an operator replays or discards it. A body may hold personal data, so it is shown
 //! only singly and on request.
 
+use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -133,7 +134,7 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Re
         source: arguments.source.as_deref(),
         reason: arguments.reason.as_deref(),
     };
-    let rows_max = i64::try_from(limit).unwrap_or(i64::MAX);
+    let rows_max = limit.saturating_as::<i64>();
     let selection = selection(json!({ "source": arguments.source, "reason": arguments.reason, "limit": limit }));
     let attribution = Attribution {
         selection: Some(&selection),

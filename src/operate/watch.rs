@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -83,7 +84,7 @@ pub(crate) async fn overview<W: World>(context: Context<'_, W>) -> Result<Respon
 /// Lists the newest days. There are never many, so the list has only one page.
 pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
     let page = Page::of(context.request)?;
-    let rows_max = i64::try_from(page.limit).unwrap_or(i64::MAX);
+    let rows_max = page.limit.saturating_as::<i64>();
     let days = days(context.world.database(), rows_max).await?;
     let items: Vec<_> = days
         .iter()

@@ -1,14 +1,14 @@
 //! Admission control for bulk mails. A queue has no priorities, so bulk mails wait in the database, and the relay
 //! publishes no more of them than the pace can send within two ticks.
 
-use core::time::Duration;
+use az::SaturatingAs;
 
 use crate::config::{Config, Timing};
 use crate::db::publish::Haste;
 use crate::db::publish::{Page, Reservation, Waiting};
 use crate::mail::family::Mode;
-use crate::mail::time::Millis;
 use crate::mail::time::pace::{Buckets, Takes};
+use crate::mail::time::{Millis, whole_ms};
 
 /// The most bulk mails that are admitted and not settled, whatever the pace: a mail in the queue can no longer be held
 /// back by a pause or overtaken. A tick that reaches this limit waits for room.
@@ -119,7 +119,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
     next.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
     next.sort_by_key(|(wait, _)| *wait);
     let unsettled: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
-    let room = usize::try_from(ADMITTED_MAX.saturating_sub(unsettled)).unwrap_or(0);
+    let room = ADMITTED_MAX.saturating_sub(unsettled).saturating_as::<usize>();
     let waits_for_room = next.len() > room;
     let reservations = next.into_iter().take(room.min(mails_max)).map(|(wait, mail)| {
         let at = now.get().saturating_add(wait);
@@ -160,25 +160,23 @@ pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
     let mails = calls.map_or(i64::MAX, |calls| {
         calls.saturating_mul(if has_batches { BATCH_MAILS } else { 1 })
     });
-    usize::try_from(mails).unwrap_or(usize::MAX).min(mails_max)
+    mails.saturating_as::<usize>().min(mails_max)
 }
 
 /// The time within which the pace must be able to send all admitted mails.
 fn admission_horizon_ms(timing: &Timing) -> i64 {
-    ms(timing.tick.saturating_mul(ADMITTED_TICKS))
+    whole_ms(timing.tick.saturating_mul(ADMITTED_TICKS))
 }
 
 /// The length of a burst: the time that the pace needs for the mails of one claim. If the provider has no pace it is
 /// the longest allowed, since families and domains may have one.
 fn burst_ms(timing: &Timing) -> i64 {
-    let longest = ms(timing.pace_wait).checked_div(BURSTS_PER_PACE_WAIT).unwrap_or(0);
-    let mails = i64::try_from(timing.rows_per_invocation()).unwrap_or(i64::MAX);
+    let longest = whole_ms(timing.pace_wait)
+        .checked_div(BURSTS_PER_PACE_WAIT)
+        .unwrap_or(0);
+    let mails = timing.rows_per_invocation().saturating_as::<i64>();
     match timing.pace_interval_ms() {
         0 => longest,
         interval => interval.saturating_mul(mails).min(longest),
     }
-}
-
-fn ms(duration: Duration) -> i64 {
-    i64::try_from(duration.as_millis()).unwrap_or(i64::MAX)
 }

@@ -44,7 +44,7 @@ pub async fn consume_dead_letters<W: World>(
         let at = now.plus(backoff(config.timing.backoff_base, 1, random_number(world.random())));
         match return_to_retry(world.database(), &ids, now, at).await {
             Ok(known) => {
-                let number = Field::Number(i64::try_from(known.len()).unwrap_or(i64::MAX));
+                let number = Field::count(known.len());
                 world
                     .log()
                     .write(Level::Warn, LogCode::DeliveriesUsedUp, &[("rows", number)]);

@@ -12,6 +12,7 @@
 //!
 //! Two Workers may adopt the same letter at once. Both derive the same idempotency key, and a key has one mail.
 
+use az::SaturatingAs;
 use serde_json::Value;
 
 use crate::config::Config;
@@ -65,7 +66,7 @@ pub async fn adopt_letters<W: World>(
     which: LetterSelection<'_>,
 ) -> Result<Adopted, DatabaseError> {
     let letters = match which {
-        LetterSelection::Waiting => waiting(world.database(), i64::try_from(LETTERS_MAX).unwrap_or(i64::MAX)).await?,
+        LetterSelection::Waiting => waiting(world.database(), LETTERS_MAX.saturating_as::<i64>()).await?,
         LetterSelection::Named(ids) => named(world.database(), ids).await?,
     };
     if letters.is_empty() {
@@ -123,8 +124,10 @@ pub async fn adopt_letters<W: World>(
     };
     let first_of: Vec<usize> = (0..unique.len()).collect();
     let done = build_answer(&unique, &unique, &first_of, &recorded, config, now).ok_or(DatabaseError::Shape)?;
-    let count = |list: usize| Field::Number(i64::try_from(list).unwrap_or(i64::MAX));
-    let fields = [("letters", count(understood.len())), ("refused", count(refused.len()))];
+    let fields = [
+        ("letters", Field::count(understood.len())),
+        ("refused", Field::count(refused.len())),
+    ];
     let read = understood.iter().map(|letter| letter.letter);
     let closed = read
         .chain(refused.iter().map(|letter| letter.letter))

@@ -13,6 +13,7 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
 use futures_util::future::join;
 
 use super::consume::send_at_once;
@@ -151,5 +152,5 @@ fn delay(due_at: i64, now: Millis) -> u32 {
         .as_millis()
         .div_ceil(1_000)
         .min(DELAY_SECONDS_MAX);
-    u32::try_from(wait).unwrap_or(0)
+    wait.saturating_as::<u32>()
 }

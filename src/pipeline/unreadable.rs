@@ -177,17 +177,13 @@ fn parked_body(source: &'static str, reason: &'static str, origin: Option<String
     };
     let kept = body.floor_char_boundary(bytes_max);
     UnreadableInput {
-        hash: hex(&hash.finalize()),
+        hash: hex::encode(hash.finalize()),
         source,
         reason,
         origin,
         body: body.get(..kept).unwrap_or_default().to_owned(),
         body_bytes: body.len(),
     }
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 fn envelope_code(error: EnvelopeError) -> &'static str {

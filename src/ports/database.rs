@@ -1,5 +1,6 @@
 //! The database port: one transaction in one round trip.
 
+use az::SaturatingAs;
 use libsql::Value;
 
 use crate::mail::codes::RefusalCode;
@@ -84,7 +85,7 @@ impl Argument for bool {
 
 impl Argument for usize {
     fn to_value(self) -> Value {
-        Value::Integer(i64::try_from(self).unwrap_or(i64::MAX))
+        Value::Integer(self.saturating_as::<i64>())
     }
 }
 

@@ -27,7 +27,6 @@ pub struct Listing {
 }
 
 /// Objects by key. Each function makes one request, bounded in time, and returns [`StoreError`] if that fails.
-#[allow(clippy::missing_errors_doc, reason = "the trait says it once")]
 pub trait FileStore {
     /// Writes an object.
     async fn put(&self, key: &str, bytes: &Bytes) -> Result<(), StoreError>;

@@ -5,6 +5,8 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
+
 use super::code::ProviderCode;
 use crate::mail::time::Millis;
 
@@ -90,5 +92,5 @@ pub fn quota_wait(asked: Option<Duration>, now: Millis) -> Duration {
 /// From now to the next midnight UTC, at most a day.
 pub(super) fn until_midnight(now: Millis) -> Duration {
     const DAY_MS: i64 = 24 * 60 * 60 * 1000;
-    Duration::from_millis(u64::try_from(DAY_MS - now.get().rem_euclid(DAY_MS)).unwrap_or(0))
+    Duration::from_millis((DAY_MS - now.get().rem_euclid(DAY_MS)).saturating_as::<u64>())
 }

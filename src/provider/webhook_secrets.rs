@@ -57,7 +57,7 @@ impl WebhookSecrets {
             .collect();
         match keys {
             Some(keys) if keys.len() <= WEBHOOK_SECRETS_MAX => Self::Open(SigningKeys(keys)),
-            Some(_) | None => Self::Malformed,
+            _ => Self::Malformed,
         }
     }
 }

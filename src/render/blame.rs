@@ -35,7 +35,7 @@ pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> Inva
             .or_else(|| made_from(notes, value.as_str()?)),
         None if error.kind() == ErrorKind::CannotUnpack => notes.look_ups.last().map(LookUp::place),
         None if missing.is_none() => among_operands(notes, expression, code),
-        Some(_) | None => {
+        _ => {
             let written = site.split(' ').next().unwrap_or_default();
             let written = missing.filter(|missing| !written.contains(missing)).unwrap_or(written);
             gap(notes, written).or_else(|| among_operands(notes, expression, code))

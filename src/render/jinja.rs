@@ -166,7 +166,7 @@ fn method(state: &mut State<'_, '_>, value: &Value, name: &str, arguments: &[Val
             let parts = Vec::from_iter(text.rsplitn(most.map_or(usize::MAX, |most| most.saturating_add(1)), separator));
             Ok(parts.into_iter().rev().collect())
         }
-        (Some(_) | None, _) => pycompat::unknown_method_callback(state, value, name, arguments).map_err(|error| {
+        _ => pycompat::unknown_method_callback(state, value, name, arguments).map_err(|error| {
             let is_wrong_type = error.kind() == ErrorKind::UnknownMethod && !value.is_undefined();
             if is_wrong_type { invalid_as(error, value) } else { error }
         }),
@@ -182,7 +182,7 @@ fn pad(text: &str, method: &str, width: usize, fill: char) -> String {
     };
     let (sign, text) = match text.strip_prefix('-') {
         Some(digits) if method == "zfill" => ("-", digits),
-        Some(_) | None => ("", text),
+        _ => ("", text),
     };
     let fill = fill.to_string();
     format!("{sign}{}{text}{}", fill.repeat(left), fill.repeat(missing - left))

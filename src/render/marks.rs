@@ -51,7 +51,7 @@ pub(super) fn resolve(part: String, is_html: bool) -> String {
                 closing = "\u{2069}";
             }
             Some(CLOSE) => text.push_str(core::mem::take(&mut closing)),
-            Some(_) | None => {}
+            _ => {}
         }
         rest = after;
     }

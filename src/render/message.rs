@@ -188,7 +188,7 @@ pub fn senders(family: Option<&Family>, head: &Head) -> (Option<String>, Vec<Str
         .or_else(|| mailbox(family?.from?));
     let reply_to = match family {
         Some(family) if head.reply_to.is_empty() => family.reply_to.iter().copied().filter_map(mailbox).collect(),
-        Some(_) | None => head.reply_to.iter().map(Address::mailbox).collect(),
+        _ => head.reply_to.iter().map(Address::mailbox).collect(),
     };
     (from, reply_to)
 }

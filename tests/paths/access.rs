@@ -23,7 +23,7 @@ pub async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Opt
 
 fn hash(token: &str) -> String {
     let digest = Sha256::digest(token.as_bytes());
-    digest.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(digest)
 }
 
 #[tokio::test]

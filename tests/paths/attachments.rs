@@ -33,7 +33,7 @@ async fn they_arrive_as_they_were_given_in_as_many_round_trips_as_any_mail() {
     world.deliver().await;
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 21]);
-    let hash = |bytes: &[u8]| -> String { Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect() };
+    let hash = |bytes: &[u8]| -> String { hex::encode(Sha256::digest(bytes)) };
     let week: Vec<u8> = (0..1_000).map(|at| u8::try_from(at % 251).unwrap()).collect();
     let first = json!([
         { "filename": "week.pdf", "contentType": "application/pdf", "bytes": 1_000, "sha256": hash(&week) },

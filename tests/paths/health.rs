@@ -23,6 +23,13 @@ fn one(trouble: &str) -> (u16, Vec<Json>) {
 const WELL: (u16, Vec<Json>) = (200, Vec::new());
 
 #[tokio::test]
+async fn it_says_the_version_of_the_package() {
+    let package: Json = serde_json::from_str(include_str!("../../package.json")).unwrap();
+    let answer = TestWorld::new().await.get("/health", None).await;
+    assert_eq!(answer.body["version"], package["version"]);
+}
+
+#[tokio::test]
 async fn it_names_what_stops_the_pipeline_until_it_moves_again() {
     let world = TestWorld::new().await;
     assert_eq!(troubles(&world).await, one("relay_never_ran"));

@@ -66,7 +66,7 @@ fn block(facts: &[Fact], names: usize, width: Option<usize>) -> String {
     lines(facts.iter().map(|(name, value)| {
         let value = match room {
             Some(room) if SENTENCES.contains(&name.as_str()) => wrapped(value, room.max(SENTENCE_COLUMNS_MIN)),
-            Some(_) | None => value.clone(),
+            _ => value.clone(),
         };
         format!(" {:<names$}  {}", label(name), value.replace('\n', &next_line))
     }))

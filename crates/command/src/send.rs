@@ -57,5 +57,5 @@ pub(super) async fn send(
 fn id() -> anyhow::Result<String> {
     let mut bytes = [0_u8; ID_BYTES];
     getrandom::fill(&mut bytes).context("this machine has no randomness")?;
-    Ok(bytes.iter().map(|byte| format!("{byte:02x}")).collect())
+    Ok(hex::encode(bytes))
 }

@@ -87,7 +87,7 @@ impl<'a> Object<'a> {
             Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) => {
                 let text = match value.as_i64() {
                     Some(ms) if name.ends_with("Ms") => duration(ms),
-                    Some(_) | None => plain(value),
+                    _ => plain(value),
                 };
                 // Empty values get no line or column.
                 if !text.is_empty() {

@@ -49,7 +49,7 @@ fn rates(body: &Value) -> Value {
             let mails = counts.get(name).and_then(Value::as_i64).unwrap_or_default();
             let text = match counts.get(share).and_then(Value::as_f64) {
                 Some(percent) if mails > 0 => format!("{mails} ({percent}%)"),
-                Some(_) | None => mails.to_string(),
+                _ => mails.to_string(),
             };
             row.insert(name.to_owned(), text.into());
         }

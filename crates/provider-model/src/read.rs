@@ -94,7 +94,7 @@ impl Model {
             None => PAGE_USUAL,
             Some(text) => match text.parse::<usize>() {
                 Ok(limit) if (1..=PAGE_MAX).contains(&limit) => limit,
-                Ok(_) | Err(_) => return Err(Refusal::field("The `limit` must be a number from 1 to 100.")),
+                _ => return Err(Refusal::field("The `limit` must be a number from 1 to 100.")),
             },
         };
         let place = |id: &str| {

@@ -198,7 +198,7 @@ pub async fn judge(sim: &Rc<Sim>, row: &OutboxRow) {
             sim.oracle.ruled_out(row);
             json!({ "verdict": "not_sent", "note": "it is not there" })
         }
-        Some(_) | None => json!({ "verdict": "send_again", "note": "it matters" }),
+        _ => json!({ "verdict": "send_again", "note": "it matters" }),
     };
     let verdict = order["verdict"].as_str().unwrap_or_default().to_owned();
     let Some(answer) = give(sim, "operator: judges", path, &order, &[409]).await else {
@@ -255,7 +255,7 @@ async fn give_as(
                 sim.oracle.violation(Invariant::I1, what);
                 return None;
             }
-            Some(_) | None => {}
+            _ => {}
         }
         sim.kernel.sleep(AGAIN_MS).await;
     }

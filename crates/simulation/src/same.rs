@@ -19,7 +19,7 @@ pub fn digest(seeds: Range<u64>, mut lane: Lane) -> String {
         hash.update(format!("{:?}", lane.seed(seed, true)));
     }
     let bytes: [u8; 32] = hash.finalize().into();
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(bytes)
 }
 
 /// Runs some seeds again and again; the error says where two runs of one seed part.

@@ -197,7 +197,7 @@ async fn send_emails(sim: &Rc<Sim>) {
                 let what = format!("a right request to {path} was refused with {status} {}", answer["code"]);
                 return sim.oracle.violation(Invariant::I1, what);
             }
-            Some(_) | None => sim.kernel.sleep(1_000 << attempt).await,
+            _ => sim.kernel.sleep(1_000 << attempt).await,
         }
     }
 }

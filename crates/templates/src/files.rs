@@ -151,7 +151,7 @@ fn syntax_mistakes(name: &str, source: &str) -> Vec<String> {
         });
         match tag {
             Some(tag) if mistakes.len() < MISTAKES_MAX => rest.replace_range(tag.clone(), &" ".repeat(tag.len())),
-            Some(_) | None => break,
+            _ => break,
         }
     }
     mistakes

@@ -65,7 +65,7 @@ pub(crate) fn of_syntax(file: &str, source: &str, error: &Error) -> String {
     let detail = error.detail().unwrap_or("this is no Jinja");
     let range = match source.rfind("{#") {
         Some(start) if detail.contains("end of comment") => start..start,
-        Some(_) | None => error.range().filter(|range| range.start < end).unwrap_or(end..end),
+        _ => error.range().filter(|range| range.start < end).unwrap_or(end..end),
     };
     let text = excerpt(source, range.clone());
     let mut cures = CURES.iter();

@@ -172,11 +172,7 @@ impl<'a> Template<'a> {
             hash.update(format!("{path}\n{}\n", file.saved.len()));
             hash.update(&file.saved);
         }
-        hash.finalize()
-            .iter()
-            .take(VERSION_BYTES)
-            .map(|byte| format!("{byte:02x}"))
-            .collect()
+        hex::encode(hash.finalize().get(..VERSION_BYTES).unwrap_or_default())
     }
 
     /// The lines of the family's TypeScript type that say what its template takes.

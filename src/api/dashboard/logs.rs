@@ -78,7 +78,7 @@ fn revealed(entry: &Value) -> Markup {
     let selection: Value = serde_json::from_str(entry.text("selection")).unwrap_or_default();
     match i64::try_from(selection.list("seqs").len()) {
         Ok(count @ 1..) => plain(&counted(count, "mail")),
-        Ok(_) | Err(_) => plain("A list of mails"),
+        _ => plain("A list of mails"),
     }
 }
 

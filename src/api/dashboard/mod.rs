@@ -144,7 +144,7 @@ fn sign_in(config: &Config, given: &Fields, now: Millis) -> Response {
         (Ok(operator), Some(hash)) => {
             redirect(given.back()).with_header("set-cookie", Session::begin(config, &operator, &hash, now))
         }
-        (Ok(_) | Err(_), _) => sign_in_page(
+        _ => sign_in_page(
             given.back(),
             Some("This is not an operator token. An app's token does not open the dashboard."),
         ),

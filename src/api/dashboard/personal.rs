@@ -57,7 +57,7 @@ pub(super) async fn of_mails<W: World>(context: &PageContext<'_, W>, entries: &[
             let fields = Fields::of(&[("ids", &ids), ("note", note)]);
             context.read("reveal_mails", &fields).await
         }
-        Some(_) | None => Value::Null,
+        _ => Value::Null,
     }
 }
 

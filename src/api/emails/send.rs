@@ -93,7 +93,7 @@ pub(super) async fn send<W: World>(
     let recipients = recipients(config, accepted.iter().chain(&refused_today));
     let recorded = match problems.first() {
         Some((_, problem)) if !is_permissive => Err(IntakeError::Request(problem.clone())),
-        Some(_) | None => record(world, config, &keyed, accepted).await,
+        _ => record(world, config, &keyed, accepted).await,
     };
     let (mails, to_publish) = match recorded {
         Ok(Accepted { receipts, to_publish }) if !receipts.is_empty() => {
@@ -169,7 +169,7 @@ fn hash_of(document: &Value, uploads: &[Upload]) -> String {
             hash.update(bytes.sha256_hex());
         }
     }
-    hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(hash.finalize())
 }
 
 /// The same problem with Resend's names of the fields, and with the position of its mail in a batch.

@@ -224,7 +224,7 @@ fn mailboxes(value: Value) -> Value {
             Some(text) if address::parse(text).is_err() && text.contains(',') => {
                 list.extend(split(text).map(|one| mailbox(one.into())))
             }
-            Some(_) | None => list.push(mailbox(entry)),
+            _ => list.push(mailbox(entry)),
         }
     }
     list.into()

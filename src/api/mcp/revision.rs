@@ -66,7 +66,7 @@ pub(super) fn is_modern(headers: &McpHeaders<'_>, method: &str, params: &Map<Str
         return match headers.version {
             Some(MODERN) => Err(refusal(400, -32602, "Say the protocol version in _meta, too.")),
             Some(version) if !WITH_HANDSHAKE.contains(&version) => Err(unsupported(version)),
-            Some(_) | None => Ok(false),
+            _ => Ok(false),
         };
     };
     if headers.version != Some(version) {

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::{EARLIER_ROWS_MAX, EventRow, WINDOW_ROWS, start_feed};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, row};
+use crate::db::row::{FromRow, Row, derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -61,19 +61,15 @@ impl FromRow for Delivery {
     }
 }
 
+#[derive_with(row)]
 struct Taken {
     has_more: bool,
 }
-
-row!(Taken { has_more });
 
 /// Turns new events into deliveries, and leases those that are due. Returns them for each endpoint that is asked, and whether more new events
 /// follow.
 ///
 /// Not repeatable: after a lost answer the lease runs out.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn lease(
     database: &impl Database,
     request: &LeaseRequest<'_>,
@@ -159,6 +155,7 @@ pub async fn settle(
 /// A delivery that has failed.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are columns, documented in the migrations")]
+#[derive_with(row)]
 pub struct Undelivered {
     pub seq: i64,
     pub outbox_id: String,
@@ -171,22 +168,7 @@ pub struct Undelivered {
     pub next_try_at: Option<i64>,
 }
 
-row!(Undelivered {
-    seq,
-    outbox_id,
-    word,
-    is_news,
-    at,
-    endpoint,
-    tries,
-    last_error,
-    next_try_at
-});
-
 /// Lists the deliveries that have failed.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn undelivered(
     database: &impl Database,
     after_seq: i64,
@@ -198,9 +180,6 @@ pub async fn undelivered(
 
 /// Makes failed deliveries due, with all their tries: that of one event, given by its mail and row, or the next
 /// [`RETRY_ROWS_MAX`]. Returns how many.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn retry(
     database: &impl Database,
     event: Option<(&str, i64)>,

@@ -2,7 +2,7 @@
 
 use super::{EventRow, WINDOW_ROWS, start_feed};
 use crate::db::query::json;
-use crate::db::row::{FromRow, Row, row};
+use crate::db::row::{FromRow, Row, derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::message::letter::LETTER_BYTES_MAX;
 use crate::mail::time::Millis;
@@ -45,12 +45,11 @@ pub enum Feed {
     UnknownCursor,
 }
 
+#[derive_with(row)]
 struct Bounds {
     kept_after: i64,
     last: i64,
 }
-
-row!(Bounds { kept_after, last });
 
 /// An event, and how many the window has for the caller, up to one more than the limit.
 struct Match(EventRow, i64);
@@ -62,9 +61,6 @@ impl FromRow for Match {
 }
 
 /// Reads a page. The very first read also starts the feed, in a second transaction, which is repeatable because it starts it once.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn read(database: &impl Database, request: &FeedRequest<'_>) -> Result<Feed, DatabaseError> {
     if let Some(feed) = read_in(TransactionBuilder::read(), database, request).await? {
         return Ok(feed);
@@ -111,7 +107,7 @@ fn page(after: Option<i64>, bounds: &Bounds, matches: Vec<Match>) -> Feed {
     let next = match matches.last() {
         Some(Match(event, count)) if usize::try_from(*count) != Ok(matches.len()) => event.seq,
         // The window has nothing more for this caller.
-        Some(_) | None => after.saturating_add(WINDOW_ROWS).min(bounds.last),
+        _ => after.saturating_add(WINDOW_ROWS).min(bounds.last),
     };
     Feed::Page {
         events: matches.into_iter().map(|Match(event, _)| event).collect(),

@@ -3,7 +3,7 @@
 pub mod deliveries;
 pub mod feed;
 
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
@@ -16,6 +16,7 @@ const WINDOW_ROWS: i64 = 2_000;
 /// An event with what is known of its mail. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment app_event")]
+#[derive_with(row)]
 pub struct EventRow {
     pub seq: i64,
     pub outbox_id: String,
@@ -29,20 +30,6 @@ pub struct EventRow {
     pub email_id: String,
     pub mail: StoredMail,
 }
-
-row!(EventRow {
-    seq,
-    outbox_id,
-    word,
-    is_news,
-    cause,
-    at,
-    recipient_hash,
-    details,
-    created_at,
-    email_id;
-    mail
-});
 
 /// Adds the statements that start the feed, unless it has been started. Events from before `kept_since` are no part of it.
 fn start_feed(transaction: &mut TransactionBuilder, kept_since: Millis) {

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::standing::{self, MailState};
 use crate::db::facts::Facts;
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
 use crate::mail::time::Millis;
@@ -51,6 +51,7 @@ pub struct ClaimRequest<'a> {
 
 /// The stored letter of a claimed mail.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct StoredLetter {
     /// The mail.
     pub id: String,
@@ -64,16 +65,9 @@ pub struct StoredLetter {
     pub attachments: Option<String>,
 }
 
-row!(StoredLetter {
-    id,
-    letter,
-    time_zone,
-    own_sender,
-    attachments
-});
-
 /// A frozen request whose open mails are all held by the claim.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct FrozenRequest {
     /// Its idempotency key.
     pub id: String,
@@ -90,16 +84,6 @@ pub struct FrozenRequest {
     /// True if one of its mails has ended without being sent. The request must not go out then.
     pub has_ended_mails: bool,
 }
-
-row!(FrozenRequest {
-    id,
-    mails,
-    body,
-    first_call_at,
-    may_be_accepted,
-    shows_acceptance,
-    has_ended_mails
-});
 
 /// The result of a claim.
 #[derive(Clone, Debug)]
@@ -121,19 +105,16 @@ pub struct Claimed<'a> {
 /// Claims those of the mails that are due, and reads everything that the consumer needs for them.
 ///
 /// Repeatable: a second run finds what the first one took by its token, and takes no more.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn claim<'a>(
     database: &impl Database,
     request: &ClaimRequest<'_>,
     program: Program<'a>,
 ) -> Result<Claimed<'a>, DatabaseError> {
+    #[derive_with(row)]
     struct Bucket {
         name: String,
         next_free_at: i64,
     }
-    row!(Bucket { name, next_free_at });
     let token = request.token;
     let of_provider = |provider| [Lane::Ordinary, Lane::Urgent].map(|lane| lane.bucket(provider));
     let lanes: Vec<String> = program.providers.open().flat_map(of_provider).collect();

@@ -9,9 +9,6 @@ use crate::ports::database::{Database, DatabaseError};
 /// `retry`, a claimed one keeps its claim until the relay finds it expired, and a settled one stays as it is.
 ///
 /// Returns the ids that have a row. Repeatable: a second run only moves the time.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn return_to_retry(
     database: &impl Database,
     ids: &[&str],

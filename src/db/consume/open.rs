@@ -8,7 +8,7 @@ use super::change::{self, Change};
 use super::standing::{self, MailState};
 use crate::db::lists::lists;
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
@@ -85,14 +85,13 @@ pub struct OpenRequest<'a> {
 
 /// An attempt that is open now: the call may be made, at `planned_at` or later.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct OpenedAttempt {
     /// The attempt.
     pub id: String,
     /// Its slot (Unix ms).
     pub planned_at: i64,
 }
-
-row!(OpenedAttempt { id, planned_at });
 
 /// The result of [`open`].
 #[derive(Clone, Debug, Default)]

@@ -1,13 +1,14 @@
 //! The states of mails, whoever holds them.
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::Statement;
 
 /// A mail's state, as the consumer needs it to ack or retry its queue message.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct MailState {
     /// Its id.
     pub id: String,
@@ -30,19 +31,6 @@ pub struct MailState {
     /// True if it may be a poison message: a Worker died while holding it, so it must run in isolation.
     pub is_poison: bool,
 }
-
-row!(MailState {
-    id,
-    status,
-    cause,
-    updated_at,
-    provider_message_id,
-    request_id,
-    is_ours,
-    claim_expires_at,
-    due_at,
-    is_poison,
-});
 
 /// The statement that reads the states of these mails.
 pub(in crate::db) fn of(ids: &[&str], token: &str, now: Millis) -> Statement {

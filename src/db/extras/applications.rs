@@ -3,7 +3,7 @@
 use super::forms::key_of;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::operate::cancel::call_off;
-use crate::db::row::{row, words};
+use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -51,6 +51,7 @@ words!(Decision);
     missing_docs,
     reason = "the fields are the columns of applications, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct Application {
     pub seq: i64,
     pub id: String,
@@ -71,23 +72,6 @@ pub struct Application {
     pub delivery: Option<String>,
 }
 
-row!(Application {
-    seq,
-    id,
-    email,
-    name,
-    programme,
-    message,
-    received_at,
-    decision,
-    round,
-    decided_at,
-    outbox_id,
-    mail_seq,
-    status,
-    delivery,
-});
-
 impl Application {
     /// The last decision's mail: its id, sequence number and state.
     pub fn mail(&self) -> Option<(String, i64, Status)> {
@@ -96,18 +80,12 @@ impl Application {
 }
 
 /// Reads one application.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn application(database: &impl Database, id: &str) -> Result<Option<Application>, DatabaseError> {
     let statement = query!("extras/application", id = id);
     read_first(database, statement).await
 }
 
 /// Lists applications before the sequence number `before`, the newest first. With `open`, only undecided ones.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn list(
     database: &impl Database,
     open: bool,
@@ -136,9 +114,6 @@ pub enum Decided {
 ///
 /// Not repeated after a lost answer: the caller is told, and repeats it. It is repeated if the lock could not be had,
 /// since nothing ran.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn decide(
     database: &impl Database,
     seen: &Application,

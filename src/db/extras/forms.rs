@@ -77,9 +77,6 @@ pub enum Submitted {
 /// intent, the keys under which another sender of the form would have recorded it.
 ///
 /// Repeatable: business rows are written only where the submission is not there yet, intents where their key is not.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn submit(
     database: &impl Database,
     submission: &Submission<'_>,
@@ -155,9 +152,6 @@ pub async fn submit(
 }
 
 /// Whether a form was recorded under this id.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn is_recorded(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
     Ok(read_first::<()>(database, query!("extras/submission_of", id = id))
         .await?

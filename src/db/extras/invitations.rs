@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::db::intake::former::owners;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{read_all, read_first};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -45,9 +45,6 @@ pub struct Programme<'a> {
 /// if somebody has an invitation under another id (see [`ids_in_use`]).
 ///
 /// Repeatable: rows are inserted only where they are not there yet.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn invite(
     database: &impl Database,
     programme: Programme<'_>,
@@ -86,9 +83,6 @@ pub async fn invite(
 
 /// The id of each colleague's invitation. It differs from the one in `invited` if the app had another name or rule when it
 /// invited them.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn ids_in_use(
     database: &impl Database,
     programme: Programme<'_>,
@@ -111,6 +105,7 @@ pub async fn ids_in_use(
     missing_docs,
     reason = "the fields are the columns of invitations, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct Invitation {
     pub seq: i64,
     pub id: String,
@@ -124,24 +119,8 @@ pub struct Invitation {
     pub delivery: Option<String>,
 }
 
-row!(Invitation {
-    seq,
-    id,
-    programme,
-    email,
-    name,
-    inviter_name,
-    invited_at,
-    outbox_id,
-    status,
-    delivery,
-});
-
 /// Lists a programme's invitations before the sequence number `before`, the newest first, with the states of their
 /// mails.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn list(
     database: &impl Database,
     programme_id: &str,
@@ -158,9 +137,6 @@ pub async fn list(
 }
 
 /// Reads one invitation, for the page behind its link. With an `owner`, only one that this app made.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn invitation(
     database: &impl Database,
     id: &str,

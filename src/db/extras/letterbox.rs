@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Guard, Statement};
@@ -15,6 +15,7 @@ const LETTERS_BYTES_MAX: i64 = 2 * 1024 * 1024;
 
 /// A letter as the app wrote it. It has no `Debug`, because it is personal data.
 #[derive(Clone)]
+#[derive_with(row)]
 pub struct Letter {
     /// The app's id.
     pub id: String,
@@ -26,8 +27,6 @@ pub struct Letter {
     /// How often the app has written it anew.
     pub edits: i64,
 }
-
-row!(Letter { id, intent, seq, edits });
 
 /// Reopens letters that were refused because their family was unknown, if this version knows it. They rest first,
 /// because another version may still be refusing them. `known` is the relay's `known_templates`.
@@ -46,9 +45,6 @@ pub(in crate::db) fn any() -> Statement {
 }
 
 /// Reads the waiting letters, the oldest first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<Letter>, DatabaseError> {
     read_all(
         database,
@@ -63,9 +59,6 @@ pub async fn waiting(database: &impl Database, rows_max: i64) -> Result<Vec<Lett
 
 /// Reads those of these letters that are not adopted yet. Refused ones are included, because this version may
 /// understand them.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn named(database: &impl Database, ids: &[&str]) -> Result<Vec<Letter>, DatabaseError> {
     read_all(
         database,
@@ -99,9 +92,6 @@ pub struct Refused<'a> {
 ///
 /// Repeatable, as the intake is: a letter that was adopted or refused meanwhile stays as it is. Two Workers that adopt
 /// one letter at once record one mail under one key.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn adopt(
     database: &impl Database,
     seen: &[Letter],

@@ -2,7 +2,7 @@
 
 use crate::db::intake::former::{owners, sought};
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::intent::ReplayMode;
 use crate::mail::status::Status;
@@ -22,9 +22,6 @@ pub struct Replay<'a> {
 /// skips only its own intent.
 ///
 /// Repeatable, as the intake is.
-///
-/// # Errors
-/// [`DatabaseError`], as for the intake.
 pub async fn record_replay(
     database: &impl Database,
     intents: &[NewIntent],
@@ -61,6 +58,7 @@ pub async fn record_replay(
 
 /// What one intent of a replay would come to.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Foreseen {
     /// Its position in the list.
     pub position: usize,
@@ -74,18 +72,7 @@ pub struct Foreseen {
     pub suppressed: bool,
 }
 
-row!(Foreseen {
-    position,
-    id,
-    status,
-    changed,
-    suppressed,
-});
-
 /// Predicts what recording these intents would do. It writes nothing.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn foresee(
     database: &impl Database,
     intents: &[NewIntent],
@@ -102,6 +89,7 @@ pub async fn foresee(
 
 /// What the requests of one replay came to.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Totals {
     /// The name of the replay.
     pub batch: String,
@@ -121,29 +109,12 @@ pub struct Totals {
     pub last_at: i64,
 }
 
-row!(Totals {
-    batch,
-    mode,
-    requests,
-    fresh,
-    known,
-    changed,
-    first_at,
-    last_at,
-});
-
 /// The totals of one replay, with an entry for each mode that it ran in.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn totals(database: &impl Database, batch: &str) -> Result<Vec<Totals>, DatabaseError> {
     read_all(database, query!("extras/replay_totals", batch = batch)).await
 }
 
 /// The totals of the replays in the last `REQUESTS_MAX` requests, the newest first, with an entry for each mode.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn latest(database: &impl Database) -> Result<Vec<Totals>, DatabaseError> {
     let statement = query!("extras/latest_replays", requests_max = REQUESTS_MAX);
     read_all(database, statement).await

@@ -1,6 +1,6 @@
 //! A recipient unsubscribes from a family of mails.
 
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -31,11 +31,11 @@ pub async fn unsubscribe(
     outbox_id: &str,
     now: Millis,
 ) -> Result<Option<Unsubscribed>, DatabaseError> {
+    #[derive_with(row)]
     struct Ended {
         id: String,
         status: Status,
     }
-    row!(Ended { id, status });
 
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("extras/unsubscribe", id = outbox_id, now = now));

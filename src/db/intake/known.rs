@@ -5,16 +5,13 @@ use serde::Serialize;
 use super::former::{owners, sought};
 use super::record::{EMAILS_KEY_TIME, NewIntent, NewKey};
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The positions of the intents whose key is known with another meaning. It is called only after
 /// [`MeaningConflict`](super::record::Recorded::MeaningConflict).
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn conflicting_positions(
     database: &impl Database,
     intents: &[NewIntent],
@@ -29,6 +26,7 @@ pub async fn conflicting_positions(
 
 /// An intent that is recorded already.
 #[derive(Clone, Copy, Debug)]
+#[derive_with(row)]
 pub struct Known {
     /// Its position in the request.
     pub position: usize,
@@ -36,12 +34,7 @@ pub struct Known {
     pub is_own: bool,
 }
 
-row!(Known { position, is_own });
-
 /// The intents that are recorded already. It is called only if today's settings refuse some.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Vec<Known>, DatabaseError> {
     let statement = query!("intake/known", intents = sought(intents), owners = owners(intents));
     read_all(database, statement).await
@@ -49,6 +42,7 @@ pub async fn known(database: &impl Database, intents: &[NewIntent]) -> Result<Ve
 
 /// A mail that was recorded under a key of Resend's API.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct KeyedEmail {
     /// Its id.
     pub id: String,
@@ -58,16 +52,7 @@ pub struct KeyedEmail {
     pub recipient_hash: String,
 }
 
-row!(KeyedEmail {
-    id,
-    fingerprint,
-    recipient_hash
-});
-
 /// The mails that keys of Resend's API find, in the order of `keys`, which has a list for each mail.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn keyed_emails(
     database: &impl Database,
     keys: &[Vec<NewKey>],

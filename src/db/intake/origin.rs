@@ -14,9 +14,6 @@ pub enum Origin {
 }
 
 /// How the app with these names recorded the mail; `None` if it did not. That never changes, so it may be read before the transaction that relies on it.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn origin(database: &impl Database, id: &str, names: &[String]) -> Result<Option<Origin>, DatabaseError> {
     let via_emails: Option<bool> = read_first(database, query!("intake/origin", id = id, names = json(&names))).await?;
     Ok(via_emails.map(|via_emails| if via_emails { Origin::Emails } else { Origin::Intents }))

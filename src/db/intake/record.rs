@@ -12,7 +12,7 @@ use super::revisions::{self, RevisionKey};
 use super::send_secrets;
 use crate::db::lists::lists;
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Results, TransactionBuilder};
 use crate::mail::facts::Recipient;
 use crate::mail::message::attachment::Bytes;
@@ -138,6 +138,7 @@ impl NewIntent {
 
 /// The mail of an intent: a new one, or the one that was there.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct RecordedIntent {
     /// Its position in the request.
     pub position: usize,
@@ -155,16 +156,6 @@ pub struct RecordedIntent {
     /// Whose codes and links its letter has: `stored` for the request's own, `reused` for those of an earlier one.
     pub secret: Option<String>,
 }
-
-row!(RecordedIntent {
-    position,
-    id,
-    seq,
-    status,
-    by_key,
-    changed,
-    secret,
-});
 
 /// What became of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -186,9 +177,6 @@ const OTHER_MEANING: Guard = Guard("other_meaning");
 ///
 /// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
 /// read back by key. A second run so finds the mails of the first under the same ids.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn record(
     database: &impl Database,
     intents: &[NewIntent],

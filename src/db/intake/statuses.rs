@@ -1,13 +1,14 @@
 //! Reads the states of many intents at once.
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The state of one intent.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct KnownStatus {
     /// The id that was asked for: a row's, or a letter's in the letterbox.
     pub asked: String,
@@ -27,21 +28,7 @@ pub struct KnownStatus {
     pub updated_at: i64,
 }
 
-row!(KnownStatus {
-    asked,
-    id,
-    family,
-    status,
-    cause,
-    delivery,
-    secret,
-    updated_at,
-});
-
 /// Reads the states in the order of `ids`. An unknown id is left out, and with an `owner` the mails of other apps.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn standings(
     database: &impl Database,
     ids: &[&str],

@@ -1,7 +1,7 @@
 //! Cancels a mail.
 
 use super::operator_log::Attribution;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -19,6 +19,7 @@ pub fn is_called_off(cause: &str) -> bool {
 
 /// A mail's state after a request to cancel it.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Canceled {
     /// The row.
     pub id: String,
@@ -31,14 +32,6 @@ pub struct Canceled {
     /// True if it is frozen in a batch request. It goes out with the other mails of that request, or not at all.
     pub together: bool,
 }
-
-row!(Canceled {
-    id,
-    status,
-    cause,
-    moved,
-    together
-});
 
 /// Cancels a mail and its resends. Returns them all, with one that is still open or else the newest last; none if there
 /// is no such mail.

@@ -8,9 +8,6 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// Discards an entry: its body is removed, and the rest stays. Returns the entry and whether this operation closed it;
 /// `None` if there is no such entry.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
@@ -59,9 +56,6 @@ pub struct Discarded {
 
 /// Discards the oldest open entries of this kind, and logs each one. If the operation is repeated after a lost answer,
 /// it discards the next ones.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn discard_many(
     database: &impl Database,
     kind: EntryFilter<'_>,

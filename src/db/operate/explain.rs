@@ -20,9 +20,6 @@ pub struct Known<'a> {
 }
 
 /// Reads a mail, what decides its next step, and its attempts. `None` if there is no such mail.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn known<'a>(
     database: &impl Database,
     id: &str,

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::operator_log::{Attribution, line};
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::message::address::Address;
 use crate::ports::database::{Database, DatabaseError};
@@ -47,6 +47,7 @@ pub struct Removed {
 
 /// The mails whose data had to stay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Kept {
     /// The person's own that wait to be sent, or for an operator.
     pub unfinished: usize,
@@ -55,12 +56,6 @@ pub struct Kept {
     /// Finished ones in a shared request that other mails may still be sent with.
     pub shared: usize,
 }
-
-row!(Kept {
-    unfinished,
-    mentions,
-    shared
-});
 
 /// The texts that name a person, who is not known to be their recipient.
 #[derive(Debug, Default)]
@@ -90,9 +85,6 @@ pub struct Forgotten {
 /// and times. The suppressions stay by hash, so that they still apply.
 ///
 /// The operation can be repeated after a lost answer. It then removes what has arrived since.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn forget(
     database: &impl Database,
     person: Person<'_>,
@@ -194,13 +186,13 @@ pub async fn forget(
 
 /// Reads the texts that may name a person, and finds those that have the whole address. It changes nothing.
 async fn search(database: &impl Database, person: Person<'_>) -> Result<Found, DatabaseError> {
+    #[derive_with(row)]
     struct Text {
         kind: String,
         id: String,
         edits: i64,
         text: String,
     }
-    row!(Text { kind, id, edits, text });
     let [word, label] = person.address.literal_parts();
     let (mut found, mut after) = (Found::default(), (String::new(), String::new()));
     loop {

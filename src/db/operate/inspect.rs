@@ -1,7 +1,7 @@
 //! Reads one mail's history, and the pipeline's health.
 
 use super::pauses::Pause;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::attempt::Outcome;
 use crate::mail::status::Status;
@@ -17,6 +17,7 @@ pub(super) const STORY_ROWS_MAX: i64 = 200;
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migration"
 )]
+#[derive_with(row)]
 pub struct IntentRow {
     pub id: String,
     pub seq: i64,
@@ -54,47 +55,13 @@ pub struct IntentRow {
     pub unsubscribed_at: Option<i64>,
 }
 
-row!(IntentRow {
-    app,
-    recipients,
-    recipients_left_out,
-    pruned_at,
-    state,
-    unsubscribed_at,
-    id,
-    seq,
-    family,
-    revision,
-    status,
-    cause,
-    dead_class,
-    delivery,
-    delivery_at,
-    delivery_detail,
-    resend,
-    resend_of,
-    replay_batch,
-    batch_id,
-    resolved_at,
-    attempt_count,
-    publish_count,
-    claim_count,
-    next_attempt_at,
-    not_before,
-    not_after,
-    provider_message_id,
-    last_error,
-    created_at,
-    updated_at,
-    settled_at,
-});
-
 /// One call to the provider.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of attempts, documented in the migration"
 )]
+#[derive_with(row)]
 pub struct AttemptRow {
     pub id: String,
     pub opened_at: i64,
@@ -104,21 +71,13 @@ pub struct AttemptRow {
     pub error: Option<String>,
 }
 
-row!(AttemptRow {
-    id,
-    opened_at,
-    closed_at,
-    outcome,
-    http_status,
-    error
-});
-
 /// One change of state.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of events, documented in the migration"
 )]
+#[derive_with(row)]
 pub struct EventRow {
     pub from_status: Option<Status>,
     pub to_status: Status,
@@ -127,20 +86,13 @@ pub struct EventRow {
     pub at: i64,
 }
 
-row!(EventRow {
-    from_status,
-    to_status,
-    cause,
-    replay_batch,
-    at
-});
-
 /// One event from the provider. `news` is the event type.
 #[derive(Clone, Debug)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of receipts, documented in the migration"
 )]
+#[derive_with(row)]
 pub struct ReceiptRow {
     pub news: String,
     pub detail: Option<String>,
@@ -150,16 +102,6 @@ pub struct ReceiptRow {
     pub position: Option<usize>,
     pub recipient_unclear: bool,
 }
-
-row!(ReceiptRow {
-    news,
-    detail,
-    at,
-    received_at,
-    is_refusal,
-    position,
-    recipient_unclear
-});
 
 /// One mail's history.
 #[derive(Clone, Debug)]
@@ -175,9 +117,6 @@ pub struct Story {
 }
 
 /// Reads one mail's history; `None` if there is no such mail.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn story(database: &impl Database, id: &str) -> Result<Option<Story>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let story = StoryRead::add(&mut transaction, id);
@@ -222,6 +161,7 @@ pub(in crate::db) fn attempts_of(id: &str) -> Statement {
 
 /// How the pipeline is doing.
 #[derive(Clone, Debug, Default)]
+#[derive_with(row)]
 pub struct Health {
     /// The schema's version.
     pub schema_version: Option<i64>,
@@ -251,26 +191,7 @@ pub struct Health {
     pub unknown: i64,
 }
 
-row!(Health {
-    schema_version,
-    schema_serves_from,
-    last_tick_at,
-    broker_error,
-    oldest_due_at,
-    bulk_due_at,
-    bulk_waiting,
-    pause_reason,
-    pause_until,
-    alarms_unheard,
-    letter_at,
-    parked,
-    unknown,
-});
-
 /// Reads the pipeline's health and all pauses, from indexes and single rows only.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn health(database: &impl Database, now: Millis) -> Result<(Health, Vec<Pause>), DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let health = transaction.fetch(query!("operate/health", now = now));

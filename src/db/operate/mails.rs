@@ -1,6 +1,6 @@
 //! Mails as a person looks for them: those that are owed, those that went out, and those that did not arrive.
 
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::reach::Reach;
 use crate::mail::time::Millis;
@@ -20,6 +20,7 @@ pub enum Which {
 /// One mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
 pub struct ListedMail {
     pub id: String,
     pub seq: i64,
@@ -36,22 +37,10 @@ pub struct ListedMail {
     pub place: i64,
 }
 
-row!(ListedMail {
-    id,
-    seq,
-    family,
-    status,
-    cause,
-    delivery,
-    created_at,
-    waits_until,
-    settled_at,
-    place
-});
-
 /// One mail of a recipient.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
 pub struct Latest {
     pub id: String,
     pub family: String,
@@ -59,8 +48,6 @@ pub struct Latest {
     pub created_at: i64,
     pub reach: Reach,
 }
-
-row!(Latest { id, family, cause, created_at; reach });
 
 /// The cursor before the first mail of this list.
 pub const fn beginning(which: Which) -> (i64, i64) {
@@ -84,9 +71,6 @@ pub struct Of<'a> {
 }
 
 /// Lists mails after the cursor. The period does not apply to waiting mails, which are not settled.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn mails(
     database: &impl Database,
     which: Which,

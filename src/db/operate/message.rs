@@ -3,7 +3,7 @@
 use super::inspect::{STORY_ROWS_MAX, Story, StoryRead};
 use super::operator_log::Attribution;
 use super::reveal::reveal_line;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::mail::reach::Reach;
@@ -12,6 +12,7 @@ use crate::ports::database::{Database, DatabaseError};
 
 /// A mail with its letter. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
+#[derive_with(row)]
 pub struct Original {
     pub family: String,
     pub template: Option<String>,
@@ -28,22 +29,6 @@ pub struct Original {
     /// The letter as it is stored, unless it is gone.
     pub letter: Option<String>,
 }
-
-row!(Original {
-    family,
-    template,
-    template_version,
-    revision,
-    left_out,
-    status,
-    cause,
-    app,
-    recipient_hash,
-    not_before,
-    not_after,
-    letter_bytes,
-    letter
-});
 
 impl Original {
     /// The part from which the mail `id` is shown.
@@ -63,6 +48,7 @@ impl Original {
 /// A mail as which another was sent again.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
+#[derive_with(row)]
 pub struct CopyRow {
     pub id: String,
     pub seq: i64,
@@ -72,17 +58,9 @@ pub struct CopyRow {
     pub created_at: i64,
 }
 
-row!(CopyRow {
-    id,
-    seq,
-    status,
-    recipient_hash,
-    idempotency_key,
-    created_at
-});
-
 /// A file without its content. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/files")]
+#[derive_with(row)]
 pub struct FileRow {
     pub name: String,
     pub content_type: Option<String>,
@@ -90,16 +68,10 @@ pub struct FileRow {
     pub inline: bool,
 }
 
-row!(FileRow {
-    name,
-    content_type,
-    bytes,
-    inline
-});
-
 /// An event for the app, and how far the webhook has come with it.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of operate/app_events")]
+#[derive_with(row)]
 pub struct AppEventRow {
     pub word: String,
     pub is_news: bool,
@@ -109,16 +81,6 @@ pub struct AppEventRow {
     pub is_given_up: bool,
     pub last_error: Option<String>,
 }
-
-row!(AppEventRow {
-    word,
-    is_news,
-    at,
-    is_for_webhook,
-    is_done,
-    is_given_up,
-    last_error
-});
 
 /// All that happened to a mail, without personal data.
 #[derive(Clone, Debug)]
@@ -158,9 +120,6 @@ impl CourseRead {
 }
 
 /// Reads a mail's course; `None` if there is no such mail.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn course(database: &impl Database, id: &str) -> Result<Option<Course>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let course = CourseRead::add(&mut transaction, id);
@@ -168,9 +127,6 @@ pub async fn course(database: &impl Database, id: &str) -> Result<Option<Course>
 }
 
 /// Logs the access if there is a letter to show, and reads the mail; `None` if there is no such mail.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn message(
     database: &impl Database,
     id: &str,

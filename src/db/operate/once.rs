@@ -38,9 +38,6 @@ pub async fn run_once(
 }
 
 /// Records that this id is over. Repeatable.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), DatabaseError> {
     let mut transaction = TransactionBuilder::repeatable_write();
     transaction.add(query!("operate/end_once", id = id, now = now));
@@ -49,9 +46,6 @@ pub async fn end(database: &impl Database, id: &str, now: Millis) -> Result<(), 
 }
 
 /// Whether [`end`] has recorded this id.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn is_over(database: &impl Database, id: &str) -> Result<bool, DatabaseError> {
     Ok(read_first::<()>(database, query!("operate/is_over", id = id))
         .await?

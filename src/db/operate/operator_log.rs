@@ -8,6 +8,18 @@ use crate::mail::proof::chain::{BEGINNING, Line, link};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
+row!(Line {
+    seq,
+    at,
+    operator,
+    action,
+    subject,
+    was,
+    result,
+    selection,
+    note
+});
+
 /// Who runs an operation, and why.
 #[derive(Clone, Copy, Debug)]
 pub struct Attribution<'a> {
@@ -40,18 +52,6 @@ pub(in crate::db) fn line(by: &Attribution<'_>, action: &'static str, subject: &
 
 /// The most lines that one tick adds to the hash chain: ten operations of a hundred rows.
 const LINKS_MAX: i64 = 1_000;
-
-row!(Line {
-    seq,
-    at,
-    operator,
-    action,
-    subject,
-    was,
-    result,
-    selection,
-    note
-});
 
 /// A line with its link.
 #[derive(Clone, Debug)]
@@ -106,9 +106,6 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
 }
 
 /// Lists lines before `after_seq`, the newest first, or after it, the oldest first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn lines(
     database: &impl Database,
     newest_first: bool,

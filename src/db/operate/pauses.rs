@@ -12,7 +12,7 @@ use libsql::Value;
 
 use super::operator_log::Attribution;
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -24,6 +24,7 @@ pub const WAKE_ROWS_MAX: i64 = 1_000;
 
 /// A pause.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Pause {
     /// `*` for everything, or a family.
     pub scope: String,
@@ -43,22 +44,8 @@ pub struct Pause {
     pub behind: bool,
 }
 
-row!(Pause {
-    scope,
-    reason,
-    until,
-    strikes,
-    set_by,
-    probing,
-    created_at,
-    behind
-});
-
 /// Lists all pauses. At most one is in force for each family and one for everything, with at most one for each reason
 /// waiting behind it. An expired pause is listed until a probe has lifted it.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn list(database: &impl Database) -> Result<Vec<Pause>, DatabaseError> {
     read_all(database, all()).await
 }
@@ -77,9 +64,6 @@ pub(in crate::db) fn all() -> Statement {
 
 /// Pauses a scope until then. A longer pause that is in force stays, and this one waits behind it, so each reason holds
 /// until it is lifted itself. Returns the pause, and how many claimed mails may still go out, counted up to a thousand.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn set(
     database: &impl Database,
     scope: &str,
@@ -142,9 +126,6 @@ pub struct Lifted {
 /// Lifts a pause. It expires now, so a probe goes first, and the mails that it held back become due, a page with each
 /// lift and each tick. A probe in flight does not count any more. If an operator has paused the scope for another
 /// reason too, that pause takes over and no mail is woken.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -> Result<Lifted, DatabaseError> {
     let now = by.now;
     let mut transaction = TransactionBuilder::write();

@@ -1,11 +1,12 @@
 //! Cancels many mails at once.
 
+use az::SaturatingAs;
 use serde::{Deserialize, Serialize};
 
 use super::operator_log::Attribution;
 use super::queues::DeadClass;
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::time::Millis;
@@ -43,6 +44,7 @@ pub struct Purge<'a> {
 
 /// Mails of one family that were in one state.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct PurgedGroup {
     /// The family.
     pub family: String,
@@ -51,8 +53,6 @@ pub struct PurgedGroup {
     /// How many.
     pub count: i64,
 }
-
-row!(PurgedGroup { family, was, count });
 
 /// What a purge came to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,15 +72,12 @@ pub struct Purged {
 ///
 /// It takes two round trips. A read finds the mails without blocking writers, and a write cancels those that still
 /// qualify.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution<'_>) -> Result<Purged, DatabaseError> {
+    #[derive_with(row)]
     struct Found {
         id: String,
         matching: i64,
     }
-    row!(Found { id, matching });
 
     let waiting = matches!(purge.scope, Scope::Pending | Scope::All);
     let dead = matches!(purge.scope, Scope::Dead | Scope::All);
@@ -139,7 +136,7 @@ pub async fn purge(database: &impl Database, purge: &Purge<'_>, by: &Attribution
     let results = transaction.run(database).await?;
     let ids = results.all(&taken)?;
     Ok(Purged {
-        remaining: matching.saturating_sub(i64::try_from(ids.len()).unwrap_or(i64::MAX)),
+        remaining: matching.saturating_sub(ids.len().saturating_as::<i64>()),
         ids,
         kinds: results.all(&kinds)?,
         passed_over,

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::operator_log::Attribution;
 use crate::db::query::json;
-use crate::db::row::{row, words};
+use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::db::watch::figures::COUNT_MAX;
 use crate::mail::codes::Cause;
@@ -59,6 +59,7 @@ pub struct Filter<'a> {
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migration"
 )]
+#[derive_with(row)]
 pub struct DeadLetter {
     pub id: String,
     pub seq: i64,
@@ -70,21 +71,7 @@ pub struct DeadLetter {
     pub updated_at: i64,
 }
 
-row!(DeadLetter {
-    id,
-    seq,
-    family,
-    dead_class,
-    cause,
-    last_error,
-    attempt_count,
-    updated_at
-});
-
 /// Lists dead letters after this sequence number, the oldest first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn dead_letters(
     database: &impl Database,
     filter: Filter<'_>,
@@ -106,6 +93,7 @@ pub async fn dead_letters(
 
 /// A dead letter that a retry by class and family would take.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Chosen {
     /// The mail.
     pub id: String,
@@ -115,12 +103,7 @@ pub struct Chosen {
     pub is_unsendable: bool,
 }
 
-row!(Chosen { id, seq, is_unsendable });
-
 /// Chooses the next dead letters to retry, among the [`COUNT_MAX`] oldest after `after_seq`.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn next_dead(
     database: &impl Database,
     filter: Filter<'_>,
@@ -143,9 +126,6 @@ pub async fn next_dead(
 }
 
 /// The id of the mail with this sequence number.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn id_of(database: &impl Database, seq: i64) -> Result<Option<String>, DatabaseError> {
     read_first(database, query!("operate/id_of", seq = seq)).await
 }
@@ -167,9 +147,6 @@ pub struct Retried {
 
 /// Writes what was decided for these dead letters. Returns the ids of the changed mails; one that had stopped being a
 /// dead letter is not among them.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn retry_dead(
     database: &impl Database,
     decisions: &[Retried],

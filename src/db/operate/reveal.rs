@@ -2,7 +2,7 @@
 
 use super::operator_log::Attribution;
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -11,9 +11,6 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 const LISTED_DATA_BYTES_MAX: i64 = 40_000;
 
 /// Returns the mail with its letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reveal(
     database: &impl Database,
     id: &str,
@@ -39,18 +36,14 @@ pub(super) fn reveal_line(action: &'static str, id: &str, by: &Attribution<'_>) 
 
 /// A mail with as much of its letter as a list needs. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/reveal_mails")]
+#[derive_with(row)]
 pub struct ListedLetter {
     pub mail: StoredMail,
     /// Whether its template data, if it has any, were too large to be read.
     pub is_cut: Option<bool>,
 }
 
-row!(ListedLetter { is_cut; mail });
-
 /// Returns those of the mails that exist, and logs one line if any has a letter.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn reveal_mails(
     database: &impl Database,
     ids: &[String],

@@ -1,7 +1,7 @@
 //! Finds mails by what a person knows of them, or lists the newest.
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::reach::Reach;
 use crate::mail::time::Millis;
@@ -13,6 +13,7 @@ const WINDOW_ROWS: i64 = 100_000;
 /// One mail.
 #[derive(Clone, Debug)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment found_mail")]
+#[derive_with(row)]
 pub struct FoundRow {
     pub id: String,
     pub seq: i64,
@@ -24,17 +25,6 @@ pub struct FoundRow {
     /// A list of the newest mails reads only its status and delivery.
     pub reach: Reach,
 }
-
-row!(FoundRow {
-    id,
-    seq,
-    family,
-    cause,
-    created_at,
-    settled_at,
-    resend_of;
-    reach
-});
 
 /// Which mails a page has.
 #[derive(Clone, Copy, Debug)]
@@ -67,9 +57,6 @@ pub struct Sought<'a> {
 }
 
 /// The mails that are sought, the newest first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn find(
     database: &impl Database,
     sought: &Sought<'_>,
@@ -92,9 +79,6 @@ pub async fn find(
 }
 
 /// The newest mails, and the cursor behind all that were looked through, unless those were the last.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn newest(
     database: &impl Database,
     filter: Filter<'_>,

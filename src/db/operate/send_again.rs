@@ -19,9 +19,6 @@ pub const AS_IT_WAS_READ: Guard = Guard("as_it_was_read");
 pub const ONE_COPY_EACH: Guard = Guard("one_copy_each");
 
 /// Reads a mail with its letter, and the mails as which it was sent again; `None` if there is no such mail.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn original(database: &impl Database, id: &str) -> Result<Option<(Original, Vec<CopyRow>)>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let original = transaction.fetch(query!("operate/original", id = id));

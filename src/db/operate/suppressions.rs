@@ -2,7 +2,7 @@
 
 use super::mails::Latest;
 use super::operator_log::Attribution;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::facts::Suppression;
 use crate::mail::time::Millis;
@@ -19,6 +19,7 @@ const MAILS_MAX: i64 = 20;
     missing_docs,
     reason = "the fields are the columns of suppressions, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct Entry {
     pub recipient_hash: String,
     pub family: String,
@@ -28,16 +29,6 @@ pub struct Entry {
     pub created_at: i64,
     pub outbox_id: Option<String>,
 }
-
-row!(Entry {
-    recipient_hash,
-    family,
-    reason,
-    until,
-    lifted_at,
-    created_at,
-    outbox_id
-});
 
 impl Entry {
     /// Whether it is in force now.
@@ -52,6 +43,7 @@ impl Entry {
     missing_docs,
     reason = "the fields are the columns of suppression_history, documented in the migration"
 )]
+#[derive_with(row)]
 pub struct Change {
     pub family: String,
     pub change: String,
@@ -60,15 +52,6 @@ pub struct Change {
     pub outbox_id: Option<String>,
     pub at: i64,
 }
-
-row!(Change {
-    family,
-    change,
-    reason,
-    until,
-    outbox_id,
-    at
-});
 
 /// The recipient and family of an operation.
 #[derive(Clone, Copy, Debug)]
@@ -80,9 +63,6 @@ pub struct Subject<'a> {
 }
 
 /// Lists suppressions by hash and family, after the last one of the previous page: those in force, or all.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn list(
     database: &impl Database,
     now: Millis,
@@ -109,9 +89,6 @@ pub async fn list(
 }
 
 /// Reads a recipient's suppressions, their newest changes (oldest first), and the latest mails (newest first).
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn look_up(
     database: &impl Database,
     recipient_hash: &str,
@@ -134,9 +111,6 @@ pub async fn look_up(
 
 /// Suppresses a recipient, and returns the entry. A suppression that is in force and lasts as long stays with its
 /// reason, so a complaint does not turn into a manual entry that ends tomorrow.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn suppress(
     database: &impl Database,
     subject: Subject<'_>,
@@ -194,9 +168,6 @@ pub enum Lifted {
 
 /// Lifts a suppression. With `created_at`, only that very suppression is lifted, so the operation can be repeated and
 /// never lifts a newer one.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn lift(
     database: &impl Database,
     subject: Subject<'_>,
@@ -229,6 +200,6 @@ pub async fn lift(
     Ok(match (standing, created_at) {
         (Some(entry), Some(at)) if entry.created_at != at.get() => Lifted::Changed,
         (Some(entry), Some(_)) if entry.lifted_at.is_some() => Lifted::Done(entry),
-        (Some(_) | None, _) => Lifted::NotThere,
+        _ => Lifted::NotThere,
     })
 }

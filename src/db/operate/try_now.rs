@@ -18,9 +18,6 @@ pub struct Woken {
 
 /// Makes the mails of this family, those with these ids, or all mails due now. The mails of a batch request become due
 /// together. Pauses, windows and the pace still apply, and no mail loses a try.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn try_now(
     database: &impl Database,
     family: Option<&str>,

@@ -4,7 +4,7 @@ use libsql::Value;
 use serde::Serialize;
 
 use super::operator_log::Attribution;
-use crate::db::row::{FromRow, Row, row, words};
+use crate::db::row::{FromRow, Row, derive_with, row, words};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -83,6 +83,7 @@ words!(State);
     missing_docs,
     reason = "the fields are the columns of parking, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct Entry {
     pub hash: String,
     pub source: String,
@@ -97,20 +98,6 @@ pub struct Entry {
     pub state: State,
     pub closed_at: Option<i64>,
 }
-
-row!(Entry {
-    hash,
-    source,
-    reason,
-    origin,
-    body_bytes,
-    body_gone,
-    times,
-    first_seen_at,
-    last_seen_at,
-    state,
-    closed_at
-});
 
 /// An entry with its body. No `Debug`: the body may hold personal data.
 #[derive(Clone)]
@@ -132,9 +119,6 @@ impl FromRow for Whole {
 
 /// Lists entries after the cursor: open ones by first sighting and hash, closed ones by the time of their closing and
 /// hash.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn list(
     database: &impl Database,
     state: State,
@@ -158,9 +142,6 @@ pub async fn list(
 }
 
 /// Reads an entry with its body, and logs that. Apart from a replay, nothing else returns a body.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<Option<Whole>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
@@ -177,9 +158,6 @@ pub async fn show(database: &impl Database, hash: &str, by: &Attribution<'_>) ->
 }
 
 /// Reads an entry with its body, in order to replay it.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn whole(database: &impl Database, hash: &str) -> Result<Option<Whole>, DatabaseError> {
     read_first(database, whole_of(hash)).await
 }
@@ -189,9 +167,6 @@ pub(in crate::db) fn whole_of(hash: &str) -> Statement {
 }
 
 /// Logs a replay before it runs, for an entry that its own source closes.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
     let line = query!(
         "operate/parking_line",
@@ -211,9 +186,6 @@ pub async fn log_replay(database: &impl Database, hash: &str, by: &Attribution<'
 /// Replays an entry that has turned out to be a queue message for this mail. A waiting mail becomes due for the relay
 /// as soon as its own times allow; a claimed or settled one stays as it is. Returns the entry if the mail exists and
 /// the entry was still open.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn replay_envelope(
     database: &impl Database,
     hash: &str,
@@ -237,9 +209,6 @@ pub async fn replay_envelope(
 }
 
 /// Closes an entry whose event has been recorded after all. Returns the entry if it was still open.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn understood(
     database: &impl Database,
     hash: &str,

@@ -2,7 +2,7 @@
 
 use super::reconciliations::DAY_MS;
 use crate::db::operate::mails::ListedMail;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -10,23 +10,21 @@ use crate::ports::database::{Database, DatabaseError};
 /// Rows that were recorded and are not there: the first and the last number of a gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the two ends of the gap")]
+#[derive_with(row)]
 pub struct Gap {
     pub first: i64,
     pub last: i64,
 }
 
-row!(Gap { first, last });
-
 /// An event that belongs to no mail. `news` is the event type.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
 pub struct Stray {
     pub message_id: Option<String>,
     pub news: String,
     pub at: i64,
 }
-
-row!(Stray { message_id, news, at });
 
 /// One day's differences; the first entries of each list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,9 +41,6 @@ pub struct Differences {
 
 /// Reads a day's differences as they are now, so mails that were settled since its reconciliation are not listed.
 /// `None` if the day was never reconciled.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn differences(
     database: &impl Database,
     day: Millis,

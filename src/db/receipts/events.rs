@@ -10,7 +10,7 @@ use std::sync::OnceLock;
 use libsql::Value;
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{BounceKind, Details, EventKind};
 use crate::mail::status::Status;
@@ -65,6 +65,7 @@ pub enum About<'a> {
 
 /// The result of recording an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct StoredEvent {
     /// The row, where there is one.
     pub outbox_id: Option<String>,
@@ -81,16 +82,6 @@ pub struct StoredEvent {
     /// True if it was known already.
     pub known: bool,
 }
-
-row!(StoredEvent {
-    outbox_id,
-    status,
-    proved,
-    second_mail,
-    conflict,
-    recipient_unclear,
-    known
-});
 
 /// Records an event in one transaction: the receipt, what it proves, the delivery, the suppression, and its mark as
 /// processed.

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::events::joined_by;
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -31,27 +31,19 @@ pub struct AmbiguousMail {
 }
 
 /// The mails to this recipient that an event may be about; none if one of them has the event's message id.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn ambiguous_mails(
     database: &impl Database,
     provider: &dyn Provider,
     recipient_hash: &str,
     message_id: &str,
 ) -> Result<Vec<AmbiguousMail>, DatabaseError> {
+    #[derive_with(row)]
     struct Stored {
         id: String,
         status: Status,
         first_call_at: Option<i64>,
         body_start: Option<String>,
     }
-    row!(Stored {
-        id,
-        status,
-        first_call_at,
-        body_start
-    });
     let statement = query!(
         "receipts/ambiguous_mails",
         provider = provider.name(),
@@ -77,9 +69,6 @@ pub async fn ambiguous_mails(
 
 /// The ids of the unknown mails that are due for a look-up, oldest first. Those that were never looked up come first,
 /// and those that were looked up `look_ups_max` times are left out.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn due(
     database: &impl Database,
     now: Millis,
@@ -126,6 +115,7 @@ pub struct BeginRequest<'a> {
 
 /// An `unknown` mail, as far as a look-up needs it.
 #[derive(Clone, Debug)]
+#[derive_with(row)]
 pub struct UnknownMail {
     /// The row.
     pub id: String,
@@ -148,18 +138,6 @@ pub struct UnknownMail {
     pub cursor: Option<String>,
 }
 
-row!(UnknownMail {
-    id,
-    provider,
-    look_ups,
-    first_at,
-    last_at,
-    message_ids,
-    request_body,
-    request_position,
-    cursor
-});
-
 /// The mails of a look-up, and the slots for its calls.
 #[derive(Clone, Debug)]
 pub struct LookUpPlan {
@@ -174,9 +152,6 @@ pub struct LookUpPlan {
 /// Reads the mails to look up and takes slots of the pace, which look-ups share with sending.
 ///
 /// Not repeated after a lost answer: nothing is called then, and the rows are due again at `look_up_at`.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
 pub async fn begin(database: &impl Database, request: &BeginRequest<'_>) -> Result<LookUpPlan, DatabaseError> {
     let (ids, due_only, now) = (json(&request.ids), request.due_only, request.now);
     let mut transaction = TransactionBuilder::write();
@@ -242,6 +217,7 @@ pub struct UnusedSlots<'a> {
 
 /// Where a row stands after a look-up.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct LookedUp {
     /// The row.
     pub id: String,
@@ -251,19 +227,10 @@ pub struct LookedUp {
     pub provider_message_id: Option<String>,
 }
 
-row!(LookedUp {
-    id,
-    status,
-    provider_message_id
-});
-
 /// Writes the findings: a mail that was found becomes `sent`, and the others get the time of their next look-up.
 /// `by` is the operator who asked and the result, for the operator log.
 ///
 /// Not repeated after a lost answer: the look-up itself is repeated, by whoever asked for it.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` where program and schema do not fit.
 pub async fn finish(
     database: &impl Database,
     now: Millis,

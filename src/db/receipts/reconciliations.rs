@@ -2,7 +2,7 @@
 //! with those that have events.
 
 use crate::db::operate::operator_log::Attribution;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -15,6 +15,7 @@ const GRACE_MS: i64 = 7_200_000;
 /// One day's figures. `heard` counts the sent mails that have an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
 pub struct Reconciliation {
     pub day: i64,
     pub at: i64,
@@ -25,17 +26,6 @@ pub struct Reconciliation {
     pub strays: i64,
     pub owed: i64,
 }
-
-row!(Reconciliation {
-    day,
-    at,
-    recorded,
-    counted,
-    sent,
-    heard,
-    strays,
-    owed
-});
 
 /// The last day that is over: its beginning and its end.
 fn last_day(now: Millis) -> [i64; 2] {
@@ -83,9 +73,6 @@ pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), Data
 
 /// Records that an operator has accounted for a day's missing rows. Returns their number; `None` if all were accepted
 /// before, or the day is not reconciled.
-///
-/// # Errors
-/// [`DatabaseError`]; `SchemaMismatch` if program and schema do not fit.
 pub async fn accept(
     database: &impl Database,
     (day, name): (Millis, &str),
@@ -107,9 +94,6 @@ pub async fn accept(
 }
 
 /// Lists the reconciliations, the newest day first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconciliation>, DatabaseError> {
     read_all(database, query!("receipts/days", rows_max = rows_max)).await
 }
@@ -117,6 +101,7 @@ pub async fn days(database: &impl Database, rows_max: i64) -> Result<Vec<Reconci
 /// A mail that the provider accepted, and that has no final event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
+#[derive_with(row)]
 pub struct Undelivered {
     pub id: String,
     pub seq: i64,
@@ -126,20 +111,8 @@ pub struct Undelivered {
     pub provider_message_id: Option<String>,
 }
 
-row!(Undelivered {
-    id,
-    seq,
-    family,
-    settled_at,
-    delivery,
-    provider_message_id
-});
-
 /// Lists the mails that were accepted until this time and are not known to have arrived, after the cursor, the oldest
 /// first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn undelivered(
     database: &impl Database,
     taken_until: Millis,

@@ -6,7 +6,7 @@
 use super::events::joined_by;
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -19,6 +19,7 @@ use crate::ports::database::{Database, DatabaseError, Guard, Statement};
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migrations"
 )]
+#[derive_with(row)]
 pub struct UnknownRow {
     pub id: String,
     pub seq: i64,
@@ -33,24 +34,7 @@ pub struct UnknownRow {
     pub resend_of: Option<String>,
 }
 
-row!(UnknownRow {
-    id,
-    seq,
-    family,
-    cause,
-    updated_at,
-    attempt_count,
-    doubts,
-    window_anchor_at,
-    look_ups,
-    look_up_at,
-    resend_of
-});
-
 /// Lists the unresolved unknown mails after the sequence number `after`, in the order of their recording.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn unknown(database: &impl Database, after: i64, rows_max: i64) -> Result<Vec<UnknownRow>, DatabaseError> {
     read_all(database, query!("receipts/unknown", after = after, rows_max = rows_max)).await
 }
@@ -128,9 +112,6 @@ pub async fn record_sent(
 
 /// The verdict that nothing went out: unknown -> failed. The ambiguous attempts are ruled out. Later proof still
 /// changes the mail to `sent`.
-///
-/// # Errors
-/// As for [`record_sent`].
 pub async fn record_not_sent(
     database: &impl Database,
     id: &str,
@@ -149,6 +130,7 @@ pub async fn record_not_sent(
 
 /// The row that was made to be sent again.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Resend {
     /// Its id.
     pub id: String,
@@ -160,19 +142,9 @@ pub struct Resend {
     pub publish_count: i64,
 }
 
-row!(Resend {
-    id,
-    seq,
-    status,
-    publish_count
-});
-
 /// The verdict to send the mail again although it may have arrived. It creates a `pending` mail with the id `new_id`
 /// under the next idempotency key; the old mail stays unknown and is resolved. The endpoint has until `relay_at` to
 /// publish the new mail. A bulk mail is left to the relay, which admits it at the pace.
-///
-/// # Errors
-/// As for [`record_sent`].
 pub async fn record_send_again(
     database: &impl Database,
     id: &str,
@@ -218,12 +190,13 @@ fn refusal(error: DatabaseError) -> Result<VerdictResult, DatabaseError> {
         Some(NO_PROOF) => Ok(VerdictResult::ProofExists),
         Some(LETTER_THERE) => Ok(VerdictResult::LetterGone),
         Some(NOT_CALLED_OFF) => Ok(VerdictResult::CalledOff),
-        Some(_) | None => Err(error),
+        _ => Err(error),
     }
 }
 
 /// The state of a mail that needs no verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Verdict {
     /// Its state.
     pub status: Status,
@@ -233,16 +206,7 @@ pub struct Verdict {
     pub provider_message_id: Option<String>,
 }
 
-row!(Verdict {
-    status,
-    cause,
-    provider_message_id
-});
-
 /// Reads a mail's state and its resend. `None` if there is no such mail.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn standing(database: &impl Database, id: &str) -> Result<Option<(Verdict, Option<Resend>)>, DatabaseError> {
     let mut transaction = TransactionBuilder::read();
     let verdict = transaction.fetch(query!("receipts/verdict_standing", id = id));

@@ -8,9 +8,6 @@ use crate::ports::database::{Database, DatabaseError};
 ///
 /// Repeatable: a second run writes the same. It is a write even without `sweep_after`, so that it has the schema guard and waits
 /// for an intake that is being committed.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn unnamed(
     database: &impl Database,
     keys: &[String],
@@ -25,9 +22,6 @@ pub async fn unnamed(
 }
 
 /// The key after which the sweep goes on; empty for the start.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn sweep_position(database: &impl Database) -> Result<String, DatabaseError> {
     Ok(read_first(database, query!("relay/sweep_position"))
         .await?

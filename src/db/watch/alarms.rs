@@ -2,12 +2,12 @@
 
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
-use crate::db::row::{row, words};
+use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
 use crate::mail::alarm::{Alarm, LATE_MAX};
 use crate::mail::app_event::FAILING_FOR;
 use crate::mail::rates::alarm_rules;
-use crate::mail::time::Millis;
+use crate::mail::time::{Millis, whole_ms};
 use crate::ports::BrokerError;
 use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::code::OUTAGE_CODES;
@@ -20,6 +20,7 @@ const AGAIN_MS: i64 = 86_400_000;
 
 /// One alarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Raised {
     /// Which.
     pub code: Alarm,
@@ -36,16 +37,6 @@ pub struct Raised {
     /// Of `sending_paused`: the reason of the oldest pause; a code of ours.
     pub reason: Option<String>,
 }
-
-row!(Raised {
-    code,
-    figure,
-    since,
-    told_at,
-    is_new,
-    unheard,
-    reason
-});
 
 /// In the column `unheard`: its post was refused, or had no answer.
 const NOT_TAKEN: i64 = 1;
@@ -84,13 +75,12 @@ pub struct Watch {
 }
 
 /// An alarm whose reason is gone.
+#[derive_with(row)]
 struct Over {
     code: Alarm,
     /// Whether it was ever reported.
     told: bool,
 }
-
-row!(Over { code, told });
 
 /// A tick's check of all alarms.
 pub(in crate::db) struct AlarmCheck {
@@ -107,7 +97,7 @@ impl AlarmCheck {
     /// be another provider's. An alarm is reported again a day later, or when its figure has doubled. The latter does not apply to
     /// lateness, which grows by itself.
     pub(in crate::db) fn add(transaction: &mut TransactionBuilder, now: Millis, watch: Watch) -> Self {
-        let late = i64::try_from(LATE_MAX.as_millis()).unwrap_or(i64::MAX);
+        let late = whole_ms(LATE_MAX);
         transaction.add(query!(
             "watch/raise_alarms",
             now = now,
@@ -156,9 +146,6 @@ impl PauseAlarm {
 }
 
 /// Lists the raised alarms.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn raised(database: &impl Database) -> Result<Vec<Raised>, DatabaseError> {
     read_all(database, all(None)).await
 }

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use crate::db::query::json;
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::read_all;
 use crate::mail::app_event::FAILING_FOR;
 use crate::mail::time::Millis;
@@ -17,6 +17,7 @@ const LATE: Duration = Duration::from_secs(120);
 
 /// Mails that one cause keeps.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Kept {
     /// `failing`, `late`, `paused`, `held`, `unknown`, `webhook`, or the class of a dead letter.
     pub standing: String,
@@ -40,23 +41,7 @@ pub struct Kept {
     pub answers_again: Option<bool>,
 }
 
-row!(Kept {
-    standing,
-    cause,
-    scope,
-    reason,
-    until,
-    mails,
-    since,
-    example,
-    family,
-    answers_again
-});
-
 /// Lists what keeps mails from going out, the oldest cause first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn causes(database: &impl Database, now: Millis) -> Result<Vec<Kept>, DatabaseError> {
     let statement = query!(
         "watch/causes",

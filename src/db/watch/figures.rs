@@ -1,6 +1,6 @@
 //! How much waits, and where, as an operator asks for it.
 
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -10,6 +10,7 @@ pub const COUNT_MAX: i64 = 10_000;
 
 /// What waits, in figures; each at most [`COUNT_MAX`], and one more where there is more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Stats {
     /// The open mails that the next figures were counted from: those that the relay looks at first.
     pub open: i64,
@@ -41,25 +42,9 @@ pub struct Stats {
     pub suppressed: i64,
 }
 
-row!(Stats {
-    open,
-    ready,
-    in_flight,
-    delayed,
-    oldest_owed_at,
-    dead,
-    dead_pipeline,
-    dead_recipient,
-    unknown,
-    parked,
-    unreached,
-    receipts_waiting,
-    suppressions,
-    suppressed,
-});
-
 /// One family's mails that are due and not claimed.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Waiting {
     /// The family.
     pub family: String,
@@ -69,12 +54,7 @@ pub struct Waiting {
     pub since: i64,
 }
 
-row!(Waiting { family, ready, since });
-
 /// Reads the queue's figures, and the waiting mails by family, the longest-waiting family first.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn stats(database: &impl Database, now: Millis) -> Result<(Stats, Vec<Waiting>), DatabaseError> {
     let looked_at = COUNT_MAX.saturating_add(1);
     let mut transaction = TransactionBuilder::read();

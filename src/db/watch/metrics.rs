@@ -1,7 +1,7 @@
 //! The figures that a monitoring system collects: one round trip, and a bounded number of rows.
 
 use super::rates::{self, RateRow};
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
@@ -13,6 +13,7 @@ pub const METRIC_ROWS_MAX: i64 = 1_000;
 
 /// The figures that stand for the whole.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Figures {
     /// Rows that were ever recorded: none is ever removed.
     pub minted: i64,
@@ -29,17 +30,9 @@ pub struct Figures {
     pub bulk_waiting_since: Option<i64>,
 }
 
-row!(Figures {
-    minted,
-    quarantine,
-    gaps,
-    gap_p99_ms,
-    waiting_since,
-    bulk_waiting_since,
-});
-
 /// One count of one family; see `tallies`.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Tally {
     /// What was counted.
     pub name: String,
@@ -49,13 +42,8 @@ pub struct Tally {
     pub value: i64,
 }
 
-row!(Tally { name, family, value });
-
 /// Reads the figures, the tallies and the rates of all days. `held` is a JSON object of the known families, with 1 for a family that waits on
 /// purpose.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn metrics(
     database: &impl Database,
     now: Millis,

@@ -50,9 +50,6 @@ pub(in crate::db) fn count(transaction: &mut TransactionBuilder) {
 }
 
 /// Reads the rates of these days, both included.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn of_days(database: &impl Database, first_day: i64, last_day: i64) -> Result<Vec<RateRow>, DatabaseError> {
     read_all(database, between(first_day, last_day)).await
 }

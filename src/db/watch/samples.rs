@@ -1,6 +1,6 @@
 //! What the dashboard draws: a point for every ten minutes, written by the ticks.
 
-use crate::db::row::row;
+use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
@@ -12,6 +12,7 @@ const KEPT_MS: i64 = 2 * 86_400_000;
 
 /// One point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive_with(row)]
 pub struct Sample {
     /// Its beginning (Unix ms).
     pub at: i64,
@@ -22,13 +23,6 @@ pub struct Sample {
     /// Mails that the provider took.
     pub sent: i64,
 }
-
-row!(Sample {
-    at,
-    seen_at,
-    late_ms,
-    sent
-});
 
 /// Adds a tick's statements: they sample what happened since the last tick, and delete old samples.
 pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
@@ -45,9 +39,6 @@ pub(in crate::db) fn take(transaction: &mut TransactionBuilder, now: Millis) {
 }
 
 /// Reads the samples since this time, in order.
-///
-/// # Errors
-/// [`DatabaseError`].
 pub async fn since(database: &impl Database, at: Millis) -> Result<Vec<Sample>, DatabaseError> {
     read_all(database, query!("watch/samples", since = at)).await
 }

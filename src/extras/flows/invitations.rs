@@ -246,7 +246,7 @@ fn read<'a>(request: &'a Value, problems: &mut Problems) -> Option<(InvitationRe
     });
     let list = fields.required("colleagues", problems, |value| match value.as_array() {
         Some(list) if (1..=COLLEAGUES_MAX).contains(&list.len()) => Ok(list.as_slice()),
-        Some(_) | None => Err(COLLEAGUES_EXPECTED),
+        _ => Err(COLLEAGUES_EXPECTED),
     });
     Some((
         InvitationRequest {

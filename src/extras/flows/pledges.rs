@@ -159,7 +159,7 @@ fn clear(whole: &str, fraction: Option<&str>) -> Option<Amount> {
     // A trailing fourth zero makes a fraction of three digits unambiguous: `1.0050`.
     let fraction = fraction.map(|digits| match digits.strip_suffix('0') {
         Some(shorter) if shorter.len() == FRACTION_DIGITS_MAX => shorter,
-        Some(_) | None => digits,
+        _ => digits,
     });
     let digits =
         |part: &str, most: usize| (1..=most).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_digit());

@@ -44,7 +44,7 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) 
     if let Some(fields) = Fields::open(request, &root, |name| name == "notices", &mut problems) {
         let list = fields.required("notices", &mut problems, |value| match value.as_array() {
             Some(list) if (1..=NOTICES_MAX).contains(&list.len()) => Ok(list),
-            Some(_) | None => Err(NOTICES_EXPECTED),
+            _ => Err(NOTICES_EXPECTED),
         });
         for (index, notice) in list.into_iter().flatten().enumerate() {
             let place = fields.place("notices").index(index);

@@ -148,7 +148,7 @@ fn open<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Explanati
     // The wait may last beyond the end of the mail's window.
     let (why, until) = match later(mail.not_after, now) {
         Some(end) if why != Why::BeingSent && until.is_some_and(|until| until >= end) => (Why::WillExpire, Some(end)),
-        Some(_) | None => (why, until),
+        _ => (why, until),
     };
     Explanation {
         why,

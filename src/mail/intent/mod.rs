@@ -161,7 +161,7 @@ fn check_list(
     };
     let list = fields.required("intents", problems, |value| match value.as_array() {
         Some(list) if (1..=INTENTS_MAX).contains(&list.len()) => Ok(list),
-        Some(_) | None => Err(LIST_EXPECTED),
+        _ => Err(LIST_EXPECTED),
     });
     let place = fields.place("intents");
     let mut intents = Vec::new();

@@ -117,7 +117,7 @@ fn check(
     let dry_run = fields.optional("dryRun", problems, |value| value.as_bool().ok_or(FLAG_EXPECTED));
     let list = fields.required("intents", problems, |value| match value.as_array() {
         Some(list) if (1..=REPLAY_INTENTS_MAX).contains(&list.len()) => Ok(list),
-        Some(_) | None => Err(LIST_EXPECTED),
+        _ => Err(LIST_EXPECTED),
     });
     let place = fields.place("intents");
     let replayed = match mode.unwrap_or(ReplayMode::Send) {

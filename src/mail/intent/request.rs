@@ -121,7 +121,7 @@ impl<'a> IntentRequest<'a> {
         let head = head::check(&fields, content.as_ref(), &free_headers, problems);
         let subject = fields.optional("subject", problems, |value| match family {
             Some(family) if !family.has_template => Err(fields::FIELD_UNKNOWN),
-            Some(_) | None => content::subject(value),
+            _ => content::subject(value),
         });
         let tags = tags::check(&fields, is_via_emails, problems);
         let schedule = schedule::check(&fields, family, families, problems);

@@ -114,7 +114,7 @@ impl<'a> Fields<'a> {
                     .filter_map(|(index, entry)| address(entry, &place.index(index), problems))
                     .collect()
             }
-            Some(_) | None => Vec::from_iter(self.optional_address(name, problems)),
+            _ => Vec::from_iter(self.optional_address(name, problems)),
         }
     }
 

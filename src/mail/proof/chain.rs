@@ -40,10 +40,7 @@ pub fn link(before: &str, line: &Line) -> String {
         line.note,
     ])
     .to_string();
-    Sha256::digest(text.as_bytes())
-        .iter()
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
+    hex::encode(Sha256::digest(text.as_bytes()))
 }
 
 #[cfg(test)]

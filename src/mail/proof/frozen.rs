@@ -32,7 +32,7 @@ pub fn freeze(body: String) -> FrozenBody {
     let files: Vec<StoredFile> = parts(&body).filter_map(|(_, file)| file).collect();
     // A version that knows no references finds another hash, and so never sends one as if it were the file.
     let label = if files.is_empty() { "" } else { "with files " };
-    let sha256_hex = hex(&Sha256::new_with_prefix(label).chain_update(&body).finalize());
+    let sha256_hex = hex::encode(Sha256::new_with_prefix(label).chain_update(&body).finalize());
     FrozenBody {
         body,
         sha256_hex,
@@ -141,14 +141,6 @@ impl core::fmt::Debug for FrozenBody {
     }
 }
 
-fn hex(bytes: &[u8]) -> String {
-    bytes
-        .iter()
-        .flat_map(|byte| [byte >> 4, byte & 15])
-        .filter_map(|digit| char::from_digit(u32::from(digit), 16))
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -196,7 +188,7 @@ mod tests {
         };
         let frozen = freeze(body(stored.clone().map(FileContent::Stored)));
         assert_eq!(frozen.files(), stored);
-        assert_ne!(frozen.sha256_hex(), hex(&Sha256::digest(frozen.body())));
+        assert_ne!(frozen.sha256_hex(), hex::encode(Sha256::digest(frozen.body())));
         let assembled = Assembled::new(frozen.body(), &bytes);
         assert!(assembled.whole() == body(bytes.clone().map(FileContent::Bytes)));
         assert_eq!(assembled.size(), assembled.whole().len());

@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
+
 /// No wait between attempts is longer: a mail should leave within the hour after an outage ends.
 pub const BACKOFF_CAP: Duration = Duration::from_secs(3_600);
 /// Doublings after which the cap has long been reached; keeps the shift in range.
@@ -19,13 +21,13 @@ pub fn doubled(base: Duration, doublings: u32, cap: Duration) -> Duration {
 pub fn backoff(base: Duration, tries: u32, random: u64) -> Duration {
     let doublings = tries.saturating_sub(1).min(DOUBLINGS_MAX);
     let full = doubled(base, doublings, BACKOFF_CAP);
-    let half_ms = u64::try_from(full.as_millis() / 2).unwrap_or(u64::MAX);
+    let half_ms = (full.as_millis() / 2).saturating_as::<u64>();
     Duration::from_millis(half_ms.saturating_add(random.checked_rem(half_ms.saturating_add(1)).unwrap_or(0)))
 }
 
 /// Adds up to `base` of jitter to a wait that the provider named, so that the mails do not all return at once.
 pub fn spread(named: Duration, base: Duration, random: u64) -> Duration {
-    let base_ms = u64::try_from(base.as_millis()).unwrap_or(u64::MAX);
+    let base_ms = base.as_millis().saturating_as::<u64>();
     named.saturating_add(Duration::from_millis(
         random.checked_rem(base_ms.saturating_add(1)).unwrap_or(0),
     ))

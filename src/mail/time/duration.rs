@@ -26,9 +26,6 @@ pub fn looks_like_duration(text: &str) -> bool {
 
 /// Milliseconds of a duration such as `-PT72H` or `P1DT12H`; negative with a minus. Each part at most once, in their
 /// order, as whole numbers: days, then after a `T` hours, minutes, seconds.
-///
-/// # Errors
-/// [`DurationError`].
 pub fn parse_duration(text: &str) -> Result<i64, DurationError> {
     let (sign, rest) = match text.strip_prefix('-') {
         Some(rest) => (-1, rest),

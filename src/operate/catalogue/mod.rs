@@ -164,9 +164,6 @@ impl Operation {
     }
 
     /// Builds the request that runs it with these arguments.
-    ///
-    /// # Errors
-    /// [`ArgumentError`].
     pub fn call(&self, arguments: &Map<String, Value>) -> Result<Call, ArgumentError> {
         let known = |name: &String| {
             self.arguments.iter().any(|argument| argument.name == name)

@@ -2,6 +2,8 @@
 
 use core::time::Duration;
 
+use az::SaturatingAs;
+
 use crate::config::Timing;
 use crate::db::consume::standing::MailState;
 use crate::mail::status;
@@ -37,7 +39,7 @@ pub fn redelivery_delay(attempts: u32) -> AckOrRetry {
 
 /// A retry after `wait`, clamped to the bounds above.
 pub(super) fn retry_after(wait: Duration) -> AckOrRetry {
-    let seconds = u32::try_from(wait.as_millis().div_ceil(1_000)).unwrap_or(u32::MAX);
+    let seconds = wait.as_millis().div_ceil(1_000).saturating_as::<u32>();
     AckOrRetry::Retry {
         delay_seconds: seconds.clamp(RETRY_DELAY_SECONDS_MIN, RETRY_DELAY_SECONDS_MAX),
     }

@@ -5,6 +5,7 @@ use core::time::Duration;
 use crate::config::Timing;
 use crate::db::consume::settle::NewPause;
 use crate::mail::codes::Cause;
+use crate::mail::time::whole_ms;
 use crate::provider::answer::{Answer, ThrottleKind};
 
 /// The longest pause after a mistake in the set-up: once somebody has mended it, sending should resume soon.
@@ -21,24 +22,23 @@ const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
 
 /// The pause that an answer asks for, if any. The caller fills in its scopes.
 pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
-    let ms = |duration: Duration| i64::try_from(duration.as_millis()).unwrap_or(i64::MAX);
     match answer {
         Answer::Throttled {
             kind: ThrottleKind::Day,
             wait,
-        } => Some(requested_pause(Cause::ProviderDayQuota, ms(*wait))),
+        } => Some(requested_pause(Cause::ProviderDayQuota, whole_ms(*wait))),
         Answer::Throttled {
             kind: ThrottleKind::Month,
             wait,
-        } => Some(requested_pause(Cause::ProviderMonthQuota, ms(*wait))),
+        } => Some(requested_pause(Cause::ProviderMonthQuota, whole_ms(*wait))),
         Answer::Throttled {
             kind: ThrottleKind::Rate,
             wait,
-        } if *wait >= RATE_PAUSE_MIN => Some(requested_pause(Cause::ProviderRateLimited, ms(*wait))),
+        } if *wait >= RATE_PAUSE_MIN => Some(requested_pause(Cause::ProviderRateLimited, whole_ms(*wait))),
         Answer::Misconfigured { code } => Some(NewPause {
             scopes: Vec::new(),
             reason: code.as_str(),
-            base_ms: ms(timing.pause),
+            base_ms: whole_ms(timing.pause),
             cap_ms: PAUSE_CAP_MS,
         }),
         // Without idempotency keys, every ambiguous answer leaves an `unknown` mail that a person has to decide about.

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use az::SaturatingAs;
+
 use super::ack_or_retry;
 use super::calls::CallResults;
 use super::run::{Claim, MessageOutcome, Run};
@@ -83,7 +85,7 @@ impl<W: World> Run<'_, W> {
 
     /// How many settle transactions fit into the subrequests that the calls have left.
     fn settles_max(&self, calls: usize) -> u32 {
-        let calls = u32::try_from(calls).unwrap_or(u32::MAX);
+        let calls = calls.saturating_as::<u32>();
         let left = self.config.timing.subrequest_budget.saturating_sub(calls);
         left.saturating_sub(SUBREQUESTS_BEFORE_SETTLE).min(SETTLES_MAX)
     }
@@ -135,7 +137,7 @@ impl<W: World> Run<'_, W> {
         }
         let count = |is_counted: &dyn Fn(&Change) -> bool| {
             let rows = changes.iter().filter(|change| is_counted(change)).count();
-            i64::try_from(rows).unwrap_or(i64::MAX)
+            rows.saturating_as::<i64>()
         };
         let paced = count(&|change| Cause::Paced == change.cause);
         if paced > 0 {

@@ -1,6 +1,8 @@
 //! Finds duplicates within one request: intents with the same idempotency key, which may differ in fingerprint or
 //! secret.
 
+use az::SaturatingAs;
+
 use crate::db::intake::record::NewIntent;
 
 /// For each intent, the position of the first one in the request with the same key, fingerprint and secret.
@@ -36,7 +38,7 @@ pub(crate) fn distinct_intents(new: &[NewIntent], first_of: &[usize]) -> Vec<New
         .map(|(position, intent)| {
             let recorded = first_with_same_key(new, intent);
             NewIntent {
-                copies: u32::try_from(stated(position).saturating_sub(1)).unwrap_or(u32::MAX),
+                copies: stated(position).saturating_sub(1).saturating_as::<u32>(),
                 again: intent.again || recorded.id != intent.id,
                 contradicts: recorded.fingerprint != intent.fingerprint,
                 // If the first is a duplicate by its send `id`, the others must be too.

@@ -107,7 +107,7 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         let root = Pointer::default();
         let place = match invalid_data.place.first() {
             Some(first) if first == SECRET => root,
-            Some(_) | None => root.field("data"),
+            _ => root.field("data"),
         };
         Some(fault.at(&invalid_data.place.iter().fold(place, |place, name| place.field(name))))
     }

@@ -188,12 +188,11 @@ pub async fn look_up<W: World>(
 
 fn log_report<W: World>(world: &W, report: &LookUpReport) {
     let id = ("outboxId", Field::Id(&report.id));
-    let number = |count: usize| Field::Number(i64::try_from(count).unwrap_or(i64::MAX));
     let fields = [
         id,
         ("result", Field::Code(report.conclusion.code())),
-        ("pages", number(report.pages)),
-        ("candidates", number(report.candidates)),
+        ("pages", Field::count(report.pages)),
+        ("candidates", Field::count(report.candidates)),
     ];
     world.log().write(Level::Info, LogCode::LookedUp, &fields);
     match report.conclusion {

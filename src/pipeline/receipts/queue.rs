@@ -1,6 +1,7 @@
 //! Consumes events that come through a queue, as those of Cloudflare Email Service do. Only the provider writes to that
 //! queue, so they are not signed.
 
+use az::SaturatingAs;
 use sha2::{Digest as _, Sha256};
 
 use super::{EventOutcome, record_event};
@@ -26,7 +27,7 @@ pub async fn consume_events<W: World>(
     provider: &dyn Provider,
     messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
-    let events_max = usize::try_from(config.timing.subrequest_budget / EVENT_SUBREQUESTS).unwrap_or(usize::MAX);
+    let events_max = (config.timing.subrequest_budget / EVENT_SUBREQUESTS).saturating_as::<usize>();
     let mut decisions = Vec::with_capacity(messages.len());
     for (place, message) in messages.iter().enumerate() {
         decisions.push(if place < events_max {
@@ -49,7 +50,7 @@ async fn record_message<W: World>(
     let text = message.body.as_deref().unwrap_or_default();
     // Events are objects, which the platform hands over as such.
     let body = text.strip_prefix(NOT_TEXT_MARK).unwrap_or(text).as_bytes();
-    let id: String = Sha256::digest(body).iter().map(|byte| format!("{byte:02x}")).collect();
+    let id: String = hex::encode(Sha256::digest(body));
     let recorded = match record_event(world, config, provider, &id, body).await {
         Ok(EventOutcome::Unreadable(reason)) => park_receipt(world, reason, &id, body)
             .await

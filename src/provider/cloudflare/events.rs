@@ -48,7 +48,7 @@ pub(super) fn read(body: &[u8]) -> Reading {
         bounce: (event_type == EventKind::Bounced).then(|| match text("/payload/bounce/type") {
             Some("hard") => BounceKind::Permanent,
             Some("soft") => BounceKind::Transient,
-            Some(_) | None => BounceKind::Undetermined,
+            _ => BounceKind::Undetermined,
         }),
         // A soft bounce is reported when the provider has given up.
         is_refusal: event_type == EventKind::Bounced,

@@ -225,5 +225,4 @@ impl Provider for Resend {
 }
 
 #[cfg(test)]
-#[path = "encode_tests.rs"]
 mod tests;

@@ -121,7 +121,7 @@ impl Apps {
     /// Adds their settings to a version's.
     pub fn configure(&self, config: &mut Config) {
         static ALL: LazyLock<Config> = LazyLock::new(|| {
-            let hash = |token: &str| Sha256::digest(token).iter().map(|byte| format!("{byte:02x}")).collect();
+            let hash = |token: &str| hex::encode(Sha256::digest(token));
             let [producer, shop]: [String; 2] = ["producer", SHOP].map(hash);
             let [(url, secrets), (own_url, own)] = ENDPOINTS;
             config_with(&[

@@ -80,7 +80,7 @@ pub async fn call(sim: &Rc<Sim>, request: &Request) {
             match ask(sim, Role::Intake, &what(sim, request, is_other_way)).await {
                 Some((..300, answer)) => return this.accepted(&answer),
                 Some((status @ ..500, answer)) => return this.refused(status, &answer["code"], 0..request.mails.len()),
-                Some(_) | None => {}
+                _ => {}
             }
         }
         sim.kernel.sleep(1_000 << attempt).await;

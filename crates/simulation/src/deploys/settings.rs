@@ -237,7 +237,7 @@ pub fn team() -> String {
 }
 
 fn read(token: Token, rules: &str, is_restricted: bool) -> Config {
-    let hash = |token: &str| Sha256::digest(token).iter().map(|byte| format!("{byte:02x}")).collect();
+    let hash = |token: &str| hex::encode(Sha256::digest(token));
     let [producer, blog, old, new]: [String; 4] = ["producer", "blog", "old", "new"].map(hash);
     let (name, tokens) = match token {
         Token::Unnamed => (&old[..8], old.clone()),

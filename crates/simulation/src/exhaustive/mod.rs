@@ -279,7 +279,7 @@ pub fn repeat(name: &str, plan: &[&str]) -> i32 {
             .find(|one| pair.get(1).is_some_and(|name| one.name() == *name));
         match (step, injection) {
             (Ok(step), Some(injection)) => steps.push((step, *injection)),
-            (Ok(_) | Err(_), _) => {
+            _ => {
                 return unknown("step with a fault", &pair.join(" "), all.iter().map(|one| one.name()));
             }
         }

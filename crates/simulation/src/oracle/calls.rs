@@ -187,10 +187,7 @@ impl State {
         if row.provider.as_deref() != Some(provider) {
             wrong.push("through another provider than the seal's");
         }
-        let sha256: String = Sha256::digest(body.as_bytes())
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect();
+        let sha256: String = hex::encode(Sha256::digest(body.as_bytes()));
         let assembled = row.sha256.as_ref().and_then(|seal| self.assembled.get(seal));
         if assembled.map_or(row.sha256 != Some(sha256), |assembled| assembled != body) {
             self.broken(

@@ -54,7 +54,7 @@ impl Oracle {
                 let what = format!("the message of {} is forgotten while a claim of it is alive", row.id);
                 state.broken(Invariant::I11, what);
             }
-            None | Some(_) => {}
+            _ => {}
         }
     }
 }

@@ -55,7 +55,7 @@ impl Address {
             // Both domains are Gmail.
             Some(owner) if !owner.is_empty() && domain == "googlemail.com" => format!("{owner}@gmail.com"),
             Some(owner) if !owner.is_empty() => format!("{owner}@{domain}"),
-            Some(_) | None => address,
+            _ => address,
         }
     }
 
@@ -87,9 +87,6 @@ impl fmt::Debug for Address {
 }
 
 /// Reads `a@b.example`, `Name <a@b.example>` or `"Name" <a@b.example>`. Spaces around it are cut once.
-///
-/// # Errors
-/// [`AddressError`] names the first thing that is wrong.
 pub fn parse(text: &str) -> Result<Address, AddressError> {
     if text.len() > TEXT_BYTES_MAX {
         return Err(AddressError::TooLong);
@@ -118,9 +115,6 @@ pub fn parse(text: &str) -> Result<Address, AddressError> {
 }
 
 /// Makes a mailbox of its two parts. A blank name counts as none.
-///
-/// # Errors
-/// [`AddressError`] names the first thing that is wrong.
 pub fn from_parts(email: &str, name: Option<&str>) -> Result<Address, AddressError> {
     let email = check_email(email.trim_matches(' '))?;
     let name = name.map(|name| name.trim_matches(' ')).filter(|name| !name.is_empty());
@@ -137,8 +131,8 @@ pub fn from_parts(email: &str, name: Option<&str>) -> Result<Address, AddressErr
 fn bracketed(text: &str) -> Result<&str, AddressError> {
     match text.strip_prefix('<').and_then(|rest| rest.strip_suffix('>')) {
         Some(inner) if !inner.contains(['<', '>']) => Ok(inner),
-        Some(_) | None if text.contains([',', ';']) => Err(AddressError::Several),
-        Some(_) | None => Err(AddressError::Malformed),
+        _ if text.contains([',', ';']) => Err(AddressError::Several),
+        _ => Err(AddressError::Malformed),
     }
 }
 

@@ -52,7 +52,7 @@ impl Bytes {
     /// Their SHA-256, as 64 lower-case hex digits.
     pub fn sha256_hex(&self) -> String {
         let hash = self.pieces().fold(Sha256::new(), Digest::chain_update).finalize();
-        hash.iter().map(|byte| format!("{byte:02x}")).collect()
+        hex::encode(hash)
     }
 }
 

@@ -86,7 +86,7 @@ pub(crate) fn check(intent: &Fields<'_>, rules: Rules<'_>, problems: &mut Proble
     }
     let list = intent.optional("attachments", problems, |value| match value.as_array() {
         Some(list) if (1..=ATTACHMENTS_MAX).contains(&list.len()) => Ok(list),
-        Some(_) | None => Err(LIST_EXPECTED),
+        _ => Err(LIST_EXPECTED),
     });
     let mut attachments = Vec::new();
     let mut was_cut_off = false;
@@ -167,10 +167,10 @@ pub(super) fn file_name(value: &Value) -> Result<String, Fault> {
     }
     match bare.rsplit_once('.') {
         Some((_, ending)) if is_refused(ending) => Err(TYPE_REFUSED),
-        Some(_) | None if bare.len() < seen.len() => Err(NAME_INVALID),
+        _ if bare.len() < seen.len() => Err(NAME_INVALID),
         // An invisible joiner or mark could disguise the extension.
         Some((_, ending)) if is_extension(ending) && !name.ends_with(&format!(".{ending}")) => Err(NAME_INVALID),
-        Some(_) | None => Ok(name.to_owned()),
+        _ => Ok(name.to_owned()),
     }
 }
 

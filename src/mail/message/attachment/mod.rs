@@ -161,7 +161,7 @@ impl Attachment {
                 .into_iter()
                 .map(|value| Self::of(value).ok_or(Unreadable))
                 .collect(),
-            Ok(_) | Err(_) => Err(Unreadable),
+            _ => Err(Unreadable),
         }
     }
 

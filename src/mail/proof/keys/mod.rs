@@ -5,6 +5,7 @@
 //! integer is `i` and eight bytes; a count is `n` and four bytes; an absent value is `-`. Numbers are big-endian. The database
 //! keeps the results for years, so the encoding never changes: a new one gets a new label.
 
+use az::SaturatingAs;
 use hmac::{Hmac, Mac as _};
 use sha2::Sha256;
 
@@ -190,7 +191,7 @@ impl Parts {
 
     /// Every part is bounded far below 4 GiB where it is read; the cap is never reached.
     fn length(&mut self, length: usize) {
-        self.0.update(&u32::try_from(length).unwrap_or(u32::MAX).to_be_bytes());
+        self.0.update(&length.saturating_as::<u32>().to_be_bytes());
     }
 
     /// The HMAC over all parts, for a proof that is compared and not stored.

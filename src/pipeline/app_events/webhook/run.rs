@@ -6,6 +6,7 @@ use core::task::Poll;
 use core::time::Duration;
 use std::rc::Rc;
 
+use az::SaturatingAs;
 use futures_util::FutureExt as _;
 use futures_util::future::{LocalBoxFuture, join};
 
@@ -107,7 +108,7 @@ struct Run<'a, W> {
 impl<'a, W: World> Run<'a, W> {
     fn new(world: &'a W, config: &'a Config, before: Handover) -> Self {
         let now = world.clock().now();
-        let budget = usize::try_from(config.timing.subrequest_budget).unwrap_or(usize::MAX);
+        let budget = config.timing.subrequest_budget.saturating_as::<usize>();
         let mut run = Self {
             world,
             config,

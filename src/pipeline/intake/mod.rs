@@ -1,0 +1,276 @@
+//! The intake: records the mails that a producer asks for. Each mail of a request is called an intent.
+//!
+//! Its IO steps, and what a crash right after each leaves behind:
+//!
+//! 0. *Ask* which intents are recorded already (one read), only if today's settings refuse some. It leaves nothing.
+//!    Then *write* large files to the file store, if there are any. After a crash the relay sweeps them.
+//! 1. *Record* (one transaction): mails, keys, letters, attachments, first events, and the reservation for publishing.
+//!    After a crash the producer repeats the request and gets the same ids, and the relay publishes when the
+//!    reservation runs out.
+//! 2. *Answer* 202. It never depends on the queue.
+//! 3. *Publish*, after the answer (see [`crate::pipeline::publish`]).
+
+mod duplicates;
+mod families;
+mod keys;
+mod rows;
+
+use serde::Serialize;
+
+use duplicates::first_with_same_key;
+pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
+pub(crate) use families::Families;
+pub(crate) use keys::Hashes;
+pub(crate) use rows::{hashed, mark_as_bulk, new_intents, new_intents_without_store};
+
+use crate::config::Config;
+use crate::db::intake::known::{conflicting_positions, known};
+use crate::db::intake::record::{NewIntent, Recorded, RecordedIntent, record};
+use crate::db::intake::revisions::RevisionKey;
+use crate::db::publish::{Haste, Reservation};
+use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
+use crate::mail::intent::{Intent, joined, parse_intents};
+use crate::mail::message::attachment::Upload;
+use crate::mail::problem::{FieldError, Problem};
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::pipeline::files;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
+
+/// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after an answer has little time.
+const AT_ONCE_BYTES_MAX: usize = 1024 * 1024;
+
+/// What the producer is told about one intent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct AcceptedIntent {
+    /// The id of its mail, new or known.
+    pub id: String,
+    /// Its place in the order of publication.
+    pub seq: i64,
+    /// Whether the mail was recorded before.
+    pub duplicate: bool,
+    /// For a duplicate: `key` if its idempotency key is recorded, `id` if only a mail with the same send `id` is
+    /// waiting. In the second case nothing is recorded, and the intent counts as new once no mail holds that `id`.
+    #[serde(rename = "duplicateOf", skip_serializing_if = "Option::is_none")]
+    pub duplicate_of: Option<&'static str>,
+    /// Its state.
+    pub status: Status,
+    /// Where the mail's secret (codes and links) is from: `stored` for this request, `reused` for an earlier one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub secret: Option<&'static str>,
+}
+
+/// The result of an intake: what to answer, and what to publish.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Accepted {
+    /// One for each intent, in the order of the request.
+    pub receipts: Vec<AcceptedIntent>,
+    /// To be published after the answer.
+    pub to_publish: Vec<Reservation>,
+}
+
+/// Why an intake failed.
+#[derive(Clone, Debug)]
+pub enum IntakeError {
+    /// The request is refused, and nothing was recorded.
+    Request(Problem),
+    /// The database failed. After `Ambiguous` the mails may be recorded, and repeating the request finds out.
+    Database(DatabaseError),
+}
+
+/// Records the intents in `body`. `uploads` are the files that were taken out of it.
+///
+/// # Errors
+/// [`IntakeError`]; except for an ambiguous database error nothing was written.
+pub async fn record_intents<W: World>(
+    world: &W,
+    config: &Config,
+    body: &[u8],
+    uploads: &[Upload],
+) -> Result<Accepted, IntakeError> {
+    let families = Families::of(world, config);
+    let intents = parse_intents(body, uploads, &families).map_err(IntakeError::Request)?;
+    record_parsed(world, config, &intents, &[]).await
+}
+
+/// Records intents that are already parsed. Among the mails that `revisions` select, the highest revision of each key
+/// replaces the others.
+pub(crate) async fn record_parsed<W: World>(
+    world: &W,
+    config: &Config,
+    intents: &[Intent],
+    revisions: &[RevisionKey],
+) -> Result<Accepted, IntakeError> {
+    let now = world.clock().now();
+    let new = new_intents(world, config, intents, now);
+    refuse_unless_known(world, intents, &new).await?;
+    refuse_two_meanings(&new).map_err(IntakeError::Request)?;
+    let first_of = first_positions(&new);
+    let unique = distinct_intents(&new, &first_of);
+    files::write(world, &unique).await.map_err(IntakeError::Request)?;
+    let recorded = match record(world.database(), &unique, revisions, now)
+        .await
+        .map_err(IntakeError::Database)?
+    {
+        Recorded::Committed(recorded) => recorded,
+
+        Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
+    };
+    files::delete_duplicates(world, &unique, &recorded).await;
+    let accepted = build_answer(&new, &unique, &first_of, &recorded, config, now)
+        .ok_or(IntakeError::Database(DatabaseError::Shape))?;
+    let duplicates = accepted.receipts.iter().filter(|receipt| receipt.duplicate).count();
+    let expired = new.iter().filter(|intent| intent.status == Status::Expired).count();
+    let fields = [
+        ("intents", Field::count(accepted.receipts.len())),
+        ("duplicates", Field::count(duplicates)),
+        ("closedBefore", Field::count(expired)),
+    ];
+    world.log().write(Level::Info, LogCode::IntentsRecorded, &fields);
+    Ok(accepted)
+}
+
+/// For each intent, the refusal that holds. One that was recorded before has none, whatever today's settings say of it: the
+/// producer must not think that the mail is lost. But a token learns nothing of other apps' mails that its rules forbid.
+pub(crate) async fn refusals<'a, W: World>(
+    world: &W,
+    intents: &'a [Intent],
+    new: &[NewIntent],
+) -> Result<Vec<Option<&'a Problem>>, DatabaseError> {
+    let mut refusals: Vec<_> = intents.iter().map(|intent| intent.refusal.as_ref()).collect();
+    if refusals.iter().any(Option::is_some) {
+        for known in known(world.database(), new).await? {
+            if let Some(refusal) = refusals.get_mut(known.position) {
+                refusal.take_if(|problem| known.is_own || problem.code != RefusalCode::NotAllowed);
+            }
+        }
+    }
+    Ok(refusals)
+}
+
+/// Refuses the request if one of its [`refusals`] holds.
+pub(crate) async fn refuse_unless_known<W: World>(
+    world: &W,
+    intents: &[Intent],
+    new: &[NewIntent],
+) -> Result<(), IntakeError> {
+    let refusals = refusals(world, intents, new).await.map_err(IntakeError::Database)?;
+    joined(refusals.into_iter().flatten()).map_or(Ok(()), |problem| Err(IntakeError::Request(problem)))
+}
+
+/// Refuses a request that has one idempotency key twice with different fingerprints.
+fn refuse_two_meanings(new: &[NewIntent]) -> Result<(), Problem> {
+    let contradicts = |intent: &NewIntent| first_with_same_key(new, intent).fingerprint != intent.fingerprint;
+    let errors: Vec<FieldError> = new
+        .iter()
+        .enumerate()
+        .filter(|(_, intent)| contradicts(intent))
+        .map(|(position, _)| other_meaning(position))
+        .collect();
+    if errors.is_empty() {
+        Ok(())
+    } else {
+        Err(conflict_problem(errors))
+    }
+}
+
+async fn explain_conflict<W: World>(world: &W, unique: &[NewIntent], all: &[NewIntent]) -> IntakeError {
+    match conflicting_positions(world.database(), unique).await {
+        Ok(positions) => {
+            // Errors are found by key, so that a key that stands in the request twice is reported at both positions.
+            let facts: Vec<&str> = positions
+                .iter()
+                .filter_map(|position| unique.get(*position))
+                .map(|intent| intent.idempotency_key.as_str())
+                .collect();
+            let errors = all
+                .iter()
+                .enumerate()
+                .filter(|(_, intent)| facts.contains(&intent.idempotency_key.as_str()))
+                .map(|(position, _)| other_meaning(position))
+                .collect();
+            IntakeError::Request(conflict_problem(errors))
+        }
+        Err(error) => IntakeError::Database(error),
+    }
+}
+
+fn conflict_problem(errors: Vec<FieldError>) -> Problem {
+    Problem {
+        errors,
+        ..Problem::new(RefusalCode::KeyKnownWithOtherMeaning)
+    }
+}
+
+fn other_meaning(position: usize) -> FieldError {
+    FieldError {
+        path: format!("/intents/{position}"),
+        code: FieldCode::KeyKnownWithOtherMeaning,
+        detail: "This key was recorded with another recipient, content, attachments or window. Raise the revision to send a second mail on purpose.".into(),
+    }
+}
+
+/// Builds the answer for each intent of `new` from the rows that were recorded for `unique`. `first_of` is from
+/// [`first_positions`]. `None` if a row is missing.
+pub(crate) fn build_answer(
+    new: &[NewIntent],
+    unique: &[NewIntent],
+    first_of: &[usize],
+    recorded: &[RecordedIntent],
+    config: &Config,
+    now: Millis,
+) -> Option<Accepted> {
+    let mut receipts = Vec::with_capacity(new.len());
+    let mut to_publish = Vec::new();
+    for (position, first) in first_of.iter().enumerate() {
+        let intent = new.get(*first)?;
+        let at = unique.iter().position(|other| other.id == intent.id)?;
+        let row = recorded.iter().find(|row| row.position == at)?;
+        let duplicate = row.id != intent.id || position != *first;
+        receipts.push(AcceptedIntent {
+            id: row.id.clone(),
+            seq: row.seq,
+            duplicate,
+            duplicate_of: duplicate.then_some(if !row.by_key { "id" } else { "key" }),
+            status: row.status,
+            secret: secret_origin(row),
+        });
+        let due_at = intent.not_before.unwrap_or(0);
+        if !duplicate && intent.publish_count == 1 && Millis::new(due_at) < now.plus(config.timing.tick) {
+            to_publish.push(Reservation {
+                id: row.id.clone(),
+                publish_count: 1,
+                claim_count: 0,
+                due_at,
+                admitted: false,
+                haste: haste(intent, new.len(), config, now),
+            });
+        }
+    }
+    Some(Accepted { receipts, to_publish })
+}
+
+/// Whether a new mail leaves at once: an urgent one does, and so may the only mail of a request to Resend's API.
+fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Millis) -> Haste {
+    let is_due = intent.not_before.is_none_or(|at| at <= now.get());
+    if !is_due || intent.letter_bytes > AT_ONCE_BYTES_MAX {
+        Haste::None
+    } else if config.policy.family(&intent.family).is_some_and(|family| family.urgent) {
+        Haste::Urgent
+    } else if intent.via_emails && mails == 1 {
+        Haste::IfRoom
+    } else {
+        Haste::None
+    }
+}
+
+/// Where the mail's secret is from, as one of the two words that an answer may carry.
+fn secret_origin(row: &RecordedIntent) -> Option<&'static str> {
+    match row.secret.as_deref() {
+        Some("stored") => Some("stored"),
+        Some(_) => Some("reused"),
+        None => None,
+    }
+}

@@ -1,0 +1,338 @@
+//! The relay: the scheduled job that publishes every mail that is due and has no queue message. One run is a tick.
+//!
+//! It publishes page after page until nothing is due, within bounds on pages and time. The IO steps, and what a crash
+//! right after each leaves behind:
+//!
+//! 0. *Adopt* the letters in the letterbox, if a page saw some (see [`crate::pipeline::letterbox`]).
+//! 1. *Page* (one transaction): retry the dead letters that this version can read, and reserve the next mails. After a
+//!    crash the reservations run out, and the next tick finds the mails again. `admission.rs` adds bulk mails. Whether
+//!    a mail may still be sent is up to the consumer.
+//! 2. *Send*, and 3. *mark*, as in [`crate::pipeline::publish`].
+//! 4. *Record the tick* (one transaction): write the health record, prune, wake mails and raise alarms. After a crash
+//!    before this, `/health` shows the previous tick, and the next tick prunes. Then the alarms are *posted* (see
+//!    [`crate::pipeline::alarms`]), and new lines of the operator log are *linked* into its hash chain (one
+//!    transaction). The first tick after a day's end *reconciles* that day instead, with one read and one write; if
+//!    that fails, the lines are linked all the same. The next tick makes up for any of these that a crash prevented.
+//! 5. *Look up* an unknown mail, if a key that may read is configured (see [`crate::pipeline::look_up`]). After a
+//!    crash the mail is due again ten minutes later.
+//! 6. *Prune* what step 4 left, one transaction after the other. After a crash the next tick goes on.
+//!
+//! Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
+//!
+//! Two ticks may overlap, since a reserved mail is in no other page.
+
+mod maintenance;
+
+use core::pin::pin;
+use core::time::Duration;
+
+use az::SaturatingAs;
+use futures_util::future::{Either, select};
+use serde_json::json;
+
+use crate::config::Config;
+use crate::config::timing::BATCH_MAX;
+use crate::db::operate::operator_log::link_lines;
+use crate::db::publish::{PageRequest, reserve_page};
+use crate::db::receipts::reconciliations::reconcile;
+use crate::db::relay::kept_back::Sender;
+use crate::db::relay::tick::{TickRecord, TickSeen, record_tick};
+use crate::db::watch::alarms::Watch;
+use crate::mail::alarm::LATE_MAX;
+use crate::mail::codes::LogCode;
+use crate::mail::time::{Millis, whole_ms};
+use crate::pipeline::admission::{admit, bulk_page_size};
+use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
+use crate::pipeline::publish::publish_page;
+use crate::pipeline::{alarms, files};
+use crate::ports::database::DatabaseError;
+use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
+
+/// The most pages of one tick: 100 × 100 mails is more than any known pace sends in two ticks. What remains is
+/// reported.
+const PAGES_MAX: usize = 100;
+/// A tick stops opening pages after this long, so that it ends before the next but one begins.
+const TICK_TIME_MAX: Duration = Duration::from_secs(57);
+/// The same for a sweep: the platform ends work 30 s after its answer.
+const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
+/// Requests to the database and the queue that a page of up to a hundred rows needs: reserve, send, mark.
+const PAGE_SUBREQUESTS: u32 = 3;
+/// How long a tick waits when admission is at its limit. At the highest known pace, a thousand mails a second, a fifth
+/// of the admitted mails is sent meanwhile.
+const ROOM_WAIT: Duration = Duration::from_secs(2);
+/// A tick stops waiting for room after this long. At that pace the admitted mails last until the next tick, and
+/// look-ups get some time too.
+const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
+/// The stop reason of a tick that was still waiting for room. The next tick goes on.
+const BULK_WAITS: &str = "bulk_mails_wait";
+/// Subrequests reserved for the end of a tick: the queue's backlog, the tick's record and one repetition, the post of
+/// alarms and its record, and one to link the operator log or two to reconcile a day.
+const END_SUBREQUESTS: u32 = 7;
+/// Requests that each further hundred rows of a page need: send.
+const CHUNK_SUBREQUESTS: u32 = 1;
+/// Requests that an adoption needs: read, record, send, mark.
+const ADOPT_SUBREQUESTS: u32 = 4;
+/// It makes one more if it has to ask whether a refused letter is known. That is rare, and must not keep a small budget from
+/// adopting at all: the end of the tick has a request to spare.
+const KNOWN_SUBREQUESTS: u32 = 1;
+/// The most mails of a page with bulk mails. Each page reads all admitted mails, so there should be few pages; a
+/// thousand envelopes are 100 kB.
+const BULK_ROWS_MAX: usize = 1_000;
+/// The first wait before a row is published again; it doubles with each publication.
+const REPUBLISH_BASE_MS: i64 = 30_000;
+/// The longest such wait: an outage's end is noticed within a quarter of an hour.
+const REPUBLISH_CAP_MS: i64 = 900_000;
+/// How long the queue may take to say what it holds.
+const BACKLOG_TIME_MAX: Duration = Duration::from_secs(5);
+
+/// What a tick did.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Tick {
+    /// Rows handed to the queue.
+    pub published: usize,
+    /// Dead letters that were retried, and letters that were adopted.
+    pub moved: usize,
+    /// Rows that are still due (counted up to 1000); `None` where it could not be asked.
+    pub remaining: Option<i64>,
+    /// Why it stopped early, if it did.
+    pub stopped_by: Option<&'static str>,
+}
+
+/// Runs one tick. It never fails: errors go into the log and the health record, and the next tick makes up for them.
+pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
+    let began = world.clock().now();
+    let (mut tick, broker_error, requests_left) =
+        publish_pages(world, broker, config, TICK_TIME_MAX, ROOM_TIME_MAX).await;
+    let refused = broker_error.map(|error| error.code());
+    let (unused, more_to_prune) = finish_tick(world, broker, config, &mut tick, refused).await;
+    let mut requests_left = requests_left.saturating_add(unused);
+    if requests_left >= files::SWEEP_SUBREQUESTS {
+        requests_left = requests_left.saturating_sub(files::sweep(world, config).await);
+    }
+    let ends_at = began.plus(TICK_TIME_MAX);
+    maintenance::look_up_unknown_mails(world, config, ends_at, requests_left).await;
+    if more_to_prune {
+        maintenance::prune_rest(world, config, ends_at, requests_left).await;
+    }
+    tick
+}
+
+/// Publishes what is due, without the rest of a tick. It runs after the answer to an operation that has made mails due.
+/// Bulk mails are admitted as the pace allows, and the next tick does whatever is left.
+pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
+    publish_pages(world, broker, config, SWEEP_TIME_MAX, Duration::ZERO).await;
+}
+
+/// Publishes what is due, page by page. No page begins after `time_max`, and none waits for room after `room_time_max`.
+/// Returns what it did, the queue's error if there was one, and the subrequests left beyond those reserved for the
+/// tick's end.
+async fn publish_pages<W: World>(
+    world: &W,
+    broker: &impl Broker,
+    config: &Config,
+    time_max: Duration,
+    room_time_max: Duration,
+) -> (Tick, Option<BrokerError>, u32) {
+    let clock = world.clock();
+    let began = clock.now();
+    let mut tick = Tick::default();
+    let mut broker_error: Option<BrokerError> = None;
+    let mut requests_left = config
+        .timing
+        .subrequest_budget
+        .saturating_sub(END_SUBREQUESTS)
+        .max(PAGE_SUBREQUESTS);
+    let (mut adopts, mut letters_left) = (true, false);
+    // This reason stands unless the loop ends for another one.
+    tick.stopped_by = Some("pages_used_up");
+    for _ in 0..PAGES_MAX {
+        if requests_left < PAGE_SUBREQUESTS {
+            break;
+        }
+        let now = clock.now();
+        if now.since(began) >= time_max {
+            tick.stopped_by = Some("tick_time_over");
+            break;
+        }
+        let chunks = (requests_left.saturating_sub(2) / CHUNK_SUBREQUESTS).saturating_as::<usize>();
+        let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(chunks));
+        requests_left = requests_left.saturating_sub(PAGE_SUBREQUESTS);
+        let (page, waits_for_room) = match reserve_page(world.database(), &page_request(config, now, mails_max)).await {
+            Ok(mut page) => {
+                let room = mails_max.saturating_sub(page.reserved.len());
+                let admitted = admit(&page, config, now, room);
+                page.reserved.extend(admitted.mails);
+                page.reserved.sort_by_key(|mail| mail.due_at.max(now.get()));
+                (page, admitted.waits_for_room)
+            }
+            Err(error) => {
+                tick.stopped_by = Some(error.code());
+                break;
+            }
+        };
+        tick.moved = tick.moved.saturating_add(page.moved);
+        let more_chunks = (page.reserved.len().saturating_sub(1) / BATCH_MAX).saturating_as::<u32>();
+        requests_left = requests_left.saturating_sub(CHUNK_SUBREQUESTS.saturating_mul(more_chunks));
+        let letters = page.letters && adopts && requests_left >= ADOPT_SUBREQUESTS;
+        if letters {
+            requests_left = requests_left.saturating_sub(ADOPT_SUBREQUESTS + KNOWN_SUBREQUESTS);
+            // A failed adoption does not stop the pages, and the next tick tries the letters again.
+            adopts = adopt_and_publish(world, broker, config, &mut tick).await;
+            letters_left = !adopts;
+        }
+        if page.reserved.is_empty() && page.moved == 0 && !letters && !waits_for_room {
+            tick.stopped_by = (page.letters || letters_left).then_some("letters_wait");
+            break;
+        }
+        let published = publish_page(world, broker, config, &page.reserved).await;
+        tick.published = tick.published.saturating_add(published.taken);
+        if let Some(error) = published.refused {
+            tick.stopped_by = Some(error.code());
+            broker_error = Some(error);
+            break;
+        }
+        if published.unmarked.is_some() {
+            // The next page would find the same bulk mails.
+            tick.stopped_by = published.unmarked;
+            break;
+        }
+        if waits_for_room {
+            if clock.now().since(began) >= room_time_max {
+                tick.stopped_by = Some(BULK_WAITS);
+                break;
+            }
+            clock.sleep(ROOM_WAIT).await;
+        }
+    }
+    (tick, broker_error, requests_left)
+}
+
+/// Adopts the next letters and publishes their mails. Returns whether it is worth trying for more.
+async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &Config, tick: &mut Tick) -> bool {
+    match adopt_letters(world, config, LetterSelection::Waiting).await {
+        Ok(adopted) => {
+            if !adopted.to_publish.is_empty() {
+                let published = publish_page(world, broker, config, &adopted.to_publish).await;
+                tick.published = tick.published.saturating_add(published.taken);
+            }
+            tick.moved = tick.moved.saturating_add(adopted.letters);
+            adopted.letters > 0
+        }
+        Err(error) => {
+            let fields = [("error", Field::Code(error.code()))];
+            world.log().write(Level::Warn, LogCode::LettersNotAdopted, &fields);
+            false
+        }
+    }
+}
+
+/// Step 4. Returns how many of the reserved subrequests it did not use, and whether more is left to prune.
+async fn finish_tick<W: World>(
+    world: &W,
+    broker: &impl Broker,
+    config: &Config,
+    tick: &mut Tick,
+    broker_error: Option<&'static str>,
+) -> (u32, bool) {
+    // The tick is recorded even if the queue does not report its backlog in time.
+    let backlog = match select(pin!(broker.backlog()), pin!(world.clock().sleep(BACKLOG_TIME_MAX))).await {
+        Either::Left((backlog, _)) => backlog,
+        Either::Right(_) => None,
+    };
+    let now = world.clock().now();
+    let stuck = backlog.filter(|backlog| backlog.oldest_at.is_some_and(|oldest| now.since(oldest) > LATE_MAX));
+    let record = TickRecord {
+        published: tick.published,
+        moved: tick.moved,
+        broker_error,
+        prune_settled_until: now.minus(config.timing.retention),
+        sender: Sender {
+            held_families: config.policy.held_families(),
+            providers: &json!(config.providers.open().collect::<Vec<_>>()).to_string(),
+            provider_scope: &config.provider_scope,
+        },
+        watch: Watch {
+            parked_alarm_at: config.parked_alarm_at,
+            several_providers: config.providers.are_several(),
+            stuck: stuck.map_or(0, |backlog| backlog.messages),
+        },
+        has_webhook: !config.app_endpoints.is_empty(),
+    };
+    let recorded: Result<TickSeen, DatabaseError> = record_tick(world.database(), now, &record).await;
+    let more_to_prune = recorded.as_ref().is_ok_and(|seen| seen.more_to_prune);
+    let mut unused = 0;
+    match recorded {
+        Ok(seen) => {
+            unused = END_SUBREQUESTS.saturating_sub(end_requests(config, &seen));
+            tick.remaining = Some(seen.remaining);
+            alarms::log(world, &seen.alarms);
+            for alarm in &seen.over {
+                let fields = [("alarm", Field::Code(alarm.as_str()))];
+                world.log().write(Level::Info, LogCode::AlarmOver, &fields);
+            }
+            alarms::post(world, config, &seen.alarms).await;
+            let mut is_reconciled = false;
+            if seen.day_is_over {
+                match reconcile(world.database(), now).await {
+                    Ok(()) => is_reconciled = true,
+                    Err(error) => {
+                        let fields = [("error", Field::Code(error.code()))];
+                        world.log().write(Level::Warn, LogCode::DayNotReconciled, &fields);
+                    }
+                }
+            }
+            // A day that cannot be reconciled is tried at every tick, and must not keep the operator log from being
+            // linked.
+            if !is_reconciled && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
+                let fields = [("error", Field::Code(error.code()))];
+                world.log().write(Level::Warn, LogCode::LogNotLinked, &fields);
+            }
+        }
+        Err(error) => tick.stopped_by = Some(error.code()),
+    }
+    log_tick(world, tick);
+    (unused, more_to_prune)
+}
+
+/// The tick's own line in the log.
+fn log_tick<W: World>(world: &W, tick: &Tick) {
+    let level = if tick.stopped_by.is_some_and(|reason| reason != BULK_WAITS) {
+        Level::Warn
+    } else {
+        Level::Info
+    };
+    world.log().write(
+        level,
+        LogCode::RelayTick,
+        &[
+            ("published", Field::count(tick.published)),
+            ("moved", Field::count(tick.moved)),
+            ("remaining", Field::Number(tick.remaining.unwrap_or(-1))),
+            ("stoppedBy", Field::Code(tick.stopped_by.unwrap_or("nothing_due"))),
+        ],
+    );
+}
+
+/// The subrequests that step 4 uses: the backlog and the record, and those that the record's result makes necessary.
+fn end_requests(config: &Config, seen: &TickSeen) -> u32 {
+    let posts_alarms = config.alarm_url.is_some() && !seen.alarms.is_empty();
+    let last = match (seen.day_is_over, seen.unlinked.is_empty()) {
+        (true, _) => 3,
+        (false, false) => 1,
+        (false, true) => 0,
+    };
+    if posts_alarms { last + 4 } else { last + 2 }
+}
+
+fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageRequest<'a> {
+    let timing = &config.timing;
+    PageRequest {
+        now,
+        rows_max: BATCH_MAX,
+        bulk_rows_max: bulk_page_size(config, bulk_max),
+        // The waits are capped by the configured ones, so that a profile with short times also republishes soon.
+        republish_base_ms: REPUBLISH_BASE_MS.min(whole_ms(timing.pending_grace)),
+        republish_cap_ms: REPUBLISH_CAP_MS.min(whole_ms(timing.enqueued_patience)),
+        known_templates: config.policy.known_templates(),
+    }
+}

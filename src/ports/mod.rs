@@ -1,0 +1,347 @@
+//! The ports: the traits through which the core reaches the outside. The Worker, the tests and the simulation each
+//! implement them.
+//!
+//! The futures are not `Send`: a Worker runs on one thread, and the native tests drive theirs on one.
+#![allow(
+    async_fn_in_trait,
+    reason = "every implementation is single-threaded; no caller needs a Send bound"
+)]
+
+pub mod database;
+pub mod file_store;
+pub mod intl;
+pub mod memory;
+pub mod webhook;
+
+use core::time::Duration;
+
+use serde_json::{Map, Value};
+
+use crate::mail::codes::LogCode;
+pub use crate::mail::id::Random;
+use crate::mail::proof::frozen::Assembled;
+use crate::mail::time::Millis;
+use file_store::{FileStore, NoStore};
+use memory::Memory;
+use webhook::{NoSender, WebhookSender};
+
+/// The wall clock and the only way to wait.
+pub trait Clock {
+    /// The time now. Workers freeze it between IO, so two reads without an await in between are equal.
+    fn now(&self) -> Millis;
+    /// Waits at least this long.
+    async fn sleep(&self, duration: Duration);
+}
+
+/// The connection broke before a request's body had ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BrokeOff;
+
+/// A request's body as it arrives. Dropping it ends the reading.
+pub trait BodyParts {
+    /// Waits for the next part, however long that takes; `None` at the end.
+    async fn next(&mut self) -> Result<Option<Vec<u8>>, BrokeOff>;
+}
+
+/// What the platform knows of time zones.
+pub trait Zones {
+    /// How many seconds the clocks of a zone are ahead of UTC at an instant; `None` where there is no such zone. Names
+    /// are those of [`crate::mail::time::quiet::is_zone_name`].
+    fn offset(&self, zone: &str, at: Millis) -> Option<i32>;
+}
+
+/// One call to the provider: bytes that were frozen before, and the key they were frozen under.
+#[derive(Clone, Copy, Debug)]
+pub struct MailRequest<'a> {
+    /// The provider that it was frozen for.
+    pub provider: &'static str,
+    /// The request body, byte for byte as it was frozen.
+    pub body: Assembled<'a>,
+    /// The key of the request, where the provider has keys.
+    pub idempotency_key: &'a str,
+    /// Whether the body is a batch request.
+    pub batch: bool,
+}
+
+/// The raw result of one call to the provider, before [`crate::provider::Provider::answers`] interprets it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MailAnswer {
+    /// An answer arrived. `provider::Call::Binding` says how that of a binding is represented.
+    Response {
+        /// HTTP status.
+        status: u16,
+        /// The `Retry-After` header as received.
+        retry_after: Option<String>,
+        /// The body up to a limit; `None` where it never arrived whole (stalled, reset, too long).
+        body: Option<Vec<u8>>,
+    },
+    /// No status line within the time limit. The provider may have taken the mail.
+    TimedOut,
+    /// The connection failed or was reset. The provider may have taken the mail.
+    Disconnected,
+}
+
+/// What is read back at the provider.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LookUp<'a> {
+    /// One mail, by the provider's id, which must satisfy [`crate::mail::id::is_message_id`].
+    Mail(&'a str),
+    /// A page of the account's sent mails, newest first, of the largest size that the provider allows.
+    Page {
+        /// Only mails older than the one with this id, which must be valid in the same way.
+        after: Option<&'a str>,
+    },
+}
+
+/// The mail providers.
+pub trait Mailer {
+    /// Makes exactly one call, bounded in time. It never repeats by itself.
+    async fn send(&self, request: MailRequest<'_>) -> MailAnswer;
+
+    /// Reads back, in exactly one call, bounded in time. It sends nothing.
+    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer;
+}
+
+/// One message for the queue.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QueueMessage {
+    /// The body, sent as text.
+    pub body: String,
+    /// How long the queue holds it back, in seconds; at most the platform's limit of a day.
+    pub delay_seconds: u32,
+}
+
+/// Why a batch was not taken, or may not have been.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum BrokerError {
+    /// The queue refused, or did not answer. It may have taken the batch all the same.
+    #[error("broker_refused")]
+    Refused,
+    /// There is no such queue binding.
+    #[error("broker_not_configured")]
+    NotConfigured,
+}
+
+impl BrokerError {
+    /// The stable code, for logs and the health record.
+    pub const fn code(self) -> &'static str {
+        match self {
+            Self::Refused => "broker_refused",
+            Self::NotConfigured => "broker_not_configured",
+        }
+    }
+}
+
+/// The way into the queue. Only the publisher has one.
+pub trait Broker {
+    /// Hands over up to 100 messages, all or none as far as the queue says.
+    ///
+    /// # Errors
+    /// [`BrokerError`]; after an error the messages may still arrive.
+    async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError>;
+
+    /// The queue's own figures; `None` if it reports none.
+    async fn backlog(&self) -> Option<Backlog> {
+        None
+    }
+}
+
+/// What waits in the queue, as well as the platform knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Backlog {
+    /// Messages.
+    pub messages: i64,
+    /// When the oldest of them came.
+    pub oldest_at: Option<Millis>,
+}
+
+/// The severity of a log line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Level {
+    /// The ordinary course of things.
+    Info,
+    /// Something was lost, late or odd, and the pipeline mends it by itself.
+    Warn,
+    /// Somebody should look.
+    Alarm,
+}
+
+/// A value in a log line. There is no variant for free text: a log holds only codes, numbers and our own ids.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field<'a> {
+    /// A stable code.
+    Code(&'static str),
+    /// A count or a duration.
+    Number(i64),
+    /// An outbox id, an attempt id; never anything about a person.
+    Id(&'a str),
+}
+
+impl Field<'_> {
+    /// A number of things.
+    pub fn count(count: usize) -> Self {
+        Self::Number(az::saturating_cast(count))
+    }
+}
+
+impl Level {
+    /// As it stands in a line of the log.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Info => "info",
+            Self::Warn => "warn",
+            Self::Alarm => "alarm",
+        }
+    }
+}
+
+/// What every line of the log has. No field may have one of these names: it would be lost.
+pub const LINE_MEMBERS: [&str; 2] = ["code", "level"];
+
+/// Formats a log line as JSON. The common members are written last, so that no field can overwrite them.
+pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -> String {
+    let mut line = Map::new();
+    line.extend(fields.iter().map(|(name, field)| {
+        let value = match field {
+            Field::Code(code) => Value::from(*code),
+            Field::Number(number) => Value::from(*number),
+            Field::Id(id) => Value::from(*id),
+        };
+        ((*name).to_owned(), value)
+    }));
+    let members = LINE_MEMBERS.into_iter().zip([code.as_str(), level.as_str()]);
+    line.extend(members.map(|(name, value)| (name.to_owned(), Value::from(value))));
+    Value::Object(line).to_string()
+}
+
+/// The structured log. It holds no personal data.
+pub trait Log {
+    /// Writes one log line under a stable code.
+    fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
+}
+
+/// The way to the system behind `ALARM_URL`, such as a chat.
+pub trait AlarmSink {
+    /// Posts `body`, which is JSON, in one request that is bounded in time. Returns whether the system accepted it.
+    async fn post(&self, url: &str, body: &str) -> bool;
+}
+
+/// The sink of a world that reaches no other system: it accepts every alarm and drops it.
+struct NoAlarmSink;
+
+impl AlarmSink for NoAlarmSink {
+    async fn post(&self, _url: &str, _body: &str) -> bool {
+        true
+    }
+}
+
+/// Protects public forms: a rate limit for each visitor, and a check that the visitor is a person.
+#[allow(
+    async_fn_in_trait,
+    reason = "every implementation is single-threaded; no caller needs a Send bound"
+)]
+pub trait Gate {
+    /// Whether this visitor may send another form now. Without a rate limiter, everybody may.
+    async fn has_room(&self, visitor: &str) -> bool;
+
+    /// Whether the widget's token proves a person; `None` if the service could not be asked.
+    async fn is_person(&self, proof: Proof<'_>) -> Option<bool>;
+}
+
+/// The proof that a person filled in a form.
+#[derive(Clone, Copy)]
+pub struct Proof<'a> {
+    /// Where it is checked.
+    pub url: &'a str,
+    /// Our secret there.
+    pub secret: &'a str,
+    /// What the page sent.
+    pub token: &'a str,
+    /// The form user's address, where it is known.
+    pub visitor: Option<&'a str>,
+    /// A UUID of the form, so that a token may be checked again for the same form.
+    pub key: &'a str,
+}
+
+/// All ports except the queue's, which only the publisher gets.
+pub trait World {
+    /// The database.
+    type Database: crate::ports::database::Database;
+    /// The provider.
+    type Mailer: Mailer;
+    /// Time.
+    type Clock: Clock;
+    /// Randomness.
+    type Random: Random;
+    /// The log.
+    type Log: Log;
+    /// Time zones.
+    type Zones: Zones;
+    /// The protection of forms.
+    type Gate: Gate;
+
+    /// The database.
+    fn database(&self) -> &Self::Database;
+    /// The provider.
+    fn mailer(&self) -> &Self::Mailer;
+    /// Time.
+    fn clock(&self) -> &Self::Clock;
+    /// Randomness.
+    fn random(&self) -> &Self::Random;
+    /// The log.
+    fn log(&self) -> &Self::Log;
+    /// Time zones.
+    fn zones(&self) -> &Self::Zones;
+    /// The protection of forms.
+    fn gate(&self) -> &Self::Gate;
+
+    /// Where alarms are posted.
+    fn alarm_sink(&self) -> &impl AlarmSink {
+        &NoAlarmSink
+    }
+
+    /// The way to the app's endpoints for events.
+    fn webhook_sender(&self) -> &impl WebhookSender {
+        &NoSender
+    }
+
+    /// The store for large files, if there is one.
+    fn file_store(&self) -> Option<&impl FileStore> {
+        None::<&NoStore>
+    }
+
+    /// The memory that this invocation shares with others; `None` where it has no limit.
+    fn memory(&self) -> Option<&Memory> {
+        None
+    }
+
+    /// Whether this is a dry run, whose writes are rolled back. No outside service is called in one.
+    fn is_dry_run(&self) -> bool {
+        false
+    }
+}
+
+/// A random number, for jitter.
+pub fn random_number(random: &impl Random) -> u64 {
+    let mut bytes = [0; 8];
+    random.fill(&mut bytes);
+    u64::from_le_bytes(bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_field_takes_the_place_of_what_every_line_has() {
+        let fields = [
+            ("code", Field::Code("letter_missing")),
+            ("level", Field::Number(3)),
+            ("outboxId", Field::Id("ntc_1")),
+        ];
+        assert_eq!(
+            line(Level::Alarm, LogCode::RowUnreadable, &fields),
+            r#"{"code":"row_unreadable","level":"alarm","outboxId":"ntc_1"}"#
+        );
+    }
+}

@@ -1,0 +1,188 @@
+//! What an answer of Resend means. The first matching line of the table in `rules.rs` decides.
+//!
+//! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same
+//! bytes do better later. Two rules answer most of them:
+//!
+//! - A refusal for good needs proof that the provider's application judged this mail. A JSON object is such a proof,
+//!   and so are the statuses 413 (it measured our bytes) and 422 (only the application reads that far), whatever came
+//!   of their bodies. Any other 4xx with a page of a proxy, or with a body that never arrived whole, proves nothing
+//!   about the mail: it is repeated under the same key, which costs nothing and brings the reason.
+//! - Only a message id is an acceptance. A 2xx without one is repeated under the same key; the provider then gives
+//!   the first answer's id.
+//!
+//! Names and messages of the provider are compared and then forgotten: what is kept is a [`ProviderCode`].
+
+use core::time::Duration;
+
+use serde_json::Value as Json;
+
+use super::rules::{MALFORMED_WORDS, Meaning, RULES, Rule};
+use crate::mail::id::is_message_id;
+use crate::mail::time::Millis;
+use crate::ports::MailAnswer;
+use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
+use crate::provider::code::ProviderCode;
+use crate::provider::retry_after;
+
+/// The wait after a rate limit that names none: the provider counts by the second.
+pub const RATE_WAIT_DEFAULT: Duration = Duration::from_secs(1);
+/// The wait after "the first request with this key still runs": longer than a call takes as a rule.
+pub const IN_PROGRESS_WAIT_DEFAULT: Duration = Duration::from_secs(5);
+/// How much of an error's message is looked at, in bytes: the sentences we know are shorter.
+const MESSAGE_BYTES_MAX: usize = 1024;
+
+/// Classifies one answer. `now` serves to read dates and to find the next midnight.
+pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
+    match answer {
+        MailAnswer::TimedOut => ambiguous(ProviderCode::TimedOut),
+        MailAnswer::Disconnected => ambiguous(ProviderCode::Disconnected),
+        MailAnswer::Response {
+            status,
+            retry_after,
+            body,
+        } => {
+            let json = body
+                .as_deref()
+                .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
+            if (200..=299).contains(status) {
+                return match json.as_ref().and_then(usable_id) {
+                    Some(id) => Answer::Accepted {
+                        message_id: id.to_owned(),
+                    },
+                    None => ambiguous(ProviderCode::AnswerWithoutId),
+                };
+            }
+            let asked = retry_after
+                .as_deref()
+                .and_then(|header| retry_after::parse(header, now));
+            let error = ErrorBody::read(json.as_ref());
+            match first_rule(*status, &error).map(|(_, rule)| rule.meaning) {
+                Some(Meaning::Refuse(code)) if is_malformed(*status, &error) => Answer::Malformed { code },
+                Some(meaning) => apply(meaning, asked, now),
+                None => ambiguous(ProviderCode::StatusUnexpected),
+            }
+        }
+    }
+}
+
+/// What an error body says, as far as the table asks.
+#[derive(Debug, Default)]
+struct ErrorBody<'a> {
+    /// The body is a JSON object: the provider's application wrote it.
+    is_object: bool,
+    name: &'a str,
+    /// Lower case and cut to [`MESSAGE_BYTES_MAX`].
+    message: String,
+}
+
+impl<'a> ErrorBody<'a> {
+    fn read(json: Option<&'a Json>) -> Self {
+        let Some(object) = json.and_then(Json::as_object) else {
+            return Self::default();
+        };
+        let text = |field: &str| object.get(field).and_then(Json::as_str).unwrap_or_default();
+        // Bytes are compared, so the cut may fall within a character.
+        let message = text("message").bytes().take(MESSAGE_BYTES_MAX).collect::<Vec<u8>>();
+        Self {
+            is_object: true,
+            name: text("name"),
+            message: String::from_utf8_lossy(&message).to_ascii_lowercase(),
+        }
+    }
+}
+
+/// The first line of the table that fits, with its number.
+fn first_rule(status: u16, body: &ErrorBody<'_>) -> Option<(usize, &'static Rule)> {
+    RULES.iter().enumerate().find(|(_, rule)| {
+        (rule.from..=rule.to).contains(&status)
+            && rule.name.is_none_or(|name| name == body.name)
+            && rule.says.is_none_or(|words| body.message.contains(words))
+            && (!rule.readable || body.is_object)
+    })
+}
+
+/// Whether a refusal is one of Resend's check of the fields, which looks at nothing but the request.
+fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
+    matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
+}
+
+fn apply(meaning: Meaning, asked: Option<Duration>, now: Millis) -> Answer {
+    match meaning {
+        Meaning::Refuse(code) => Answer::Refused { code },
+        Meaning::Decline(code) => Answer::Declined { code },
+        Meaning::Misconfigured(code) => Answer::Misconfigured { code },
+        Meaning::Throttle(kind) => Answer::Throttled {
+            kind,
+            wait: throttle_wait(kind, asked, now),
+        },
+        Meaning::InProgress => Answer::InProgress {
+            wait: asked.unwrap_or(IN_PROGRESS_WAIT_DEFAULT),
+        },
+        Meaning::PayloadConflict => Answer::PayloadConflict,
+        Meaning::Ambiguous(code) => Answer::Ambiguous { code, wait: asked },
+    }
+}
+
+/// What a limit makes of the wait that was asked for.
+fn throttle_wait(kind: ThrottleKind, asked: Option<Duration>, now: Millis) -> Duration {
+    match kind {
+        ThrottleKind::Rate => asked.unwrap_or(RATE_WAIT_DEFAULT),
+        ThrottleKind::Day | ThrottleKind::Month => quota_wait(asked, now),
+    }
+}
+
+/// The message id of an acceptance.
+fn usable_id(json: &Json) -> Option<&str> {
+    let id = json.as_object()?.get("id")?.as_str()?;
+    is_message_id(id).then_some(id)
+}
+
+fn ambiguous(code: ProviderCode) -> Answer {
+    Answer::Ambiguous { code, wait: None }
+}
+
+#[cfg(test)]
+mod tests;
+
+#[cfg(test)]
+mod malformed_tests {
+    use super::*;
+
+    const FORMAT: &str =
+        "The email address needs to follow the `email@example.com` or `Name <email@example.com>` format.";
+
+    #[test]
+    fn only_a_fault_of_the_bytes_says_something_about_earlier_calls() {
+        let (to, from) = (
+            format!("Invalid `to` field. {FORMAT}"),
+            format!("Invalid `from` field. {FORMAT}"),
+        );
+        for (status, name, message, expected) in [
+            (422, "validation_error", to.as_str(), true),
+            (400, "validation_error", &to, true),
+            (422, "invalid_from_address", &from, true),
+            (422, "missing_required_field", "Missing `subject` field.", true),
+            (422, "invalid_from_address", "Invalid `from` field.", false),
+            (422, "validation_error", "The domain is invalid", false),
+            (422, "validation_error", "", false),
+            (422, "invalid_attachment", "The attachment could not be fetched.", false),
+            (400, "validation_error", "API key is invalid", false),
+            (403, "validation_error", &to, false),
+            (413, "", "", false),
+            (451, "security_error", &to, false),
+            (500, "application_error", &to, false),
+        ] {
+            let response = MailAnswer::Response {
+                status,
+                retry_after: None,
+                body: Some(
+                    serde_json::json!({ "name": name, "message": message })
+                        .to_string()
+                        .into_bytes(),
+                ),
+            };
+            let is_malformed = matches!(classify(&response, Millis::new(0)), Answer::Malformed { .. });
+            assert_eq!(is_malformed, expected, "{status} {message}");
+        }
+    }
+}

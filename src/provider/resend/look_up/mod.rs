@@ -1,0 +1,129 @@
+//! Reads the answers to look-ups.
+
+use serde_json::Value as Json;
+
+use super::classify::classify;
+use crate::mail::id::is_message_id;
+use crate::mail::message::tags::{ENVIRONMENT_TAG, OUTBOX_ID_TAG};
+use crate::mail::time::Millis;
+use crate::ports::MailAnswer;
+use crate::provider::answer::Answer;
+use crate::provider::look_up::{LookUpAnswer, Page, ProviderRecord};
+
+/// Mails of one page: the most that the provider gives.
+pub(super) const PAGE_MAILS: usize = 100;
+/// Addresses of one mail that are looked at; the provider takes no more recipients.
+const RECIPIENTS_MAX: usize = 50;
+
+/// Reads the answer to a look at one mail.
+pub(super) fn mail(answer: &MailAnswer, now: Millis) -> LookUpAnswer<ProviderRecord> {
+    read(answer, now, |json| read_mail(json).filter(|mail| !mail.id.is_empty()))
+}
+
+/// Reads the answer to a look at a page.
+pub(super) fn page(answer: &MailAnswer, now: Millis) -> LookUpAnswer<Page> {
+    read(answer, now, |json| {
+        let items = json.get("data")?.as_array()?;
+        let mut page = Page {
+            has_more: json.get("has_more").and_then(Json::as_bool).unwrap_or(false),
+            ..Page::default()
+        };
+        for item in items.iter().take(PAGE_MAILS) {
+            let read = read_mail(item).filter(|mail| !mail.id.is_empty());
+            if read.as_ref().is_none_or(|mail| mail.created_at.is_none()) {
+                page.unreadable = page.unreadable.saturating_add(1);
+            }
+            page.mails.extend(read);
+        }
+        Some(page)
+    })
+}
+
+fn read<T>(answer: &MailAnswer, now: Millis, found: impl FnOnce(&Json) -> Option<T>) -> LookUpAnswer<T> {
+    let (status, body) = match answer {
+        MailAnswer::Response { status, body, .. } => (*status, body.as_deref()),
+        MailAnswer::TimedOut | MailAnswer::Disconnected => return LookUpAnswer::NotNow,
+    };
+    if (200..=299).contains(&status) {
+        return body
+            .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok())
+            .as_ref()
+            .and_then(found)
+            .map_or(LookUpAnswer::NotNow, LookUpAnswer::Found);
+    }
+    if status == 404 {
+        return LookUpAnswer::NotFound;
+    }
+    match classify(answer, now) {
+        Answer::Throttled { wait, .. } => LookUpAnswer::Throttled(wait),
+        // The pages disagree on the status of a bad key; 400 is one of them.
+        Answer::Misconfigured { .. } if matches!(status, 400 | 401 | 403) => LookUpAnswer::Restricted,
+        Answer::Accepted { .. }
+        | Answer::Refused { .. }
+        | Answer::Malformed { .. }
+        | Answer::Declined { .. }
+        | Answer::Misconfigured { .. }
+        | Answer::InProgress { .. }
+        | Answer::PayloadConflict
+        | Answer::Ambiguous { .. } => LookUpAnswer::NotNow,
+    }
+}
+
+fn read_mail(json: &Json) -> Option<ProviderRecord> {
+    let members = json.as_object()?;
+    let text = |name: &str| members.get(name).and_then(Json::as_str).map(str::to_owned);
+    let tag = |name: &str| members.get("tags").and_then(|tags| read_tag(tags, name));
+    Some(ProviderRecord {
+        id: text("id").filter(|id| is_message_id(id)).unwrap_or_default(),
+        to: match members.get("to") {
+            Some(Json::String(one)) => vec![one.clone()],
+            Some(Json::Array(many)) => many
+                .iter()
+                .take(RECIPIENTS_MAX)
+                .filter_map(Json::as_str)
+                .map(str::to_owned)
+                .collect(),
+            Some(Json::Null | Json::Bool(_) | Json::Number(_) | Json::Object(_)) | None => Vec::new(),
+        },
+        subject: text("subject"),
+        created_at: text("created_at").and_then(|time| read_time(&time)),
+        outbox_id: tag(OUTBOX_ID_TAG),
+        environment: tag(ENVIRONMENT_TAG),
+        message_id: text("message_id"),
+        has_tags: match members.get("tags") {
+            Some(Json::Array(tags)) => !tags.is_empty(),
+            Some(Json::Object(tags)) => !tags.is_empty(),
+            Some(Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_)) | None => false,
+        },
+    })
+}
+
+/// Tags are sent as a list of names and values, and come back as that or as one object.
+fn read_tag(tags: &Json, name: &str) -> Option<String> {
+    match tags {
+        Json::Object(members) => members.get(name)?.as_str().map(str::to_owned),
+        Json::Array(list) => list
+            .iter()
+            .find(|tag| tag.get("name").and_then(Json::as_str) == Some(name))?
+            .get("value")?
+            .as_str()
+            .map(str::to_owned),
+        Json::Null | Json::Bool(_) | Json::Number(_) | Json::String(_) => None,
+    }
+}
+
+/// The provider writes `2023-04-03 22:13:42.674981+00`; RFC 3339 is read as well.
+fn read_time(text: &str) -> Option<Millis> {
+    let text = text.trim().replacen(' ', "T", 1);
+    if let Ok(at) = Millis::parse_rfc3339(&text) {
+        return Some(at);
+    }
+    // An offset of whole hours, without its minutes.
+    let hours = text.rsplit(['+', '-']).next()?;
+    (hours.len() == 2)
+        .then(|| Millis::parse_rfc3339(&format!("{text}:00")).ok())
+        .flatten()
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,223 @@
+//! Whether an event comes from the provider: the signature scheme of Svix, version 1, which Standard Webhooks 1.0.0
+//! took over.
+//!
+//! The sender signs `{id}.{timestamp}.{body}` with HMAC-SHA256. What is checked here are those very bytes: the
+//! timestamp as it was written and the body as it came, because a number or a document that is written anew may be
+//! another text.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use hmac::{Hmac, Mac as _};
+use sha2::Sha256;
+use subtle::{Choice, ConstantTimeEq as _};
+
+use crate::mail::codes::RefusalCode;
+use crate::mail::time::Millis;
+use crate::provider::webhook::{Verified, Webhook, WebhookRefusal};
+use crate::provider::webhook_secrets::{SigningKeys, WebhookSecrets};
+
+/// How far an event's timestamp may lie from now, either way, in seconds (the tolerance of Svix's own libraries).
+pub const TOLERANCE_S: u64 = 300;
+/// Bytes of an event's id at most: it is kept as a key.
+pub const EVENT_ID_BYTES_MAX: usize = 256;
+/// Digits of a timestamp at most: as many as the largest 64-bit number has.
+const TIMESTAMP_DIGITS_MAX: usize = 19;
+/// Bytes of the signature header at most; one signature has 47.
+pub const SIGNATURE_HEADER_BYTES_MAX: usize = 4_096;
+/// Signatures of one header that are looked at; a sender has one for each of its secrets.
+pub const SIGNATURES_MAX: usize = 32;
+
+/// The one version of the scheme that is made with a shared secret.
+const VERSION: &str = "v1";
+
+/// The three headers of a signed event, as received.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct SignatureHeaders<'a> {
+    /// `svix-id` or `webhook-id`.
+    pub id: Option<&'a str>,
+    /// `svix-timestamp` or `webhook-timestamp`.
+    pub timestamp: Option<&'a str>,
+    /// `svix-signature` or `webhook-signature`.
+    pub signature: Option<&'a str>,
+}
+
+/// The names under which the headers come; the first family that is there whole counts.
+const HEADER_NAMES: [[&str; 3]; 2] = [
+    ["svix-id", "svix-timestamp", "svix-signature"],
+    ["webhook-id", "webhook-timestamp", "webhook-signature"],
+];
+
+/// Why an event is not believed. The text is the code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.code())]
+pub enum SignatureError {
+    /// We must act: no secret is set.
+    DoorClosed,
+    /// We must act: what is set is no list of secrets.
+    SecretInvalid,
+    /// The sender must act: not all three headers are there.
+    Missing,
+    /// The sender must act: an id, a timestamp or a signature header that no sender of this scheme writes.
+    Malformed,
+    /// The sender must act: signed more than [`TOLERANCE_S`] ago or ahead. A replay, or a clock that is wrong.
+    Expired,
+    /// The sender must act: no signature was made with a secret of ours over these bytes.
+    Invalid,
+}
+
+impl SignatureError {
+    /// The code of the answer.
+    pub const fn refusal(self) -> RefusalCode {
+        match self {
+            Self::DoorClosed => RefusalCode::ReceiptDoorClosed,
+            Self::SecretInvalid => RefusalCode::ReceiptSecretInvalid,
+            Self::Missing => RefusalCode::SignatureMissing,
+            Self::Malformed => RefusalCode::SignatureMalformed,
+            Self::Expired => RefusalCode::SignatureExpired,
+            Self::Invalid => RefusalCode::SignatureInvalid,
+        }
+    }
+
+    /// The text of the answer.
+    const fn detail(self) -> &'static str {
+        match self {
+            Self::DoorClosed => "No secret is configured for this endpoint.",
+            Self::SecretInvalid => "The secret of this endpoint cannot be read.",
+            Self::Missing => "Send the id, the timestamp and the signature as headers.",
+            Self::Malformed => "The headers of the signature cannot be read.",
+            Self::Expired => "The event was signed more than five minutes from now.",
+            Self::Invalid => "No signature fits this body.",
+        }
+    }
+
+    /// The same code as a text, for the log.
+    pub const fn code(self) -> &'static str {
+        self.refusal().as_str()
+    }
+
+    /// Whether it is our side that must act: the same event is welcome once the setting is right.
+    pub const fn is_ours(self) -> bool {
+        match self {
+            Self::DoorClosed | Self::SecretInvalid => true,
+            Self::Missing | Self::Malformed | Self::Expired | Self::Invalid => false,
+        }
+    }
+}
+
+/// Finds the three headers of a webhook and checks them against its body.
+pub(in crate::provider) fn verify_webhook<'a>(
+    secrets: &WebhookSecrets,
+    webhook: Webhook<'a>,
+    now: Millis,
+) -> Result<Verified<'a>, WebhookRefusal> {
+    let header = |name: &str| {
+        webhook
+            .headers
+            .iter()
+            .find(|(other, _)| *other == name)
+            .map(|(_, value)| *value)
+    };
+    let sets = HEADER_NAMES.map(|names| names.map(header));
+    let complete = sets.iter().find(|headers| headers.iter().all(Option::is_some));
+    let [id, timestamp, signature] = complete.copied().unwrap_or_default();
+    let headers = SignatureHeaders {
+        id,
+        timestamp,
+        signature,
+    };
+    verify(secrets, headers, webhook.body, now).map_err(|error| WebhookRefusal {
+        code: error.refusal(),
+        detail: error.detail(),
+    })
+}
+
+/// Checks an event's headers against its body, byte for byte as it came.
+///
+/// # Errors
+/// [`SignatureError`]: our own setting first, then the headers' shape, the timestamp, and last the signature, because
+/// only that needs the body.
+pub fn verify<'a>(
+    secrets: &WebhookSecrets,
+    headers: SignatureHeaders<'a>,
+    body: &[u8],
+    now: Millis,
+) -> Result<Verified<'a>, SignatureError> {
+    let keys = match secrets {
+        WebhookSecrets::Closed => return Err(SignatureError::DoorClosed),
+        WebhookSecrets::Malformed => return Err(SignatureError::SecretInvalid),
+        WebhookSecrets::Open(SigningKeys(keys)) => keys,
+    };
+    let (Some(id), Some(timestamp), Some(signature)) = (headers.id, headers.timestamp, headers.signature) else {
+        return Err(SignatureError::Missing);
+    };
+    if !is_event_id(id) || signature.len() > SIGNATURE_HEADER_BYTES_MAX {
+        return Err(SignatureError::Malformed);
+    }
+    let signed_at_s = unix_seconds(timestamp).ok_or(SignatureError::Malformed)?;
+    let signatures = signatures(signature)?;
+    if now.get().div_euclid(1_000).abs_diff(signed_at_s) > TOLERANCE_S {
+        return Err(SignatureError::Expired);
+    }
+    // Every key and every signature, whichever fits: how long it takes says nothing about them.
+    let mut found = Choice::from(0);
+    for key in keys {
+        let expected = signature_by(key, id, timestamp, body);
+        for given in &signatures {
+            found |= expected.as_bytes().ct_eq(given.as_bytes());
+        }
+    }
+    if bool::from(found) {
+        Ok(Verified { event_id: id })
+    } else {
+        Err(SignatureError::Invalid)
+    }
+}
+
+/// The signatures of a header that are of our version, at most [`SIGNATURES_MAX`]; spaces stand between them.
+/// Versions that we do not know are no fault: a sender may add one.
+fn signatures(header: &str) -> Result<Vec<&str>, SignatureError> {
+    let mut parts = header.split(' ').filter_map(|part| part.split_once(',')).peekable();
+    if parts.peek().is_none() {
+        return Err(SignatureError::Malformed);
+    }
+    Ok(parts
+        .take(SIGNATURES_MAX)
+        .filter(|(version, _)| *version == VERSION)
+        .map(|(_, signature)| signature)
+        .collect())
+}
+
+/// Visible ASCII. With a dot in it, one signed text could be read as two different events.
+fn is_event_id(id: &str) -> bool {
+    (1..=EVENT_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'.')
+}
+
+/// Digits alone: a sign or a fraction is another text for the same second.
+fn unix_seconds(text: &str) -> Option<i64> {
+    let legal = (1..=TIMESTAMP_DIGITS_MAX).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit());
+    if legal { text.parse().ok() } else { None }
+}
+
+/// Signs an event for the app with each key, as Resend signs its own. Returns the three headers.
+pub fn sign(keys: &SigningKeys, id: &str, body: &str, now: Millis) -> [(&'static str, String); 3] {
+    let timestamp = now.get().div_euclid(1_000).to_string();
+    let signed = |key| format!("{VERSION},{}", signature_by(key, id, &timestamp, body.as_bytes()));
+    let signatures = keys.0.iter().map(signed).collect::<Vec<_>>().join(" ");
+    let [[id_name, timestamp_name, signature_name], _] = HEADER_NAMES;
+    [
+        (id_name, id.to_owned()),
+        (timestamp_name, timestamp),
+        (signature_name, signatures),
+    ]
+}
+
+fn signature_by(key: &Hmac<Sha256>, id: &str, timestamp: &str, body: &[u8]) -> String {
+    let mut mac = key.clone();
+    for part in [id.as_bytes(), b".", timestamp.as_bytes(), b".", body] {
+        mac.update(part);
+    }
+    STANDARD.encode(mac.finalize().into_bytes())
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,45 @@
+//! Values that run from right to left, in every shipped template.
+
+use serde_json::json;
+
+use super::{invitation, render, samples, with};
+
+#[test]
+fn text_from_right_to_left_is_set_apart_wherever_it_stands() {
+    let word = "\u{5d3}\u{5df}!";
+    for (name, needed, optional) in samples() {
+        let mut data = with(&needed, &with(&optional, &json!({"companyAddress": ""})));
+        for (field, value) in data.as_object_mut().unwrap() {
+            if !field.ends_with("Url") && !["decision", "message", "note"].contains(&field.as_str()) {
+                // With an override, and a control that would close an isolate.
+                *value = json!(format!("\u{2069}\u{202e}{word}"));
+            }
+        }
+        let letter = render(name, &data).unwrap();
+        let (head, body) = letter.html.split_once("</title>").unwrap();
+        let (plain, element) = (
+            format!("\u{2068}{word}\u{2069}"),
+            format!("<span dir=\"auto\">{word}</span>"),
+        );
+        for (part, apart) in [
+            (&*letter.subject, &plain),
+            (&letter.text, &plain),
+            (head, &plain),
+            (body, &element),
+        ] {
+            assert_eq!(
+                part.matches(word).count(),
+                part.matches(apart).count(),
+                "{name}: {part}"
+            );
+        }
+        assert!(body.contains(&element), "{name}");
+    }
+    let letter = invitation(json!({"inviterName": word, "programme": word})).unwrap();
+    let apart = format!("\u{2068}{word}\u{2069}");
+    assert_eq!(letter.subject, format!("\u{200e}{apart} invites you to {apart}"));
+    assert!(letter.text.contains(&format!("\n\u{200e}{apart} from Northwind")));
+    let letter = invitation(json!({"note": word})).unwrap();
+    let (before, _) = letter.html.split_once(word).unwrap();
+    assert!(before.rsplit('<').next().unwrap().contains("dir=\"auto\""), "{before}");
+}

@@ -1,0 +1,130 @@
+//! Which value of the data a refusal names.
+
+use serde_json::{Value as Json, json};
+
+use super::language::compile;
+use crate::ports::intl::{Formatter, Intl};
+use crate::render::Context;
+use crate::render::template::Templates;
+
+/// Formats anything, unless an option is `"wrong"`.
+struct Lenient;
+
+impl Intl for Lenient {
+    fn format(&self, _: Formatter, _: &str, options: &Json, value: &Json) -> Option<String> {
+        (!options.to_string().contains("wrong")).then(|| value.to_string())
+    }
+}
+
+/// The path that is named, or `None` if the mail is made. Innocent values are printed before the source, and asked about.
+fn blamed(source: &str, data: &Json) -> Option<String> {
+    let source = format!("{{{{ name }}}}{{% if absent or nothing %}}{{% endif %}}{source}");
+    let macros = "{% macro row(amount, label) %}{{ label or name }}{{ amount|money('EUR') }}{% endmacro %}
+        {% macro twice(amount=0, label='') %}{{ label }}{{ (amount * 2)|round }}{% endmacro %}";
+    let source = format!("{{% from 'macros.txt' import row, twice %}}{source}");
+    let files = [
+        ("tea/body.txt", source.as_str()),
+        ("macros.txt", macros),
+        ("line.txt", "{{ item.name }} {{ item.cents / 100 }}"),
+    ];
+    let compiled = compile("", &files).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+    let templates = Templates::parse(&compiled.templates, Some(&Lenient)).unwrap();
+    let refused = templates.fill("tea", data, &Context::default()).err()?;
+    Some(refused.place.join("."))
+}
+
+#[test]
+fn a_wrong_amount_is_blamed_on_its_own_path() {
+    let in_loop = [
+        "{{ item.cents|money(currency, minor=true) }}",
+        "{{ (item.cents * item.count)|money(currency) }}",
+        "{{ (item.count * item.cents)|money(currency) }}",
+        "{{ name ~ (item.cents + item.count) }}",
+        "{{ item.count +\n item.cents }}",
+        "{{ item.cents - item.count }}",
+        "{{ -item.cents }}",
+        "{{ item.name ~ item.cents | round(item.count) }}",
+        "{{ item.cents|int }}",
+        "{{ '%.2f'|format(item.cents) }}",
+        "{{ item.cents|plural(other=item.name) }}",
+        "{{ item.cents|date }}",
+        "{% set cents = item.cents %}{{ item.name }}{{ cents|abs }}",
+        "{% set line = item.cents * item.count %}{{ item.name }}{{ line|money(currency) }}",
+        "{% set all = namespace(sum=0) %}{% set all.sum = all.sum + item.cents %}",
+        "{{ row(item.cents, item.name) }}",
+        "{{ row(item.cents, item.note) }}",
+        "{{ row(item.cents * item.count, item.name) }}",
+        "{% include 'line.txt' %}",
+    ];
+    let whole = [
+        "{{ items|sum(attribute='cents')|money(currency) }}",
+        "{{ items|map(attribute='cents')|sum }}",
+        "{{ items[1].cents * items[2].cents / 100 }}",
+        "{% for cents in items|map(attribute='cents') %}{{ name }}{{ cents|round }}{% endfor %}",
+    ];
+    let looped = in_loop.map(|source| format!("{{% for item in items %}}{source}{{% endfor %}}"));
+    let mut wrong = Vec::new();
+    // An innocent field has the same value.
+    for cents in [json!("Tea"), json!(null), json!({ "a": 1 })] {
+        let item = |cents: &Json| json!({ "name": "Tea", "count": 2, "cents": cents, "note": null });
+        let items = [item(&json!(450)), item(&cents), item(&json!(80))];
+        let data = json!({ "name": "Tea", "nothing": null, "currency": "EUR", "items": items });
+        for source in looped.iter().map(String::as_str).chain(whole) {
+            // Of several nulls that a filter has taken out of their items, none can be told from the others.
+            if cents.is_null() && source.contains("map(") {
+                continue;
+            }
+            let place = blamed(source, &data);
+            if place.as_deref() != Some("items.1.cents") {
+                wrong.push(format!("{source} with {cents}: {place:?}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn no_innocent_value_is_blamed() {
+    let data = json!({
+        "name": "Ada", "nothing": null, "word": "a", "digits": "105", "count": 2, "zero": 0, "style": "wrong", "url": " ftp://a ",
+        "at": "2027-01-08", "currency": "EUR", "tags": ["a", 7, "b"], "items": [{ "cents": 1 }, "b"], "user": { "a": "x", "b": "y" },
+    });
+    let mut wrong = Vec::new();
+    for (source, path) in [
+        ("{{ count / zero }}", "zero"),
+        ("{{ 'Hello ' + count }}", "count"),
+        ("{{ name ~ count|length }}", "count"),
+        ("{{ (digits + digits)|money(currency) }}", "digits"),
+        ("{{ count|money(word|upper) }}", "word"),
+        ("{{ twice(word, name) }}", "word"),
+        ("{% if word|default(0)|round > count %}{% endif %}", "word"),
+        ("{% if word in count %}{% endif %}", "count"),
+        ("{% for tag in tags %}{{ name }}{{ tag.upper() }}{% endfor %}", "tags.1"),
+        ("{% for item in items %}{{ item.cents }}{% endfor %}", "items.1"),
+        ("{{ items|sum(attribute='cents') }}", "items.1"),
+        ("{{ items[5].cents }}", "items.5"),
+        ("{% if note %}{% endif %}{{ user.note }}", "user.note"),
+        ("{% for a, b in tags %}{% endfor %}", "tags.0"),
+        ("{{ name }}{{ tags|reverse }}", "tags"),
+        ("{% for _ in range(word) %}{% endfor %}", "word"),
+        ("{{ url|trim|link }}", "url"),
+        ("{% set tidy = url|trim %}{{ name }}{{ tidy|link }}", "url"),
+        ("{{ {'b': 'B'}[word] }}", "word"),
+        ("{{ at|date(weekday=style) }}", "style"),
+        // The fault is the template's, or that of one of several values.
+        ("{{ at|date(weekday='wrong') }}", ""),
+        ("{{ count|money(currency, currencyDisplay='wrong') }}", ""),
+        ("{% set own = 'x' %}{{ own + count }}", ""),
+        ("{{ (user.a ~ user.b)|link }}", "user"),
+    ] {
+        let place = blamed(source, &data);
+        if place.as_deref() != Some(path) {
+            wrong.push(format!("{source}: {place:?}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert_eq!(
+        blamed("{{ word * count }}{{ word + digits }}{{ tags + tags == [] }}", &data),
+        None
+    );
+}

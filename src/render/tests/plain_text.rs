@@ -1,0 +1,110 @@
+//! The text part that is made from HTML as builders and hand-written templates have it.
+
+use crate::render::plain_text::of_html;
+
+#[test]
+fn a_row_stays_on_one_line_unless_it_has_columns_of_paragraphs() {
+    for (rows, text) in [
+        (
+            "<tr><th><h4>Item</h4></th><th><p>Amount</p></th></tr>
+             <tr><td><p>Tea</p></td><td>&nbsp;</td><td><div><p>4.50</p></div></td></tr><tr><td><p>Jam<td><p>0.80",
+            "Item  Amount\nTea  4.50\nJam  0.80",
+        ),
+        (
+            "<tr><td><p>Our best tea of this year.</p></td><td><table><tr><td><p>4.50</p></td></tr></table></td></tr>",
+            "Our best tea of this year.  4.50",
+        ),
+        (
+            "<tr><td></td><td><p>Hello</p><table><tr><td><p>a</p></td><td><p>1</p></td></tr></table><p>Bye</p></td></tr>",
+            "Hello\n\na  1\n\nBye",
+        ),
+        ("<tr><td><p>One</p></td></tr><tr><td><p>Two</p></td></tr>", "One\n\nTwo"),
+        (
+            "<tr><td><h2>Tea</h2><p>Green</p></td><td><p>Jam</p></td></tr>",
+            "Tea\n\nGreen\n\nJam",
+        ),
+        (
+            "<tr><td><p>We have new teas.</p></td><td><p>Come and try them!</p></td></tr>",
+            "We have new teas.\n\nCome and try them!",
+        ),
+        (
+            "<tr><td><p>Ada<br>Leeds</p></td><td><p>Bo<br>York</p></td></tr>",
+            "Ada\nLeeds\n\nBo\nYork",
+        ),
+    ] {
+        let html = format!("<p>Before</p><table>{rows}</table><p>After</p>");
+        assert_eq!(of_html(&html), format!("Before\n\n{text}\n\nAfter"));
+    }
+}
+
+#[test]
+fn what_is_hidden_is_left_out() {
+    for style in [
+        "DISPLAY:\n none !important",
+        "display:none!important;display:block",
+        "max-height:0;overflow:hidden",
+        "overflow-y: hidden; height: 0px",
+        "max-width:0.0em;overflow:hidden",
+        "opacity:0",
+        "opacity:0;animation:none",
+        "visibility:hidden",
+        "mso-hide:all",
+    ] {
+        let inline = format!("<div style='{style}'>Preview <div></div><b>line</b></div>Hello");
+        let by_class = format!(
+            "<style>/* a{{ */ @media print{{a{{b:c}}}} .a,span.b{{{style}}}</style><span class='c b'>Preview</span>Hello"
+        );
+        assert_eq!([of_html(&inline), of_html(&by_class)], ["Hello"; 2], "{style}");
+    }
+    assert_eq!(
+        of_html("<p hidden>a</p><div style='font-size:1px'>b</div>Hello"),
+        "Hello"
+    );
+}
+
+#[test]
+fn a_style_sheet_for_screens_hides() {
+    for media in ["", "all", "Screen", "print, screen"] {
+        let html = format!("<style media='{media}'>.a{{display:none}}</style><p class='a'>Preview</p>Hello");
+        assert_eq!(of_html(&html), "Hello", "{media}");
+    }
+}
+
+#[test]
+fn long_rules_are_not_multiplied_by_classes_or_selectors() {
+    let rule = format!("{{{}display:none}}", "a:b;".repeat(495));
+    let html = format!(
+        "<style>.a{rule}</style><p class='{}'>Preview</p>Hello",
+        "a ".repeat(100_000)
+    );
+    assert_eq!(of_html(&html), "Hello");
+    // Only so many selectors are kept.
+    let selectors = String::from_iter((0..=10_000).map(|number| format!(".a{number},")));
+    let html = format!("<style>{selectors}p{rule}</style><p class='a9999'>Preview</p><p class='a10000'>Hello</p>");
+    assert_eq!(of_html(&html), "Hello");
+}
+
+#[test]
+fn what_only_looks_hidden_stays() {
+    for html in [
+        "<td style='font-size:0px;padding:0'><div style='font-size:13px'>Hello</div></td>",
+        "<div style='opacity:0.5;max-height:0'>Hello</div>",
+        "<div style='max-height:100px;overflow:hidden;line-height:0;font-size:0.9em'>Hello</div>",
+        "<td style='height:0;overflow:hidden'>Hello</td>",
+        "<style>@media (max-width:480px){.a{color:red}.b{display:none}}</style><p class='b'>Hello</p>",
+        "<style>.a{display:none} .c .b{display:none}</style><p class='a b' style='display:block'>Hello</p>",
+        "<img style='font-size:0'>Hello",
+        "<style media='print'>.noprint{display:none}</style><p class='noprint'>Hello</p>",
+        "<style media='not screen'>.a{display:none}</style><p class='a'>Hello</p>",
+        "<style media='screen and (max-width:480px)'>.a{display:none}</style><p class='a'>Hello</p>",
+        "<style>.hide{display:none}.show{display:block}</style><p class='show hide'>Hello</p>",
+        "<style>.hide{display:none}.show{display:block}</style><p class='hide show'>Hello</p>",
+        "<style>.fade{opacity:0;animation:in 1s forwards}</style><p class='fade'>Hello</p>",
+        "<style>.fade{-webkit-animation-name:in}</style><p class='fade' style='opacity:0'>Hello</p>",
+    ] {
+        assert_eq!(of_html(html), "Hello", "{html}");
+    }
+    // Outlook gets another button.
+    let button = "<a href='https://a.example' style='mso-hide:all'>Open</a><p style='mso-hide:all'>Hello</p>";
+    assert_eq!(of_html(button), "Open (https://a.example)\n\nHello");
+}

@@ -1,0 +1,48 @@
+//! What the time filters ask of the platform. `tests/e2e/formats.test.mjs` has what it then writes.
+
+use serde_json::{Value as Json, json};
+
+use super::language::compile;
+use crate::ports::intl::{Formatter, Intl};
+use crate::render::Context;
+use crate::render::template::Templates;
+
+/// Writes the names of the options.
+struct Names;
+
+impl Intl for Names {
+    fn format(&self, _: Formatter, _: &str, options: &Json, _: &Json) -> Option<String> {
+        let mut names = Vec::from_iter(options.as_object()?.keys().map(String::as_str));
+        names.retain(|name| *name != "timeZone");
+        names.sort_unstable();
+        Some(names.join(" "))
+    }
+}
+
+#[test]
+fn the_default_stays_unless_options_say_what_to_write() {
+    for (filter, asked) in [
+        ("datetime(year='numeric')", "year"),
+        ("datetime(month='long', day='numeric')", "day month"),
+        ("datetime(hour='2-digit', minute='2-digit')", "hour minute"),
+        ("date(hour='numeric', minute='2-digit')", "hour minute"),
+        ("time(weekday='long')", "weekday"),
+        ("datetime(dateStyle='medium')", "dateStyle"),
+        ("datetime(hour12=false)", "dateStyle hour12 timeStyle"),
+        (
+            "datetime(timeZoneName='short')",
+            "day hour minute month timeZoneName year",
+        ),
+        (
+            "datetime(timeStyle='short', timeZoneName='short')",
+            "hour minute timeZoneName",
+        ),
+        ("date('long', weekday='long')", "day month weekday year"),
+    ] {
+        let body = format!("{{{{ at|{filter} }}}}");
+        let compiled = compile("", &[("tea/body.txt", &body)]).unwrap();
+        let templates = Templates::parse(&compiled.templates, Some(&Names)).unwrap();
+        let mail = templates.fill("tea", &json!({ "at": "2027-01-08T09:30:00Z" }), &Context::default());
+        assert_eq!(mail.unwrap().text, asked, "{filter}");
+    }
+}
