@@ -12,7 +12,8 @@
 //! - [`extras`]: flows of several mails, and replays.
 //! - [`http`]: requests and answers as plain values, and who may ask.
 //! - [`operate`]: what operators read and change.
-//! - [`api`]: the routes, the dashboard, `/mcp`, forms.
+//! - `dashboard`: the operations as pages.
+//! - [`api`]: the routes, `/mcp`, forms.
 //! - `intl`: the runtime's formats for numbers and times, in Wasm alone.
 //! - `cloudflare`: the three handlers; the only module that imports `worker`.
 //!
@@ -36,6 +37,7 @@ pub mod api;
 #[cfg(all(target_arch = "wasm32", feature = "handlers"))]
 mod cloudflare;
 pub mod config;
+mod dashboard;
 pub mod db;
 pub mod extras;
 pub mod http;

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 
 /// The Worker's modules: each may use those before it.
-const ORDER: [&str; 13] = [
+const ORDER: [&str; 14] = [
     "mail",
     "ports",
     "render",
@@ -19,6 +19,7 @@ const ORDER: [&str; 13] = [
     "extras",
     "http",
     "operate",
+    "dashboard",
     "api",
     "intl",
     "cloudflare",

@@ -1,17 +1,18 @@
 //! Checks a request's token and calls the handler of its endpoint.
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
-use super::health::health;
-use super::operations::{for_producer, operate};
-use super::{dashboard, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
+use super::{emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, SettingError};
+use crate::dashboard;
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::operate::failure::database_failed;
 use crate::operate::handler::Failure;
+use crate::operate::health::health;
 use crate::operate::metrics;
+use crate::operate::run::{for_producer, operate};
 use crate::operate::story::no_such_intent;
 use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;

@@ -6,13 +6,13 @@ use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
 use super::emails::{errors, schema as email_request, send, stored};
-use super::{events, flows, forms, health, letters, receipts, replays, resubscribe};
+use super::{events, flows, forms, letters, receipts, replays, resubscribe};
 use crate::extras::flows::schema as flow_request;
 use crate::http::answers::{Items, Paged, ProblemDocument};
 use crate::mail::intent::schema as intent_request;
 use crate::operate::{
-    self, cancel, causes, explain, forget, mails, message, pauses, purge, queues, rates, reveal, search, send_again,
-    story, suppressions, timeline, try_now, unknown, unreadable, watch, webhook,
+    self, cancel, causes, explain, forget, health, mails, message, pauses, purge, queues, rates, reveal, search,
+    send_again, story, suppressions, timeline, try_now, unknown, unreadable, watch, webhook,
 };
 
 /// The bodies of a route or an operation, by its method and path. The request of an operation follows from its arguments.

@@ -10,8 +10,8 @@ use super::exit::{DONE, NO_EFFECT, NOT_CONFIRMED, REFUSED};
 use super::host::{Host, Stream};
 use super::send::{Outcome, send};
 use super::{audit, command_line, settings, show, views};
-use sealpost::api::confirmed_part;
 use sealpost::operate::catalogue::{DRY_RUN, Effect, Operation};
+use sealpost::operate::confirm::confirmed_part;
 
 /// Runs an operation with the parsed arguments.
 ///

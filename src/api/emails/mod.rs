@@ -41,8 +41,7 @@ pub(super) async fn answer<W: World>(
     let app = config.caller.as_ref().map_or("", |app| &app.name);
     let names = config.caller.as_ref().map_or(&[][..], |app| &app.names);
     let answer = match endpoint {
-        Emails::Send => send::send(world, config, request, false).await,
-        Emails::SendBatch => send::send(world, config, request, true).await,
+        Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,
         Emails::Get(id) => stored::get(world, config, names, id).await,
         Emails::Update(id) => stored::update(world, request, names, id).await,

@@ -3,6 +3,7 @@
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
+use super::Emails;
 use super::errors::sentence;
 use super::repeated::{Keyed, Placed, recipients};
 use super::translate::{in_resends_names, intent_of};
@@ -37,8 +38,9 @@ pub(super) async fn send<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
-    is_batch: bool,
+    endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
+    let is_batch = matches!(endpoint, Emails::SendBatch);
     let refused = |problem: Problem| Failure::Refused(Response::refused(&problem));
     let refusal = |fault: Fault| refused(invalid(vec![fault.at(&Pointer::default())]));
     let too_large = || {

@@ -12,13 +12,13 @@ use serde_json::{Map, Value, json};
 
 use revision::{MODERN, McpHeaders, Refusal, WITH_HANDSHAKE, is_modern, refusal};
 
-use super::confirm::{CONFIRM, Step, step};
-use super::operations::run_call;
 use crate::config::Config;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{DRY_RUN, Effect, OPERATIONS, ORDER_ID, Operation};
+use crate::operate::confirm::{CONFIRM, Step, step};
+use crate::operate::run::run_call;
 use crate::ports::World;
 
 /// The revision assumed for a client that names none.

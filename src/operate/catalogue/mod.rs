@@ -39,7 +39,7 @@ pub struct Operation {
     /// Whether it writes in one transaction, so that its id can keep it from running twice. An operation of several transactions
     /// is safe to repeat until it is done.
     pub is_one_write: bool,
-    /// Whether a producer may run it too; see `src/api/operations.rs`.
+    /// Whether a producer may run it too; see `src/operate/run.rs`.
     pub for_producers: bool,
 }
 

@@ -5,7 +5,6 @@ use core::time::Duration;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::super::health::health;
 use super::fields::url;
 use super::frame::{PageContext, Visit};
 use super::members::Members as _;
@@ -16,6 +15,7 @@ use crate::db::watch::samples::{self, Sample};
 use crate::http::message::Request;
 use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
 use crate::mail::time::{Millis, whole_ms};
+use crate::operate::health::health;
 use crate::ports::World;
 
 /// The period of the samples that are read.

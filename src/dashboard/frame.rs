@@ -7,12 +7,12 @@ use serde_json::Value;
 use super::fields::Fields;
 use super::parts::hidden;
 use super::session::Session;
-use crate::api::operations::run_call;
 use crate::config::Config;
 use crate::http::lists::query_invalid;
 use crate::http::message::Response;
 use crate::mail::time::Millis;
 use crate::operate::catalogue::{DRY_RUN, Effect, Operation};
+use crate::operate::run::run_call;
 use crate::ports::World;
 
 /// The form field that holds the CSRF token.

@@ -5,7 +5,6 @@ use core::time::Duration;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use super::super::confirm::{CONFIRM, Step, step};
 use super::actions::{Action, Field, Input};
 use super::fields::Fields;
 use super::frame::{PageContext, Visit};
@@ -19,6 +18,7 @@ use crate::http::lists::{note, query_invalid, required_note};
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
 use crate::operate::catalogue::{Need, Operation};
+use crate::operate::confirm::{CONFIRM, Step, step};
 use crate::ports::World;
 
 const NOTE: &str = "note";

@@ -6,7 +6,7 @@
 
 use serde_json::{Map, Value};
 
-use super::operations::run_call;
+use super::run::run_call;
 use crate::config::Config;
 use crate::db::operate::once;
 use crate::http::auth::Operator;

@@ -18,7 +18,7 @@ use crate::operate::story::{no_such_intent, story};
 use crate::ports::World;
 
 /// Runs an operation for a producer, who may read a mail's history and cancel a mail.
-pub(super) async fn for_producer<W: World>(
+pub(crate) async fn for_producer<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
@@ -69,7 +69,7 @@ async fn cancel_for_producer<W: World>(world: &W, request: &Request<'_>, id: &st
 }
 
 /// Runs an operation for the dashboard or `/mcp`.
-pub(super) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Response {
+pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Response {
     let request = Request {
         method: call.method.as_str(),
         path: &call.path,
@@ -85,7 +85,7 @@ pub(super) async fn run_call<W: World>(world: &W, config: &Config, operator: &Op
 }
 
 /// Runs an operator's request, or its dry run if the body has `dryRun`.
-pub(super) async fn operate<W: World>(
+pub(crate) async fn operate<W: World>(
     world: &W,
     config: &Config,
     request: &Request<'_>,
