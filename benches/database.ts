@@ -1,4 +1,4 @@
-// What mails cost the database, by the counters of a real sqld: the server that Turso runs, and the counts that it bills.
+// What mails cost the database, by the counters of a real sqld. Turso's cloud runs another server, whose counts may differ.
 import { createClient } from '@libsql/client';
 import { say } from '../npm/lib/say.mjs';
 import { connectWebhook } from '../npm/lib/stack.mjs';

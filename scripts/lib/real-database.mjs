@@ -1,4 +1,4 @@
-// The tests of the database against the server that Turso runs, where it can be had.
+// The tests of the database against libSQL's server sqld, where it can be had.
 import { join } from 'node:path';
 import { countNode } from './gate.mjs';
 import { pinnedNode } from '../../npm/lib/paths.mjs';

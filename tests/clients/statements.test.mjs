@@ -1,4 +1,4 @@
-// Turso's server parses each statement itself, and refuses some that the embedded engine takes.
+// sqld parses each statement itself, and refuses some that the embedded engine takes.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

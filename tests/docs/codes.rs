@@ -57,7 +57,7 @@ fn refusals_and_field_errors() {
 #[test]
 fn troubles_and_log_lines() {
     assert_tables(
-        "operating.md",
+        "monitoring.md",
         &[
             ("## Troubles of /health", rows::<Trouble>(|_| None)),
             ("## Log lines", rows(|code: LogCode| Some(code.levels().to_owned()))),

@@ -173,7 +173,7 @@ impl Intervals {
         let timing = &version.config.timing;
         let families = version.config.policy.families();
         let urgent_families = setting.urgency.urgent();
-        // Half, as docs/operating.md says.
+        // Half, as docs/families.md says.
         let kept = match timing.pace_per_second {
             pace if pace > 1 && !urgent_families.is_empty() => pace / 2,
             _ => 0,

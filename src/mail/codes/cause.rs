@@ -22,7 +22,7 @@ codes! {
             Published = "published",
             Claimed = "claimed",
             Accepted = "accepted";
-        /// [Sending is paused](operating.md#pauses); `lastError` may say why.
+        /// [Sending is paused](runbook.md#pauses); `lastError` may say why.
         CauseGroup::General => Paused = "paused";
         /// The mail is due again: its pause was lifted or has run out, an operator ran `try-now`, or its family is live or its provider account configured again.
         CauseGroup::General =>
@@ -32,7 +32,7 @@ codes! {
             Released = "released";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
-        /// It waits because the [rate limit](operating.md#pace-and-bulk-mails) had no free slot in time.
+        /// It waits because the [rate limit](families.md#pace-and-bulk-mails) had no free slot in time.
         CauseGroup::General => Paced = "paced";
         /// It waits because a recipient is in the family's quiet hours. This uses up no try.
         CauseGroup::General => OutsideHours = "outside_hours";
@@ -44,7 +44,7 @@ codes! {
         CauseGroup::General => ProviderScopeChanged = "provider_scope_changed";
         /// Its deadline passed before it could be sent.
         CauseGroup::General => WindowMissed = "window_missed";
-        /// The recipient is [suppressed](operating.md#recipients), or has unsubscribed from this family.
+        /// The recipient is [suppressed](support.md#recipients), or has unsubscribed from this family.
         CauseGroup::General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
         /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) does not allow its recipients.
         CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
@@ -62,7 +62,7 @@ codes! {
             Discarded = "discarded";
         /// It was made to replace an unknown mail, and that mail turned out to have been sent.
         CauseGroup::General => FirstWasSent = "first_was_sent";
-        /// It was a dead letter, and an operator [sent it again](operating.md#can-you-send-it-again) as a new mail, which takes its place.
+        /// It was a dead letter, and an operator [sent it again](support.md#can-you-send-it-again) as a new mail, which takes its place.
         CauseGroup::General => ReplacedByCopy = "replaced_by_copy";
         /// Another system sends it, or has sent it.
         CauseGroup::General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
@@ -125,7 +125,7 @@ codes! {
             ProviderRateLimited = "provider_rate_limited",
             ProviderDayQuota = "provider_day_quota",
             ProviderMonthQuota = "provider_month_quota";
-        /// One of the mail's recipients is on [the provider's own suppression list](operating.md#cloudflares-suppression-list), so nothing went out. The mail is tried again without `cc` and `bcc`.
+        /// One of the mail's recipients is on [the provider's own suppression list](runbook.md#cloudflares-suppression-list), so nothing went out. The mail is tried again without `cc` and `bcc`.
         CauseGroup::Attempt => CopiesLeftOut = "copies_left_out";
         /// One of several recipients in `to` is on that list, and the provider does not say which. The mail is a dead letter. Find the address in the list, remove it there or suppress it in Sealpost, and retry the mail.
         CauseGroup::Attempt => SuppressedRecipientUnclear = "suppressed_recipient_unclear";

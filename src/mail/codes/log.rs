@@ -25,7 +25,7 @@ codes! {
         "alarm" => QueueUnknown = "queue_unknown";
         /// Cloudflare refused to acknowledge or retry a queue message. The relay will queue the mail again if needed.
         "alarm" => DecisionNotTaken = "decision_not_taken", MessageWithoutDecision = "message_without_decision";
-        /// An [alarm](operating.md#alarms) has begun or ended. `alarm` is its name, and `figure` its size.
+        /// An [alarm](monitoring.md#alarms) has begun or ended. `alarm` is its name, and `figure` its size.
         "alarm, warn, info" => AlarmRaised = "alarm_raised", AlarmOver = "alarm_over";
         /// A request to the database, the queue or R2 failed, and `error` says how. The step is repeated automatically.
         "warn" =>
@@ -45,7 +45,7 @@ codes! {
             FileStoreFailed = "file_store_failed";
         /// `ALARM_URL` did not accept the alarms. The next tick posts them again (`saidAgain` is 1).
         "warn" => AlarmsNotCarried = "alarms_not_carried";
-        /// The provider refused this mail because one of its recipients is on the provider's own suppression list. It is [tried without `cc` and `bcc`](operating.md#cloudflares-suppression-list).
+        /// The provider refused this mail because one of its recipients is on the provider's own suppression list. It is [tried without `cc` and `bcc`](runbook.md#cloudflares-suppression-list).
         "warn" => CopiesLeftOut = "copies_left_out";
         /// Resend's key may not read mails. Set `RESEND_READ_KEY` to a key with full access.
         "warn" => LookUpRefused = "look_up_refused";
@@ -84,7 +84,7 @@ codes! {
             ProviderRateLimited = "provider_rate_limited";
         /// The app's endpoint did not accept an event about the mail `outboxId`, and `error` says why. It is tried again.
         "warn" => EventNotDelivered = "event_not_delivered";
-        /// Sealpost has given up on an event for the app after a day of tries. Only `sealpost retry-events` sends it again.
+        /// Sealpost has given up on an event for the app after its last retry. Only `sealpost retry-events` sends it again.
         "alarm" => EventGivenUp = "event_given_up";
         /// An unknown mail was looked up at the provider, with this `result`. `pages` and `candidates` say how much was searched.
         "info" => LookedUp = "looked_up";

@@ -74,7 +74,7 @@ codes! {
         409 => OrderKnown = "order_known";
         /// The confirmation has expired, or something has changed since you looked. Look again, and then decide.
         409 => ConfirmationInvalid = "confirmation_invalid", SuppressionChanged = "suppression_changed";
-        /// This [unreadable input](operating.md#unreadable-input) cannot be replayed: it is still not understood, its body is cut or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
+        /// This [unreadable input](runbook.md#unreadable-input) cannot be replayed: it is still not understood, its body is cut or deleted, or it has been dealt with. `nothing_missing` means that the day of an `accept-missing` has no missing rows to accept.
         409 =>
             StillNotUnderstood = "still_not_understood",
             BodyWasCut = "body_was_cut",
@@ -105,7 +105,7 @@ codes! {
             MessageIdInvalid = "message_id_invalid";
         /// Give a `note` that says why, in up to 1000 characters and without an `@`.
         422 => NoteRequired = "note_required", NoteTooLong = "note_too_long", NoteNamesSomebody = "note_names_somebody";
-        /// Wait, and send the form again. Five demo requests and pledges an hour may name one address, and each visitor may send ten forms a minute.
+        /// Wait, and send the form again: it has met a [limit of public forms](flows.md#protection-of-public-forms).
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
         /// Repeat the request. Nothing was written.
         503 =>
@@ -116,7 +116,7 @@ codes! {
             WorkerBusy = "worker_busy";
         /// The request may have been recorded. Send exactly the same request again.
         503 => DatabaseAmbiguous = "database_ambiguous";
-        /// Nothing was written. Operators find the reason in [`/health`](operating.md#troubles-of-health).
+        /// Nothing was written. Operators find the reason in [`/health`](monitoring.md#troubles-of-health).
         503 =>
             DatabaseRefused = "database_refused",
             SchemaMismatch = "schema_mismatch",

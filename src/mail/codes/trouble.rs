@@ -15,13 +15,13 @@ codes! {
         LettersLate = "letters_late";
         /// The queue refuses messages. Check in Cloudflare's dashboard whether it is full or deleted, or your plan's operations are used up. No mail is lost.
         QueueRefuses = "queue_refuses";
-        /// Fix the reason for the [pause](operating.md#pauses), and lift it.
+        /// Fix the reason for the [pause](runbook.md#pauses), and lift it.
         SendingPaused = "sending_paused";
         /// A [large request](api.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that answers, or was refused with `worker_busy` in the last minute. Send fewer large files at once.
         MemoryShort = "memory_short";
-        /// Sealpost got input that it could not read. Look at the [unreadable input](operating.md#unreadable-input).
+        /// Sealpost got input that it could not read. Look at the [unreadable input](runbook.md#unreadable-input).
         InputParked = "input_parked";
-        /// An [alarm](operating.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
+        /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
         AlarmsUnheard = "alarms_unheard";
         /// No app can send mail. Set `PRODUCER_TOKENS`.
         ProducerDoorClosed = "producer_door_closed";

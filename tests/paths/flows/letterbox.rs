@@ -49,7 +49,7 @@ async fn letters_that_nobody_can_read_are_parked_and_keep_no_other_waiting() {
     }
 }
 
-/// The statement that the page about operating shows.
+/// The statement that the runbook shows.
 #[tokio::test]
 async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
     let world = TestWorld::new().await;
@@ -57,7 +57,7 @@ async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
     intent["to"] = json!("nobody");
     world.put_letter("letter-bad", &intent.to_string()).await;
     world.tick().await;
-    let document = include_str!("../../../docs/operating.md");
+    let document = include_str!("../../../docs/runbook.md");
     let (_, rest) = document
         .split_once("UPDATE letterbox ")
         .expect("the statement is there");
