@@ -35,6 +35,7 @@ pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         owner: config.owner(),
         families: config.caller.as_ref().and_then(App::families),
         kept_apart: &config.apps_kept_apart(),
+        apps: &Vec::from_iter(config.producers.names()),
         kept_since: world.clock().now().minus(config.timing.retention),
     };
     Ok(match feed::read(world.database(), &request).await? {

@@ -42,6 +42,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "is_callers",
     "is_for_app",
     "is_in_stored_request",
+    "is_of_renamed_app_apart",
     "known_mail",
     "live_copies",
     "mail_and_resends",

@@ -49,7 +49,7 @@ pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> 
         )
     }));
     steps.extend(deliveries(story));
-    let has_endpoint = has_endpoint(config, row.app.as_deref());
+    let has_endpoint = has_endpoint(config, row.app.as_deref(), &row.app_tokens);
     let app_events = course.app_events.iter().rev();
     steps.extend(app_events.filter_map(|event| app_event(event, has_endpoint)));
     steps.extend(course.copies.iter().map(|copy| {
@@ -91,8 +91,10 @@ fn about(position: usize, text: &str) -> String {
 }
 
 /// Whether the webhook posts this app's events: to its own endpoint, or to the common one unless it is kept apart.
-fn has_endpoint(config: &Config, app: Option<&str>) -> bool {
-    let is_apart = app.is_some_and(|app| config.apps_kept_apart().iter().any(|name| name == app));
+fn has_endpoint(config: &Config, app: Option<&str>, tokens: &[String]) -> bool {
+    let is_renamed = config.producers.names().all(|name| Some(name) != app);
+    let is_its = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
+    let is_apart = config.apps_kept_apart().iter().any(is_its);
     let mut names = config.app_endpoints.iter().map(|endpoint| endpoint.name.as_str());
     names.any(|name| Some(name) == app || (name.is_empty() && !is_apart))
 }

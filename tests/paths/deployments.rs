@@ -237,6 +237,22 @@ async fn an_app_still_reaches_its_mails_when_its_token_gets_a_name() {
 }
 
 #[tokio::test]
+async fn nobody_else_hears_of_the_mails_of_an_app_that_is_kept_apart_under_a_new_name() {
+    for (rules, events) in [("mails=own", 0), ("", 1)] {
+        let mut world = TestWorld::with(deployed(Some("shop"), rules)).await;
+        let id = record(&world, SHOP, &notice_with_key("k")).await;
+        world.config = deployed(Some("store"), rules);
+        world.config.app_endpoints = crate::webhook::config().app_endpoints;
+        world.deliver().await;
+        let feed = world.get("/v1/events", BLOG).await.body;
+        assert_eq!(feed["items"].as_array().unwrap().len(), events);
+        assert_eq!(world.run_webhook().await.len(), events);
+        let timeline = crate::message::message(&world, &id).await["timeline"].to_string();
+        assert_eq!(timeline.matches("endpoint accepted").count(), events);
+    }
+}
+
+#[tokio::test]
 async fn files_are_recognised_after_their_store_is_gone() {
     let mut world = TestWorld::with(deployed(Some("shop"), "")).await.with_file_store();
     let intents: Json = ["a", "b"]

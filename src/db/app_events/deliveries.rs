@@ -22,6 +22,8 @@ pub struct LeaseRequest<'a> {
     pub asked: &'a [usize],
     /// The apps whose events go to no endpoint but their own.
     pub kept_apart: &'a [String],
+    /// The names that apps have now.
+    pub apps: &'a [&'a str],
     /// The most deliveries of each endpoint.
     pub rows_max: usize,
     /// Tells this lease from all others.
@@ -87,7 +89,8 @@ pub async fn lease(
         now = now,
         window = WINDOW_ROWS,
         endpoints = json(&request.endpoints),
-        kept_apart = json(&request.kept_apart)
+        kept_apart = json(&request.kept_apart),
+        apps = json(&request.apps)
     ));
     let taken = transaction.fetch(query!("app_events/mark_taken", window = WINDOW_ROWS));
     let mut handles = Vec::new();

@@ -24,6 +24,8 @@ pub struct FeedRequest<'a> {
     pub families: Option<&'a [String]>,
     /// The apps whose events no other caller gets.
     pub kept_apart: &'a [String],
+    /// The names that apps have now.
+    pub apps: &'a [&'a str],
     /// Where retention begins.
     pub kept_since: Millis,
 }
@@ -85,6 +87,7 @@ async fn read_in(
         owner = json(&request.owner),
         families = json(&request.families.unwrap_or_default()),
         kept_apart = json(&request.kept_apart),
+        apps = json(&request.apps),
         rows_max = request.limit,
         letter_bytes_max = LETTER_BYTES_MAX,
         bytes_max = PAGE_BYTES_MAX

@@ -46,6 +46,7 @@ pub struct IntentRow {
     pub updated_at: i64,
     pub settled_at: Option<i64>,
     pub app: Option<String>,
+    pub app_tokens: Vec<String>,
     pub recipients: usize,
     pub recipients_left_out: usize,
     pub pruned_at: Option<i64>,

@@ -6,8 +6,8 @@ found AS MATERIALIZED (
   SELECT e.seq, min(o.letter_bytes, :letter_bytes_max) AS bytes
   FROM events e CROSS JOIN outbox o ON o.id = e.outbox_id
   WHERE e.seq > (SELECT seq FROM start) AND e.seq <= (SELECT seq + :window FROM start) AND {is_for_app}
-    AND iif(:owner = 'null', coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart)),
-      o.app IN (SELECT value FROM json_each(:owner)))
+    AND iif(:owner = 'null', coalesce(o.app, '') NOT IN (SELECT value FROM json_each(:kept_apart))
+      AND NOT {is_of_renamed_app_apart}, o.app IN (SELECT value FROM json_each(:owner)))
     AND (:families = '[]' OR o.family IN (SELECT value FROM json_each(:families)))
   ORDER BY e.seq
   LIMIT :rows_max + 1)

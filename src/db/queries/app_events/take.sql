@@ -6,5 +6,5 @@ FROM (SELECT e.seq, iif(o.app IN (SELECT value FROM json_each(:endpoints))
       OR o.app IN (SELECT value FROM json_each(:kept_apart)), o.app, '') AS endpoint
   FROM outbox_feed feed CROSS JOIN events e CROSS JOIN outbox o ON o.id = e.outbox_id
   WHERE feed.id = 1 AND e.seq > feed.webhook_after AND e.seq <= feed.webhook_after + :window
-    AND e.at >= feed.webhook_since AND {is_for_app})
+    AND e.at >= feed.webhook_since AND {is_for_app} AND NOT {is_of_renamed_app_apart})
 WHERE endpoint IN (SELECT value FROM json_each(:endpoints))

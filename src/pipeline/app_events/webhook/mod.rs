@@ -56,6 +56,7 @@ async fn lease<W: World>(
         endpoints: &names,
         asked,
         kept_apart: &config.apps_kept_apart(),
+        apps: &Vec::from_iter(config.producers.names()),
         rows_max,
         token,
         now,
