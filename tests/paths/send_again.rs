@@ -351,3 +351,15 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
     assert_eq!(world.state(copy["id"].as_str().unwrap()).await.1, "first_was_sent");
     assert_eq!(world.mailer.accepted(), 1);
 }
+
+#[tokio::test]
+async fn a_dead_letter_stays_sent_when_a_further_copy_fails() {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    sent_again(&world, &id, json!({})).await;
+    world.mailer.fault("refuse", 1);
+    let further = sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
+    assert_eq!(world.status(&further).await, "failed");
+    let told = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body;
+    assert_eq!(told["intents"][0]["status"], "sent");
+}
