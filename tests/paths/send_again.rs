@@ -363,3 +363,13 @@ async fn a_dead_letter_stays_sent_when_a_further_copy_fails() {
     let told = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body;
     assert_eq!(told["intents"][0]["status"], "sent");
 }
+
+#[tokio::test]
+async fn the_dry_run_of_a_replay_tells_the_state_of_a_dead_letters_copy() {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    sent_again(&world, &id, json!({})).await;
+    let replay = json!({ "batch": "b", "dryRun": true, "intents": [notice_with_key("n0")] });
+    let answer = world.post("/v1/replays", PRODUCER, &replay).await.body;
+    assert_eq!(answer["forecast"]["known"]["samples"][0]["status"], "sent");
+}

@@ -1,5 +1,5 @@
 -- What these intents would come to if they were recorded now.
-SELECT j.key AS position, o.id, o.status,
+SELECT j.key AS position, o.id, (SELECT status FROM outbox WHERE seq = {in_its_place}) AS status,
   {other_meaning} AS changed,
   {suppression_stops_intent} AS suppressed
 FROM json_each(:intents) j
