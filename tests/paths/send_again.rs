@@ -373,3 +373,27 @@ async fn the_dry_run_of_a_replay_tells_the_state_of_a_dead_letters_copy() {
     let answer = world.post("/v1/replays", PRODUCER, &replay).await.body;
     assert_eq!(answer["forecast"]["known"]["samples"][0]["status"], "sent");
 }
+
+#[tokio::test]
+async fn resends_api_names_only_those_who_got_the_copy_of_a_dead_letter() {
+    for arguments in [json!({}), json!({ "to": "ada@example.com" })] {
+        let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
+        let mut email = crate::emails::email("ada");
+        email["to"] = json!(["ada@example.com", "bo@example.com"]);
+        world.mailer.throws("E_RECIPIENT_SUPPRESSED");
+        let email = world.post("/emails", PRODUCER, &email).await.body;
+        let id = email["id"].as_str().unwrap();
+        world.deliver().await;
+        assert_eq!(world.status(id).await, "dead_letter");
+        world.suppress("bo@example.com").await;
+        sent_again(&world, id, arguments).await;
+        let one = world.get(&format!("/emails/{id}"), PRODUCER).await.body;
+        let list = world.get("/emails", PRODUCER).await.body;
+        for shown in [&one, &list["data"][0]] {
+            assert_eq!(
+                json!([shown["id"], shown["last_event"], shown["to"]]),
+                json!([id, "sent", ["ada@example.com"]])
+            );
+        }
+    }
+}
