@@ -239,6 +239,18 @@ async fn only_a_recipients_own_delivery_makes_their_bounce_an_absence_note() {
 }
 
 #[tokio::test]
+async fn that_one_recipient_opened_it_says_nothing_of_anothers_bounce() {
+    let world = TestWorld::new().await;
+    let id = world.record(&[to_four("1")]).await.remove(0);
+    world.deliver().await;
+    hear_of(&world, "a@one", "email.opened", json!({})).await;
+    let bounce = json!({ "bounce": { "type": "Transient", "subType": "General" } });
+    hear_of(&world, "b@one", "email.bounced", bounce).await;
+    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(states(&world).await, "delivered bounced sent sent");
+}
+
+#[tokio::test]
 async fn a_delivery_to_everybody_makes_anybodys_bounce_an_absence_note() {
     let world = TestWorld::new().await;
     let id = world.record(&[to_four("1")]).await.remove(0);

@@ -15,7 +15,8 @@ said (id, person, news, at, detail, is_refusal) AS (
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL SELECT id, NULL, delivery, delivery_at, delivery_detail, 1 FROM outbox
   WHERE id IN (SELECT id FROM touched) AND NOT EXISTS (SELECT 1 FROM receipts kept
-      WHERE kept.outbox_id = outbox.id AND kept.at = delivery_at AND kept.news = delivery)
+      WHERE kept.outbox_id = outbox.id AND kept.at = delivery_at
+        AND :ranks -> kept.news ->> 'word' = delivery)
     AND delivery IS NOT NULL),
 weighed AS (
   SELECT said.id, said.at, said.detail, k.value ->> 'word' AS word, k.value ->> 'rank' AS rank,
