@@ -102,17 +102,29 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     assert!(!all.to_lowercase().contains("s3cr3t"), "{all}");
 }
 
+fn with_code(revision: u32, code: &str) -> Json {
+    let mut intent = with_link();
+    intent["revision"] = json!(revision);
+    intent["subject"] = json!(format!("Use {code} by 2027"));
+    intent["secret"]["cancelUrl"] = json!(format!("https://example.com/c/{code}"));
+    intent["data"]["manageUrl"] = json!("https://example.com/manage?a=1&b=2");
+    intent
+}
+
+#[tokio::test]
+async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
+    let world = TestWorld::new().await;
+    send(&world, with_code(0, "first11")).await;
+    let id = send(&world, with_code(1, "other22")).await;
+    order(&world, &format!("/v1/intents/{id}/send-again"), &json!({})).await;
+    world.tick().await;
+    world.deliver().await;
+    assert_eq!(feed(&world).await[2]["subject"], "Use *** by 2027");
+}
+
 #[tokio::test]
 async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
     let world = TestWorld::new().await;
-    let with_code = |revision: u32, code: &str| {
-        let mut intent = with_link();
-        intent["revision"] = json!(revision);
-        intent["subject"] = json!(format!("Use {code} by 2027"));
-        intent["secret"]["cancelUrl"] = json!(format!("https://example.com/c/{code}"));
-        intent["data"]["manageUrl"] = json!("https://example.com/manage?a=1&b=2");
-        intent
-    };
     send(&world, with_code(0, "first11")).await;
     let id = send(&world, with_code(1, "other22")).await;
     // The revision has the first secret, and its own is not stored.

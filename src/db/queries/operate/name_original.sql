@@ -1,2 +1,3 @@
--- Lets a new mail name the one that it repeats, and belong to the same tokens.
-UPDATE outbox SET copy_of = :id, app_tokens = (SELECT app_tokens FROM outbox WHERE id = :id) WHERE id = :new_id
+-- Lets a new mail name the one that it repeats, and have its tokens and its revision.
+UPDATE outbox SET copy_of = :id, (app_tokens, revision) = (SELECT app_tokens, revision FROM outbox WHERE id = :id)
+WHERE id = :new_id
