@@ -52,7 +52,7 @@ impl<'a> MailView<'a> {
         if reply_to.is_empty() {
             reply_to.extend(self.config.sender.reply_to.clone());
         }
-        let shown = |mailbox| self.hide(&without_needless_quotes(mailbox));
+        let shown = |mailbox| self.secrets.hide(&without_needless_quotes(mailbox));
         let from = from.unwrap_or_else(|| self.config.sender.from.clone());
         (shown(from), reply_to.into_iter().map(shown).collect())
     }
@@ -125,12 +125,7 @@ impl<'a> MailView<'a> {
             Body::Content(content) => &content.subject,
             Body::Data(_) => self.letter.subject.as_ref()?,
         };
-        let mut secrets = self.secrets.clone();
-        if self.mail.revision > 0 {
-            // A revision may have got an earlier secret in the place of its own, which is not stored.
-            secrets.add_alike(subject);
-        }
-        Some(secrets.hide(subject))
+        Some(self.hide(subject))
     }
 
     /// What the mail says.
@@ -155,7 +150,12 @@ impl<'a> MailView<'a> {
 
     /// Hides the secrets in a text of the app, such as a file's name.
     pub(crate) fn hide(&self, text: &str) -> String {
-        self.secrets.hide(text)
+        let mut secrets = self.secrets.clone();
+        if self.mail.revision > 0 {
+            // A revision may have got an earlier secret in the place of its own, which is not stored.
+            secrets.add_alike(text);
+        }
+        secrets.hide(text)
     }
 
     /// Hides the secrets in a text of the provider. That may quote the mail as it went out: with its unsubscribe link, and with
@@ -184,12 +184,18 @@ impl<'a> MailView<'a> {
         if self.letter.secret.is_empty() {
             return self.render(&self.letter);
         }
+        // A date or an amount may look like a revision's own code, and the template may need it.
+        self.render_hiding(&|text| self.hide(text))
+            .or_else(|| self.render_hiding(&|text| self.secrets.hide(text)))
+    }
+
+    fn render_hiding(&self, hide: &dyn Fn(&str) -> String) -> Option<Rendered> {
         let mut letter = self.letter.clone();
         for secret in letter.secret.values_mut() {
             *secret = stand_in(secret).to_owned();
         }
         if let Body::Data(data) = &mut letter.body {
-            data.values_mut().for_each(|value| self.hide_in_data(value));
+            data.values_mut().for_each(|value| self.hide_in_data(value, hide));
         }
         self.render(&letter)
     }
@@ -204,17 +210,17 @@ impl<'a> MailView<'a> {
     }
 
     /// The JSON reader has bounded the value's depth.
-    fn hide_in_data(&self, value: &mut Value) {
+    fn hide_in_data(&self, value: &mut Value, hide: &dyn Fn(&str) -> String) {
         match value {
-            Value::String(text) => *text = self.hide(text),
+            Value::String(text) => *text = hide(text),
             Value::Number(number) => {
                 let text = number.to_string();
                 if self.letter.secret.values().any(|secret| *secret == text) {
                     *value = stand_in(&text).into();
                 }
             }
-            Value::Array(items) => items.iter_mut().for_each(|item| self.hide_in_data(item)),
-            Value::Object(members) => members.values_mut().for_each(|member| self.hide_in_data(member)),
+            Value::Array(items) => items.iter_mut().for_each(|item| self.hide_in_data(item, hide)),
+            Value::Object(members) => members.values_mut().for_each(|member| self.hide_in_data(member, hide)),
             Value::Null | Value::Bool(_) => {}
         }
     }

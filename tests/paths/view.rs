@@ -123,6 +123,23 @@ async fn the_copy_of_a_revision_hides_what_the_revision_hides() {
 }
 
 #[tokio::test]
+async fn a_revisions_own_link_is_hidden_in_its_tags_and_data_too() {
+    let world = TestWorld::new().await;
+    send(&world, with_code(0, "first11")).await;
+    let (mut intent, link) = (with_code(1, "other22"), "https://example.com/c/other22");
+    intent["tags"] = json!({ "link": link, "order": "7" });
+    intent["data"]["manageUrl"] = json!(link);
+    let id = send(&world, intent).await;
+    assert_eq!(feed(&world).await[1]["tags"], json!({ "link": HIDDEN, "order": "7" }));
+    assert_eq!(clicked(&world, link).await, HIDDEN);
+    let shown = message(&world, &id).await;
+    assert!(
+        shown["html"].is_string() && !shown.to_string().contains("other22"),
+        "{shown}"
+    );
+}
+
+#[tokio::test]
 async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
     let world = TestWorld::new().await;
     send(&world, with_code(0, "first11")).await;
