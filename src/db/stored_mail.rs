@@ -33,7 +33,7 @@ pub struct StoredMail {
     pub letter: Option<String>,
 }
 
-/// Reads a mail from a template that has one of these texts as its id, or as its id at a provider.
+/// Reads a mail that has one of these texts as its id, or as its id at a provider.
 pub async fn named_by(database: &impl Database, texts: &[String]) -> Result<Option<StoredMail>, DatabaseError> {
     let providers = provider::ALL.map(|provider| provider.name());
     let statement = query!("operate/named_mail", texts = json(&texts), providers = json(&providers));

@@ -7,6 +7,7 @@ use crate::db::stored_mail::named_by;
 use crate::mail::id::is_message_id;
 use crate::mail::message::letter::SECRET;
 use crate::mail::message::secrets::{HIDDEN_CODE, Secrets};
+use crate::mail::message::unsubscribe;
 use crate::pipeline::view::MailView;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -28,6 +29,11 @@ pub(super) async fn without_secrets(
     let ids = body.split(['"', '<', '>']).map(|text| text.replace('@', "_"));
     let ids: Vec<String> = ids.filter(|text| is_message_id(text)).take(IDS_MAX).collect();
     Ok(match named_by(database, &ids).await? {
+        // Without a template, a mail has no secret but its unsubscribe link, and that needs no letter.
+        Some(mail) if mail.template.is_none() => {
+            let token = unsubscribe::token(&config.recipient_secret, &mail.id);
+            Secrets::of(token.rsplit('.').next()).hide(body)
+        }
         Some(mail) => MailView::of(&mail, config).map_or(HIDDEN_CODE.to_owned(), |view| view.hide_in_report(body)),
         None => body.to_owned(),
     })

@@ -102,6 +102,21 @@ async fn a_secret_is_hidden_wherever_the_app_or_the_provider_repeats_it() {
     assert!(!all.to_lowercase().contains("s3cr3t"), "{all}");
 }
 
+#[tokio::test]
+async fn an_unreadable_event_shows_no_unsubscribe_link_of_a_mail_without_a_template() {
+    let world = TestWorld::new().await;
+    let mut intent = notice_with_key("ada");
+    intent["family"] = json!("announcement");
+    let id = send(&world, intent).await;
+    let strange = event(&world, &message_ids(&world)[0], "email.opened", &Json::Null).replace("opened", "teleported");
+    let token = unsubscribe::token(&world.config.recipient_secret, &id);
+    post_event(&world, "t", &strange).await;
+    let entry = look(&world, "/v1/parking").await.body["items"][0]["hash"].clone();
+    let parked = look(&world, &format!("/v1/parking/{}", entry.as_str().unwrap())).await;
+    assert!(strange.contains(&token));
+    assert_eq!(parked.body["body"], strange.replace(&token, &format!("{id}.******")));
+}
+
 fn with_code(revision: u32, code: &str) -> Json {
     let mut intent = with_link();
     intent["revision"] = json!(revision);
