@@ -50,6 +50,7 @@ pub(super) fn of_html(html: &str) -> String {
         {
             writer.text.clear();
         }
+        hidden.take_if(|hidden| hidden.ends_before(&token));
         let is_hidden = hidden.is_some();
         hidden.take_if(|hidden| hidden.ends_with(&token));
         match token {
@@ -58,7 +59,7 @@ pub(super) fn of_html(html: &str) -> String {
             Token::StartTag(tag) if !is_hidden => {
                 let sight = sheet.sight(&tag);
                 let has_content = !VOID.contains(&tag.name.as_slice()) && !tag.self_closing;
-                let element = || has_content.then(|| Element(tag.name.to_vec(), 1));
+                let element = || has_content.then(|| Element::new(&tag.name));
                 is_css = is_for_screens(&tag);
                 is_tiny = has_content && sight == Sight::OnlyChildren;
                 if sight == Sight::Nothing {
@@ -87,17 +88,50 @@ pub(super) fn of_html(html: &str) -> String {
     writer.text
 }
 
-/// An open element's name, and how many of that name are open.
-struct Element(Vec<u8>, usize);
+/// An open element.
+struct Element {
+    name: Vec<u8>,
+    /// How many of that name are open.
+    open: usize,
+    /// How many tables are open within it.
+    tables: usize,
+}
 
 impl Element {
+    fn new(name: &[u8]) -> Self {
+        let (name, open, tables) = (name.to_vec(), 1, 0);
+        Self { name, open, tables }
+    }
+
     fn ends_with(&mut self, token: &Token) -> bool {
         if let Token::StartTag(tag) = token {
-            self.1 += usize::from(*tag.name == self.0);
+            self.open += usize::from(*tag.name == self.name);
         } else if let Token::EndTag(tag) = token {
-            self.1 -= usize::from(*tag.name == self.0);
+            self.open -= usize::from(*tag.name == self.name);
         }
-        self.1 == 0
+        self.open == 0
+    }
+
+    /// Whether a browser ends it before this token although its end tag is missing: with its cell, or at the next paragraph.
+    fn ends_before(&mut self, token: &Token) -> bool {
+        let (name, opens) = if let Token::StartTag(tag) = token {
+            (tag.name.as_slice(), true)
+        } else if let Token::EndTag(tag) = token {
+            (tag.name.as_slice(), false)
+        } else {
+            return false;
+        };
+        if name == b"table" && (opens || self.tables > 0) {
+            self.tables = if opens { self.tables + 1 } else { self.tables - 1 };
+            return false;
+        }
+        let is_implied = match (self.name.as_slice(), name) {
+            (b"table" | b"template", _) | (b"tr", b"td" | b"th") => false,
+            (b"thead" | b"tbody" | b"tfoot", name) => name == b"table",
+            (b"p", b"p" | b"div" | b"ul" | b"ol" | [b'h', b'1'..=b'6']) => true,
+            (_, name) => matches!(name, b"td" | b"th" | b"tr" | b"table"),
+        };
+        self.tables == 0 && is_implied && (opens || name != self.name)
     }
 }
 
@@ -165,7 +199,7 @@ impl Writer {
                         *number += 1;
                         format!("{number}. ")
                     }
-                    Some(None) | None => "- ".to_owned(),
+                    _ => "- ".to_owned(),
                 });
             }
             _ => {}

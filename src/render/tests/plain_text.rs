@@ -63,6 +63,21 @@ fn what_is_hidden_is_left_out() {
 }
 
 #[test]
+fn a_hidden_element_without_its_end_tag_ends_where_a_browser_ends_it() {
+    for html in [
+        "<p hidden>Preview<p>Hello",
+        "<div><p hidden>Preview</div>Hello",
+        "<table><tr><td hidden>Preview<td>Hello</table>",
+        "<table><tr hidden><td>Preview<td>line<tr><td>Hello</table>",
+        "<table><tr><td><span hidden>Preview</td></tr></table>Hello",
+        "<table><tr><td hidden><table><tr><td>Preview<td>line</table>too</table>Hello",
+        "<table hidden><tr><td>Preview<tr><td>line</table>Hello",
+    ] {
+        assert_eq!(of_html(html), "Hello", "{html}");
+    }
+}
+
+#[test]
 fn a_style_sheet_for_screens_hides() {
     for media in ["", "all", "Screen", "print, screen"] {
         let html = format!("<style media='{media}'>.a{{display:none}}</style><p class='a'>Preview</p>Hello");
