@@ -216,7 +216,9 @@ pub fn end(sim: &Sim) {
                     .rows()
                     .values()
                     .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
-                !by_people.contains(&true) && !requests.iter().any(corrects) && !has_copy
+                !by_people.contains(&true)
+                    && !requests.iter().any(corrects)
+                    && !(has_copy && row.cause == "replaced_by_copy")
             }
             "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
             _ => false,
