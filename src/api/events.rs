@@ -29,10 +29,11 @@ pub(super) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         .after
         .as_ref()
         .map(|cursor| cursor.parse().ok().filter(|seq| *seq >= 0).ok_or_else(query_invalid));
+    let owner = config.owner();
     let request = FeedRequest {
         after: after.transpose()?,
         limit: page.limit,
-        owner: config.owner(),
+        owner: owner.as_deref(),
         families: config.caller.as_ref().and_then(App::families),
         kept_apart: &config.apps_kept_apart(),
         apps: &Vec::from_iter(config.producers.names()),

@@ -163,15 +163,15 @@ async fn list_applications<W: World>(world: &W, request: &Request<'_>) -> Result
         Ok(page) => page,
         Err(refusal) => return Ok(refusal),
     };
-    let open = match request.parameter("state").as_deref() {
-        None | Some("all") => Some(false),
-        Some("open") => Some(true),
-        Some(_) => None,
+    let listed = match request.parameter("state").as_deref() {
+        None | Some("all") => applications::Listed::All,
+        Some("open") => applications::Listed::Open,
+        Some(_) => return Ok(query_invalid()),
     };
-    let (Some(before), Some(open)) = (before(&page), open) else {
+    let Some(before) = before(&page) else {
         return Ok(query_invalid());
     };
-    let rows = applications::list(world.database(), open, before, page.rows_max())
+    let rows = applications::list(world.database(), listed, before, page.rows_max())
         .await
         .map_err(IntakeError::Database)?;
     Ok(page.answer(&rows, |row| row.seq.to_string(), application))
@@ -242,7 +242,8 @@ fn invitation(row: &Invitation) -> ShownInvitation<'_> {
 }
 
 async fn show_invitation<W: World>(world: &W, config: &Config, id: &str) -> Result<Response, IntakeError> {
-    let found: Result<_, DatabaseError> = invitations::invitation(world.database(), id, config.owner()).await;
+    let found: Result<_, DatabaseError> =
+        invitations::invitation(world.database(), id, config.owner().as_deref()).await;
     Ok(match found.map_err(IntakeError::Database)? {
         Some(row) => Response::json(200, invitation(&row)),
         None => Response::problem(RefusalCode::NoSuchInvitation, "There is no invitation with this id."),

@@ -73,7 +73,9 @@ pub(crate) async fn list<W: World>(
     if !are_ids(&ids) {
         return Ok(ids_invalid());
     }
-    Ok(shown(&standings(world.database(), &ids, config.owner()).await?))
+    Ok(shown(
+        &standings(world.database(), &ids, config.owner().as_deref()).await?,
+    ))
 }
 
 fn are_ids(ids: &[&str]) -> bool {

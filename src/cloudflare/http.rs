@@ -10,9 +10,8 @@ use super::stream::Chunks;
 use super::world::EdgeWorld;
 use super::{settings, webhook};
 use crate::api::{Body, answer, not_configured, with_body};
-use crate::db::publish::Haste;
 use crate::http::{Request, Response};
-use crate::pipeline::publish::publish_after_intake;
+use crate::pipeline::after_intake::publish_and_send;
 use crate::pipeline::relay::sweep;
 
 /// Answers, and publishes after the answer.
@@ -66,16 +65,13 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         answer(&world, &config, &whole).await
     };
     let mut answer = with_body(&world, &config, &plain, parts, handle).await;
+    let (starts_webhook, sweeps) = (answer.starts_webhook(&method), answer.sweeps);
     let to_publish = core::mem::take(&mut answer.to_publish);
-    let sweeps = answer.sweeps;
-    // Where all mails go through the queue, their consumer starts the webhook.
-    let all_wait = !to_publish.is_empty() && to_publish.iter().all(|mail| mail.haste == Haste::None);
-    let has_events = !config.app_endpoints.is_empty() && method == "POST" && answer.status < 400 && !all_wait;
-    if sweeps || has_events || !to_publish.is_empty() {
+    if sweeps || starts_webhook || !to_publish.is_empty() {
         context.wait_until(async move {
             let broker = QueueBroker::of(&env);
-            publish_after_intake(&world, &broker, &config, &to_publish).await;
-            if has_events {
+            publish_and_send(&world, &broker, &config, &to_publish).await;
+            if starts_webhook {
                 webhook::start(&config, &env, &own).await;
             }
             if sweeps {

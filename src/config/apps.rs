@@ -11,9 +11,8 @@ const NAME: &str = "PRODUCER_RULES";
 pub struct App {
     /// The name of its token, or the beginning of the token's hash.
     pub name: String,
-    /// The names under which its mails may be recorded: `name`, and then the beginnings of its tokens' hashes. Only the
-    /// caller of a request has them.
-    pub names: Vec<String>,
+    /// What its tokens would be called without that name: the beginnings of their hashes.
+    pub tokens: Vec<String>,
     /// `mails=own`: it reaches only the mails that it recorded, and its keys are its own.
     pub has_own_mails: bool,
     /// `families=`: the only families that it may use.
@@ -23,9 +22,9 @@ pub struct App {
 }
 
 impl App {
-    /// Its name, if it reaches only its own mails.
-    pub fn owner(&self) -> Option<&str> {
-        self.has_own_mails.then_some(&self.name)
+    /// The names under which its mails may be recorded.
+    pub fn names(&self) -> Vec<String> {
+        [&self.name].into_iter().chain(&self.tokens).cloned().collect()
     }
 
     /// The only families that it may use, if it has that rule.
@@ -60,6 +59,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, policy: &Policy) 
         let (name, rules) = entry.split_once(':').ok_or_else(malformed)?;
         let mut app = App {
             name: name.trim().to_owned(),
+            tokens: producers.unnamed_of(name.trim()),
             ..App::default()
         };
         // A misspelt name would leave the token without its rules.

@@ -142,7 +142,7 @@ impl Config {
             from,
             reply_to: read::mailbox(lookup, "MAIL_REPLY_TO")?,
             environment,
-            message_id: read::switch(lookup, "MESSAGE_ID_HEADER", true)?,
+            message_id: read::switch(lookup, "MESSAGE_ID_HEADER")?.unwrap_or(true),
         };
         let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;
@@ -185,7 +185,7 @@ impl Config {
         let ruled = self.apps.iter().find(|app| app.name == name).cloned();
         let mut app = ruled.unwrap_or_default();
         name.clone_into(&mut app.name);
-        app.names = self.producers.names_of(name);
+        app.tokens = self.producers.unnamed_of(name);
         Self {
             caller: Some(app),
             ..self.clone()
@@ -193,23 +193,20 @@ impl Config {
     }
 
     /// The caller's names, if it reaches only its own mails.
-    pub fn owner(&self) -> Option<&[String]> {
+    pub fn owner(&self) -> Option<Vec<String>> {
         let app = self.caller.as_ref()?;
-        app.has_own_mails.then_some(&app.names)
+        app.has_own_mails.then(|| app.names())
     }
 
     /// Where the caller has a name: the beginnings of its tokens' hashes.
     pub fn caller_tokens(&self) -> Vec<String> {
-        self.caller
-            .iter()
-            .flat_map(|app| app.names.iter().skip(1).cloned())
-            .collect()
+        self.caller.as_ref().map(|app| app.tokens.clone()).unwrap_or_default()
     }
 
     /// All [names](App::names) of the apps that reach only their own mails. No other app hears of those mails.
     pub fn apps_kept_apart(&self) -> Vec<String> {
-        let apart = self.apps.iter().filter_map(App::owner);
-        apart.flat_map(|name| self.producers.names_of(name)).collect()
+        let apart = self.apps.iter().filter(|app| app.has_own_mails);
+        apart.flat_map(App::names).collect()
     }
 
     /// The part of the configuration that `next_step` needs.

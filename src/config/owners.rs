@@ -3,18 +3,17 @@
 
 use serde::Serialize;
 
-use super::Config;
+use super::{App, Config};
 
 /// The names under which mails are recorded, divided into the caller's and the others.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Owners {
-    /// See [`App::names`](super::App::names).
+    /// See [`App::names`].
     own: Vec<String>,
     /// The same for all other apps.
     others: Vec<String>,
-    /// Whether the caller's keys are its own.
     #[serde(skip)]
-    is_apart: bool,
+    caller: Option<App>,
 }
 
 /// The names within which a request's keys are unique, now and under other settings.
@@ -38,9 +37,9 @@ impl Owners {
         };
         let others = config.producers.names().filter(|name| *name != caller.name);
         Self {
-            own: caller.names.clone(),
+            own: caller.names(),
             others: others.flat_map(|name| config.producers.names_of(name)).collect(),
-            is_apart: caller.has_own_mails,
+            caller: Some(caller.clone()),
         }
     }
 
@@ -56,27 +55,27 @@ impl Owners {
 
     /// The spaces of a family's keys, or of a programme's invitations. No app's name has a slash.
     pub fn key_spaces(&self, name: &str) -> KeySpaces {
-        self.spaces(name, self.is_apart, Some(name))
+        self.spaces(name, self.caller.as_ref().filter(|app| app.has_own_mails), Some(name))
     }
 
     /// The spaces of the keys of Resend's API. They always belong to their app, whatever the family.
     pub fn emails_key_spaces(&self) -> KeySpaces {
-        self.spaces("", true, None)
+        self.spaces("", self.caller.as_ref(), None)
     }
 
-    fn spaces(&self, name: &str, is_apart: bool, shared: Option<&str>) -> KeySpaces {
-        let mut own = self.own.iter().map(|app| format!("{app}/{name}"));
-        match is_apart.then(|| own.next()).flatten() {
-            Some(current) => KeySpaces {
-                current,
-                stored: own.collect(),
+    fn spaces(&self, name: &str, apart: Option<&App>, shared: Option<&str>) -> KeySpaces {
+        let space = |owner: &String| format!("{owner}/{name}");
+        match apart {
+            Some(app) => KeySpaces {
+                current: space(&app.name),
+                stored: app.tokens.iter().map(space).collect(),
                 sought: Vec::new(),
                 shared: shared.map(str::to_owned),
             },
             None => KeySpaces {
                 current: name.to_owned(),
                 stored: Vec::new(),
-                sought: own.collect(),
+                sought: self.own.iter().map(space).collect(),
                 shared: None,
             },
         }

@@ -47,7 +47,7 @@ pub enum SettingError {
 /// Two settings that contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TimingError {
-    /// The lease would end while calls are still planned.
+    /// `LEASE_MS` is shorter than a batch in which every call times out.
     #[error(
         "LEASE_MS must be at least {needed_ms}: the calls of one batch, the pace's wait and two database requests must fit"
     )]
@@ -184,12 +184,12 @@ pub(super) fn domain(text: &str) -> Option<String> {
     parsed.email.strip_prefix("a@").map(str::to_owned)
 }
 
-/// `on` or `off`.
-pub(super) fn switch(lookup: &dyn Lookup, name: &'static str, default: bool) -> Result<bool, SettingError> {
+/// `on` or `off`; `None` if it is not set.
+pub(super) fn switch(lookup: &dyn Lookup, name: &'static str) -> Result<Option<bool>, SettingError> {
     match optional(lookup, name).as_deref() {
-        None => Ok(default),
-        Some("on") => Ok(true),
-        Some("off") => Ok(false),
+        None => Ok(None),
+        Some("on") => Ok(Some(true)),
+        Some("off") => Ok(Some(false)),
         Some(_) => Err(SettingError::invalid(name, "must be on or off")),
     }
 }

@@ -102,7 +102,7 @@ fn the_documents_say_required_where_there_is_no_default() {
 }
 
 #[test]
-fn a_lease_that_ends_before_its_calls_could_is_refused() {
+fn a_lease_shorter_than_the_slowest_batch_is_refused() {
     assert_eq!(
         refused(&[("LEASE_MS", "142999")]),
         "LEASE_MS must be at least 143000: the calls of one batch, the pace's wait and two database requests must fit"
@@ -311,7 +311,10 @@ fn rules_are_read_strictly_because_a_mistake_would_leave_a_token_unbound() {
     let [shop, blog, other] = ["shop", "blog", "other"].map(|name| config.for_app(name).caller.unwrap());
     assert_eq!(["report", "emails"].map(|family| shop.may_use(family)), [true, false]);
     assert!(shop.may_send_from("\"A\" <a@xn--bcher-kva.example>") && !shop.may_send_from("a@b.example"));
-    assert_eq!([&shop, &blog, &other].map(App::owner), [None, Some("blog"), None]);
+    assert_eq!(
+        [&shop, &blog, &other].map(|app| app.has_own_mails),
+        [false, true, false]
+    );
     for wrong in [
         "shopp: mails=own",
         "shop",

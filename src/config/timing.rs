@@ -13,7 +13,7 @@ use crate::mail::time::window::ProviderWindow;
 pub const BATCH_MAX: usize = 100;
 /// Requests of one invocation that are kept for the database: three round trips, their repetitions, and unreadable input.
 pub const DATABASE_SUBREQUESTS: u32 = 8;
-/// The platform ends a consumer after 15 minutes, so a longer lease would only delay recovery.
+/// The platform ends a consumer after 15 minutes, so no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The shortest lease that any other settings allow: one call, two requests to the database and the margin.
 const LEASE_MS_MIN: u64 = 1_300;
@@ -24,8 +24,8 @@ const CONNECTIONS_MAX: usize = 6;
 /// Slots are planned farther apart than the pace requires, by the interval divided by this. A timer always fires a little late,
 /// and a late call must not come too close to the next worker's first.
 const PACE_MARGIN_SHARE: i64 = 50;
-/// The lease's reserve for scheduling and rendering, beyond calls, pace and database.
-const LEASE_MARGIN_MS: u64 = 1_000;
+/// A claim's reserve for scheduling and rendering, beyond calls, pace and database.
+const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 
 /// The calls that are kept for urgent mails are the pace divided by this: four of eight, so a code waits a quarter of a second.
 const URGENT_SHARE: u32 = 2;
@@ -50,7 +50,11 @@ pub struct Timing {
     pub pace_per_domain: u32,
     /// `PACE_WAIT_MS`: the longest a claimed row waits for its slot.
     pub pace_wait: Duration,
-    /// `LEASE_MS`: the longest that a claim may last; see [`Timing::claim_time`].
+    /// How long a claim lasts: until its last slot of the pace, one call and the settle. If the provider is so slow that calls are
+    /// left by then, their mails are released. The mails of a dead Worker wait this long.
+    pub claim_time: Duration,
+    /// `LEASE_MS`: how long a look-up assumes that an attempt went on if its Worker died. It changes no claim: [`Timing::check`]
+    /// refuses every value below `claim_time`.
     pub lease: Duration,
     /// `CLOCK_SKEW_MS`: how far two clocks may differ.
     pub skew: Duration,
@@ -88,6 +92,7 @@ impl Timing {
             urgent_per_second: 0,
             pace_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
             pace_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,
+            claim_time: Duration::ZERO,
             lease: Duration::ZERO,
             skew: ms("CLOCK_SKEW_MS", 2_000, (0, 60_000))?,
             backoff_base: ms("BACKOFF_BASE_MS", 10_000, (10, 600_000))?,
@@ -103,6 +108,13 @@ impl Timing {
             retention: ms("RETENTION_MS", 604_800_000, (3_600_000, 34_560_000_000))?,
             pause: ms("PAUSE_MS", 60_000, (10, 3_600_000))?,
         };
+        let parts = [
+            timing.pace_wait.max(timing.database_timeout),
+            timing.provider_timeout,
+            timing.database_timeout,
+            timing.skew,
+        ];
+        timing.claim_time = parts.into_iter().fold(CLAIM_MARGIN, Duration::saturating_add);
         let lease_default = timing.lease_needed_ms().clamp(LEASE_MS_DEFAULT, LEASE_MS_MAX);
         timing.lease = ms("LEASE_MS", lease_default, (LEASE_MS_MIN, LEASE_MS_MAX))?;
         timing.check()?;
@@ -118,22 +130,6 @@ impl Timing {
             urgent_per_second: if policy.has_urgent_mails() { share } else { 0 },
             ..self
         }
-    }
-
-    /// How long a claim lasts: until its last slot of the pace, one call and the settle. If the provider is so slow that calls are
-    /// left by then, their mails are released. The mails of a dead Worker wait this long.
-    pub fn claim_time(&self) -> Duration {
-        let parts = [
-            self.pace_wait.max(self.database_timeout),
-            self.provider_timeout,
-            self.database_timeout,
-            self.skew,
-            Duration::from_millis(LEASE_MARGIN_MS),
-        ];
-        parts
-            .into_iter()
-            .fold(Duration::ZERO, Duration::saturating_add)
-            .min(self.lease)
     }
 
     /// The rules between the numbers.
@@ -161,7 +157,7 @@ impl Timing {
             .saturating_add(whole_ms(self.pace_wait))
             .saturating_add(whole_ms(self.database_timeout).saturating_mul(2))
             .saturating_add(whole_ms(self.skew))
-            .saturating_add(LEASE_MARGIN_MS)
+            .saturating_add(whole_ms(CLAIM_MARGIN))
     }
 
     /// The least margin of a provider window, so that a call that begins within the window also ends within it.

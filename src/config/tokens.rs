@@ -52,12 +52,16 @@ impl TokenList {
         self.0.iter().map(|token| token.name.as_str())
     }
 
-    /// This name, and then those that its tokens would have without it, unless a token is called so.
-    pub fn names_of(&self, name: &str) -> Vec<String> {
+    /// What the tokens with this name would be called without it, unless a token is called so.
+    pub fn unnamed_of(&self, name: &str) -> Vec<String> {
         let own = self.0.iter().filter(|token| token.name == name);
         let unnamed = own.map(|token| unnamed(&token.hash));
-        let free = unnamed.filter(|unnamed| self.names().all(|taken| taken != unnamed));
-        [name.to_owned()].into_iter().chain(free).collect()
+        unnamed.filter(|one| self.names().all(|taken| taken != one)).collect()
+    }
+
+    /// This name, and those of [`TokenList::unnamed_of`].
+    pub fn names_of(&self, name: &str) -> Vec<String> {
+        [name.to_owned()].into_iter().chain(self.unnamed_of(name)).collect()
     }
 
     /// Whether the role has no token, so that its endpoints are closed.

@@ -28,11 +28,13 @@ pub struct Reservation {
     pub haste: Haste,
 }
 
-/// Whether a new mail is sent by the invocation that recorded it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Whether a new mail is sent by the invocation that recorded it, from the least haste to the most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Haste {
     /// No: it waits for its message.
     None,
+    /// No, but only because the settings leave no time or no subrequest for a call after the answer.
+    OverLimits,
     /// If the pace has a slot for it now. Otherwise it waits, and may share a call.
     IfRoom,
     /// Yes.

@@ -9,6 +9,7 @@ use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::Upload;
 use crate::mail::problem::Problem;
+use crate::pipeline::after_intake::all_wait;
 
 /// The longest body of an operation.
 const JSON_BODY_BYTES_MAX: usize = 64 * 1024;
@@ -213,6 +214,11 @@ impl Response {
     pub(crate) fn then_sweep(mut self) -> Self {
         self.sweeps = true;
         self
+    }
+
+    /// Whether the webhook starts after this answer: the request may have written events, and no consumer will start it.
+    pub fn starts_webhook(&self, method: &str) -> bool {
+        method == "POST" && self.status < 400 && !all_wait(&self.to_publish)
     }
 
     pub(crate) fn with_header(mut self, name: &'static str, value: impl Into<String>) -> Self {

@@ -25,7 +25,7 @@ pub(crate) async fn for_producer<W: World>(
     operation: &Operation,
     id: &str,
 ) -> Result<Response, Failure> {
-    if let Some(names) = config.owner()
+    if let Some(names) = &config.owner()
         && origin(world.database(), id, names).await?.is_none()
     {
         return Ok(no_such_intent());

@@ -23,9 +23,9 @@ const ALL_FAMILIES: &str = "*";
 
 pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
     let page = Page::of(request)?;
-    let all = match request.parameter("all").as_deref() {
-        None | Some("false") => false,
-        Some("true") => true,
+    let listed = match request.parameter("all").as_deref() {
+        None | Some("false") => suppressions::Listed::InForce,
+        Some("true") => suppressions::Listed::All,
         Some(_) => return Ok(query_invalid()),
     };
     let after = match page.after.as_deref().map(|cursor| cursor.split_once('.')) {
@@ -34,7 +34,7 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
         Some(None) => return Ok(query_invalid()),
     };
     let now = world.clock().now();
-    let entries = suppressions::list(world.database(), now, all, after, page.rows_max()).await?;
+    let entries = suppressions::list(world.database(), now, listed, after, page.rows_max()).await?;
     Ok(page.answer(
         &entries,
         |entry| format!("{}.{}", entry.recipient_hash, entry.family),

@@ -104,8 +104,8 @@ pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Respons
     let attribution = context.operator.attribution(Some(&note), world.clock().now());
     Ok(match discard::discard(world.database(), hash, &attribution).await? {
         None => no_such_entry(),
-        Some((_, false)) => entry_closed(),
-        Some((entry, true)) => Response::json(200, shown(&entry)),
+        Some(discard::Closed::Earlier) => entry_closed(),
+        Some(discard::Closed::Now(entry)) => Response::json(200, shown(&entry)),
     })
 }
 

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::handler::{Context, Failure};
 use super::story::time;
 use super::{causes, mails};
-use crate::db::operate::operator_log::{Linked, lines};
+use crate::db::operate::operator_log::{Linked, Start, lines};
 use crate::db::receipts::differences::{self, Gap, Stray};
 use crate::db::receipts::reconciliations::{self, days};
 use crate::db::watch::alarms;
@@ -204,20 +204,13 @@ pub(crate) async fn undelivered<W: World>(Context { world, request, .. }: Contex
 
 pub(crate) async fn audit<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
     let page = Page::of(request)?;
-    let newest = match request.parameter("first").as_deref() {
-        None | Some(NEWEST) => true,
-        Some(OLDEST) => false,
-        Some(_) => return Ok(query_invalid()),
+    let start = match (request.parameter("first").as_deref(), page.after_seq()) {
+        (None | Some(NEWEST), Some(_)) if page.after.is_none() => Start::Before(i64::MAX),
+        (None | Some(NEWEST), Some(seq)) => Start::Before(seq),
+        (Some(OLDEST), Some(seq)) => Start::After(seq),
+        _ => return Ok(query_invalid()),
     };
-    let Some(after) = page.after_seq() else {
-        return Ok(query_invalid());
-    };
-    let after = if newest && page.after.is_none() {
-        i64::MAX
-    } else {
-        after
-    };
-    let log = lines(world.database(), newest, after, page.rows_max()).await?;
+    let log = lines(world.database(), start, page.rows_max()).await?;
     Ok(page.answer(&log, |entry| entry.line.seq.to_string(), log_entry))
 }
 

@@ -46,8 +46,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, alarms: &[Raised]
         world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
     }
     if let Err(error) = record_post(world.database(), alarms, is_taken, world.clock().now()).await {
-        let fields = [("error", Field::Code(error.code()))];
-        world.log().write(Level::Warn, LogCode::DatabaseFailed, &fields);
+        world.log().warn(LogCode::DatabaseFailed, error.code());
     }
 }
 

@@ -57,11 +57,7 @@ pub async fn consume_dead_letters<W: World>(
                 decided.extend(park_orphans(world, "dead_letter_queue", messages, &orphans).await);
             }
             Err(error) => {
-                world.log().write(
-                    Level::Warn,
-                    LogCode::DeadLettersFailed,
-                    &[("error", Field::Code(error.code()))],
-                );
+                world.log().warn(LogCode::DeadLettersFailed, error.code());
             }
         }
     }

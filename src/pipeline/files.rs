@@ -18,7 +18,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::attachment::Bytes;
 use crate::mail::problem::Problem;
 use crate::ports::file_store::{FileStore, StoreError};
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Clock as _, Log as _, World};
 
 /// Requests to the store that run at once: the platform's limit for an invocation.
 pub(crate) const CONNECTIONS_MAX: usize = 6;
@@ -118,11 +118,7 @@ async fn ask_and_delete<W: World>(world: &W, keys: &[String], sweep_after: Optio
     match unnamed(world.database(), keys, sweep_after).await {
         Ok(keys) => delete(world, &keys).await,
         Err(error) => {
-            world.log().write(
-                Level::Warn,
-                LogCode::PruneFailed,
-                &[("error", Field::Code(error.code()))],
-            );
+            world.log().warn(LogCode::PruneFailed, error.code());
             false
         }
     }
@@ -143,9 +139,5 @@ async fn delete<W: World>(world: &W, keys: &[String]) -> bool {
 
 /// Logs that a request to the store failed.
 pub(crate) fn log_failure<W: World>(world: &W, request: &'static str) {
-    world.log().write(
-        Level::Warn,
-        LogCode::FileStoreFailed,
-        &[("error", Field::Code(request))],
-    );
+    world.log().warn(LogCode::FileStoreFailed, request);
 }

@@ -21,11 +21,13 @@
 //! domains (`consume/slots.rs`), the recipient of an event (`receipts`), and what `forget` erases.
 
 pub(crate) mod admission;
+pub mod after_intake;
 pub mod alarms;
 pub mod app_events;
 pub mod consume;
 pub mod dead_letter;
 pub(crate) mod files;
+mod haste;
 pub mod intake;
 pub mod letterbox;
 pub mod look_up;

@@ -14,16 +14,14 @@
 use core::time::Duration;
 
 use az::SaturatingAs;
-use futures_util::future::join;
 
-use super::consume::send_at_once;
 use crate::config::timing::BATCH_MAX;
 use crate::config::{Config, Timing};
 use crate::db::publish::{Reservation, mark_published};
 use crate::mail::codes::LogCode;
 use crate::mail::envelope::Envelope;
 use crate::mail::time::Millis;
-use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, QueueMessage, World};
+use crate::ports::{Broker, BrokerError, Clock as _, Log as _, QueueMessage, World};
 
 /// Tries of one chunk after an intake; the relay makes one, since it comes again.
 const INTAKE_TRIES: u32 = 3;
@@ -41,32 +39,21 @@ pub struct Published {
     pub unmarked: Option<&'static str>,
 }
 
-/// Publishes what an intake has just recorded, and meanwhile sends the mails that go at once. It runs after the answer.
-pub async fn publish_after_intake<W: World>(
-    world: &W,
-    broker: &impl Broker,
-    config: &Config,
-    reservations: &[Reservation],
-) -> Published {
-    let publication = publish(world, broker, &config.timing, reservations, INTAKE_TRIES);
-    let (retried, published) = join(send_at_once(world, config, reservations), publication).await;
-    let again = retried
-        .into_iter()
-        .take(BATCH_MAX)
-        .map(|(id, delay_seconds)| QueueMessage {
-            body: Envelope::to_row(&id).to_body(),
-            delay_seconds,
-        });
-    let again: Vec<QueueMessage> = again.collect();
-    // Without these, the first message or the relay brings the mails a little later.
+/// Publishes what an intake has just recorded.
+pub(super) async fn publish_new<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
+    publish(world, broker, &config.timing, mails, INTAKE_TRIES).await;
+}
+
+/// Gives published mails one more message, each with its delay in seconds. If that fails, the first message or the relay brings
+/// them a little later.
+pub(super) async fn publish_again<W: World>(world: &W, broker: &impl Broker, mails: &[(String, u32)]) {
+    let again = mails.iter().take(BATCH_MAX).map(|(id, delay)| message(id, *delay));
     #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
-    if !again.is_empty()
-        && let Err(error) = broker.send_batch(again).await
+    if !mails.is_empty()
+        && let Err(error) = broker.send_batch(again.collect()).await
     {
-        let fields = [("error", Field::Code(error.code()))];
-        world.log().write(Level::Warn, LogCode::PublishRefused, &fields);
+        world.log().warn(LogCode::PublishRefused, error.code());
     }
-    published
 }
 
 /// Publishes a page of the relay.
@@ -89,11 +76,7 @@ async fn publish<W: World>(
     let mut published = Published::default();
     for chunk in reservations.chunks(BATCH_MAX) {
         if let Err(error) = send(world, broker, chunk, tries).await {
-            world.log().write(
-                Level::Warn,
-                LogCode::PublishRefused,
-                &[("error", Field::Code(error.code()))],
-            );
+            world.log().warn(LogCode::PublishRefused, error.code());
             published.refused = Some(error);
             // A queue that refuses one chunk refuses the next as well.
             break;
@@ -106,11 +89,7 @@ async fn publish<W: World>(
         && let Err(error) = mark_published(world.database(), taken, now, now.plus(timing.enqueued_patience)).await
     {
         published.unmarked = Some(error.code());
-        world.log().write(
-            Level::Warn,
-            LogCode::MarkPublishedFailed,
-            &[("error", Field::Code(error.code()))],
-        );
+        world.log().warn(LogCode::MarkPublishedFailed, error.code());
     }
     published
 }
@@ -120,8 +99,10 @@ async fn send<W: World>(world: &W, broker: &impl Broker, chunk: &[Reservation], 
     let mut tried = 0u32;
     loop {
         tried = tried.saturating_add(1);
+        let now = world.clock().now();
+        let messages = chunk.iter().map(|row| message(&row.id, delay(row.due_at, now)));
         #[allow(clippy::disallowed_methods, reason = "this is the one file that publishes")]
-        match broker.send_batch(messages(chunk, world.clock().now())).await {
+        match broker.send_batch(messages.collect()).await {
             Ok(()) => return Ok(()),
             Err(BrokerError::NotConfigured) => return Err(BrokerError::NotConfigured),
             Err(BrokerError::Refused) if tried >= tries => return Err(BrokerError::Refused),
@@ -134,14 +115,9 @@ async fn send<W: World>(world: &W, broker: &impl Broker, chunk: &[Reservation], 
 }
 
 /// A hundred envelopes of about 90 bytes stay far below the queue's 256 kB.
-fn messages(chunk: &[Reservation], now: Millis) -> Vec<QueueMessage> {
-    chunk
-        .iter()
-        .map(|row| QueueMessage {
-            body: Envelope::to_row(&row.id).to_body(),
-            delay_seconds: delay(row.due_at, now),
-        })
-        .collect()
+fn message(id: &str, delay_seconds: u32) -> QueueMessage {
+    let body = Envelope::to_row(id).to_body();
+    QueueMessage { body, delay_seconds }
 }
 
 /// The delay of a message, in seconds. Mails are published when they are due or less than a tick before.

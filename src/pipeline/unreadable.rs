@@ -109,7 +109,7 @@ async fn park_chunk<W: World>(
     }
     let kept = park(world.database(), &parked, world.clock().now()).await;
     if let Err(error) = &kept {
-        log_parking_failed(world, error);
+        world.log().warn(LogCode::ParkingFailed, error.code());
     }
     entries
         .iter()
@@ -144,7 +144,7 @@ pub(crate) async fn park_receipt<W: World>(
     log_parked(world, reason);
     let kept = park(world.database(), &[entry], world.clock().now()).await;
     if let Err(error) = &kept {
-        log_parking_failed(world, error);
+        world.log().warn(LogCode::ParkingFailed, error.code());
     }
     kept
 }
@@ -153,14 +153,6 @@ fn log_parked<W: World>(world: &W, reason: &'static str) {
     world
         .log()
         .write(Level::Alarm, LogCode::InputParked, &[("reason", Field::Code(reason))]);
-}
-
-fn log_parking_failed<W: World>(world: &W, error: &DatabaseError) {
-    world.log().write(
-        Level::Warn,
-        LogCode::ParkingFailed,
-        &[("error", Field::Code(error.code()))],
-    );
 }
 
 fn parked_body(source: &'static str, reason: &'static str, origin: Option<String>, body: &str) -> UnreadableInput {

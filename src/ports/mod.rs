@@ -218,6 +218,11 @@ pub fn line(level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]) -
 pub trait Log {
     /// Writes one log line under a stable code.
     fn write(&self, level: Level, code: LogCode, fields: &[(&'static str, Field<'_>)]);
+
+    /// Writes the warning that a step has failed with this error.
+    fn warn(&self, code: LogCode, error: &'static str) {
+        self.write(Level::Warn, code, &[("error", Field::Code(error))]);
+    }
 }
 
 /// The way to the system behind `ALARM_URL`, such as a chat.

@@ -138,9 +138,10 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         .sim
         .note(|| format!("#{invocation} answers {} {said}", answer.status));
     worker.sim.oracle.public_text("an answer", &answer.body.to_string());
+    let starts_webhook = answer.starts_webhook(what.method);
     told.replace(Some(Some((answer.status, answer.body))));
-    let all_wait = after_the_answer(worker, &config, &answer.to_publish).await;
-    if what.method == "POST" && answer.status < 400 && !all_wait {
+    after_the_answer(worker, &config, &answer.to_publish).await;
+    if starts_webhook {
         apps::wake(&worker.sim);
     }
     if answer.sweeps {

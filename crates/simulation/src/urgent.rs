@@ -5,7 +5,7 @@ use std::rc::Rc;
 use sealpost::config::Config;
 use sealpost::config::policy::FamilyVersion;
 use sealpost::db::publish::{Haste, Reservation};
-use sealpost::pipeline::publish::publish_after_intake;
+use sealpost::pipeline::after_intake::{all_wait, publish_and_send};
 
 use super::choices::{Choices, Subject};
 use super::paced::Pace;
@@ -168,6 +168,6 @@ pub async fn after_the_answer(worker: &Worker, config: &Config, mails: &[Reserva
             }
         });
     }
-    publish_after_intake(worker, &worker.broker(), config, mails).await;
-    !sends && !mails.is_empty()
+    publish_and_send(worker, &worker.broker(), config, mails).await;
+    all_wait(mails)
 }

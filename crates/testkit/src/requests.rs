@@ -5,7 +5,7 @@ use std::time::Duration;
 use sealpost::api::{BodyReader, answer};
 use sealpost::http::Request;
 use sealpost::http::Response;
-use sealpost::pipeline::publish::publish_after_intake;
+use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
 use serde_json::{Value as Json, json};
 
@@ -39,7 +39,7 @@ impl TestWorld {
     /// What the Worker does after an answer: it hands new and woken mails to the queue.
     pub async fn finish(&self, answer: &Response) {
         if !answer.to_publish.is_empty() {
-            publish_after_intake(self, &self.broker, &self.config, &answer.to_publish).await;
+            publish_and_send(self, &self.broker, &self.config, &answer.to_publish).await;
         }
         if answer.sweeps {
             sweep(self, &self.broker, &self.config).await;

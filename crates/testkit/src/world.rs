@@ -6,11 +6,11 @@ use crate::zones::BundledZones;
 use libsql::Value;
 use sealpost::config::Config;
 use sealpost::db::hrana::Hrana;
+use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::consume::consume;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
 use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
-use sealpost::pipeline::publish::publish_after_intake;
 use sealpost::pipeline::relay::Tick;
 use sealpost::pipeline::relay::tick;
 use sealpost::ports::World;
@@ -128,7 +128,7 @@ impl TestWorld {
     pub async fn intake(&self, intents: &[serde_json::Value]) -> Result<Accepted, IntakeError> {
         let body = json!({ "intents": intents }).to_string();
         let accepted = record_intents(self, &self.config, body.as_bytes(), &[]).await?;
-        publish_after_intake(self, &self.broker, &self.config, &accepted.to_publish).await;
+        publish_and_send(self, &self.broker, &self.config, &accepted.to_publish).await;
         Ok(accepted)
     }
 

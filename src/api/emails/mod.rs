@@ -15,7 +15,7 @@ mod translate;
 pub(super) use errors::{in_resends_shape, is_resends};
 pub(super) use send::BODY_BYTES_MAX;
 
-use crate::config::Config;
+use crate::config::{App, Config};
 use crate::http::message::{Request, Response};
 use crate::operate::handler::Failure;
 use crate::ports::World;
@@ -39,7 +39,7 @@ pub(super) async fn answer<W: World>(
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
-    let names = config.caller.as_ref().map_or(&[][..], |app| &app.names);
+    let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
     let answer = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,

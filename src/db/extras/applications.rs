@@ -85,17 +85,25 @@ pub async fn application(database: &impl Database, id: &str) -> Result<Option<Ap
     read_first(database, statement).await
 }
 
-/// Lists applications before the sequence number `before`, the newest first. With `open`, only undecided ones.
+/// Which applications are listed.
+#[derive(Clone, Copy, Debug)]
+pub enum Listed {
+    /// Decided or not.
+    All,
+    /// Only undecided ones.
+    Open,
+}
+
+/// Lists applications before the sequence number `before`, the newest first.
 pub async fn list(
     database: &impl Database,
-    open: bool,
+    listed: Listed,
     before: i64,
     rows_max: i64,
 ) -> Result<Vec<Application>, DatabaseError> {
-    let statement = if open {
-        query!("extras/open_applications", before = before, rows_max = rows_max)
-    } else {
-        query!("extras/applications", before = before, rows_max = rows_max)
+    let statement = match listed {
+        Listed::Open => query!("extras/open_applications", before = before, rows_max = rows_max),
+        Listed::All => query!("extras/applications", before = before, rows_max = rows_max),
     };
     read_all(database, statement).await
 }

@@ -6,13 +6,21 @@ use super::unreadable::{Entry, State, Whole, whole_of};
 use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
-/// Discards an entry: its body is removed, and the rest stays. Returns the entry and whether this operation closed it;
-/// `None` if there is no such entry.
+/// What became of an entry that was to be discarded.
+#[derive(Clone, Debug)]
+pub enum Closed {
+    /// This operation has closed it.
+    Now(Box<Entry>),
+    /// It was closed already.
+    Earlier,
+}
+
+/// Discards an entry: its body is removed, and the rest stays. `None` if there is no such entry.
 pub async fn discard(
     database: &impl Database,
     hash: &str,
     by: &Attribution<'_>,
-) -> Result<Option<(Entry, bool)>, DatabaseError> {
+) -> Result<Option<Closed>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(query!(
         "operate/discard_line",
@@ -27,8 +35,11 @@ pub async fn discard(
     let whole = transaction.fetch::<Whole>(whole_of(hash));
     transaction.add(called_off(by));
     let results = transaction.run(database).await?;
-    let closed = results.count(&closed)? > 0;
-    Ok(results.first(&whole)?.map(|whole| (whole.entry, closed)))
+    let closed = results.count(&closed)?;
+    Ok(results.first(&whole)?.map(|whole| match closed {
+        0 => Closed::Earlier,
+        _ => Closed::Now(whole.entry.into()),
+    }))
 }
 
 /// Cancels the mails of discarded entries, so that neither a later version nor a retry sends them.

@@ -105,17 +105,20 @@ pub async fn link_lines(database: &impl Database, lines: &[Linked]) -> Result<()
     Ok(())
 }
 
-/// Lists lines before `after_seq`, the newest first, or after it, the oldest first.
-pub async fn lines(
-    database: &impl Database,
-    newest_first: bool,
-    after_seq: i64,
-    rows_max: i64,
-) -> Result<Vec<Linked>, DatabaseError> {
-    let list = if newest_first {
-        query!("operate/newest_lines", after_seq = after_seq, rows_max = rows_max)
-    } else {
-        query!("operate/oldest_lines", after_seq = after_seq, rows_max = rows_max)
+/// Where a list of lines begins, by their sequence number.
+#[derive(Clone, Copy, Debug)]
+pub enum Start {
+    /// The newest comes first.
+    Before(i64),
+    /// The oldest comes first.
+    After(i64),
+}
+
+/// Lists lines of the log.
+pub async fn lines(database: &impl Database, start: Start, rows_max: i64) -> Result<Vec<Linked>, DatabaseError> {
+    let list = match start {
+        Start::Before(seq) => query!("operate/newest_lines", after_seq = seq, rows_max = rows_max),
+        Start::After(seq) => query!("operate/oldest_lines", after_seq = seq, rows_max = rows_max),
     };
     read_all(database, list).await
 }

@@ -62,11 +62,20 @@ pub struct Subject<'a> {
     pub family: &'a str,
 }
 
-/// Lists suppressions by hash and family, after the last one of the previous page: those in force, or all.
+/// Which suppressions are listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Listed {
+    /// Those that hold now.
+    InForce,
+    /// Also those that have ended.
+    All,
+}
+
+/// Lists suppressions by hash and family, after the last one of the previous page.
 pub async fn list(
     database: &impl Database,
     now: Millis,
-    all: bool,
+    listed: Listed,
     after: Option<Subject<'_>>,
     rows_max: i64,
 ) -> Result<Vec<Entry>, DatabaseError> {
@@ -74,18 +83,15 @@ pub async fn list(
         recipient_hash: "",
         family: "",
     });
-    read_all(
-        database,
-        query!(
-            "operate/list_suppressions",
-            after_hash = after.recipient_hash,
-            after_family = after.family,
-            all = all,
-            now = now,
-            rows_max = rows_max
-        ),
-    )
-    .await
+    let list = query!(
+        "operate/list_suppressions",
+        after_hash = after.recipient_hash,
+        after_family = after.family,
+        all = listed == Listed::All,
+        now = now,
+        rows_max = rows_max
+    );
+    read_all(database, list).await
 }
 
 /// Reads a recipient's suppressions, their newest changes (oldest first), and the latest mails (newest first).

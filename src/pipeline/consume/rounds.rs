@@ -17,7 +17,7 @@ pub(super) struct RoundPlan {
 /// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`.
 pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, config: &Config) -> RoundPlan {
     let timing = &config.timing;
-    let lease_end = now.plus(timing.claim_time());
+    let lease_end = now.plus(timing.claim_time);
     let (mut repeatable, risky): (Vec<ProviderRequest>, Vec<ProviderRequest>) =
         ready.into_iter().partition(|request| {
             let key_first_seen_at = request.key_first_seen_at().unwrap_or(now);

@@ -104,7 +104,7 @@ impl<W: World> Run<'_, W> {
         let now = self.world.clock().now();
         let mut lease = Claim {
             token: claim_token(self.world.random()),
-            ends: now.plus(timing.claim_time()),
+            ends: now.plus(timing.claim_time),
             took: Duration::ZERO,
         };
         let calls_max = calls_max.clamp(1, BATCH_MAX);
@@ -151,7 +151,7 @@ impl<W: World> Run<'_, W> {
         for mail in &claimed.standings {
             let decision = if mail.is_ours {
                 // Unless the settle decides otherwise, the message comes again after the claim's end.
-                ack_or_retry::retry_after(timing.claim_time().saturating_add(timing.skew))
+                ack_or_retry::retry_after(timing.claim_time.saturating_add(timing.skew))
             } else {
                 ack_or_retry::for_unclaimed_mail(mail, now, timing)
             };
@@ -179,9 +179,7 @@ impl<W: World> Run<'_, W> {
     }
 
     pub(super) fn log_database_error(&self, code: LogCode, error: &DatabaseError) {
-        self.world
-            .log()
-            .write(Level::Warn, code, &[("error", Field::Code(error.code()))]);
+        self.world.log().warn(code, error.code());
     }
 }
 

@@ -27,7 +27,7 @@ use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known};
 use crate::db::intake::record::{NewIntent, Recorded, RecordedIntent, record};
 use crate::db::intake::revisions::RevisionKey;
-use crate::db::publish::{Haste, Reservation};
+use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, LogCode, RefusalCode};
 use crate::mail::intent::{Intent, joined, parse_intents};
 use crate::mail::message::attachment::Upload;
@@ -35,11 +35,9 @@ use crate::mail::problem::{FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
+use crate::pipeline::haste::haste;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
-
-/// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after an answer has little time.
-const AT_ONCE_BYTES_MAX: usize = 1024 * 1024;
 
 /// What the producer is told about one intent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -250,20 +248,6 @@ pub(crate) fn build_answer(
         }
     }
     Some(Accepted { receipts, to_publish })
-}
-
-/// Whether a new mail leaves at once: an urgent one does, and so may the only mail of a request to Resend's API.
-fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Millis) -> Haste {
-    let is_due = intent.not_before.is_none_or(|at| at <= now.get());
-    if !is_due || intent.letter_bytes > AT_ONCE_BYTES_MAX {
-        Haste::None
-    } else if config.policy.family(&intent.family).is_some_and(|family| family.urgent) {
-        Haste::Urgent
-    } else if intent.via_emails && mails == 1 {
-        Haste::IfRoom
-    } else {
-        Haste::None
-    }
 }
 
 /// Where the mail's secret is from, as one of the two words that an answer may carry.

@@ -7,7 +7,7 @@ use crate::db::relay::prune::prune;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Clock as _, Log as _, World};
 
 /// The most unknown mails that one tick looks up: they wait for days anyway, and sending needs the pace.
 const LOOK_UP_ROWS_MAX: u32 = 1;
@@ -52,11 +52,7 @@ pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, 
         Err(error) => Err(error),
     };
     if let Err(error) = looked_up {
-        world.log().write(
-            Level::Warn,
-            LogCode::LookUpFailed,
-            &[("error", Field::Code(error.code()))],
-        );
+        world.log().warn(LogCode::LookUpFailed, error.code());
     }
 }
 
@@ -71,8 +67,7 @@ pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, ends_at: Mi
             Ok(true) => {}
             Ok(false) => return,
             Err(error) => {
-                let fields = [("error", Field::Code(error.code()))];
-                return world.log().write(Level::Warn, LogCode::PruneFailed, &fields);
+                return world.log().warn(LogCode::PruneFailed, error.code());
             }
         }
     }

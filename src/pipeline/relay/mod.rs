@@ -219,8 +219,7 @@ async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &C
             adopted.letters > 0
         }
         Err(error) => {
-            let fields = [("error", Field::Code(error.code()))];
-            world.log().write(Level::Warn, LogCode::LettersNotAdopted, &fields);
+            world.log().warn(LogCode::LettersNotAdopted, error.code());
             false
         }
     }
@@ -276,16 +275,14 @@ async fn finish_tick<W: World>(
                 match reconcile(world.database(), now).await {
                     Ok(()) => is_reconciled = true,
                     Err(error) => {
-                        let fields = [("error", Field::Code(error.code()))];
-                        world.log().write(Level::Warn, LogCode::DayNotReconciled, &fields);
+                        world.log().warn(LogCode::DayNotReconciled, error.code());
                     }
                 }
             }
             // A day that cannot be reconciled is tried at every tick, and must not keep the operator log from being
             // linked.
             if !is_reconciled && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
-                let fields = [("error", Field::Code(error.code()))];
-                world.log().write(Level::Warn, LogCode::LogNotLinked, &fields);
+                world.log().warn(LogCode::LogNotLinked, error.code());
             }
         }
         Err(error) => tick.stopped_by = Some(error.code()),

@@ -16,8 +16,8 @@ use sealpost::db::migrations::{MIGRATIONS, migrate};
 use sealpost::http::Request;
 use sealpost::intl::RuntimeIntl;
 use sealpost::mail::family;
+use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::consume::{AckOrRetry, consume};
-use sealpost::pipeline::publish::publish_after_intake;
 use sealpost::pipeline::relay::sweep;
 use sealpost::ports::{Clock as _, World as _};
 use sealpost::render::template;
@@ -109,7 +109,7 @@ impl Memory {
         let Body { text, uploads } = reader.finish();
         (request.body, request.uploads) = (text.as_deref(), &uploads);
         let mut answer = answer(&self.world, &self.config, &request).await;
-        publish_after_intake(&self.world, &self.queue, &self.config, &answer.to_publish).await;
+        publish_and_send(&self.world, &self.queue, &self.config, &answer.to_publish).await;
         answer.headers.push(("content-type", answer.content_type.to_owned()));
         let body = answer.bytes();
         json!({ "status": answer.status, "headers": answer.headers, "body": String::from_utf8_lossy(&body) })

@@ -140,13 +140,13 @@ static SAME_RANDOMNESS: Planted = Planted {
     ..BASE
 };
 
-/// The lease is shorter than one call, which the start-up check would refuse, and the check before a call asks for less
+/// The claim is shorter than one call, which no settings can bring about, and the check before a call asks for less
 /// time than the client allows.
 static LEASE_UNCHECKED: Planted = Planted {
     name: "the lease is short and not looked at before a call",
     breaks: Invariant::I6,
     config: |config| {
-        config.timing.lease = Duration::from_secs(6);
+        config.timing.claim_time = Duration::from_secs(6);
         config.timing.provider_timeout = Duration::ZERO;
         config.timing.skew = Duration::ZERO;
     },

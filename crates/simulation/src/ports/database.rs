@@ -58,7 +58,7 @@ impl SimDatabase {
         }
         self.sim.counted(OTHERS[11]);
         // For a while, or until its claim has ended and another may just have taken the row.
-        let lease = self.sim.setting.version(Program::First).config.timing.claim_time();
+        let lease = self.sim.setting.version(Program::First).config.timing.claim_time;
         let lease = ms(lease);
         let lengths = [(0, 20_000), (0, 120_000), (lease, 10_000), (lease, 70_000)];
         let (least, most) = choices.one(self.about(), &lengths);

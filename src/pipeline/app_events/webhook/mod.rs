@@ -131,8 +131,7 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<Tried>) -> bool {
 }
 
 fn log_database_error<W: World>(world: &W, error: &DatabaseError) {
-    let fields = [("error", Field::Code(error.code()))];
-    world.log().write(Level::Warn, LogCode::DatabaseFailed, &fields);
+    world.log().warn(LogCode::DatabaseFailed, error.code());
 }
 
 fn log_failure<W: World>(world: &W, outbox_id: &str, error: PostError, is_given_up: bool) {

@@ -1,0 +1,24 @@
+//! What the invocation that recorded mails does after its answer: it runs the publisher and the consumer side by side.
+//!
+//! All mails are published. The messages of those that are sent at once usually find them settled, and after a crash they take
+//! over, as they do after the crash of any consumer.
+
+use futures_util::future::join;
+
+use super::consume::send_at_once;
+use super::publish::{publish_again, publish_new};
+use crate::config::Config;
+use crate::db::publish::{Haste, Reservation};
+use crate::ports::{Broker, World};
+
+/// Publishes the mails, and meanwhile sends those that go at once.
+pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
+    let publication = publish_new(world, broker, config, mails);
+    let (retried, ()) = join(send_at_once(world, config, mails), publication).await;
+    publish_again(world, broker, &retried).await;
+}
+
+/// Whether there are mails, and none has haste. Then the consumer of their messages starts the webhook.
+pub fn all_wait(mails: &[Reservation]) -> bool {
+    !mails.is_empty() && mails.iter().all(|mail| mail.haste == Haste::None)
+}
