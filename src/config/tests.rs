@@ -137,13 +137,8 @@ fn a_margin_in_which_a_call_does_not_fit_is_refused() {
 #[test]
 fn a_budget_that_the_database_uses_up_is_refused() {
     assert!(refused(&[("SUBREQUEST_BUDGET", "8")]).starts_with("SUBREQUEST_BUDGET must be a whole number from 9"));
-    assert_eq!(
-        read(&[("SUBREQUEST_BUDGET", "9")])
-            .unwrap()
-            .timing
-            .calls_per_invocation(),
-        1
-    );
+    let smallest = read(&[("SUBREQUEST_BUDGET", "9")]).unwrap();
+    assert_eq!(smallest.timing.rows_per_invocation(), 1);
 }
 
 #[test]

@@ -8,11 +8,10 @@ use super::policy::Policy;
 use super::read::{Lookup, SettingError, TimingError, number};
 use crate::mail::time::pace::Lane;
 use crate::mail::time::window::ProviderWindow;
+use crate::ports::subrequests::{CONSUMER, Subrequests};
 
 /// Messages in one batch of the queue, rows in one claim, rows in one page of the relay: the platform's own limit.
 pub const BATCH_MAX: usize = 100;
-/// Requests of one invocation that are kept for the database: three round trips, their repetitions, and unreadable input.
-pub const DATABASE_SUBREQUESTS: u32 = 8;
 /// The platform ends a consumer after 15 minutes, so no attempt goes on longer.
 const LEASE_MS_MAX: u64 = 14 * 60 * 1_000;
 /// The shortest lease that any other settings allow: one call, two requests to the database and the margin.
@@ -100,7 +99,7 @@ impl Timing {
                 length: ms("PROVIDER_WINDOW_MS", 86_400_000, (0, 604_800_000))?,
                 margin: ms("PROVIDER_WINDOW_MARGIN_MS", 3_600_000, (0, 86_400_000))?,
             },
-            subrequest_budget: count("SUBREQUEST_BUDGET", 50, (u64::from(DATABASE_SUBREQUESTS) + 1, 10_000))?,
+            subrequest_budget: count("SUBREQUEST_BUDGET", 50, (CONSUMER.saturating_as::<u64>() + 1, 10_000))?,
             isolated_crashes_max: count("LONE_DEATHS_MAX", 5, (1, 100))?,
             pending_grace: ms("PENDING_GRACE_MS", 30_000, (10, 600_000))?,
             enqueued_patience: ms("ENQUEUED_PATIENCE_MS", 600_000, (10, 86_400_000))?,
@@ -183,16 +182,15 @@ impl Timing {
         self.calls_at_once.min(CONNECTIONS_MAX)
     }
 
-    /// How many provider calls one invocation may make.
-    pub fn calls_per_invocation(&self) -> usize {
-        self.subrequest_budget
-            .saturating_sub(DATABASE_SUBREQUESTS)
-            .saturating_as::<usize>()
+    /// A full counter, for an invocation that begins.
+    pub(crate) fn subrequests(&self) -> Subrequests {
+        let left = self.subrequest_budget.saturating_as();
+        Subrequests { left }
     }
 
     /// How many rows one invocation claims at most.
     pub fn rows_per_invocation(&self) -> usize {
-        self.calls_per_invocation().min(BATCH_MAX)
+        self.subrequests().beyond(CONSUMER).min(BATCH_MAX)
     }
 
     /// Time between the slots of two ordinary calls to the provider, in ms; 0 for no limit.

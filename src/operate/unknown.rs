@@ -7,7 +7,6 @@ use serde::Deserialize;
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent, time};
 use crate::config::Config;
-use crate::config::timing::DATABASE_SUBREQUESTS;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Haste;
 use crate::db::publish::Reservation;
@@ -21,6 +20,7 @@ use crate::mail::id::{is_message_id, outbox_id};
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::database::DatabaseError;
+use crate::ports::subrequests::CONSUMER;
 use crate::ports::{Clock as _, World};
 
 /// The longest that an operator waits for a look-up: the pace's wait and a few calls that time out.
@@ -263,7 +263,7 @@ async fn look_up<W: World>(
     id: &str,
     attribution: &Attribution<'_>,
 ) -> Result<Response, DatabaseError> {
-    let calls = config.timing.subrequest_budget.saturating_sub(DATABASE_SUBREQUESTS);
+    let calls = az::saturating_cast(config.timing.subrequests().beyond(CONSUMER));
     let look_up_request = LookUpRequest {
         attribution: Some(attribution),
         // A dry run makes no calls, because calls and slots of the pace cannot be rolled back.

@@ -6,14 +6,13 @@
 use serde_json::{Value, json};
 
 use crate::config::Config;
-use crate::db::watch::alarms::{Raised, record_post};
+use crate::db::watch::alarms::{Posted, Raised, record_post};
 use crate::mail::alarm::Alarm;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
+use crate::ports::subrequests::{ALARMS, Subrequests};
 use crate::ports::{AlarmSink as _, Clock as _, Field, Level, Log as _, World};
 
-/// The most subrequests that [`post`] makes: the post, and the record of its result.
-pub(crate) const POST_SUBREQUESTS: u32 = 2;
 /// The longest message, in characters: Discord refuses more, and other chats take more.
 const MESSAGE_CHARS_MAX: usize = 2_000;
 
@@ -34,18 +33,24 @@ pub(crate) fn log<W: World>(world: &W, alarms: &[Raised]) {
     }
 }
 
-/// Posts the alarms to `ALARM_URL`, and records whether it took them.
-pub(crate) async fn post<W: World>(world: &W, config: &Config, alarms: &[Raised]) {
-    let Some(url) = config.alarm_url.as_deref().filter(|_| !alarms.is_empty()) else {
+/// Posts the alarms to `ALARM_URL`, and records whether it took them. If no subrequests are left for that, the next tick does it.
+pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, alarms: &[Raised]) {
+    let Some(url) = config
+        .alarm_url
+        .as_deref()
+        .filter(|_| !alarms.is_empty() && subrequests.try_take(ALARMS))
+    else {
         return;
     };
     let body = body(url, &config.sender.environment, alarms);
-    let is_taken = world.alarm_sink().post(url, &body.to_string()).await;
-    if !is_taken {
+    let posted = if world.alarm_sink().post(url, &body.to_string()).await {
+        Posted::Taken
+    } else {
         let fields = [("saidAgain", Field::Number(1))];
         world.log().write(Level::Warn, LogCode::AlarmsNotCarried, &fields);
-    }
-    if let Err(error) = record_post(world.database(), alarms, is_taken, world.clock().now()).await {
+        Posted::Failed
+    };
+    if let Err(error) = record_post(world.database(), alarms, posted, world.clock().now()).await {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
 }

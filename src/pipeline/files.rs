@@ -18,6 +18,7 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::message::attachment::Bytes;
 use crate::mail::problem::Problem;
 use crate::ports::file_store::{FileStore, StoreError};
+use crate::ports::subrequests::{FILE_SWEEP, Subrequests};
 use crate::ports::{Clock as _, Log as _, World};
 
 /// Requests to the store that run at once: the platform's limit for an invocation.
@@ -30,8 +31,6 @@ const WRITING_TIME_MAX: Duration = Duration::from_secs(600);
 const SWEEP_OBJECTS_MAX: usize = 200;
 /// Keys that the store deletes in one request.
 const DELETED_KEYS_MAX: usize = 1_000;
-/// Requests to the database that a sweep may need. Those to the store have a limit of their own, which is far wider.
-pub(crate) const SWEEP_SUBREQUESTS: u32 = 2;
 
 /// The key of a file's object. It begins with the environment, so that two environments never delete each other's files.
 pub(crate) fn object_key(config: &Config, mail_id: &str, position: usize) -> String {
@@ -80,9 +79,11 @@ pub(crate) async fn delete_unnamed<W: World>(world: &W, keys: &[String]) -> bool
     keys.is_empty() || ask_and_delete(world, keys, None).await
 }
 
-/// Deletes the next objects that no row names. Returns how many requests it may have made to the database.
-pub(crate) async fn sweep<W: World>(world: &W, config: &Config) -> u32 {
-    let Some(store) = world.file_store() else { return 0 };
+/// Deletes the next objects that no row names.
+pub(crate) async fn sweep<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests) {
+    let Some(store) = world.file_store().filter(|_| subrequests.has(FILE_SWEEP)) else {
+        return;
+    };
     let prefix = format!("{}/", config.sender.environment);
     let mut listed = store.list(&prefix, "", SWEEP_OBJECTS_MAX).await;
     let has_pages = listed.as_ref().is_ok_and(|page| page.has_more);
@@ -94,7 +95,7 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config) -> u32 {
     }
     let Ok(page) = listed else {
         log_failure(world, "list");
-        return u32::from(has_pages);
+        return subrequests.take(usize::from(has_pages));
     };
     let last = page
         .objects
@@ -107,11 +108,10 @@ pub(crate) async fn sweep<W: World>(world: &W, config: &Config) -> u32 {
         .into_iter()
         .filter(|object| object.written_at <= written_until);
     let keys: Vec<String> = old.map(|object| object.key).collect();
-    if keys.is_empty() && !has_pages {
-        return 0;
+    if !keys.is_empty() || has_pages {
+        subrequests.take(FILE_SWEEP);
+        ask_and_delete(world, &keys, has_pages.then(|| last.unwrap_or_default()).as_deref()).await;
     }
-    ask_and_delete(world, &keys, has_pages.then(|| last.unwrap_or_default()).as_deref()).await;
-    SWEEP_SUBREQUESTS
 }
 
 async fn ask_and_delete<W: World>(world: &W, keys: &[String], sweep_after: Option<&str>) -> bool {

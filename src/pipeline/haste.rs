@@ -3,10 +3,10 @@
 use core::time::Duration;
 
 use crate::config::Config;
-use crate::config::timing::DATABASE_SUBREQUESTS;
 use crate::db::intake::record::NewIntent;
 use crate::db::publish::Haste;
 use crate::mail::time::Millis;
+use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
 
 /// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after an answer has little time.
 const BYTES_MAX: usize = 1024 * 1024;
@@ -15,8 +15,6 @@ const BYTES_MAX: usize = 1024 * 1024;
 pub(super) const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
 /// The least of that time that must be left for the database and the pace, beside one call.
 const SPARE_TIME_MIN: Duration = Duration::from_secs(3);
-/// The subrequests that the invocation needs for other things: the intake, two publications, and the start of the webhook.
-pub(super) const OTHER_SUBREQUESTS: u32 = 12;
 
 /// Decides for one of a request's `mails`. An urgent one leaves at once, and so may the only mail of a request to Resend's API.
 pub(super) fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Millis) -> Haste {
@@ -25,7 +23,7 @@ pub(super) fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Mill
     let is_single = intent.via_emails && mails == 1;
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);
-    let has_a_call = timing.subrequest_budget > OTHER_SUBREQUESTS + DATABASE_SUBREQUESTS;
+    let has_a_call = timing.subrequests().has(INTAKE + CONSUMER + REQUEST);
     if !(is_urgent || is_single) || !is_due || intent.letter_bytes > BYTES_MAX {
         Haste::None
     } else if !has_time || !has_a_call {

@@ -1,8 +1,7 @@
 //! The pipeline of a mail: `intake` records it, `publish` puts it into the queue, `consume` sends it, and `receipts`
 //! records the provider's events. `app_events` tells the app. `relay` runs each minute and picks up whatever was left.
 //!
-//! `docs/glossary.md` explains the released words that the names here use. A *subrequest* is one outgoing request of an
-//! invocation, to the database, the queue or a provider; the platform limits their number.
+//! `docs/glossary.md` explains the released words that the names here use.
 //!
 //! # The way of a mail's fields
 //!

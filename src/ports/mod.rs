@@ -11,6 +11,7 @@ pub mod database;
 pub mod file_store;
 pub mod intl;
 pub mod memory;
+pub(crate) mod subrequests;
 pub mod webhook;
 
 use core::time::Duration;

@@ -99,6 +99,25 @@ async fn neither_full_batches_nor_a_small_budget_nor_a_pause_keep_back_a_mail_th
     }
 }
 
+/// Without keys each call has a round, and so a transaction, of its own.
+#[tokio::test]
+async fn mails_that_run_alone_get_only_the_subrequests_that_the_rounds_have_left() {
+    let settings = [
+        ("SUBREQUEST_BUDGET", "50"),
+        ("PROVIDER_WINDOW_MS", "0"),
+        ("CALLS_AT_ONCE", "1"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    let ids = world.notices(23).await;
+    let ids: Vec<&str> = ids.iter().map(String::as_str).collect();
+    die_after(&world, &ids[..4], 1).await;
+    world.clock.advance(CLAIM_OVER);
+    world.transport.take_requests();
+    world.deliver_ids(&ids).await;
+    let used = world.transport.take_requests() + world.mailer.calls();
+    assert!(used <= 50 && world.mailer.calls() > 19, "{used} requests");
+}
+
 /// The provider remembers no key here, so whatever was under way when the worker died stays unknown.
 #[tokio::test]
 async fn without_keys_a_death_leaves_no_more_unknown_mails_than_are_called_at_once() {

@@ -63,19 +63,34 @@ impl FromRow for Delivery {
     }
 }
 
+/// The result of a lease.
+#[derive(Default)]
+pub struct Leased {
+    /// One for each endpoint that was asked.
+    pub shares: Vec<Share>,
+    /// Whether more new events follow.
+    pub has_more_events: bool,
+}
+
+/// What a lease has for one endpoint.
+pub struct Share {
+    /// The endpoint's position in the settings.
+    pub endpoint: usize,
+    /// Its leased deliveries.
+    pub deliveries: Vec<Delivery>,
+    /// Whether more may be due.
+    pub has_more: bool,
+}
+
 #[derive_with(row)]
 struct Taken {
     has_more: bool,
 }
 
-/// Turns new events into deliveries, and leases those that are due. Returns them for each endpoint that is asked, and whether more new events
-/// follow.
+/// Turns new events into deliveries, and leases those that are due.
 ///
 /// Not repeatable: after a lost answer the lease runs out.
-pub async fn lease(
-    database: &impl Database,
-    request: &LeaseRequest<'_>,
-) -> Result<(Vec<Vec<Delivery>>, bool), DatabaseError> {
+pub async fn lease(database: &impl Database, request: &LeaseRequest<'_>) -> Result<Leased, DatabaseError> {
     let LeaseRequest { token, now, until, .. } = *request;
     let mut transaction = TransactionBuilder::write();
     start_feed(&mut transaction, request.kept_since);
@@ -117,11 +132,20 @@ pub async fn lease(
         )));
     }
     let results = transaction.run(database).await?;
-    let leased: Result<_, _> = handles.iter().map(|handle| results.all(handle)).collect();
-    Ok((
-        leased?,
-        results.first(&taken)?.is_some_and(|Taken { has_more }| has_more),
-    ))
+    let mut shares = Vec::new();
+    for (&endpoint, handle) in request.asked.iter().zip(&handles) {
+        let deliveries = results.all(handle)?;
+        shares.push(Share {
+            endpoint,
+            has_more: deliveries.len() >= request.rows_max,
+            deliveries,
+        });
+    }
+    let has_more_events = results.first(&taken)?.is_some_and(|Taken { has_more }| has_more);
+    Ok(Leased {
+        shares,
+        has_more_events,
+    })
 }
 
 /// A delivery that failed, or that was not tried.

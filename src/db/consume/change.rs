@@ -85,7 +85,7 @@ pub(in crate::db) fn add(
     token: &str,
     now: Millis,
     changes: &[Change],
-    is_probing: bool,
+    probed_pauses: &[String],
 ) -> Option<Handle<MailState>> {
     let those = |is_meant: fn(&Change) -> bool| {
         let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
@@ -119,7 +119,7 @@ pub(in crate::db) fn add(
     if let Some(accepted) = &accepted {
         transaction.add_all(crate::db::receipts::events::joined_by(accepted, now));
     }
-    if is_probing {
+    if !probed_pauses.is_empty() {
         transaction.add(query!("consume/lift_pauses", changes = all, token = token));
     }
     Some(states)
@@ -134,8 +134,8 @@ pub(in crate::db) fn read(
 }
 
 /// Whether these changes of a claim need [`update_pauses`]: only if it probes a pause, or puts a mail aside for one.
-pub(in crate::db) fn concern_pauses(changes: &[Change], is_probing: bool) -> bool {
-    is_probing || changes.iter().any(|change| Cause::Paused == change.cause)
+pub(in crate::db) fn concern_pauses(changes: &[Change], probed_pauses: &[String]) -> bool {
+    !probed_pauses.is_empty() || changes.iter().any(|change| Cause::Paused == change.cause)
 }
 
 /// Gives back the claim's unused probes, and wakes the mails that no pause holds any more. Returns the handle of their ids. This

@@ -193,8 +193,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     let changed = request.changes.iter().map(|change| change.id.as_str());
     let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let is_probing = !request.probed_pauses.is_empty();
-    let changed = change::add(&mut transaction, token, now, request.changes, is_probing);
+    let changed = change::add(&mut transaction, token, now, request.changes, request.probed_pauses);
     transaction.add(query!(
         "consume/freeze",
         mails = &mails,
@@ -211,7 +210,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             now = now
         ));
     }
-    if is_probing {
+    if !request.probed_pauses.is_empty() {
         let scopes = json(&request.probed_pauses);
         transaction.add(query!(
             "consume/start_probe",
@@ -234,7 +233,7 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     }
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
     let standings = transaction.fetch(standing::of(&opened, token, now));
-    if change::concern_pauses(request.changes, is_probing) {
+    if change::concern_pauses(request.changes, request.probed_pauses) {
         change::update_pauses(&mut transaction, &all, token, now);
     }
     let results = transaction.run(database).await?;

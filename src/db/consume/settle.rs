@@ -72,10 +72,10 @@ pub async fn settle(
     now: Millis,
     changes: &[Change],
     pause: Option<&NewPause>,
-    is_probing: bool,
+    probed_pauses: &[String],
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let states = change::add(&mut transaction, token, now, changes, is_probing);
+    let states = change::add(&mut transaction, token, now, changes, probed_pauses);
     let pause = pause.map(|pause| {
         transaction.add(query!(
             "consume/pause",
@@ -108,7 +108,7 @@ pub async fn settle(
         ));
     }
     // All answers are evaluated, so a probe that this claim still holds has proved nothing.
-    let concerns_pauses = pause.is_some() || change::concern_pauses(changes, is_probing);
+    let concerns_pauses = pause.is_some() || change::concern_pauses(changes, probed_pauses);
     let woken = concerns_pauses.then(|| change::update_pauses(&mut transaction, &[], token, now));
     let results = transaction.run(database).await?;
     let pause = match pause {

@@ -155,6 +155,15 @@ fn all(now: Option<Millis>) -> Statement {
     query!("watch/alarms", now = now)
 }
 
+/// The result of a post of alarms.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Posted {
+    /// `ALARM_URL` has accepted it.
+    Taken,
+    /// It was refused, or got no answer.
+    Failed,
+}
+
 /// Records the result of posting these alarms. The next tick posts them again if the post failed, without logging them
 /// again.
 ///
@@ -163,7 +172,7 @@ fn all(now: Option<Millis>) -> Statement {
 pub async fn record_post(
     database: &impl Database,
     alarms: &[Raised],
-    is_taken: bool,
+    posted: Posted,
     now: Millis,
 ) -> Result<(), DatabaseError> {
     let codes: Vec<&str> = alarms.iter().map(|alarm| alarm.code.as_str()).collect();
@@ -171,7 +180,7 @@ pub async fn record_post(
     transaction.add(query!(
         "watch/post_alarms",
         codes = json(&codes),
-        is_taken = is_taken,
+        is_taken = posted == Posted::Taken,
         now = now
     ));
     transaction.run(database).await?;

@@ -1,13 +1,13 @@
 //! Runs the consumer right after the answer to a request, for mails that must not wait for the queue.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
 
 use super::ack_or_retry::AckOrRetry;
-use super::run::{MessageOutcome, Run};
+use super::run::{ClaimKind, MessageOutcome, Run};
 use crate::config::Config;
 use crate::db::publish::{Haste, Reservation};
-use crate::pipeline::haste::{CLAIM_TIME_MAX, OTHER_SUBREQUESTS};
+use crate::pipeline::haste::CLAIM_TIME_MAX;
+use crate::ports::subrequests::INTAKE;
 use crate::ports::{Clock as _, World};
 
 /// A mail that is not urgent is claimed only if the pace has a slot this soon.
@@ -22,27 +22,23 @@ pub(in crate::pipeline) async fn send_at_once<W: World>(
 ) -> Vec<(String, u32)> {
     let at_once = mails.iter().filter(|mail| mail.haste >= Haste::IfRoom);
     let ids: Vec<&str> = at_once.map(|mail| mail.id.as_str()).collect();
-    let room_by = match mails.iter().map(|mail| mail.haste).max() {
-        Some(Haste::Urgent) => None,
-        Some(Haste::IfRoom) => Some(world.clock().now().plus(ROOM_WITHIN)),
+    let kind = match mails.iter().map(|mail| mail.haste).max() {
+        Some(Haste::Urgent) => ClaimKind::Ordinary,
+        Some(Haste::IfRoom) => ClaimKind::IfRoomBy(world.clock().now().plus(ROOM_WITHIN)),
         _ => return Vec::new(),
     };
-    let mut config = config.clone();
-    config.timing.claim_time = config.timing.claim_time.min(CLAIM_TIME_MAX);
-    config.timing.subrequest_budget = config.timing.subrequest_budget.saturating_sub(OTHER_SUBREQUESTS);
-    let (timing, config) = (config.timing, &config);
-    let (run, calls_max) = (Run { world, config }, timing.calls_per_invocation());
-    let Some((claimed, claim)) = run.claim(&ids, calls_max, false, room_by).await else {
+    let mut subrequests = config.timing.subrequests();
+    subrequests.take(INTAKE);
+    let mut run = Run::new(world, config, subrequests);
+    run.claim_time = run.claim_time.min(CLAIM_TIME_MAX);
+    let Some((claimed, claim)) = run.claim(&ids, kind).await else {
         return Vec::new();
     };
     let held: Vec<String> = claimed.mails.iter().map(|mail| mail.id.clone()).collect();
-    let mut outcomes = BTreeMap::new();
-    run.send(claimed, false, calls_max, &claim, &mut outcomes).await;
-    let retried = held.into_iter().filter_map(|id| match outcomes.get(&id)? {
-        MessageOutcome::Decided(AckOrRetry::Retry { delay_seconds }) => Some((id, *delay_seconds)),
-        MessageOutcome::Decided(AckOrRetry::Acknowledge) | MessageOutcome::Unfinished | MessageOutcome::MailMissing => {
-            None
-        }
+    run.send(claimed, &claim, run.calls_max).await;
+    let retried = held.into_iter().filter_map(|id| match run.outcomes.get(&id) {
+        Some(MessageOutcome::Decided(AckOrRetry::Retry { delay_seconds })) => Some((id, *delay_seconds)),
+        _ => None,
     });
     retried.collect()
 }

@@ -41,11 +41,7 @@ const ZONE_MISSING_WAIT: Duration = Duration::from_secs(60);
 pub(super) struct CallResults {
     /// The changes to the mails' states that are not written yet.
     pub(super) changes: Vec<Change>,
-    /// The most calls that the round can have made.
-    pub(super) calls: usize,
     pub(super) pause: Option<NewPause>,
-    /// Whether the claim probes a pause.
-    pub(super) is_probing: bool,
     /// The providers that must not be called again under this claim, and why.
     pub(super) stopped: BTreeMap<&'static str, NotCalled>,
 }
@@ -92,7 +88,6 @@ pub(super) async fn call_all<W: World>(
         pause: RefCell::default(),
         next_call_at: RefCell::default(),
     };
-    let calls = round.len();
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
     for (request, planned_at, lane) in round {
@@ -123,9 +118,7 @@ pub(super) async fn call_all<W: World>(
     };
     CallResults {
         changes,
-        calls,
         pause: shared.pause.into_inner(),
-        is_probing: !probed_pauses.is_empty(),
         stopped: shared.cooldowns.into_inner().into_iter().filter_map(paused).collect(),
     }
 }

@@ -129,12 +129,11 @@ pub(super) fn not_called(context: &MailContext<'_>, reason: NotCalled, timing: &
         NotCalled::InvocationFull => retry(with_error(base(Cause::InvocationFull)), context, SHORT_WAIT, timing),
         NotCalled::CoolingDown { until, paused } => {
             let wait = throttled_wait(context, until.since(context.now), timing);
-            retry(
-                paused_if(paused, with_error(base(Cause::ProviderBraked))),
-                context,
-                wait,
-                timing,
-            )
+            let mut change = with_error(base(Cause::ProviderBraked));
+            if paused {
+                change.cause = Cause::Paused.as_str();
+            }
+            retry(change, context, wait, timing)
         }
     }
 }
@@ -159,7 +158,10 @@ pub(super) fn after_answer(
         ..change
     };
     // If the answer starts a pause, this mail gets the cause `paused` too, so that the pause's end wakes it.
-    let pauses = pause_of(answer, timing).is_some();
+    let held = |outcome, code| Change {
+        cause: pause_of(answer, timing).map_or(code, |_| Cause::Paused.as_str()),
+        ..base(outcome, code)
+    };
     match answer {
         Answer::Accepted { message_id } => Change {
             message_id: Some(message_id.clone()),
@@ -216,21 +218,11 @@ pub(super) fn after_answer(
                 ThrottleKind::Month => Cause::ProviderMonthQuota,
             };
             let wait = throttled_wait(context, *wait, timing);
-            retry(
-                paused_if(pauses, base(Outcome::Throttled, code.as_str())),
-                context,
-                wait,
-                timing,
-            )
+            retry(held(Outcome::Throttled, code.as_str()), context, wait, timing)
         }
         Answer::Misconfigured { code } => {
             let wait = spread(timing.pause, timing.backoff_base, context.random);
-            retry(
-                paused_if(pauses, base(Outcome::NotSent, code.as_str())),
-                context,
-                wait,
-                timing,
-            )
+            retry(held(Outcome::NotSent, code.as_str()), context, wait, timing)
         }
         Answer::InProgress { wait } => {
             let base = base(Outcome::InProgress, Cause::ProviderInProgress.as_str());
@@ -320,11 +312,6 @@ pub(super) fn retry(base: Change, context: &MailContext<'_>, wait: Duration, tim
 fn with_error(change: Change) -> Change {
     let error = Some(change.cause);
     Change { error, ..change }
-}
-
-fn paused_if(paused: bool, change: Change) -> Change {
-    let cause = if paused { Cause::Paused.as_str() } else { change.cause };
-    Change { cause, ..change }
 }
 
 /// Adjusts the change of a mail whose call went to a former provider of its family. That provider's answers do not

@@ -35,15 +35,14 @@ pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedM
     }
 
     let ids: Vec<&str> = by_id.keys().map(String::as_str).collect();
-    let mut outcomes = BTreeMap::new();
+    let mut run = Run::new(world, config, config.timing.subrequests());
     if !ids.is_empty() {
-        let run = Run { world, config };
-        outcomes = run.process(&ids).await;
+        run.process(&ids).await;
     }
     for (id, indexes) in &by_id {
         for index in indexes {
             let attempts = messages.get(*index).map_or(1, |message| message.attempts);
-            let decision = match outcomes.get(id.as_str()) {
+            let decision = match run.outcomes.get(id.as_str()) {
                 Some(MessageOutcome::Decided(decision)) => *decision,
                 Some(MessageOutcome::Unfinished) => redelivery_delay(attempts),
                 // The envelope names a mail that does not exist. It is parked for an operator below.
@@ -54,7 +53,7 @@ pub async fn consume<W: World>(world: &W, config: &Config, messages: &[ReceivedM
     }
     let orphans: Vec<usize> = by_id
         .iter()
-        .filter(|(id, _)| matches!(outcomes.get(id.as_str()), Some(MessageOutcome::MailMissing)))
+        .filter(|(id, _)| matches!(run.outcomes.get(id.as_str()), Some(MessageOutcome::MailMissing)))
         .flat_map(|(_, indexes)| indexes.iter().copied())
         .collect();
     for (index, decision) in crate::pipeline::unreadable::park_orphans(world, "queue", messages, &orphans).await {

@@ -306,13 +306,20 @@ impl ClaimedMail {
         self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)
     }
 
-    /// With which other mails of its family it may share a batch request: with all (`Some(None)`), with those of the batch that it
-    /// came in, or with none.
-    pub(super) fn shares_with(&self) -> Option<Option<&String>> {
+    /// With which other mails of its family it may share a batch request; `None` if with none.
+    pub(super) fn shares_with(&self) -> Option<SharesWith> {
         match (self.family?.batch, &self.mail.batch_of) {
             _ if self.mail.goes_alone || self.has_files => None,
-            (true, _) => Some(None),
-            (false, batch_of) => batch_of.as_ref().map(Some),
+            (true, _) => Some(SharesWith::All),
+            (false, batch_of) => batch_of.clone().map(SharesWith::ItsBatch),
         }
     }
+}
+
+/// The mails of its family with which a mail may share a call.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum SharesWith {
+    All,
+    /// Those of the batch that it came in.
+    ItsBatch(String),
 }

@@ -1,7 +1,7 @@
 //! Splits the requests of a claim into rounds. A round is one transaction that opens attempts, followed by their calls.
 
 use super::request::ProviderRequest;
-use crate::config::Config;
+use super::run::Run;
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 
@@ -15,9 +15,9 @@ pub(super) struct RoundPlan {
 /// Puts all requests into one round, except those that could not be repeated after a crash, because the provider's
 /// window closes within the lease. A crash would make all their open attempts `unknown`, so they go in small rounds of
 /// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`.
-pub(super) fn plan(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, config: &Config) -> RoundPlan {
-    let timing = &config.timing;
-    let lease_end = now.plus(timing.claim_time);
+pub(super) fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
+    let (config, timing) = (run.config, &run.config.timing);
+    let lease_end = now.plus(run.claim_time);
     let (mut repeatable, risky): (Vec<ProviderRequest>, Vec<ProviderRequest>) =
         ready.into_iter().partition(|request| {
             let key_first_seen_at = request.key_first_seen_at().unwrap_or(now);

@@ -12,7 +12,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
-use crate::ports::database::DatabaseError;
+use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most bytes of letters, attachments and frozen requests that one claim reads: the answer must fit into a Worker's
@@ -22,8 +22,6 @@ const CLAIM_BYTES_MAX: usize = 4 * 1024 * 1024;
 const POISON_MESSAGES_MAX: usize = 4;
 /// The most by which slots are planned ahead to allow for the round trip that opens the attempts.
 const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
-/// The subrequests of one poison message: claim, open, call, settle.
-const POISON_MESSAGE_SUBREQUESTS: usize = 4;
 
 /// What the consumer has found out about the queue messages of one mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,8 +34,20 @@ pub(super) enum MessageOutcome {
     MailMissing,
 }
 
+/// Which of the mails that are due a claim takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum ClaimKind {
+    /// All but poison messages.
+    Ordinary,
+    /// The same, if the pace has a slot by then and few other mails are claimed.
+    IfRoomBy(Millis),
+    /// Only a poison message.
+    Isolated,
+}
+
 /// A lease on some mails. Only the holder of its token may change them, until it ends.
 pub(super) struct Claim {
+    pub(super) kind: ClaimKind,
     pub(super) token: String,
     pub(super) ends: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
@@ -48,64 +58,71 @@ pub(super) struct Claim {
 pub(super) struct Run<'a, W> {
     pub(super) world: &'a W,
     pub(super) config: &'a Config,
+    /// How long its claims last.
+    pub(super) claim_time: Duration,
+    pub(super) subrequests: Subrequests,
+    /// The most calls that it plans.
+    pub(super) calls_max: usize,
+    /// What it has found out, by the mail's id.
+    pub(super) outcomes: BTreeMap<String, MessageOutcome>,
 }
 
-impl<W: World> Run<'_, W> {
-    /// Claims, sends and settles these mails. Returns an outcome for each id.
-    pub(super) async fn process(&self, ids: &[&str]) -> BTreeMap<String, MessageOutcome> {
-        let mut outcomes = BTreeMap::new();
-        outcomes.extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::Unfinished)));
-        let timing = &self.config.timing;
-        let calls_max = timing.calls_per_invocation();
-        let Some((claimed, claim)) = self.claim(ids, calls_max, false, None).await else {
-            return outcomes;
+impl<'a, W: World> Run<'a, W> {
+    pub(super) fn new(world: &'a W, config: &'a Config, mut subrequests: Subrequests) -> Self {
+        let calls_max = subrequests.beyond(CONSUMER);
+        // For parking, and one to spare.
+        subrequests.take(REPEATED);
+        Self {
+            world,
+            config,
+            claim_time: config.timing.claim_time,
+            subrequests,
+            calls_max,
+            outcomes: BTreeMap::new(),
+        }
+    }
+
+    /// Claims, sends and settles these mails. Afterwards each id has an outcome.
+    pub(super) async fn process(&mut self, ids: &[&str]) {
+        self.outcomes
+            .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::Unfinished)));
+        let Some((claimed, claim)) = self.claim(ids, ClaimKind::Ordinary).await else {
+            return;
         };
-        let poison_ids = self.decide_unclaimed(ids, &claimed, &mut outcomes);
+        let poison_ids = self.decide_unclaimed(ids, &claimed);
         // What the claim counted as one call may become several, one batch for each UTC offset. So the subrequests of
         // one poison message are reserved.
-        let reserved = if poison_ids.is_empty() {
-            0
-        } else {
-            POISON_MESSAGE_SUBREQUESTS
-        };
+        let reserved = if poison_ids.is_empty() { 0 } else { POISON_MESSAGE };
         let calls = self
-            .send(
-                claimed,
-                false,
-                calls_max.saturating_sub(reserved).max(1),
-                &claim,
-                &mut outcomes,
-            )
+            .send(claimed, &claim, self.calls_max.saturating_sub(reserved).max(1))
             .await;
-
-        let mut left = calls_max.saturating_sub(calls) / POISON_MESSAGE_SUBREQUESTS;
-        if calls == 0 {
-            // If no call was made, the subrequests are enough for one poison message, even on the smallest plan.
-            left = left.max(1);
-        }
-        for id in poison_ids.iter().take(left.min(POISON_MESSAGES_MAX)) {
-            if let Some((claimed, claim)) = self.claim(&[id], 1, true, None).await {
-                self.decide_unclaimed(&[id], &claimed, &mut outcomes);
-                self.send(claimed, true, calls_max, &claim, &mut outcomes).await;
+        // If no call was made, the subrequests are enough for one poison message, even on the smallest plan.
+        let planned = (self.calls_max.saturating_sub(calls) / POISON_MESSAGE).max(usize::from(calls == 0));
+        for id in poison_ids.iter().take(planned.min(POISON_MESSAGES_MAX)) {
+            // Further rounds and settles may have taken what was planned for it.
+            if self.subrequests.has(POISON_MESSAGE)
+                && let Some((claimed, claim)) = self.claim(&[id], ClaimKind::Isolated).await
+            {
+                self.decide_unclaimed(&[id], &claimed);
+                self.send(claimed, &claim, self.calls_max).await;
             }
         }
-        outcomes
     }
 
     /// Step 1. `None` if the database failed.
-    pub(super) async fn claim(
-        &self,
-        ids: &[&str],
-        calls_max: usize,
-        alone: bool,
-        room_by: Option<Millis>,
-    ) -> Option<(Claimed<'_>, Claim)> {
+    pub(super) async fn claim(&mut self, ids: &[&str], kind: ClaimKind) -> Option<(Claimed<'a>, Claim)> {
         let timing = &self.config.timing;
         let now = self.world.clock().now();
         let mut lease = Claim {
+            kind,
             token: claim_token(self.world.random()),
-            ends: now.plus(timing.claim_time),
+            ends: now.plus(self.claim_time),
             took: Duration::ZERO,
+        };
+        let (calls_max, room_by) = match kind {
+            ClaimKind::Ordinary => (self.calls_max, None),
+            ClaimKind::IfRoomBy(at) => (self.calls_max, Some(at)),
+            ClaimKind::Isolated => (1, None),
         };
         let calls_max = calls_max.clamp(1, BATCH_MAX);
         let request = ClaimRequest {
@@ -115,47 +132,41 @@ impl<W: World> Run<'_, W> {
             expires_at: lease.ends,
             relay_at: lease.ends.plus(timing.skew),
             calls_max,
-            calls_beside_poison: timing
-                .calls_per_invocation()
-                .saturating_sub(POISON_MESSAGE_SUBREQUESTS)
-                .clamp(1, calls_max),
+            calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE).clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,
-            alone,
+            alone: kind == ClaimKind::Isolated,
             room_by,
             batch_families: &self.config.batch_families(),
         };
+        self.subrequests.take(REQUEST);
         match claim(self.world.database(), &request, self.config.program()).await {
             Ok(claimed) => {
                 lease.took = self.world.clock().now().since(now).min(ROUND_TRIP_LEAD_MAX);
                 Some((claimed, lease))
             }
             Err(error) => {
-                self.log_database_error(LogCode::ClaimFailed, &error);
+                self.world.log().warn(LogCode::ClaimFailed, error.code());
                 None
             }
         }
     }
 
     /// Sets a first outcome for every id from the state that the claim read. Returns the ids of the poison messages.
-    fn decide_unclaimed(
-        &self,
-        ids: &[&str],
-        claimed: &Claimed<'_>,
-        outcomes: &mut BTreeMap<String, MessageOutcome>,
-    ) -> Vec<String> {
+    fn decide_unclaimed(&mut self, ids: &[&str], claimed: &Claimed<'_>) -> Vec<String> {
         let now = self.world.clock().now();
         let timing = &self.config.timing;
-        outcomes.extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
+        self.outcomes
+            .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::MailMissing)));
         // A batch request is isolated as a whole, and claiming one of its mails claims them all.
         let (mut poison_ids, mut requests) = (Vec::new(), BTreeSet::new());
         for mail in &claimed.standings {
             let decision = if mail.is_ours {
                 // Unless the settle decides otherwise, the message comes again after the claim's end.
-                ack_or_retry::retry_after(timing.claim_time.saturating_add(timing.skew))
+                ack_or_retry::retry_after(self.claim_time.saturating_add(timing.skew))
             } else {
                 ack_or_retry::for_unclaimed_mail(mail, now, timing)
             };
-            outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
+            self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
             if !mail.is_ours
                 && must_run_isolated(mail, now)
                 && mail.request_id.as_ref().is_none_or(|request| requests.insert(request))
@@ -167,19 +178,15 @@ impl<W: World> Run<'_, W> {
     }
 
     /// Logs the mails that others have claimed or changed since our claim, and decides about their messages.
-    pub(super) fn report_lost_claims(&self, states: &[MailState], outcomes: &mut BTreeMap<String, MessageOutcome>) {
+    pub(super) fn report_lost_claims(&mut self, states: &[MailState]) {
         let now = self.world.clock().now();
         for mail in states.iter().filter(|mail| !mail.is_ours) {
             let decision = ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing);
-            outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
+            self.outcomes.insert(mail.id.clone(), MessageOutcome::Decided(decision));
             self.world
                 .log()
                 .write(Level::Warn, LogCode::ClaimLost, &[("outboxId", Field::Id(&mail.id))]);
         }
-    }
-
-    pub(super) fn log_database_error(&self, code: LogCode, error: &DatabaseError) {
-        self.world.log().warn(code, error.code());
     }
 }
 

@@ -1,7 +1,6 @@
 //! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
 
 use super::batch_requests::merge_into_batches;
 use super::calls::{CallResults, call_all};
@@ -10,7 +9,7 @@ use super::next_state::{NotCalled, behind_a_probe, not_called};
 use super::render::render_all;
 use super::request::{ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
-use super::run::{Claim, MessageOutcome, Run};
+use super::run::{Claim, ClaimKind, Run};
 use super::send_or_wait::{is_probe, select_requests};
 use super::slots::{Pace, Slot};
 use crate::db::consume::change::Change;
@@ -21,19 +20,12 @@ use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::DatabaseError;
 use crate::ports::memory::holding;
-use crate::ports::{Clock as _, World, random_number};
+use crate::ports::subrequests::REQUEST;
+use crate::ports::{Clock as _, Log as _, World, random_number};
 
 impl<W: World> Run<'_, W> {
-    /// Sends the claimed mails in at most `calls_max` calls, and writes what became of each. `isolated` says that the claim is
-    /// that of a poison message. Returns how many calls it may have made.
-    pub(super) async fn send(
-        &self,
-        claimed: Claimed<'_>,
-        isolated: bool,
-        calls_max: usize,
-        claim: &Claim,
-        outcomes: &mut BTreeMap<String, MessageOutcome>,
-    ) -> usize {
+    /// Sends the claimed mails in at most `calls_max` calls, and writes what became of each. Returns how many calls it may have made.
+    pub(super) async fn send(&mut self, claimed: Claimed<'_>, claim: &Claim, calls_max: usize) -> usize {
         let (world, config) = (self.world, self.config);
         let now = world.clock().now();
         let requests = group_by_request(
@@ -52,7 +44,7 @@ impl<W: World> Run<'_, W> {
             config,
             now,
         );
-        if !isolated {
+        if claim.kind != ClaimKind::Isolated {
             ready = merge_into_batches(ready, world, config, now);
         }
         let share = load_files(world, config, &mut ready, &mut selected.changes).await;
@@ -60,30 +52,29 @@ impl<W: World> Run<'_, W> {
             return 0;
         }
         let calls = ready.len().min(calls_max);
-        let plan = rounds::plan(ready, calls_max, now, config);
+        let plan = rounds::plan(ready, calls_max, now, self);
         let dispatch = Dispatch {
             run: self,
             claim,
             probed_pauses: &selected.probed_pauses,
             pace: Pace(claimed.free_at),
             unwritten: CallResults {
-                is_probing: !selected.probed_pauses.is_empty(),
                 changes: selected.changes,
                 ..CallResults::default()
             },
         };
-        let unwritten = holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan, outcomes)).await;
+        let unwritten = holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
         drop(share);
         if !unwritten.changes.is_empty() {
-            self.settle_halving(claim, unwritten, outcomes).await;
+            self.settle_halving(claim, unwritten, &selected.probed_pauses).await;
         }
         calls
     }
 }
 
 /// The state that the rounds of one claim share.
-struct Dispatch<'a, W> {
-    run: &'a Run<'a, W>,
+struct Dispatch<'a, 'run, W> {
+    run: &'a mut Run<'run, W>,
     claim: &'a Claim,
     /// The scopes of the pauses that this claim probes.
     probed_pauses: &'a [String],
@@ -101,13 +92,13 @@ struct PlannedCall<'a> {
     takes: Vec<Take>,
 }
 
-impl<W: World> Dispatch<'_, W> {
+impl<W: World> Dispatch<'_, '_, W> {
     /// Runs the rounds until one cannot be opened. Returns what is left for the settle.
-    async fn run_rounds(mut self, plan: RoundPlan, outcomes: &mut BTreeMap<String, MessageOutcome>) -> CallResults {
+    async fn run_rounds(mut self, plan: RoundPlan) -> CallResults {
         let mut rounds = plan.rounds.into_iter();
         for round in rounds.by_ref() {
-            if let Err(error) = self.run_round(round, outcomes).await {
-                self.run.log_database_error(LogCode::OpenFailed, &error);
+            if let Err(error) = self.run_round(round).await {
+                self.run.world.log().warn(LogCode::OpenFailed, error.code());
                 break;
             }
         }
@@ -117,11 +108,7 @@ impl<W: World> Dispatch<'_, W> {
     }
 
     /// Steps 2 and 3 for one round.
-    async fn run_round(
-        &mut self,
-        round: Vec<ProviderRequest>,
-        outcomes: &mut BTreeMap<String, MessageOutcome>,
-    ) -> Result<(), DatabaseError> {
+    async fn run_round(&mut self, round: Vec<ProviderRequest>) -> Result<(), DatabaseError> {
         let is_stopped = |request: &ProviderRequest| self.unwritten.stopped.contains_key(request.provider);
         let (stopped, round): (Vec<_>, Vec<_>) = round.into_iter().partition(is_stopped);
         let are_all_stopped = round.is_empty() && !stopped.is_empty();
@@ -131,10 +118,10 @@ impl<W: World> Dispatch<'_, W> {
         }
         let now = self.run.world.clock().now();
         let planned = self.plan_slots(&round, now);
+        self.run.subrequests.take(REQUEST);
         let opened = self.open_attempts(&planned, now).await?;
-        self.run
-            .report_changes(&opened.changed, &self.unwritten.changes, now, outcomes);
-        self.run.report_lost_claims(&opened.standings, outcomes);
+        self.run.report_changes(&opened.changed, &self.unwritten.changes, now);
+        self.run.report_lost_claims(&opened.standings);
         self.call_provider(&planned, &opened, now).await;
         Ok(())
     }
@@ -214,10 +201,10 @@ impl<W: World> Dispatch<'_, W> {
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
         calls.sort_by_key(|(_, planned_at, _)| *planned_at);
-        let Run { world, config } = *self.run;
+        let Run { world, config, .. } = *self.run;
+        self.run.subrequests.take(calls.len());
         let results = call_all(world, config, self.claim.ends, self.probed_pauses, calls).await;
         self.unwritten.changes = results.changes.into_iter().chain(released).collect();
-        self.unwritten.calls = results.calls;
         self.unwritten.pause = results.pause.or(self.unwritten.pause.take());
         self.unwritten.stopped.extend(results.stopped);
     }
@@ -233,7 +220,7 @@ impl<W: World> Dispatch<'_, W> {
 
     /// The changes that end the claim on a request's mails without a call.
     fn release(&self, request: &ProviderRequest, reason: NotCalled) -> Vec<Change> {
-        let Run { world, config } = *self.run;
+        let Run { world, config, .. } = *self.run;
         let now = world.clock().now();
         let timing = config.timing_of(request.provider);
         let contexts = request.contexts(now, random_number(world.random()));

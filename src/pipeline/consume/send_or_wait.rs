@@ -111,7 +111,12 @@ fn why_not_called(
     };
     let is_key_expired = request.ambiguous_attempts() > 0 && request.key_first_seen_at().is_some_and(is_closed);
     if stops.iter().any(Option::is_some) || request.has_ended_mails || is_key_expired {
-        return Some(stop_request(request, &stops, is_key_expired));
+        let cause = if is_key_expired {
+            Cause::ProviderWindowClosed
+        } else {
+            Cause::BatchStopped
+        };
+        return Some(stop_request(request, &stops, cause));
     }
     let waits = steps.iter().filter_map(|step| match step {
         NextStep::Wait(reason @ Reason::Paused(pause), _) if pause.probing => {
@@ -157,14 +162,12 @@ fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> boo
 }
 
 /// Stops a request of which some mail must not be sent any more. If the provider may have accepted the request, all its
-/// mails become `unknown`. Otherwise the other mails go on without that one.
-fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], is_key_expired: bool) -> Withheld {
+/// mails become `unknown`, the others with `cause`. Otherwise they go on without that one.
+fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], cause: Cause) -> Withheld {
     let others = if request.ambiguous_attempts() == 0 {
         NotCalled::BatchStopped
-    } else if is_key_expired {
-        NotCalled::Ends(Status::Unknown, Cause::ProviderWindowClosed)
     } else {
-        NotCalled::Ends(Status::Unknown, Cause::BatchStopped)
+        NotCalled::Ends(Status::Unknown, cause)
     };
     let of_one = |stop: &Option<(Status, Cause)>| match stop {
         Some((_, cause)) if request.ambiguous_attempts() > 0 => NotCalled::Ends(Status::Unknown, *cause),
@@ -208,7 +211,7 @@ fn wait_for_quiet_hours(
         return Some(stop_request(
             request,
             &permitted.iter().map(unknown).collect::<Vec<_>>(),
-            false,
+            Cause::BatchStopped,
         ));
     }
     let times: Vec<Millis> = permitted.into_iter().flatten().collect();

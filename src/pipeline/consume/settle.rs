@@ -1,7 +1,5 @@
 //! Step 4: writes what became of the mails, logs it, and decides about their queue messages.
 
-use std::collections::BTreeMap;
-
 use az::SaturatingAs;
 
 use super::ack_or_retry;
@@ -16,6 +14,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
+use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::code::ends_by_itself;
 
@@ -23,8 +22,6 @@ use crate::provider::code::ends_by_itself;
 const HALVINGS_MAX: u32 = 7;
 /// The most settle transactions of one claim. The remaining mails wait for the claim to run out.
 const SETTLES_MAX: u32 = 16;
-/// Subrequests before the first settle, without the calls: parking, claim, open, and one to spare.
-const SUBREQUESTS_BEFORE_SETTLE: u32 = 4;
 /// The causes of dead letters whose stored data could be read.
 const READABLE_DEAD_LETTER_CAUSES: [&str; 2] = [Cause::ClaimsExhausted.as_str(), Cause::OutboxIdUnclaimed.as_str()];
 
@@ -32,38 +29,25 @@ impl<W: World> Run<'_, W> {
     /// Step 4. If the database refuses the changes, they are halved until the bad row is isolated. Changes that still
     /// cannot be written, or all of them if the database is down, are dropped: the attempt stays open, and once the
     /// claim has run out the same bytes are sent again under the same key.
-    pub(super) async fn settle_halving(
-        &self,
-        claim: &Claim,
-        called: CallResults,
-        outcomes: &mut BTreeMap<String, MessageOutcome>,
-    ) {
+    pub(super) async fn settle_halving(&mut self, claim: &Claim, called: CallResults, probed_pauses: &[String]) {
         let mut settles = 0u32;
         let mut raised = Vec::new();
-        let settles_max = self.settles_max(called.calls);
         let mut stack = vec![(called.changes, called.pause, 0u32)];
         while let Some((changes, pause, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
-            match settle(
-                self.world.database(),
-                &claim.token,
-                now,
-                &changes,
-                pause.as_ref(),
-                called.is_probing,
-            )
-            .await
-            {
+            self.subrequests.take(REQUEST);
+            let database = self.world.database();
+            match settle(database, &claim.token, now, &changes, pause.as_ref(), probed_pauses).await {
                 Ok(settled) => {
-                    self.report_changes(&settled.standings, &changes, now, outcomes);
+                    self.report_changes(&settled.standings, &changes, now);
                     self.log_pause(settled.pause);
                     raised.extend(settled.alarms);
                 }
                 Err(error) => {
-                    self.log_database_error(LogCode::SettleFailed, &error);
+                    self.world.log().warn(LogCode::SettleFailed, error.code());
                     let mut changes = changes;
-                    let helps = may_be_one_row(&error) && settles < settles_max;
+                    let helps = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST);
                     if helps && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.push((rest, None, halvings.saturating_add(1)));
@@ -76,28 +60,13 @@ impl<W: World> Run<'_, W> {
                 }
             }
         }
-        // Alarms come after the mails are written. If no subrequest is left for the post, the next tick makes it.
+        // Alarms come after the mails are written.
         alarms::log(self.world, &raised);
-        if settles.saturating_add(alarms::POST_SUBREQUESTS) <= settles_max {
-            alarms::post(self.world, self.config, &raised).await;
-        }
-    }
-
-    /// How many settle transactions fit into the subrequests that the calls have left.
-    fn settles_max(&self, calls: usize) -> u32 {
-        let calls = calls.saturating_as::<u32>();
-        let left = self.config.timing.subrequest_budget.saturating_sub(calls);
-        left.saturating_sub(SUBREQUESTS_BEFORE_SETTLE).min(SETTLES_MAX)
+        alarms::post(self.world, self.config, &mut self.subrequests, &raised).await;
     }
 
     /// Logs what became of the changed mails, and decides about their messages. `at` is the time of the write.
-    pub(super) fn report_changes(
-        &self,
-        states: &[MailState],
-        changes: &[Change],
-        at: Millis,
-        outcomes: &mut BTreeMap<String, MessageOutcome>,
-    ) {
+    pub(super) fn report_changes(&mut self, states: &[MailState], changes: &[Change], at: Millis) {
         let (now, log) = (self.world.clock().now(), self.world.log());
         let mut sent = 0;
         for change in changes {
@@ -106,7 +75,7 @@ impl<W: World> Run<'_, W> {
                 log.write(Level::Warn, LogCode::ClaimLost, &id);
                 continue;
             };
-            outcomes.insert(
+            self.outcomes.insert(
                 mail.id.clone(),
                 MessageOutcome::Decided(ack_or_retry::for_unclaimed_mail(mail, now, &self.config.timing)),
             );

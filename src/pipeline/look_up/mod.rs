@@ -169,7 +169,7 @@ pub async fn look_up<W: World>(
         .mails
         .iter()
         .zip(&searched)
-        .map(|(unknown, searched)| searched.finding(unknown, look_up_request.attribution.is_none(), now))
+        .map(|(unknown, searched)| searched.finding(unknown, look_up_request, now))
         .collect();
     let result = searched.first().map_or("not_now", SearchResult::code);
     let attribution = look_up_request.attribution.map(|attribution| (attribution, result));
@@ -231,7 +231,7 @@ impl SearchResult {
 
     /// What is written for the mail. A look-up does not count towards [`LOOK_UPS_MAX`] if the account or our pace cut
     /// it short, if it made no call, or if an operator asked for it.
-    fn finding(&self, unknown: &UnknownMail, by_relay: bool, now: Millis) -> Finding {
+    fn finding(&self, unknown: &UnknownMail, request: &LookUpRequest<'_>, now: Millis) -> Finding {
         let asked_nobody = self.calls == 0;
         let (message_id, ended, wait) = match &self.end {
             SearchEnd::Found(id) => (Some(id.clone()), true, None),
@@ -246,7 +246,7 @@ impl SearchResult {
                 (None, false, Some(RETRY_WAIT_BASE))
             }
         };
-        let counts = by_relay && ended;
+        let counts = request.attribution.is_none() && ended;
         let look_ups = unknown.look_ups.saturating_add(u32::from(counts));
         let wait = wait.unwrap_or_else(|| {
             RETRY_WAIT_BASE

@@ -1,7 +1,6 @@
 //! Consumes events that come through a queue, as those of Cloudflare Email Service do. Only the provider writes to that
 //! queue, so they are not signed.
 
-use az::SaturatingAs;
 use sha2::{Digest as _, Sha256};
 
 use super::{EventOutcome, record_event};
@@ -10,10 +9,9 @@ use crate::mail::envelope::NOT_TEXT_MARK;
 use crate::pipeline::consume::{AckOrRetry, ReceivedMessage, redelivery_delay};
 use crate::pipeline::unreadable::park_receipt;
 use crate::ports::World;
+use crate::ports::subrequests::EVENT;
 use crate::provider::Provider;
 
-/// The subrequests of one event: match, record, park.
-const EVENT_SUBREQUESTS: u32 = 3;
 /// The retry delay of the events for which the invocation has no subrequests left.
 const NEXT_INVOCATION_DELAY_S: u32 = 1;
 /// The retry delay of an event whose mail may still be in a call: longer than most calls.
@@ -27,10 +25,10 @@ pub async fn consume_events<W: World>(
     provider: &dyn Provider,
     messages: &[ReceivedMessage],
 ) -> Vec<AckOrRetry> {
-    let events_max = (config.timing.subrequest_budget / EVENT_SUBREQUESTS).saturating_as::<usize>();
+    let mut subrequests = config.timing.subrequests();
     let mut decisions = Vec::with_capacity(messages.len());
-    for (place, message) in messages.iter().enumerate() {
-        decisions.push(if place < events_max {
+    for message in messages {
+        decisions.push(if subrequests.try_take(EVENT) {
             record_message(world, config, provider, message).await
         } else {
             AckOrRetry::Retry {

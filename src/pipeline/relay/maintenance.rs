@@ -7,58 +7,51 @@ use crate::db::relay::prune::prune;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
+use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Log as _, World};
 
-/// The most unknown mails that one tick looks up: they wait for days anyway, and sending needs the pace.
-const LOOK_UP_ROWS_MAX: u32 = 1;
-/// The most calls of such a look-up. Each minute it takes that many slots from sending, a tenth of them at one call a
+/// The most calls of a tick's look-up. Each minute it takes that many slots from sending, a tenth of them at one call a
 /// second. Five pages and one candidate fit; an operator's look-up can go further.
-const LOOK_UP_CALLS_MAX: u32 = 6;
-/// Requests to the database that look-ups need: which are due, begin, finish, and one repetition.
-const LOOK_UP_SUBREQUESTS: u32 = 4;
+const LOOK_UP_CALLS_MAX: usize = 6;
 /// With fewer calls than a page and a mail, a look-up can find nothing.
-const LOOK_UP_CALLS_MIN: u32 = 2;
+const LOOK_UP_CALLS_MIN: usize = 2;
 
-/// Asks the provider about the next unknown rows, within the time and the requests that the tick has left.
-pub(super) async fn look_up_unknown_mails<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
+/// Asks the provider about the next unknown mail. One a tick is enough: they wait for days anyway, and sending needs the pace.
+pub(super) async fn look_up_unknown_mail<W: World>(
+    world: &W,
+    config: &Config,
+    subrequests: &mut Subrequests,
+    ends_at: Millis,
+) {
     let now = world.clock().now();
-    let calls = requests_left.saturating_sub(LOOK_UP_SUBREQUESTS) / LOOK_UP_ROWS_MAX;
-    let calls_max = calls.min(LOOK_UP_CALLS_MAX);
+    let calls_max = subrequests.beyond(LOOK_UP).min(LOOK_UP_CALLS_MAX);
+    // Pruning leaves these alone, whether they are used or not.
+    subrequests.take(LOOK_UP + LOOK_UP_CALLS_MAX);
     let readable = config.credentials.readable();
     if readable.is_empty() || calls_max < LOOK_UP_CALLS_MIN || now >= ends_at {
         return;
     }
     let look_up_request = LookUpRequest {
         attribution: None,
-        calls_max,
+        calls_max: az::saturating_cast(calls_max),
         ends_at,
     };
-    let looked_up = match due(
-        world.database(),
-        now,
-        LOOK_UP_ROWS_MAX,
-        look_up::LOOK_UPS_MAX,
-        &readable,
-    )
-    .await
+    let looked_up = match due(world.database(), now, 1, look_up::LOOK_UPS_MAX, &readable)
+        .await
+        .as_deref()
     {
-        Ok(rows) if rows.is_empty() => return,
-        Ok(rows) => {
-            let ids: Vec<&str> = rows.iter().map(String::as_str).collect();
-            look_up::look_up(world, config, &ids, &look_up_request)
-                .await
-                .map(|_| ())
-        }
-        Err(error) => Err(error),
+        Ok([]) => return,
+        Ok([id, ..]) => look_up::look_up(world, config, &[id], &look_up_request).await.map(drop),
+        Err(error) => Err(error.clone()),
     };
     if let Err(error) = looked_up {
         world.log().warn(LogCode::LookUpFailed, error.code());
     }
 }
 
-/// Prunes until nothing is past its retention. It leaves out the subrequests that look-ups may have used.
-pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, ends_at: Millis, requests_left: u32) {
-    for _ in LOOK_UP_SUBREQUESTS + LOOK_UP_CALLS_MAX..requests_left {
+/// Prunes until nothing is past its retention.
+pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, ends_at: Millis) {
+    while subrequests.try_take(REQUEST) {
         let now = world.clock().now();
         if now >= ends_at {
             return;

@@ -26,7 +26,6 @@ mod maintenance;
 use core::pin::pin;
 use core::time::Duration;
 
-use az::SaturatingAs;
 use futures_util::future::{Either, select};
 use serde_json::json;
 
@@ -36,7 +35,7 @@ use crate::db::operate::operator_log::link_lines;
 use crate::db::publish::{PageRequest, reserve_page};
 use crate::db::receipts::reconciliations::reconcile;
 use crate::db::relay::kept_back::Sender;
-use crate::db::relay::tick::{TickRecord, TickSeen, record_tick};
+use crate::db::relay::tick::{TickRecord, record_tick};
 use crate::db::watch::alarms::Watch;
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
@@ -45,7 +44,7 @@ use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::publish::publish_page;
 use crate::pipeline::{alarms, files};
-use crate::ports::database::DatabaseError;
+use crate::ports::subrequests::{ADOPTION, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
 /// The most pages of one tick: 100 × 100 mails is more than any known pace sends in two ticks. What remains is
@@ -55,8 +54,6 @@ const PAGES_MAX: usize = 100;
 const TICK_TIME_MAX: Duration = Duration::from_secs(57);
 /// The same for a sweep: the platform ends work 30 s after its answer.
 const SWEEP_TIME_MAX: Duration = Duration::from_secs(20);
-/// Requests to the database and the queue that a page of up to a hundred rows needs: reserve, send, mark.
-const PAGE_SUBREQUESTS: u32 = 3;
 /// How long a tick waits when admission is at its limit. At the highest known pace, a thousand mails a second, a fifth
 /// of the admitted mails is sent meanwhile.
 const ROOM_WAIT: Duration = Duration::from_secs(2);
@@ -65,16 +62,6 @@ const ROOM_WAIT: Duration = Duration::from_secs(2);
 const ROOM_TIME_MAX: Duration = Duration::from_secs(52);
 /// The stop reason of a tick that was still waiting for room. The next tick goes on.
 const BULK_WAITS: &str = "bulk_mails_wait";
-/// Subrequests reserved for the end of a tick: the queue's backlog, the tick's record and one repetition, the post of
-/// alarms and its record, and one to link the operator log or two to reconcile a day.
-const END_SUBREQUESTS: u32 = 7;
-/// Requests that each further hundred rows of a page need: send.
-const CHUNK_SUBREQUESTS: u32 = 1;
-/// Requests that an adoption needs: read, record, send, mark.
-const ADOPT_SUBREQUESTS: u32 = 4;
-/// It makes one more if it has to ask whether a refused letter is known. That is rare, and must not keep a small budget from
-/// adopting at all: the end of the tick has a request to spare.
-const KNOWN_SUBREQUESTS: u32 = 1;
 /// The most mails of a page with bulk mails. Each page reads all admitted mails, so there should be few pages; a
 /// thousand envelopes are 100 kB.
 const BULK_ROWS_MAX: usize = 1_000;
@@ -101,18 +88,15 @@ pub struct Tick {
 /// Runs one tick. It never fails: errors go into the log and the health record, and the next tick makes up for them.
 pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
     let began = world.clock().now();
-    let (mut tick, broker_error, requests_left) =
-        publish_pages(world, broker, config, TICK_TIME_MAX, ROOM_TIME_MAX).await;
-    let refused = broker_error.map(|error| error.code());
-    let (unused, more_to_prune) = finish_tick(world, broker, config, &mut tick, refused).await;
-    let mut requests_left = requests_left.saturating_add(unused);
-    if requests_left >= files::SWEEP_SUBREQUESTS {
-        requests_left = requests_left.saturating_sub(files::sweep(world, config).await);
-    }
+    let subrequests = &mut subrequests_for_pages(config);
+    let (mut tick, refused) = publish_pages(world, broker, config, subrequests, TICK_TIME_MAX, ROOM_TIME_MAX).await;
+    let more_to_prune = finish_tick(world, broker, config, subrequests, &mut tick, refused).await;
+    log_tick(world, &tick);
+    files::sweep(world, config, subrequests).await;
     let ends_at = began.plus(TICK_TIME_MAX);
-    maintenance::look_up_unknown_mails(world, config, ends_at, requests_left).await;
+    maintenance::look_up_unknown_mail(world, config, subrequests, ends_at).await;
     if more_to_prune {
-        maintenance::prune_rest(world, config, ends_at, requests_left).await;
+        maintenance::prune_rest(world, config, subrequests, ends_at).await;
     }
     tick
 }
@@ -120,33 +104,34 @@ pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) ->
 /// Publishes what is due, without the rest of a tick. It runs after the answer to an operation that has made mails due.
 /// Bulk mails are admitted as the pace allows, and the next tick does whatever is left.
 pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
-    publish_pages(world, broker, config, SWEEP_TIME_MAX, Duration::ZERO).await;
+    let subrequests = &mut subrequests_for_pages(config);
+    publish_pages(world, broker, config, subrequests, SWEEP_TIME_MAX, Duration::ZERO).await;
+}
+
+/// The counter of a tick, from which the tick's end is taken in advance. Even the smallest budget has a page.
+fn subrequests_for_pages(config: &Config) -> Subrequests {
+    let left = config.timing.subrequests().beyond(TICK_END).max(PAGE);
+    Subrequests { left }
 }
 
 /// Publishes what is due, page by page. No page begins after `time_max`, and none waits for room after `room_time_max`.
-/// Returns what it did, the queue's error if there was one, and the subrequests left beyond those reserved for the
-/// tick's end.
+/// Returns what it did, and the queue's error if there was one.
 async fn publish_pages<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
+    subrequests: &mut Subrequests,
     time_max: Duration,
     room_time_max: Duration,
-) -> (Tick, Option<BrokerError>, u32) {
+) -> (Tick, Option<BrokerError>) {
     let clock = world.clock();
     let began = clock.now();
     let mut tick = Tick::default();
-    let mut broker_error: Option<BrokerError> = None;
-    let mut requests_left = config
-        .timing
-        .subrequest_budget
-        .saturating_sub(END_SUBREQUESTS)
-        .max(PAGE_SUBREQUESTS);
     let (mut adopts, mut letters_left) = (true, false);
     // This reason stands unless the loop ends for another one.
     tick.stopped_by = Some("pages_used_up");
     for _ in 0..PAGES_MAX {
-        if requests_left < PAGE_SUBREQUESTS {
+        if !subrequests.has(PAGE) {
             break;
         }
         let now = clock.now();
@@ -154,9 +139,9 @@ async fn publish_pages<W: World>(
             tick.stopped_by = Some("tick_time_over");
             break;
         }
-        let chunks = (requests_left.saturating_sub(2) / CHUNK_SUBREQUESTS).saturating_as::<usize>();
-        let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(chunks));
-        requests_left = requests_left.saturating_sub(PAGE_SUBREQUESTS);
+        subrequests.take(PAGE);
+        // Each further hundred mails of the page need one more request to the queue.
+        let mails_max = BULK_ROWS_MAX.min(BATCH_MAX.saturating_mul(subrequests.left.saturating_add(1)));
         let (page, waits_for_room) = match reserve_page(world.database(), &page_request(config, now, mails_max)).await {
             Ok(mut page) => {
                 let room = mails_max.saturating_sub(page.reserved.len());
@@ -171,11 +156,12 @@ async fn publish_pages<W: World>(
             }
         };
         tick.moved = tick.moved.saturating_add(page.moved);
-        let more_chunks = (page.reserved.len().saturating_sub(1) / BATCH_MAX).saturating_as::<u32>();
-        requests_left = requests_left.saturating_sub(CHUNK_SUBREQUESTS.saturating_mul(more_chunks));
-        let letters = page.letters && adopts && requests_left >= ADOPT_SUBREQUESTS;
+        subrequests.take(page.reserved.len().saturating_sub(1) / BATCH_MAX);
+        let letters = page.letters && adopts && subrequests.try_take(ADOPTION);
         if letters {
-            requests_left = requests_left.saturating_sub(ADOPT_SUBREQUESTS + KNOWN_SUBREQUESTS);
+            // It may have to ask whether a refused letter is known. That is rare, and must not keep a small budget from
+            // adopting at all: the end of the tick has a request to spare.
+            subrequests.take(REQUEST);
             // A failed adoption does not stop the pages, and the next tick tries the letters again.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
             letters_left = !adopts;
@@ -188,8 +174,7 @@ async fn publish_pages<W: World>(
         tick.published = tick.published.saturating_add(published.taken);
         if let Some(error) = published.refused {
             tick.stopped_by = Some(error.code());
-            broker_error = Some(error);
-            break;
+            return (tick, Some(error));
         }
         if published.unmarked.is_some() {
             // The next page would find the same bulk mails.
@@ -204,7 +189,7 @@ async fn publish_pages<W: World>(
             clock.sleep(ROOM_WAIT).await;
         }
     }
-    (tick, broker_error, requests_left)
+    (tick, None)
 }
 
 /// Adopts the next letters and publishes their mails. Returns whether it is worth trying for more.
@@ -225,14 +210,15 @@ async fn adopt_and_publish<W: World>(world: &W, broker: &impl Broker, config: &C
     }
 }
 
-/// Step 4. Returns how many of the reserved subrequests it did not use, and whether more is left to prune.
+/// Step 4. Returns whether more is left to prune.
 async fn finish_tick<W: World>(
     world: &W,
     broker: &impl Broker,
     config: &Config,
+    subrequests: &mut Subrequests,
     tick: &mut Tick,
-    broker_error: Option<&'static str>,
-) -> (u32, bool) {
+    refused: Option<BrokerError>,
+) -> bool {
     // The tick is recorded even if the queue does not report its backlog in time.
     let backlog = match select(pin!(broker.backlog()), pin!(world.clock().sleep(BACKLOG_TIME_MAX))).await {
         Either::Left((backlog, _)) => backlog,
@@ -243,7 +229,7 @@ async fn finish_tick<W: World>(
     let record = TickRecord {
         published: tick.published,
         moved: tick.moved,
-        broker_error,
+        broker_error: refused.map(|error| error.code()),
         prune_settled_until: now.minus(config.timing.retention),
         sender: Sender {
             held_families: config.policy.held_families(),
@@ -257,38 +243,36 @@ async fn finish_tick<W: World>(
         },
         has_webhook: !config.app_endpoints.is_empty(),
     };
-    let recorded: Result<TickSeen, DatabaseError> = record_tick(world.database(), now, &record).await;
-    let more_to_prune = recorded.as_ref().is_ok_and(|seen| seen.more_to_prune);
-    let mut unused = 0;
-    match recorded {
-        Ok(seen) => {
-            unused = END_SUBREQUESTS.saturating_sub(end_requests(config, &seen));
-            tick.remaining = Some(seen.remaining);
-            alarms::log(world, &seen.alarms);
-            for alarm in &seen.over {
-                let fields = [("alarm", Field::Code(alarm.as_str()))];
-                world.log().write(Level::Info, LogCode::AlarmOver, &fields);
-            }
-            alarms::post(world, config, &seen.alarms).await;
-            let mut is_reconciled = false;
-            if seen.day_is_over {
-                match reconcile(world.database(), now).await {
-                    Ok(()) => is_reconciled = true,
-                    Err(error) => {
-                        world.log().warn(LogCode::DayNotReconciled, error.code());
-                    }
-                }
-            }
-            // A day that cannot be reconciled is tried at every tick, and must not keep the operator log from being
-            // linked.
-            if !is_reconciled && let Err(error) = link_lines(world.database(), &seen.unlinked).await {
-                world.log().warn(LogCode::LogNotLinked, error.code());
-            }
+    let seen = match record_tick(world.database(), now, &record).await {
+        Ok(seen) => seen,
+        Err(error) => {
+            tick.stopped_by = Some(error.code());
+            return false;
         }
-        Err(error) => tick.stopped_by = Some(error.code()),
+    };
+    // The backlog and the record have used two.
+    subrequests.give_back(TICK_END - 2 * REQUEST);
+    tick.remaining = Some(seen.remaining);
+    alarms::log(world, &seen.alarms);
+    for alarm in &seen.over {
+        let fields = [("alarm", Field::Code(alarm.as_str()))];
+        world.log().write(Level::Info, LogCode::AlarmOver, &fields);
     }
-    log_tick(world, tick);
-    (unused, more_to_prune)
+    alarms::post(world, config, subrequests, &seen.alarms).await;
+    // For the operator log, which is also linked if a reconciliation fails.
+    subrequests.take(usize::from(seen.day_is_over || !seen.unlinked.is_empty()));
+    if seen.day_is_over {
+        subrequests.take(RECONCILIATION);
+        match reconcile(world.database(), now).await {
+            Ok(()) => return seen.more_to_prune,
+            // The day is tried at every tick, and must not keep the operator log from being linked.
+            Err(error) => world.log().warn(LogCode::DayNotReconciled, error.code()),
+        }
+    }
+    if let Err(error) = link_lines(world.database(), &seen.unlinked).await {
+        world.log().warn(LogCode::LogNotLinked, error.code());
+    }
+    seen.more_to_prune
 }
 
 /// The tick's own line in the log.
@@ -308,17 +292,6 @@ fn log_tick<W: World>(world: &W, tick: &Tick) {
             ("stoppedBy", Field::Code(tick.stopped_by.unwrap_or("nothing_due"))),
         ],
     );
-}
-
-/// The subrequests that step 4 uses: the backlog and the record, and those that the record's result makes necessary.
-fn end_requests(config: &Config, seen: &TickSeen) -> u32 {
-    let posts_alarms = config.alarm_url.is_some() && !seen.alarms.is_empty();
-    let last = match (seen.day_is_over, seen.unlinked.is_empty()) {
-        (true, _) => 3,
-        (false, false) => 1,
-        (false, true) => 0,
-    };
-    if posts_alarms { last + 4 } else { last + 2 }
 }
 
 fn page_request<'a>(config: &'a Config, now: Millis, bulk_max: usize) -> PageRequest<'a> {

@@ -21,11 +21,10 @@ pub use run::deliver_events;
 
 use super::app_event;
 use crate::config::{AppEndpoint, Config};
-use crate::db::app_events::deliveries::{self, Delivery, LeaseRequest, PutOff};
+use crate::db::app_events::deliveries::{self, Delivery, LeaseRequest, Leased, PutOff};
 use crate::mail::app_event::next_try;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
-use crate::ports::database::DatabaseError;
 use crate::ports::webhook::{Post, PostError, WebhookSender as _};
 use crate::ports::{Clock as _, Field, Level, Log as _, World, random_number};
 use crate::provider::resend::signature::sign;
@@ -37,9 +36,6 @@ const FIRST_RUN_REACH: Duration = Duration::from_secs(300);
 
 /// A delivery with the result of its post; `None` if it was not tried.
 type Tried = (Rc<Delivery>, Option<Result<(), PostError>>);
-/// The deliveries of the endpoints that were asked, each with its position and whether it may have more; and whether more new
-/// events follow.
-type Leased = (Vec<(usize, Vec<Delivery>, bool)>, bool);
 
 /// Step 1, for the endpoints at these positions. `None` if the database failed.
 async fn lease<W: World>(
@@ -66,12 +62,9 @@ async fn lease<W: World>(
         kept_since: now.minus(config.timing.retention),
     };
     let leased = deliveries::lease(world.database(), &request).await;
-    let (leased, has_more_events) = leased.inspect_err(|error| log_database_error(world, error)).ok()?;
-    let leased = asked.iter().zip(leased).map(|(at, deliveries)| {
-        let has_more = deliveries.len() >= rows_max;
-        (*at, deliveries, has_more)
-    });
-    Some((leased.collect(), has_more_events))
+    leased
+        .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
+        .ok()
 }
 
 /// Step 2.
@@ -115,7 +108,7 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<Tried>) -> bool {
             }
             Some(Err(error)) => {
                 let at = next_try(*since, tries.saturating_add(1), now, random_number(world.random()));
-                log_failure(world, &event.outbox_id, error, at.is_none());
+                log_failure(world, &event.outbox_id, error, at);
                 (at.map(Millis::get), Some(error.to_string()))
             }
             None => (Some(if *tries == 0 { 0 } else { now.get() }), None),
@@ -127,18 +120,15 @@ async fn settle<W: World>(world: &W, token: &str, results: Vec<Tried>) -> bool {
         });
     }
     let settled = deliveries::settle(world.database(), token, &delivered, &put_off).await;
-    settled.inspect_err(|error| log_database_error(world, error)).is_ok()
+    settled
+        .inspect_err(|error| world.log().warn(LogCode::DatabaseFailed, error.code()))
+        .is_ok()
 }
 
-fn log_database_error<W: World>(world: &W, error: &DatabaseError) {
-    world.log().warn(LogCode::DatabaseFailed, error.code());
-}
-
-fn log_failure<W: World>(world: &W, outbox_id: &str, error: PostError, is_given_up: bool) {
-    let (level, code) = if is_given_up {
-        (Level::Alarm, LogCode::EventGivenUp)
-    } else {
-        (Level::Warn, LogCode::EventNotDelivered)
+fn log_failure<W: World>(world: &W, outbox_id: &str, error: PostError, next_try: Option<Millis>) {
+    let (level, code) = match next_try {
+        None => (Level::Alarm, LogCode::EventGivenUp),
+        Some(_) => (Level::Warn, LogCode::EventNotDelivered),
     };
     let error = error.to_string();
     let fields = [("outboxId", Field::Id(outbox_id)), ("error", Field::Id(&error))];

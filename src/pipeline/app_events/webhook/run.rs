@@ -6,17 +6,17 @@ use core::task::Poll;
 use core::time::Duration;
 use std::rc::Rc;
 
-use az::SaturatingAs;
 use futures_util::FutureExt as _;
 use futures_util::future::{LocalBoxFuture, join};
 
 use super::connections::{self, Line, Speed};
 use super::handover::Handover;
-use super::{Leased, POST_TIME_MAX, Tried, lease, post, settle};
+use super::{POST_TIME_MAX, Tried, lease, post, settle};
 use crate::config::Config;
-use crate::db::app_events::deliveries::Delivery;
+use crate::db::app_events::deliveries::{Delivery, Leased};
 use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
+use crate::ports::subrequests::{REPEATED, REQUEST, Subrequests, WEBHOOK_END};
 use crate::ports::webhook::PostError;
 use crate::ports::{Clock as _, World, random_number};
 
@@ -30,10 +30,6 @@ const KEPT_CONNECTIONS_MAX: usize = CONNECTIONS_MAX / 2;
 const LEASE: Duration = Duration::from_secs(45);
 /// The most events of one lease: the database's answer has room for as many of the largest letters.
 const LEASE_EVENTS_MAX: usize = 30;
-/// The subrequests of a settle: it may be repeated.
-const SETTLE_SUBREQUESTS: usize = 2;
-/// The subrequests that are kept for a run's end: a settle, the start of the next run, and a settle of the posts that were open.
-const END_SUBREQUESTS: usize = 2 * SETTLE_SUBREQUESTS + 1;
 
 /// Delivers what is due, within bounds on time and subrequests. If more is due, it calls `start_next`, which starts another run in
 /// an invocation of its own and does not wait for it. It never fails: errors go into the log, and a later run makes up for them.
@@ -90,7 +86,7 @@ struct Run<'a, W> {
     before: Handover,
     token: Rc<str>,
     ends_at: Millis,
-    subrequests_left: usize,
+    subrequests: Subrequests,
     /// The end of the latest lease, which tells it from the others of this run.
     leased_until: Millis,
     /// One for each endpoint of the settings.
@@ -108,14 +104,13 @@ struct Run<'a, W> {
 impl<'a, W: World> Run<'a, W> {
     fn new(world: &'a W, config: &'a Config, before: Handover) -> Self {
         let now = world.clock().now();
-        let budget = config.timing.subrequest_budget.saturating_as::<usize>();
         let mut run = Self {
             world,
             config,
             before: before.at(now),
             token: format!("{:x}", random_number(world.random())).into(),
             ends_at: now.plus(RUN_TIME_MAX),
-            subrequests_left: budget.saturating_sub(END_SUBREQUESTS),
+            subrequests: config.timing.subrequests(),
             leased_until: now,
             lines: config.app_endpoints.iter().map(|_| Line::default()).collect(),
             posts: Vec::new(),
@@ -124,6 +119,7 @@ impl<'a, W: World> Run<'a, W> {
             results: Vec::new(),
             has_quick_results: false,
         };
+        run.subrequests.take(WEBHOOK_END);
         run.expect_more();
         run
     }
@@ -137,8 +133,8 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
     fn is_spent(&self) -> bool {
-        let needed = 1 + usize::from(self.lines.iter().any(Line::needs_lease));
-        self.subrequests_left < needed || self.world.clock().now() >= self.ends_at
+        let needed = REQUEST + usize::from(self.lines.iter().any(Line::needs_lease));
+        !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
     }
 
     /// Gives out the free connections, to the database first.
@@ -174,7 +170,7 @@ impl<'a, W: World> Run<'a, W> {
         let at = connections::next_to_post(&self.lines, connections, now)?;
         let endpoint = self.config.app_endpoints.get(at)?;
         let delivery = self.lines.get_mut(at)?.begin(now)?;
-        self.subrequests_left = self.subrequests_left.saturating_sub(1);
+        self.subrequests.take(REQUEST);
         self.posts.push(OpenPost {
             endpoint: at,
             began: now,
@@ -194,15 +190,15 @@ impl<'a, W: World> Run<'a, W> {
             .collect();
         let is_idle = self.has_quick_results && connections::fastest(&self.lines, now) > Some(Speed::Quick);
         let settles =
-            (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests_left > SETTLE_SUBREQUESTS + 1;
+            (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests.has(REPEATED + 2 * REQUEST);
         if self.database.is_some() || (asked.is_empty() && !settles) {
             return false;
         }
-        let subrequests = usize::from(!asked.is_empty()) + usize::from(settles) * SETTLE_SUBREQUESTS;
-        self.subrequests_left = self.subrequests_left.saturating_sub(subrequests);
+        self.subrequests
+            .take(usize::from(!asked.is_empty()) + usize::from(settles) * REPEATED);
         let sharing =
             lines().filter(|(_, line)| line.needs_lease() || (line.has_more && line.speed(now) == Speed::Quick));
-        let events_max = LEASE_EVENTS_MAX.min(self.subrequests_left);
+        let events_max = LEASE_EVENTS_MAX.min(self.subrequests.left);
         let rows_max = events_max.checked_div(sharing.count()).unwrap_or(0).max(1);
         self.leased_until = now.plus(LEASE).max(self.leased_until.plus(Duration::from_millis(1)));
         self.has_quick_results &= !settles;
@@ -264,17 +260,17 @@ impl<'a, W: World> Run<'a, W> {
 
     fn end_database(&mut self, leased: Option<Leased>) {
         self.database = None;
-        let Some((leased, has_more_events)) = leased else {
+        let Some(leased) = leased else {
             self.has_failed = true;
             return self.lines.iter_mut().for_each(|line| line.has_more = false);
         };
-        for (at, deliveries, has_more) in leased {
-            if let Some(line) = self.lines.get_mut(at) {
-                line.leased.extend(deliveries.into_iter().map(Rc::new));
-                line.has_more = has_more;
+        for share in leased.shares {
+            if let Some(line) = self.lines.get_mut(share.endpoint) {
+                line.leased.extend(share.deliveries.into_iter().map(Rc::new));
+                line.has_more = share.has_more;
             }
         }
-        if has_more_events {
+        if leased.has_more_events {
             self.expect_more();
         }
     }
