@@ -12,7 +12,7 @@ import { writeEnvFile, writeLocalConfig, wranglerDevArguments, wranglerEnv } fro
 const SERVER_READY_MS = 20_000;
 
 /** `wrangler dev` takes 2 to 4 s on a quiet machine of 2 cores, and several times that while something compiles. */
-const WORKER_READY_MS = 90_000;
+export const WORKER_READY_MS = 90_000;
 
 /** The longest that one question to a starting Worker may take. */
 const ANSWER_MS = 5_000;

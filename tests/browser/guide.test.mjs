@@ -1,7 +1,7 @@
 // docs/first-app.md, followed line by line: its commands are run with the package as `npm pack` makes it, its files are written as
 // they stand there, and in the end the mail is in the inbox. What comes from a registry is linked from packages that are there.
 import assert from 'node:assert/strict';
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -11,6 +11,7 @@ import { mustRun } from '../../npm/lib/run.mjs';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
+import { pack, unpack } from '../package/tarball.ts';
 import { pages, ready } from './browser.mjs';
 
 /** How long a program may take to say that it is ready. */
@@ -61,7 +62,7 @@ let sealpost, app;
 
 before(async () => {
   for (const name of ['PORT', 'DB_PORT', 'PROVIDER_PORT']) env[`SEALPOST_${name}`] = String(await freePort());
-  await mustRun('npm pack', 'npm', ['pack', '--pack-destination', folder]);
+  await pack(folder);
 });
 after(async () => {
   await app?.stop();
@@ -114,15 +115,9 @@ function linkAll(from, to, except = []) {
   for (const name of readdirSync(from).filter((entry) => !except.includes(entry))) symlinkSync(join(from, name), join(to, name));
 }
 
-/** As npm does it. */
 async function install(tarball) {
-  const modules = join(myApp, 'node_modules');
-  mkdirSync(join(modules, 'sealpost'));
-  await mustRun('tar', 'tar', ['-xzf', tarball, '--strip-components=1', '-C', join(modules, 'sealpost')]);
-  const { bin } = JSON.parse(readFileSync(join(modules, 'sealpost', 'package.json'), 'utf8'));
-  chmodSync(join(modules, 'sealpost', bin.sealpost), 0o755);
-  symlinkSync(join(modules, 'sealpost', bin.sealpost), join(modules, '.bin', 'sealpost'));
-  symlinkSync(nodeModule('libsql'), join(modules, 'libsql'));
+  await unpack(tarball, join(myApp, 'node_modules'));
+  symlinkSync(nodeModule('libsql'), join(myApp, 'node_modules', 'libsql'));
 }
 
 /** Starts what runs until somebody ends it, and waits until it says that it is ready. */

@@ -1,19 +1,33 @@
 // The package, packed and installed into an empty folder outside the checkout; once for all tests of this folder.
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
-import { pinnedNode } from '../../npm/lib/paths.mjs';
+import { pinnedNode, root, toolsCache } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
+import { pack, unpack } from './tarball.ts';
 
-export const folder = mkdtempSync(join(tmpdir(), 'sealpost-package-'));
+/** Keeps the dependencies that `npm install` brought for this package.json. The tests' folder is below it, so Node finds them. */
+const inputs = createHash('sha256').update(readFileSync(join(root, 'package.json')));
+const cache = join(toolsCache, `package-${inputs.digest('hex').slice(0, 16)}`);
+mkdirSync(cache, { recursive: true });
+
+export const folder = mkdtempSync(join(cache, 'run-'));
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+const modules = join(folder, 'node_modules');
 
-export const command = join(folder, 'node_modules', '.bin', 'sealpost');
+export const command = join(modules, '.bin', 'sealpost');
 
+const path = [join(import.meta.dirname, 'quick'), dirname(pinnedNode), dirname(command), join(cache, 'node_modules', '.bin'), process.env.PATH];
 // What runs Workers inside tests has turned wrangler's own words off.
-export const env = { PATH: `${dirname(pinnedNode)}${delimiter}${process.env.PATH}`, WRANGLER_LOG: 'log' };
+export const env = { PATH: path.join(delimiter), WRANGLER_LOG: 'log' };
 
-await mustRun('npm pack', 'npm', ['pack', '--pack-destination', folder]);
-const tarball = readdirSync(folder).find((name) => name.endsWith('.tgz'));
+const tarball = await pack(folder);
 writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
-await mustRun('npm install', 'npm', ['install', join(folder, tarball), '--no-audit', '--no-fund'], { cwd: folder, env });
+if (!existsSync(join(cache, 'node_modules'))) {
+  await mustRun('npm install', 'npm', ['install', tarball, '--no-audit', '--no-fund'], { cwd: folder, env });
+  await mustRun('the installed command', command, ['--help'], { cwd: folder, env });
+  for (const path of [command, join(modules, 'sealpost')]) rmSync(path, { recursive: true });
+  // Another clone may have been faster.
+  if (!existsSync(join(cache, 'node_modules'))) renameSync(modules, join(cache, 'node_modules'));
+}
+await unpack(tarball, modules);

@@ -9,6 +9,7 @@ import { Webhook } from 'svix';
 import { groupLives } from '../../npm/lib/part.mjs';
 import { nodeModule, pinnedNode, root } from '../../npm/lib/paths.mjs';
 import { mustRun, run } from '../../npm/lib/run.mjs';
+import { WORKER_READY_MS } from '../../npm/lib/stack.mjs';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -38,7 +39,7 @@ async function dev() {
   running = spawn(command, ['dev'], { cwd: folder, env: { ...process.env, ...env, ...ports }, stdio: ['ignore', 'pipe', 'inherit'] });
   let said = '';
   running.stdout.on('data', (text) => (said += text));
-  await until(() => said.includes('sealpost ready') || running.exitCode !== null, { what: 'sealpost dev is up' });
+  await until(() => said.includes('sealpost ready') || running.exitCode !== null, { what: 'sealpost dev is up', timeoutMs: WORKER_READY_MS });
   assert.equal(running.exitCode, null, said);
   const stack = JSON.parse(readFileSync(at('.sealpost', 'dev.json'), 'utf8'));
   assert.ok(said.includes(`\nRESEND_BASE_URL=${stack.workerUrl}\nRESEND_API_KEY=${stack.producerToken}\n`), said);

@@ -11,6 +11,7 @@ import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
 import { API_TOKEN, startAccount } from './cloudflare-api.mjs';
 import { startEdge } from './edge.mjs';
 import { env, folder } from './installed.mjs';
+import { quickWrangler } from './quick/env.ts';
 
 /** Nothing of the real account or deployment of whoever runs the tests may be used. */
 const UNSET = Object.fromEntries(
@@ -34,12 +35,14 @@ export async function newProject(context, { init, released = 'released', ...acco
     home,
     account,
     ending,
+    /** With false, every call goes to the real wrangler. */
+    isQuick: true,
 
     /** Runs a line as a shell does; resolves with `{ code, said }`. `hear` gets what was said so far. */
     async sh(line, hear) {
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
-        env: overlay({ ...UNSET, ...env, ...cloudflare }),
+        env: overlay({ ...UNSET, ...env, ...cloudflare, ...(project.isQuick && quickWrangler(path)) }),
         stdio: ['ignore', 'pipe', 'inherit'],
       });
       let said = '';

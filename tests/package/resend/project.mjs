@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Resend } from 'resend';
 import { mustRun } from '../../../npm/lib/run.mjs';
 import { loadSecrets } from '../../../npm/lib/secrets.mjs';
-import { connectWebhook } from '../../../npm/lib/stack.mjs';
+import { connectWebhook, WORKER_READY_MS } from '../../../npm/lib/stack.mjs';
 import { providerControl, request } from '../../e2e/control.mjs';
 import { until } from '../../e2e/harness.mjs';
 import { freePort } from '../../e2e/ports.mjs';
@@ -30,7 +30,7 @@ export async function startProject() {
   child.stdout.on('data', (text) => {
     said += text;
   });
-  await until(() => said.includes('sealpost ready') || child.exitCode !== null, { what: 'sealpost dev is up' });
+  await until(() => said.includes('sealpost ready') || child.exitCode !== null, { what: 'sealpost dev is up', timeoutMs: WORKER_READY_MS });
   assert.equal(child.exitCode, null, said);
 
   const stack = JSON.parse(readFileSync(join(home, 'dev.json'), 'utf8'));

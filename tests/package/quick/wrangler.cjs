@@ -1,0 +1,47 @@
+// Loaded into each Node process of a deployment test, because these tests would start wrangler two hundred times, for a second or
+// two each. It is no TypeScript, since stripping the types would cost each process a tenth of that.
+const { readFileSync } = require('node:fs');
+const { request } = require('node:http');
+const Module = require('node:module');
+const { json } = require('node:stream/consumers');
+
+const [, program = '', ...words] = process.argv;
+const { CLOUDFLARE_API_BASE_URL: api, CLOUDFLARE_API_TOKEN: token, WRANGLER_HAS_READ: hasRead } = process.env;
+
+async function ask(path, body) {
+  const options = { method: body ? 'POST' : 'GET', headers: { authorization: `Bearer ${token}` } };
+  return (await json(await new Promise((resolve) => request(api + path, options, resolve).end(JSON.stringify(body))))).result;
+}
+
+function end(code, text = '') {
+  console.log(text);
+  process.exit(code);
+}
+
+/** The calls that every deployment repeats. Uploads, buckets, subscriptions and whatever the mock refuses are left to wrangler. */
+async function answerInsteadOfWrangler() {
+  if ((await ask('/accounts'))?.length !== 1) return;
+  const [verb, [queue, , seconds]] = [words.slice(0, 2).join(' '), words.slice(2)];
+  if (verb === 'whoami --json') end(0);
+  if (verb === 'queues info') end((await ask(`/queues?name=${queue}`)).length > 0 ? 0 : 1);
+  if (verb === 'queues create' && (await ask('/queues', { queue_name: queue, settings: { message_retention_period: Number(seconds) } }))) end(0);
+  if (verb !== 'secret list') return;
+  const { name } = JSON.parse(hasRead).environments[words.at(-1).replace('--env=', '')];
+  const secrets = await ask(`/workers/scripts/${name}/secrets`);
+  end(secrets ? 0 : 1, secrets ? JSON.stringify(secrets) : `Worker "${name}" not found`);
+}
+
+if (program.endsWith('bin/wrangler.js')) {
+  const { runMain } = Module;
+  Module.runMain = () => answerInsteadOfWrangler().then(() => runMain());
+} else if (!program.endsWith('wrangler-dist/cli.js')) {
+  // The command loads wrangler only to read wrangler.toml. The test's own wrangler has done that, unless the command changes the file.
+  const path = require.resolve('wrangler', { paths: [process.cwd()] });
+  const wrangler = () => delete require.cache[path] && require(path);
+  const read = ({ config }) => [JSON.parse(hasRead)].find(({ text }) => text === readFileSync(config, 'utf8'));
+  const exports = {
+    unstable_readConfig: (options, more) => read(options)?.environments[options.env] ?? wrangler().unstable_readConfig(options, more),
+    experimental_readRawConfig: (options) => read(options)?.raw ?? wrangler().experimental_readRawConfig(options),
+  };
+  require.cache[path] = { loaded: true, exports };
+}
