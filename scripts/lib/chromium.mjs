@@ -3,7 +3,10 @@ import { existsSync } from 'node:fs';
 import { looksOffline, run, which } from '../../npm/lib/run.mjs';
 import { sayPart, seconds } from '../../npm/lib/say.mjs';
 
-const PROGRAMS = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+/** Chromium without its own windows, which takes less than half of the CPU time. It is Debian's name of the package, too. */
+const SHELL = 'chromium-headless-shell';
+
+const PROGRAMS = [SHELL, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /** Chromium with all that it needs is about 100 MB; the lists of the archive may have to come first. */
 const INSTALL_MS_MAX = 600_000;
@@ -17,18 +20,17 @@ export function findChromium() {
 
 /** Finds Chromium, or installs it where this user may. Returns why there is none, or nothing. */
 export async function ensureChromium() {
-  if (findChromium()) return undefined;
-  const remedy = 'install Chromium (on Debian: apt-get install chromium), or name it in SEALPOST_CHROMIUM';
+  const mayInstall = !process.env.SEALPOST_CHROMIUM && which('apt-get') && process.getuid?.() === 0;
+  if (mayInstall ? which(SHELL) : findChromium()) return undefined;
+  const remedy = `install Chromium (on Debian: apt-get install ${SHELL}), or name it in SEALPOST_CHROMIUM`;
   if (process.env.SEALPOST_CHROMIUM) return `SEALPOST_CHROMIUM names no file; ${remedy}`;
-  if (!which('apt-get') || process.getuid?.() !== 0) return `there is no Chromium; ${remedy}`;
+  if (!mayInstall) return `there is no Chromium; ${remedy}`;
   sayPart('browser', "installing Debian's Chromium (about 1 min)");
   const options = { env: { DEBIAN_FRONTEND: 'noninteractive' }, label: 'apt-get', timeoutMs: INSTALL_MS_MAX };
   await run('apt-get', ['update', '-qq'], options);
-  const { code, stdout, stderr, ms } = await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], options);
-  if (code === 0 && findChromium()) {
-    sayPart('browser', `installed in ${seconds(ms)}`);
-    return undefined;
-  }
+  const { code, stdout, stderr, ms } = await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', SHELL], options);
+  if (code === 0) sayPart('browser', `installed in ${seconds(ms)}`);
+  if (findChromium()) return undefined;
   const why = looksOffline(`${stdout}\n${stderr}`) ? "Debian's archive cannot be reached" : 'apt-get could not install it';
   return `there is no Chromium, and ${why}; ${remedy}`;
 }

@@ -2,7 +2,7 @@
 // other, and each names its own addresses. Nothing in here sleeps: pages are waited for by what they show.
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
@@ -127,16 +127,15 @@ export async function reloadUntil(page, place) {
 
 /**
  * Looks at a page, dark and wide and then light on a telephone: axe finds nothing that keeps people out, and nothing sticks
- * out. Pictures go to target/browser/, for people.
+ * out. With SEALPOST_PICTURES=1, pictures go to target/browser/, for people.
  */
 export async function look(page, name) {
-  mkdirSync(PICTURES, { recursive: true });
   // Not as an element of the page, which may forbid scripts that are not its own.
   await page.evaluate(axe);
   for (const [how, { colorScheme, width }] of Object.entries(LOOKS)) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 900 });
-    await page.screenshot({ path: join(PICTURES, `${name}-${how}.png`), fullPage: true });
+    if (process.env.SEALPOST_PICTURES) await page.screenshot({ path: join(PICTURES, `${name}-${how}.png`), fullPage: true });
     const { violations } = await page.evaluate((runOnly) => globalThis.axe.run(document, { runOnly, resultTypes: ['violations'] }), RULES);
     const barriers = violations.flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 200)} (${failureSummary})`));
     assert.deepEqual(barriers, [], `${name} ${how}`);
