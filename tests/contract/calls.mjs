@@ -6,6 +6,8 @@ import { until } from '../e2e/harness.mjs';
 import { misfits } from './document.mjs';
 import { stack } from './stack.mjs';
 
+export { notices } from '../e2e/checks.mjs';
+
 // Every exchange with the Worker is held against docs/openapi.json. Findings are kept until the test ends, since a wait would
 // take an error for "not yet".
 const found = new Set();
@@ -32,17 +34,6 @@ export async function call(request, body, { as = 'operator', headers } = {}) {
 
 /** `[status, code]` of an answer: what a program that was refused looks at. */
 export const refusal = ({ status, body }) => [status, body?.code];
-
-/** `count` notices to addresses of their own. */
-export function notices(name, count, more = {}) {
-  return Array.from({ length: count }, (_, index) => ({
-    family: 'notice',
-    idempotencyKey: `${name}-${index}`,
-    to: `${name}-${index}@example.org`,
-    content: { subject: `Number ${index} of ${name}`, text: 'Good news.' },
-    ...more,
-  }));
-}
 
 /** A renewal notice for a charge in so many hours; its family's window is open from 72 to 24 hours before it. */
 export const renewal = (name, hours, more = {}) => ({

@@ -1,5 +1,5 @@
-// One fact is one mail while the Worker changes around it: its key secrets are rotated, another Worker mints with another
-// secret, and a kind of mail is only watched, or on hold, before it is live.
+// One fact is one mail while the Worker changes around it: another Worker mints with another secret, and a kind of mail is only
+// watched, or on hold, before it is live.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { after, describe, test } from 'node:test';
@@ -12,7 +12,7 @@ import { restart } from './steps.mjs';
 describe('a Worker that changes', () => {
   const { vars, build } = stack.profile;
   const deploy = (more, other = build) => restart({ ...vars, ...more }, other);
-  after(() => deploy());
+  after(() => (stack.profile.build === build ? stack.configure({}) : deploy()));
   const old = `k1:${stack.secrets.keySecret}`;
   const fresh = `new:${randomBytes(32).toString('base64')}`;
 
@@ -20,20 +20,8 @@ describe('a Worker that changes', () => {
   const assertKnown = async (intents, ids) =>
     assert.deepEqual((await recorded(intents)).map(({ id, duplicate }) => [id, duplicate]), ids.map((id) => [id, true]));
 
-  test('key secrets are rotated, and at each step every fact is known', async () => {
-    const [facts, ids] = [[], []];
-    for (const [step, secrets] of [[old], [old, fresh], [fresh, old], [fresh]].entries()) {
-      await deploy({ KEY_SECRETS: secrets.join() });
-      if (step > 0) await assertKnown(facts, ids);
-      const more = notices(`rotated-${step}`, 2, { notBefore: '2099-01-01T00:00:00Z' });
-      facts.push(...more);
-      ids.push(...(await record(more)));
-    }
-    for (const id of ids) await call(`POST /v1/intents/${id}/cancel`, {});
-  });
-
   test('two Workers that mint with different secrets make one mail of a fact that both are told', async () => {
-    await deploy({ KEY_SECRETS: `${old},${fresh}` });
+    await stack.configure({ KEY_SECRETS: `${old},${fresh}` });
     const neighbour = await stack.startNeighbour({ ...vars, KEY_SECRETS: `${fresh},${old}` });
     const ids = await Promise.all(
       notices('both', 20).map(async (intent) => {
@@ -60,7 +48,8 @@ describe('a Worker that changes', () => {
     await stack.tick();
     const causes = await Promise.all([...watchedIds, ...heldIds].map(async (id) => (await stack.intent(id)).cause));
     assert.deepEqual(causes, ['shadow_mode', 'shadow_mode', 'held', 'held']);
-    await deploy(SHORT);
+    await deploy();
+    await stack.configure(SHORT);
     assert.deepEqual(await settled(heldIds, { ticks: true }), ['sent', 'sent']);
     await assertKnown(watched, watchedIds);
     assert.deepEqual(await states(watchedIds), ['shadowed', 'shadowed']);

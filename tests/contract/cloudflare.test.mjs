@@ -55,9 +55,4 @@ describe('mails through Cloudflare Email Service', () => {
     const { status, cause } = await sent(notice(to));
     assert.deepEqual([status, cause], ['failed', 'validation_error']);
   });
-
-  test('a header that it does not take is refused at once', async () => {
-    const { status, body } = await worker.intents([notice(somebody(), { content: { subject: 'Hello', text: 'Good news.', headers: { Bimi: 'a' } } })]);
-    assert.deepEqual([status, body.errors.map(({ path, code }) => `${path} ${code}`)], [422, ['/intents/0/content/headers/Bimi header_not_taken']]);
-  });
 });

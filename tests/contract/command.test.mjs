@@ -5,6 +5,7 @@ import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { before, describe, test } from 'node:test';
+import { Machine, sealpost as runCommand } from '../../npm/lib/machine.mjs';
 import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { until } from '../e2e/harness.mjs';
 import { call, notices, record } from './calls.mjs';
@@ -14,8 +15,23 @@ import { stack } from './stack.mjs';
 const environment = () => ({ SEALPOST_URL: stack.settings.workerUrl, SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken });
 const LATER = { notBefore: '2099-01-01T00:00:00Z' };
 
-/** Runs the command to its end: `{ code, out, err }`. With `reads` false its output is closed after the first piece. */
-function sealpost(words, env = environment(), reads = true) {
+/** Runs the command to its end, in this process and without a terminal: `{ code, out, err }`. */
+async function sealpost(words, env = environment()) {
+  const said = { out: '', err: '' };
+  const machine = Object.assign(new Machine(), {
+    variable: (name) => ({ HOME: stack.home, ...env })[name],
+    write(errors, text) {
+      said[errors ? 'err' : 'out'] += text;
+      return true;
+    },
+    columns: () => undefined,
+    ask: async () => undefined,
+  });
+  return { code: await runCommand(machine, words.split(' ')), ...said };
+}
+
+/** The same in a process of its own. With `reads` false its output is closed after the first piece. */
+function asProcess(words, env = environment(), reads = true) {
   return new Promise((resolve, reject) => {
     const child = spawn(pinnedNode, [sealpostCommand, ...words.split(' ')], { env: { HOME: stack.home, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
     const said = { out: '', err: '' };
@@ -139,7 +155,8 @@ describe('the command', () => {
   for (const [words, code, said] of STEPS) {
     test(`${words}: ends with ${code}`, async () => {
       const filled = (text) => text.replace(/{(\w+)}/g, (_, name) => ids[name]);
-      const { code: ended, out, err } = await sealpost(filled(words));
+      // Only a process shows what the command does where nobody can be asked.
+      const { code: ended, out, err } = await (code === 4 ? asProcess : sealpost)(filled(words));
       assert.equal(ended, code, out + err);
       // Refusals go to standard error.
       assert.match([0, 6].includes(code) ? out : err, new RegExp(filled(said.source), said.flags));
@@ -150,7 +167,7 @@ describe('the command', () => {
     const { host } = new URL(stack.settings.databaseUrl);
     const TMPDIR = mkdtempSync(join(stack.home, 'temporary-'));
     for (const verb of ['database', 'provider']) {
-      const { code, err } = await sealpost(`${verb} --listen ${host}`, { TMPDIR });
+      const { code, err } = await asProcess(`${verb} --listen ${host}`, { TMPDIR });
       assert.equal(code, 1);
       assert.match(err.trim(), /^error: [\d.:]+ is in use by another program: end it, .*--listen$/);
     }
@@ -161,7 +178,7 @@ describe('the command', () => {
     const { body } = await call(`GET /v1/explain/${ids.sent}`);
     const shown = await sealpost(`explain ${ids.sent} --json`);
     assert.deepEqual([shown.code, JSON.parse(shown.out)], [0, body]);
-    const refused = await sealpost('explain ntc_0123456789abcdefghjkmnpqrs --json');
+    const refused = await asProcess('explain ntc_0123456789abcdefghjkmnpqrs --json');
     assert.deepEqual([refused.code, JSON.parse(refused.out).code], [3, 'no_such_intent']);
   });
 
@@ -169,7 +186,7 @@ describe('the command', () => {
     const tried = await sealpost('pause --scope notice --until 2h --reason manual --dry-run --json');
     const ahead = Date.parse(JSON.parse(tried.out).until) - Date.now();
     assert.ok(ahead > 7_100_000 && ahead <= 7_200_000, tried.out);
-    const left = await sealpost('stats --watch 1', environment(), false);
+    const left = await asProcess('stats --watch 1', environment(), false);
     assert.deepEqual([left.code, left.err], [0, '']);
   });
 

@@ -11,7 +11,7 @@ const ERRORS_MAX = 20;
 
 /** No request can bring these about, as `families.toml` is. */
 const OUT_OF_REACH = {
-  header_not_taken: 'Resend takes every header: cloudflare.test.mjs',
+  header_not_taken: 'Resend takes every header: tests/paths/cloudflare.rs',
   not_carried: 'Resend carries everything: tests/paths/recipients.rs',
   family_not_allowed: 'the token has no rules: settings.test.mjs',
   sender_not_allowed: 'the token has no rules: settings.test.mjs',

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { createServer } from 'node:http';
 import { after, before, beforeEach, describe, test } from 'node:test';
 import { until } from '../e2e/harness.mjs';
-import { letter } from './calls.mjs';
+import { letter, refusal } from './calls.mjs';
 import { stack } from './stack.mjs';
 import { app, ended, received, somebody, withSettings } from './steps.mjs';
 
@@ -31,8 +31,6 @@ function send(fields, headers = {}, kind = 'demo-requests') {
   const type = plain ? { 'content-type': 'application/x-www-form-urlencoded' } : {};
   return stack.fetch(`/v1/flows/${kind}`, { method: 'POST', headers: { origin: PAGE, ...visitor(), ...type, ...headers }, body: plain ? fields.toString() : fields });
 }
-
-const refusal = ({ status, body }) => [status, body.code];
 
 describe('public forms', () => {
   beforeEach(() => stack.calm());

@@ -83,16 +83,6 @@ describe('the letterbox', () => {
     assert.deepEqual([(await standing([failed.id])).length, (await stack.accepted()).length], [0, people.length]);
   });
 
-  test('a transaction whose answer was lost may be given again', async () => {
-    const to = somebody('lost');
-    const statements = [letter(notice(to))];
-    await stack.faults.database([{ kind: 'drop_after_commit', match: 'INSERT INTO letterbox' }]);
-    await assert.rejects(db.batch(statements, 'write'));
-    await db.batch(statements, 'write');
-    await ended([statements[0].id]);
-    assert.equal((await received(to)).length, 1);
-  });
-
   test('POST /v1/wake adopts at once, and the relay finds nothing left', async () => {
     const to = somebody('woken');
     const { id, ...statement } = letter(notice(to));

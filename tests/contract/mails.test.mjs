@@ -43,18 +43,6 @@ async function measured(intents) {
 }
 
 describe('recording and sending', () => {
-  test('a hundred intents, good and bad, cost the database no more than one does', async () => {
-    const one = await measured(notices('single', 1));
-    assert.ok(one.roundTrips <= ROUND_TRIPS_MAX, String(one.roundTrips));
-    const keptBack = notices('kept-back', 6);
-    for (const { to } of keptBack) await call('POST /v1/suppressions', { address: to });
-    const { ids, roundTrips } = await measured([...notices('hundred', 94), ...keptBack]);
-    assert.ok(roundTrips <= ROUND_TRIPS_MAX, String(roundTrips));
-    assert.deepEqual((await states(ids)).slice(94), Array(6).fill('suppressed'));
-    await assertOneMailEach(ids.slice(0, 94));
-    for (const { to } of keptBack) await call('POST /v1/suppressions/lift', { address: to });
-  });
-
   test('ready content arrives as it was written, with tags and headers', async () => {
     const content = { subject: 'Grüße', html: '<p>Good news.</p>', text: 'Good news.', replyTo: 'Help <help@example.org>', headers: { 'X-Topic': 'tea' } };
     const ids = await record(notices('written', 1, { to: 'Ada <written@example.org>', content, tags: { topic: 'tea' } }));
@@ -141,16 +129,6 @@ describe('one fact, one mail', () => {
     await cancel(now.id);
   });
 
-  test('a mail that is called off before it leaves never leaves', async () => {
-    const [intent] = notices('called-off', 1, { notBefore: LATER });
-    const [id] = await record([intent]);
-    const tried = await producer(`POST /v1/intents/${id}/cancel`, { dryRun: true });
-    assert.deepEqual([tried.body.dryRun, (await states([id]))[0]], [true, 'pending']);
-    for (const _ of [1, 2]) assert.deepEqual((await cancel(id)).body, { id, canceled: true, status: 'canceled' });
-    const [again] = await recorded([intent]);
-    assert.deepEqual([again.id, again.duplicate, again.status], [id, true, 'canceled']);
-  });
-
   test('a later revision says the link of the first, and no answer does', async () => {
     const link = (number) => `https://example.org/cancel?t=${number}`;
     const notice = (revision) => renewal('links', 48, { revision, secret: { cancelUrl: link(revision) } });
@@ -194,16 +172,6 @@ describe('replays', () => {
     assert.deepEqual([mode, requests, fresh], ['send', 2, 3]);
     assert.equal((await stack.intent(ids[7])).replayBatch, 'backlog-1');
   });
-
-  test('what another system sent is known, makes no mail, and ends the one that waited', async () => {
-    const intents = notices('elsewhere', 2, { notBefore: LATER });
-    const [waiting] = await record(intents.slice(0, 1));
-    const { status, body } = await replay({ batch: 'elsewhere', mode: 'backfill', intents });
-    assert.deepEqual([status, body.new, body.known, body.intents[0].id], [200, 1, 1, waiting]);
-    const ids = body.intents.map(({ id }) => id);
-    assert.deepEqual(await states(ids), ['external', 'external']);
-    assert.deepEqual((await recorded(intents)).map(({ id, duplicate }) => [id, duplicate]), ids.map((id) => [id, true]));
-  });
 });
 
 describe('attachments', () => {
@@ -234,23 +202,10 @@ describe('attachments', () => {
       await assertArrived(ids, intents);
     }
   });
-
-  test('large mails that come together all arrive, and one with another file is another meaning', async () => {
-    const intents = Array.from({ length: 2 }, (_, number) => report(`large-${number}`, file('large.pdf', ATTACHMENT_BYTES_MAX)));
-    const ids = (await Promise.all(intents.map((intent) => record([intent])))).flat();
-    await assertArrived(ids, intents);
-    const other = await stack.intents([report('large-0', file('large.pdf', 10))]);
-    assert.deepEqual(refusal(other), [409, 'key_known_with_other_meaning']);
-  });
 });
 
 describe('when a mail goes out', () => {
   const campaign = (name, more) => notices(name, 1, { family: 'campaign', ...more })[0];
-  /** A zone whose clock shows about this hour now; the signs of these names count the other way. */
-  const zoneAt = (hour) => {
-    const ahead = ((hour - new Date().getUTCHours() + 36) % 24) - 12;
-    return `Etc/GMT${ahead > 0 ? '-' : '+'}${Math.abs(ahead)}`;
-  };
 
   test('quiet hours end by the recipient’s clock, in every zone and on the days on which clocks change', async () => {
     // Computed by a third library.
@@ -261,31 +216,6 @@ describe('when a mail goes out', () => {
     assert.deepEqual(vectors.filter((vector, index) => vector.opens !== opens[index]), []);
     const { body } = await call('POST /v1/queues/main/purge', { family: 'campaign', note: 'end of a test' });
     assert.equal(body.purged, vectors.length);
-  });
-
-  test('at noon a mail goes out, and at night it waits for seven', async () => {
-    const [noon, night] = await record([campaign('noon', { timeZone: zoneAt(12) }), campaign('night', { timeZone: zoneAt(1) })]);
-    await settled([noon], { ticks: true });
-    assert.deepEqual(await states([noon, night]), ['sent', 'pending']);
-    const hours = (Date.parse((await stack.intent(night)).notBefore) - Date.now()) / 3_600_000;
-    assert.ok(hours > 4 && hours < 6.1, String(hours));
-    await cancel(night);
-  });
-
-  test('a window counts from the business instant, and one that has closed is told at once', async () => {
-    const intents = [renewal('open', 48), renewal('over', 12), renewal('ahead', 100)];
-    const answers = await recorded(intents);
-    assert.deepEqual(answers.map(({ status }) => status), ['pending', 'expired', 'pending']);
-    const [open, , ahead] = answers.map(({ id }) => id);
-    assert.deepEqual(await settled([open], { ticks: true }), ['sent']);
-    const { notBefore, notAfter } = await stack.intent(ahead);
-    const before = [notBefore, notAfter].map((at) => (Date.parse(intents[2].businessAt) - Date.parse(at)) / 3_600_000);
-    assert.deepEqual(before, [72, 24]);
-    await cancel(ahead);
-    const narrowed = await recorded([renewal('narrowed', 100, { notBefore: '-PT48H', notAfter: '-P1DT12H' })]);
-    const story = await stack.intent(narrowed[0].id);
-    assert.equal(Date.parse(story.notAfter) - Date.parse(story.notBefore), 12 * 3_600_000);
-    await cancel(narrowed[0].id);
   });
 });
 

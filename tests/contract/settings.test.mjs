@@ -110,6 +110,7 @@ const NOT_SEEN = {
   APP_WEBHOOK: 'tests/e2e/events.test.mjs',
   APP_WEBHOOK_SECRETS: 'tests/e2e/events.test.mjs',
   REDIRECT_TO: 'tests/paths/staging.rs',
+  PROVIDER_SCOPE: 'tests/paths/ledger.rs',
   PROVIDER_URL: 'every mail of these tests goes there',
   TURNSTILE_SECRET: 'forms.test.mjs',
   TURNSTILE_URL: 'forms.test.mjs',
@@ -273,14 +274,14 @@ describe('settings of a running Worker', () => {
   const usual = stack.profile.vars;
   const run = (settings) => {
     see(settings);
-    return restart({ ...usual, BACKOFF_BASE_MS: 10, PENDING_GRACE_MS: 10, ENQUEUED_PATIENCE_MS: 10, ...settings });
+    return stack.configure({ BACKOFF_BASE_MS: 10, PENDING_GRACE_MS: 10, ENQUEUED_PATIENCE_MS: 10, ...settings });
   };
   const tell = ({ status, cause }) => `${status} ${cause}`;
 
   before(() => new Promise((listening) => listener.listen(0, '127.0.0.1', listening)));
   after(async () => {
     await stack.calm();
-    await restart(usual);
+    await stack.configure({});
     listener.closeAllConnections();
     listener.close();
   });
@@ -364,6 +365,7 @@ describe('settings of a running Worker', () => {
     await until(() => notesOf(stack.workerLog()).some(({ code }) => code === 'queue_unknown'), { what: 'the message is left alone' });
     await until(async () => (await stack.intent(id)).status === 'enqueued', { what: 'the mail waits in the queue' });
     // That queue ends with its runtime: the message is lost.
+    await restart(usual);
     await run({});
     assert.equal((await ended([id]))[0].status, 'sent');
 
@@ -376,31 +378,15 @@ describe('settings of a running Worker', () => {
     assert.equal((await ended([letter.id]))[0].status, 'sent');
   });
 
-  test('say which account sends, and how long a wrong key stops it', async () => {
-    // Of one mail the provider takes nothing, and the other it may have taken. Neither is tried again until the test says so.
-    await run({ BACKOFF_BASE_MS: usual.BACKOFF_BASE_MS });
-    const [refused, doubtful] = [somebody('refused'), somebody('doubtful')];
-    await stack.faults.provider([{ kind: 'security_error', match: { to: refused } }, { kind: 'accept_then_drop', match: { to: doubtful } }]);
-    const ids = await record(stack, [refused, doubtful].map((to) => notice(to)));
-    await until(async () => (await standing(ids)).every(({ status }) => status === 'retry'), { what: 'both are to be tried again' });
-
-    await run({ PROVIDER_SCOPE: 'second', PAUSE_MS: 600_000 });
-    assert.equal((await operator('/v1/queues/main/try-now', { ids })).body.woken, 2);
-    const told = async () => (await standing(ids)).map(tell);
-    await until(async () => {
-      await stack.tick();
-      return String(await told()) === 'sent accepted,retry provider_scope_changed';
-    }, { what: 'the new account sends what the old one has not taken' });
+  test('say how long a wrong key stops sending', async () => {
+    await run({ PAUSE_MS: 600_000 });
     await stack.faults.provider([{ kind: 'invalid_key' }]);
     const [id] = await record(stack, [notice(somebody('paused'))]);
-    const pause = await until(async () => (await operator('/v1/pauses')).body.items[0], { what: 'sending is paused' });
+    const pause = await until(async () => (await operator('/v1/pauses')).body.items.find(({ scope }) => scope === '*'), { what: 'sending is paused' });
     const ms = Date.parse(pause.until) - Date.now();
     assert.ok(ms > 500_000 && ms <= 600_000, `${ms} ms`);
     await operator(`/v1/pauses/${encodeURIComponent(pause.scope)}/lift`, {});
     await ended([id]);
-    await run({});
-    await ended(ids);
-    assert.deepEqual([await told(), (await received(doubtful)).length], [['sent accepted', 'sent accepted'], 1]);
   });
 
   test('each setting has an effect here, or the reason why not', () => {

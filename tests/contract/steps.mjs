@@ -50,9 +50,8 @@ export async function restart(settings, build) {
 
 /** Inside a `describe`: its tests run with these settings laid over the usual ones, which come back afterwards. */
 export function withSettings(settings) {
-  const usual = stack.profile.vars;
-  before(() => restart({ ...usual, ...settings() }));
-  after(() => restart(usual));
+  before(() => stack.configure(settings()));
+  after(() => stack.configure({}));
 }
 
 /** The headers of a signed event: made by the official library, or by hand over bytes that are no text. */

@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { compileProject } from '../../npm/lib/project.mjs';
+import { invitation } from '../e2e/checks.mjs';
 import { until } from '../e2e/harness.mjs';
 import { arrived, call, letter, record, settled } from './calls.mjs';
 import { CORPUS, buildOther } from './builds.mjs';
@@ -58,12 +59,6 @@ test("the manual's whole example gives the text that it shows", (context) => {
 
 describe('a new version of the Worker', () => {
   const { vars, build } = stack.profile;
-  const invitation = (name) => ({
-    family: 'invitation',
-    key: { invitationId: name },
-    to: `${name}@example.org`,
-    data: { company: 'Example', inviterName: 'Ada', programme: 'the programme', acceptUrl: 'https://example.org/accept' },
-  });
   let lost;
   before(async () => {
     const other = await buildOther();

@@ -4,11 +4,12 @@ import assert from 'node:assert/strict';
 import { randomBytes, randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { suite, test } from 'node:test';
+import { after, suite, test } from 'node:test';
 import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
 import { unstable_getMiniflareWorkerOptions as readOptions } from 'wrangler';
 import { buildDir, root } from '../../npm/lib/paths.mjs';
 import { workerVariables } from '../../npm/lib/settings.mjs';
+import { migrate } from '../../npm/lib/stack.mjs';
 import { record, STEADY } from './checks.mjs';
 import { startStack, until } from './harness.mjs';
 
@@ -20,16 +21,15 @@ const MODULE_TYPES = { '.js': 'ESModule', '.wasm': 'CompiledWasm' };
 /** A Worker that has no `send`. */
 const OTHER = { name: 'other', modules: true, script: 'export default { fetch: () => new Response() };', compatibilityDate: '2026-01-01' };
 
-/** A test with a stack whose Worker has the Miniflare options that `bind` returns. `run` gets the stack and the folder of sent files. */
+const stack = await startStack();
+after(() => stack.stop());
+await stack.killWorker();
+
+/** A test with an empty database, and a Worker with the Miniflare options that `bind` returns. `run` gets the folder of sent files. */
 function bindingTest(title, bind, run) {
   test(title, async (context) => {
-    const stack = await startStack();
-    let runtime;
-    context.after(async () => {
-      await runtime?.dispose();
-      await stack.stop();
-    });
-    await stack.killWorker();
+    await stack.database.reset({ data: true });
+    await migrate(stack.settings.databaseUrl);
     const { modulesRules, ...options } = readOptions(join(root, 'wrangler.toml'), '').workerOptions;
     const modules = ['index.js', ...readdirSync(buildDir).filter((name) => name !== 'index.js' && MODULE_TYPES[extname(name)])].map((name) => ({
       type: MODULE_TYPES[extname(name)],
@@ -38,7 +38,7 @@ function bindingTest(title, bind, run) {
     const bindings = { ...options.bindings, ...workerVariables(stack.settings, stack.secrets), ...STEADY, PROVIDER: 'cloudflare' };
     const worker = { ...options, name: 'sealpost', modules, modulesRoot: buildDir, bindings };
     const files = mkdtempSync(join(stack.home, 'sent-'));
-    runtime = new Miniflare(
+    const runtime = new Miniflare(
       convertV4MiniflareOptions({
         host: '127.0.0.1',
         port: stack.settings.workerPort,
@@ -49,8 +49,9 @@ function bindingTest(title, bind, run) {
         workers: [{ ...worker, ...bind(worker) }, OTHER],
       }),
     );
+    context.after(() => runtime.dispose());
     await runtime.ready;
-    await run(stack, files);
+    await run(files);
   });
 }
 
@@ -58,22 +59,22 @@ const sendEmail = (more) => () => ({ email: { send_email: [{ name: 'EMAIL', ...m
 const report = (content, more) => ({ family: 'report', idempotencyKey: randomUUID(), to: 'ada@example.org', content, ...more });
 
 /** Records a mail, and resolves with its intent once its call has an answer. */
-async function called(stack, intent) {
+async function called(intent) {
   const [id] = await record(stack, [intent]);
   await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
   return stack.intent(id);
 }
 
 /** Sends a mail, and resolves with what Miniflare has kept of it. */
-async function sent(stack, intent) {
-  const { id, status, cause } = await called(stack, intent);
+async function sent(intent) {
+  const { id, status, cause } = await called(intent);
   assert.deepEqual([status, cause], ['sent', 'accepted']);
   const { messageId } = (await stack.fetch(SENT_PATH)).body.result.find(({ subject }) => subject === intent.content.subject);
   return { id, ...(await stack.fetch(`${SENT_PATH}?email_id=${encodeURIComponent(messageId)}`)).body.result };
 }
 
-suite("Miniflare's own binding", { concurrency: 2 }, () => {
-  bindingTest('it gets every member of a mail as the app gave it', sendEmail(), async (stack, files) => {
+suite("Miniflare's own binding", () => {
+  bindingTest('it gets every member of a mail as the app gave it', sendEmail(), async (files) => {
     const bytes = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(100_000)]);
     const content = {
       subject: 'Grüße, 你好 🎉',
@@ -84,7 +85,7 @@ suite("Miniflare's own binding", { concurrency: 2 }, () => {
       headers: { 'X-Topic': 'café', 'In-Reply-To': '<1@example.org>' },
     };
     const attachments = [{ filename: 'Übersicht.pdf', content: bytes.toString('base64') }];
-    const mail = await sent(stack, report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
+    const mail = await sent(report(content, { to: { email: 'ada@example.org', name: 'Ada' }, attachments }));
     assert.deepEqual(
       [mail.from, mail.replyTo, mail.to],
       ['"Müller, Zoë \\"Z\\"" <zoe@example.com>', '"Hilfe für alle" <help@example.com>', ['ada@example.org']],
@@ -96,9 +97,9 @@ suite("Miniflare's own binding", { concurrency: 2 }, () => {
     const file = () => readdirSync(files, { recursive: true }).find((name) => name.endsWith('.pdf'));
     await until(() => readFileSync(join(files, file())).equals(bytes), { what: 'the file has its own bytes' });
 
-    const plain = await sent(stack, report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
+    const plain = await sent(report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
     assert.deepEqual([plain.from, plain.text, plain.html, plain.attachments], ['post@example.com', 'Hi', undefined, []]);
-    const rich = await sent(stack, report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
+    const rich = await sent(report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
     assert.deepEqual([rich.text, rich.html], [undefined, '<p>Hi</p>']);
   });
 
@@ -109,8 +110,8 @@ suite("Miniflare's own binding", { concurrency: 2 }, () => {
     ['a queue named EMAIL', ({ queueProducers }) => ({ queueProducers: { ...queueProducers, EMAIL: { queueName: 'other' } } }), 'endpoint_wrong'],
     ['a service named EMAIL', () => ({ serviceBindings: { EMAIL: OTHER.name } }), 'endpoint_wrong'],
   ]) {
-    bindingTest(`${mistake} pauses sending and keeps the mail`, bind, async (stack) => {
-      const { status, cause, attempts } = await called(stack, report({ subject: 'Hello', text: 'Hi' }));
+    bindingTest(`${mistake} pauses sending and keeps the mail`, bind, async () => {
+      const { status, cause, attempts } = await called(report({ subject: 'Hello', text: 'Hi' }));
       assert.deepEqual([status, cause, attempts[0].code], ['retry', 'paused', code]);
     });
   }

@@ -41,12 +41,13 @@ export const STEADY = {
 };
 
 /** `count` intents with ready content, their keys beginning with `name`. */
-export function notices(name, count) {
+export function notices(name, count, more = {}) {
   return Array.from({ length: count }, (_, index) => ({
     family: 'notice',
     idempotencyKey: `${name}-${index}`,
     to: `${name}-${index}@example.org`,
     content: { subject: `Number ${index} of ${name}`, text: 'Good news.' },
+    ...more,
   }));
 }
 

@@ -136,6 +136,11 @@ class Stack {
     return consumer;
   }
 
+  /** Lays these settings over those that the Worker started with, until the next call or start. A start would take seconds. */
+  async configure(settings) {
+    await this.knock('settings', settings);
+  }
+
   /** Forgets what the servers were told and what they counted, between two tests; the data stays. */
   async calm() {
     await this.database.clearFaults();

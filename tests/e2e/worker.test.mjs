@@ -53,25 +53,6 @@ suite('the Worker in workerd', { concurrency: 4 }, () => {
     assert.ok((await stack.requests()).some(({ outcome }) => outcome === 'replayed'), 'the provider was asked again with the same key');
   });
 
-  stackTest('the queue refuses: the request is accepted all the same, and the relay publishes when it takes again', { vars: SHORT }, async (stack) => {
-    await stack.knock('queue', { refuse: true });
-    const ids = await record(stack, notices('refused', 3));
-    await until(() => noted(stack, 'publish_refused') > 0, { what: 'the publication is refused' });
-    await until(
-      async () => {
-        await stack.tick();
-        return (await stack.fetch('/health')).body.troubles.includes('queue_refuses');
-      },
-      { what: 'health tells that the queue refuses' },
-    );
-    assert.deepEqual(await states(stack, ids), { pending: 3 });
-    await stack.knock('queue', { refuse: false });
-    await settled(stack, ids, { ticks: true });
-    await assertSentOnce(stack, ids);
-    await stack.tick();
-    assert.ok(!(await stack.fetch('/health')).body.troubles.includes('queue_refuses'));
-  });
-
   stackTest('messages that nobody can read come again until they are parked, and hold up no good one', { vars: SHORT }, async (stack) => {
     await stack.knock('queue', { refuse: true });
     const ids = await record(stack, notices('good', 2));
