@@ -1,13 +1,13 @@
 // The stages of `npm test`.
-import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildApp } from './app.mjs';
 import { ensureChromium } from './chromium.mjs';
+import { buildClient } from './client-build.mjs';
 import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
 import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureModulesOf, ensureNodeModules } from './npm.mjs';
-import { exampleApp, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
+import { exampleApp, nativeTargetDir, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
 import { mustRun, run } from '../../npm/lib/run.mjs';
 import { ensureRust } from './rust.mjs';
 import { Failure } from '../../npm/lib/say.mjs';
@@ -16,44 +16,48 @@ import { WASM_TARGET, ensureWasmTarget } from './wasm-target.mjs';
 import { buildWorker, checkWorkerSize } from './worker-build.mjs';
 import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 
-/** What `wrangler deploy` must find in each environment; a binding that is missing there is missing in production. */
-const ENVIRONMENTS = { '': 'sealpost-outbox', staging: 'sealpost-staging-outbox' };
-
 /** The Rust tests that `npm run check` runs beside the unit tests. */
 const FAST_TESTS = ['paths', 'docs', 'layout'];
 
 /**
- * The gate. What needs little of the machine runs beside the rest, in lanes of its own; the browser, which waits for much
- * and would wait too long for it beside a compiler, once everything is compiled. `fast: true` marks what
- * `npm run check` runs.
+ * The gate. The tests on Node wait for much, so the longest have a lane each and start as soon as the Worker is built. The Rust stages
+ * share the lane without a name, since they share cargo's lock. `fast: true` marks what `npm run check` runs.
  */
 export const stages = [
   { name: 'tools', fast: true, run: tools },
-  { name: 'format', fast: true, needs: ['tools'], run: () => cargo('format', ['fmt', '--all', '--check']) },
-  { name: 'build', needs: ['tools'], run: build },
-  { name: 'native', fast: true, needs: ['tools'], run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
-  { name: 'native-more', needs: ['tools'], run: async () => nativeTests('native-more', asTargets(await otherTests())) },
-  { name: 'lints', fast: true, needs: ['tools'], run: () => lints('lints', '--lib') },
-  { name: 'lints-more', needs: ['tools'], run: () => lints('lints-more', '--all-targets') },
-  { name: 'lints-wasm', needs: ['tools'], run: lintWasm },
-  { name: 'docs', needs: ['tools'], run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
-  { name: 'types', lane: 'light', fast: true, needs: ['tools'], run: types },
-  { name: 'biome', lane: 'light', fast: true, needs: ['tools'], run: biome },
-  { name: 'licences', needs: ['tools'], run: checkLicences },
-  { name: 'simulation', needs: ['tools'], run: simulationStage },
-  { name: 'contract', needs: ['build'], run: contract },
-  { name: 'browser', lane: 'pages', needs: ['build'], after: 'licences', run: browser },
-  { name: 'scripts', lane: 'light', fast: true, needs: ['tools'], run: () => nodeTests('scripts') },
-  { name: 'client', lane: 'light', fast: true, needs: ['tools'], run: () => nodeTests('client') },
-  { name: 'clients', lane: 'light', needs: ['build'], run: () => nodeTests('clients') },
-  { name: 'e2e', lane: 'light', needs: ['build'], run: () => nodeTests('e2e') },
-  { name: 'package', lane: 'light', needs: ['build'], run: () => nodeTests('package', ONE_PROCESS) },
-  { name: 'deploy', lane: 'light', needs: ['build'], run: deployDryRun },
+  ...[
+    { name: 'format', fast: true, run: () => cargo('format', ['fmt', '--all', '--check']) },
+    { name: 'native', fast: true, run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
+    { name: 'lints', fast: true, run: () => lints('lints', '--lib') },
+    { name: 'lints-more', run: () => lints('lints-more', '--all-targets') },
+    { name: 'docs', run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
+    { name: 'licences', run: checkLicences },
+    { name: 'native-more', run: async () => nativeTests('native-more', asTargets(await otherTests())) },
+    { name: 'simulation', run: simulationStage },
+
+    { name: 'build', lane: 'package', run: build },
+    { name: 'pack', lane: 'package', needs: ['build'], run: pack },
+    { name: 'package', lane: 'package', needs: ['pack'], run: () => nodeTests('package', ONE_PROCESS) },
+    { name: 'lints-wasm', lane: 'package', run: lintWasm },
+
+    { name: 'browser', lane: 'browser', needs: ['pack'], run: browser },
+
+    { name: 'types', lane: 'stacks', fast: true, run: types },
+    { name: 'biome', lane: 'stacks', fast: true, run: biome },
+    { name: 'scripts', lane: 'stacks', fast: true, run: () => nodeTests('scripts') },
+    { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
+    { name: 'contract', lane: 'stacks', needs: ['build'], run: contract },
+    { name: 'e2e', lane: 'stacks', needs: ['build'], run: () => nodeTests('e2e') },
+    { name: 'clients', lane: 'stacks', needs: ['build'], run: () => nodeTests('clients') },
+    { name: 'deploy', lane: 'stacks', needs: ['build'], run: deployDryRun },
+  ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
 
 async function tools() {
   await ensureRust();
   await ensureNodeModules();
+  // Here, or several lanes would write it at once.
+  await buildClient();
 }
 
 async function cargo(name, args, env = {}) {
@@ -98,6 +102,13 @@ async function build() {
   checkWorkerSize();
 }
 
+/** Packs the package once, for all tests: see tests/package/tarball.ts. */
+async function pack() {
+  mkdirSync(nativeTargetDir, { recursive: true });
+  const { stdout } = await piece('pack', 'npm', ['pack', '--pack-destination', nativeTargetDir]);
+  process.env.SEALPOST_TARBALL = join(nativeTargetDir, stdout.trim().split('\n').at(-1));
+}
+
 /** Files that share one process, and with it one running stack. */
 const ONE_PROCESS = ['--experimental-test-isolation=none'];
 
@@ -105,7 +116,7 @@ async function nodeTests(folder, options = [], belongs = (name) => name.endsWith
   const files = readdirSync(join(root, 'tests', folder)).filter(belongs).sort();
   // One file at a time: they bring servers of their own, and two cores are all there may be.
   const args = ['--test', '--test-concurrency=1', '--test-reporter=tap', ...options, ...files.map((name) => join('tests', folder, name))];
-  const { output } = await piece(folder, pinnedNode, args, { count: countNode });
+  const { output } = await piece(folder, pinnedNode, args, { count: countNode, env: { NODE_COMPILE_CACHE: join(nativeTargetDir, 'node-cache') } });
   const counts = countNode(output);
   if (counts.passed === 0) throw new Failure(`tests/${folder}: no test ran`);
   const skipped = skippedNode(output);
@@ -139,17 +150,10 @@ async function browser() {
   return { ...(await nodeTests('browser', ONE_PROCESS, (name) => name === NEEDS_NO_BROWSER)), skipped: missing };
 }
 
+/** The checkout's own build command and bundle. The package's deployments cover the bindings of both environments. */
 async function deployDryRun() {
-  const home = mkdtempSync(join(tmpdir(), 'sealpost-deploy-'));
-  try {
-    mkdirSync(join(home, 'logs'));
-    for (const [environment, queue] of Object.entries(ENVIRONMENTS)) {
-      const args = [wranglerProgram, 'deploy', '--dry-run', `--env=${environment}`, '--outdir', join(home, 'out')];
-      const { output } = await piece(`deploy${environment && `-${environment}`}`, pinnedNode, args, { env: wranglerEnv(home) });
-      if (!output.includes(`env.OUTBOX_QUEUE (${queue})`)) throw new Failure(`The environment "${environment}" binds no OUTBOX_QUEUE to ${queue}:\n${output}`);
-    }
-    return { passed: Object.keys(ENVIRONMENTS).length, failed: 0 };
-  } finally {
-    rmSync(home, { recursive: true, force: true });
-  }
+  const home = join(nativeTargetDir, 'deploy');
+  rmSync(home, { recursive: true, force: true });
+  const { output } = await piece('deploy', pinnedNode, [wranglerProgram, 'deploy', '--dry-run', '--env=', '--outdir', join(home, 'out')], { env: wranglerEnv(home) });
+  if (!output.includes('env.OUTBOX_QUEUE (sealpost-outbox)')) throw new Failure(`OUTBOX_QUEUE is not bound to sealpost-outbox:\n${output}`);
 }
