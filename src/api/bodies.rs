@@ -8,6 +8,7 @@ use crate::http::auth;
 use crate::http::message::Request;
 use crate::mail::intent::BODY_BYTES_MAX;
 use crate::mail::message::attachment::{Extractor, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, Upload};
+use crate::ports::file_store::FileStore;
 
 /// The limit for a form, an operation or a provider's event (256 KiB), far more than any of them needs.
 const SMALL_BYTES_MAX: usize = 256 * 1024;
@@ -30,9 +31,9 @@ pub struct Body {
 
 impl Body {
     /// How many of its bytes may go into the database: its text, and the files that no store takes.
-    pub(super) fn database_bytes(&self, has_store: bool) -> usize {
+    pub(super) fn database_bytes(&self, store: Option<&impl FileStore>) -> usize {
         let sizes = self.uploads.iter().map(|upload| match upload {
-            Upload::Read(bytes) if !has_store || bytes.len() <= SMALL_FILE_BYTES_MAX => bytes.len(),
+            Upload::Read(bytes) if store.is_none() || bytes.len() <= SMALL_FILE_BYTES_MAX => bytes.len(),
             Upload::Read(_) | Upload::Invalid | Upload::TooLarge => 0,
         });
         let files = sizes.sum::<usize>().min(REQUEST_DATABASE_BYTES_MAX);

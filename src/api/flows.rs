@@ -13,8 +13,7 @@ use crate::extras::flows::invitations::{Item, invite_colleagues};
 use crate::extras::flows::pledges::pledge;
 use crate::extras::flows::renewals::owe_notices;
 use crate::extras::flows::{Done, OwedMail};
-use crate::http::answers::ProblemDocument;
-use crate::http::answers::{Time, answers};
+use crate::http::answers::{OrNull, ProblemDocument, Time, answers};
 use crate::http::lists::{Page, query_invalid};
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
@@ -143,7 +142,7 @@ async fn decide<W: World>(world: &W, config: &Config, id: &str, body: &Value) ->
             );
             ProblemDocument {
                 decision: Some(before.as_str()),
-                mail_id: Some(mail.as_deref()),
+                mail_id: Some(OrNull(mail)),
                 ..problem
             }
             .into()
@@ -174,7 +173,10 @@ async fn list_applications<W: World>(world: &W, request: &Request<'_>) -> Result
     let rows = applications::list(world.database(), listed, before, page.rows_max())
         .await
         .map_err(IntakeError::Database)?;
-    Ok(page.answer(&rows, |row| row.seq.to_string(), application))
+    Ok(Response::json(
+        200,
+        page.answer(&rows, |row| row.seq.to_string(), application),
+    ))
 }
 
 fn no_such_application() -> Response {
@@ -222,7 +224,10 @@ async fn list_invitations<W: World>(
     let rows = invitations::list(world.database(), &own_id, before, page.rows_max())
         .await
         .map_err(IntakeError::Database)?;
-    Ok(page.answer(&rows, |row| row.seq.to_string(), invitation))
+    Ok(Response::json(
+        200,
+        page.answer(&rows, |row| row.seq.to_string(), invitation),
+    ))
 }
 
 fn invitation(row: &Invitation) -> ShownInvitation<'_> {

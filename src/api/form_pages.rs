@@ -1,10 +1,11 @@
 //! The pages shown to a browser that submits a form without a script.
 
 use maud::html;
-use serde_json::Value;
 
 use super::page::page;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
+use crate::mail::problem::FieldError;
 
 /// The content types with which a browser submits a form, accepted or not. A caller that sends any other gets JSON.
 const ENCODINGS: [&str; 3] = ["application/x-www-form-urlencoded", "multipart/form-data", "text/plain"];
@@ -64,34 +65,29 @@ pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
     if answer.status < 400 || answer.page.is_some() || !by_browser {
         return answer;
     }
-    let page = match answer.body.get("code").and_then(Value::as_str).unwrap_or_default() {
+    let page = match answer.code() {
         _ if answer.status >= 500 => TRY_AGAIN,
-        "form_invalid" => NOT_RECEIVED,
-        "hidden_field_filled" => HIDDEN_FIELD,
-        "body_too_large" => TOO_LONG,
-        "form_known_with_other_words" => ARRIVED_BEFORE,
-        "too_many_forms" => WAIT_A_MINUTE,
-        "too_many_for_address" => WAIT_AN_HOUR,
-        "person_not_shown" => NOT_A_PERSON,
+        Some(RefusalCode::FormInvalid) => NOT_RECEIVED,
+        Some(RefusalCode::HiddenFieldFilled) => HIDDEN_FIELD,
+        Some(RefusalCode::BodyTooLarge) => TOO_LONG,
+        Some(RefusalCode::FormKnownWithOtherWords) => ARRIVED_BEFORE,
+        Some(RefusalCode::TooManyForms) => WAIT_A_MINUTE,
+        Some(RefusalCode::TooManyForAddress) => WAIT_AN_HOUR,
+        Some(RefusalCode::PersonNotShown) => NOT_A_PERSON,
         _ => NOT_SET_UP,
     };
-    let errors = answer
-        .body
-        .get("errors")
-        .and_then(Value::as_array)
-        .map_or(&[][..], Vec::as_slice);
-    let page = page.replacen("</main>", &format!("{}</main>", reasons(errors)), 1);
+
+    let page = page.replacen("</main>", &format!("{}</main>", reasons(answer.errors())), 1);
     answer.with_page(page)
 }
 
 /// Lists each refused field with its advice.
-fn reasons(errors: &[Value]) -> String {
+fn reasons(errors: &[FieldError]) -> String {
     let list = html! {
         @if !errors.is_empty() {
             ul {
                 @for error in errors {
-                    @let member = |name: &str| error.get(name).and_then(Value::as_str).unwrap_or_default();
-                    li { b dir="auto" { (member("path").trim_start_matches('/')) } ": " (member("detail")) }
+                    li { b dir="auto" { (error.path.trim_start_matches('/')) } ": " (error.detail) }
                 }
             }
         }

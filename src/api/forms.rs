@@ -254,7 +254,7 @@ impl Form {
         match &self.reply {
             // A server error is not redirected: the reloaded page would have a new id, and the same form would be recorded twice.
             Reply::Redirect(url) if answer.status < 500 => {
-                let code = answer.body.get("code").and_then(Value::as_str).unwrap_or_default();
+                let code = answer.code().map_or("", RefusalCode::as_str);
                 let fields: Vec<&str> = fields.iter().map(|path| path.trim_start_matches('/')).collect();
                 back_to(url, &[("problem", code), ("fields", &fields.join(" "))])
             }

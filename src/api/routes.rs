@@ -10,9 +10,9 @@ use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::operate::failure::database_failed;
 use crate::operate::handler::Failure;
-use crate::operate::health::health;
+use crate::operate::health;
 use crate::operate::metrics;
-use crate::operate::run::{for_producer, operate};
+use crate::operate::run::{for_producer, operate, respond};
 use crate::operate::story::no_such_intent;
 use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
@@ -78,14 +78,16 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
             (Err(refusal), Err(_)) => refusal,
             _ if !is_outbox_id(id) => no_such_intent(),
             (Ok(()), _) => for_producer(world, of_app, request, operation, id).await?,
-            (Err(_), Ok(operator)) => operate(world, config, request, &operator, operation, id).await,
+            (Err(_), Ok(operator)) => respond(operate(world, config, request, &operator, operation, id).await),
         },
-        Endpoint::Operation(operation, value) => operate(world, config, request, &operator()?, operation, value).await,
+        Endpoint::Operation(operation, value) => {
+            respond(operate(world, config, request, &operator()?, operation, value).await)
+        }
         Endpoint::Dashboard(rest) => dashboard::answer(world, config, request, &rest).await,
         Endpoint::Emails(endpoint) => emails::answer(world, of_app, request, endpoint).await?,
         Endpoint::Events => events::answer(world, of_app, request).await?,
         Endpoint::Flow(flow) => flows::answer(world, of_app, request, flow).await,
-        Endpoint::Health => health(world, config, request).await,
+        Endpoint::Health => health::answer(world, config, request).await,
         Endpoint::Mcp => mcp::answer(world, config, request, &operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
         Endpoint::Preflight => forms::preflight(config, request),
@@ -108,11 +110,9 @@ pub fn not_configured(error: &SettingError, settings: &dyn Lookup, request: &Req
         "The configuration is incomplete. See /health for the setting.",
     )
     .with_header("retry-after", "60");
-    if request.path == "/health"
-        && let serde_json::Value::Object(members) = &mut answer.body
-    {
+    if request.path == "/health" {
         // The error names a setting and its rule, never a value.
-        members.insert("detail".to_owned(), error.to_string().into());
+        answer = answer.with_detail(error.to_string());
     }
     forms::for_page(
         &Forms::origins(settings).unwrap_or_default(),

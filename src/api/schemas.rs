@@ -8,14 +8,12 @@ use serde_json::{Map, Value};
 use super::emails::{errors, schema as email_request, send, stored};
 use super::{events, flows, forms, letters, receipts, replays, resubscribe};
 use crate::extras::flows::schema as flow_request;
-use crate::http::answers::{Items, Paged, ProblemDocument};
+use crate::http::answers::{Paged, ProblemDocument};
 use crate::mail::intent::schema as intent_request;
-use crate::operate::{
-    self, cancel, causes, explain, forget, health, mails, message, pauses, purge, queues, rates, reveal, search,
-    send_again, story, suppressions, timeline, try_now, unknown, unreadable, watch, webhook,
-};
+use crate::operate::catalogue::{Operation, answer_schema};
+use crate::operate::health;
 
-/// The bodies of a route or an operation, by its method and path. The request of an operation follows from its arguments.
+/// The bodies of a route or an operation, by its method and path. Those of an operation follow from its entry in the catalogue.
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
@@ -51,50 +49,13 @@ pub fn bodies(name: &str) -> Option<Bodies> {
         "GET /v1/unsubscribe/{token}" | "POST /v1/unsubscribe/{token}" => text(HTML),
         "GET /dashboard" | "POST /dashboard" | "GET /dashboard/{page}" | "POST /dashboard/{page}" => text(HTML),
 
-        "GET /v1/alarms" => json::<Items<watch::RaisedAlarm>>(),
-        "GET /v1/causes" => json::<Items<causes::Holdup>>(),
-        "GET /v1/webhook/undelivered" => json::<Paged<webhook::UndeliveredEvent>>(),
-        "POST /v1/webhook/retry" => json::<webhook::RetriedEvents>(),
-        "GET /v1/queues" => json::<Items<queues::Queue>>(),
-        "GET /v1/queues/{queue}/stats" => json::<queues::QueueStats>(),
-        "GET /v1/mails" => json::<Paged<mails::Mail>>(),
-        "GET /v1/queues/{queue}/dead-letters" => json::<Paged<queues::DeadMail>>(),
-        "POST /v1/queues/{queue}/retry-dead" => json::<queues::RetriedMails>(),
-        "POST /v1/queues/{queue}/try-now" => json::<try_now::Woken>(),
-        "POST /v1/queues/{queue}/purge" => json::<purge::Purged>(),
-        "GET /v1/explain/{id}" => json::<explain::Explained>(),
-        "GET /v1/intents/{id}" => json::<story::Story>(),
-        "POST /v1/intents/{id}/cancel" => json::<cancel::Canceled>(),
-        "POST /v1/intents/{id}/reveal" => json::<reveal::Revealed>(),
-        "GET /v1/intents/{id}/timeline" => json::<timeline::Timeline>(),
-        "POST /v1/intents/{id}/message" => json::<message::ShownMessage>(),
-        "POST /v1/intents/{id}/send-again" => json::<send_again::NewCopy>().also(202),
-        "POST /v1/mails/search" => json::<search::FoundMails>(),
-        "POST /v1/mails/reveal" => json::<Items<reveal::RevealedMail>>(),
-        "GET /v1/rates" => json::<rates::Rates>(),
-        "GET /v1/unknown" => json::<Paged<unknown::UnknownMail>>(),
-        "POST /v1/unknown/{id}/resolve" => json::<unknown::Resolved>().also(202),
-        "POST /v1/unknown/{id}/look-up" => json::<unknown::LookedUp>(),
-        "GET /v1/suppressions" => json::<Paged<suppressions::Suppression>>(),
-        "POST /v1/suppressions" | "POST /v1/suppressions/lift" => json::<suppressions::Suppression>(),
-        "POST /v1/suppressions/look-up" => json::<suppressions::Recipient>(),
-        "POST /v1/recipients/forget" => json::<forget::Forgotten>(),
-        "GET /v1/parking" => json::<Paged<unreadable::Parked>>(),
-        "GET /v1/parking/{hash}" => json::<unreadable::ParkedWithBody>(),
-        "POST /v1/parking/{hash}/replay" => json::<unreadable::ReplayedInput>(),
-        "POST /v1/parking/{hash}/discard" => json::<unreadable::Parked>(),
-        "POST /v1/parking/discard" => json::<unreadable::Discarded>(),
-        "GET /v1/pauses" => json::<Items<pauses::ShownPause>>(),
-        "POST /v1/pauses" => json::<pauses::PauseSet>(),
-        "POST /v1/pauses/{scope}/lift" => json::<pauses::PauseLifted>(),
-        "GET /v1/undelivered" => json::<Paged<watch::UndeliveredMail>>(),
-        "GET /v1/reconciliation" => json::<Items<watch::ReconciledDay>>(),
-        "GET /v1/reconciliation/{day}" => json::<watch::Differences>(),
-        "POST /v1/reconciliation/{day}/accept" => json::<watch::MissingAccepted>(),
-        "GET /v1/audit" => json::<Paged<watch::LogEntry>>(),
-        "GET /v1/replays" => json::<Items<operate::replays::ListedReplay>>(),
-        "GET /v1/replays/{batch}" => json::<operate::replays::ReplaySummary>(),
-        _ => return None,
+        _ => {
+            let (method, path) = name.split_once(' ')?;
+            let (operation, _) = Operation::at(method, path)?;
+            let bodies = Bodies { answer: answer_schema(operation)?, ..json::<Foreign>() };
+            // These may record a new mail.
+            if matches!(operation.name, "send_again" | "resolve") { bodies.also(202) } else { bodies }
+        }
     })
 }
 

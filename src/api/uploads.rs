@@ -104,7 +104,7 @@ impl<W: World> Upload<'_, W> {
             self.reserve_for_rest(&reader).await?;
         }
         let body = reader.finish();
-        let bytes = body.database_bytes(self.world.file_store().is_some());
+        let bytes = body.database_bytes(self.world.file_store());
         if bytes > UNSHARED_BYTES_MAX {
             let bytes = bytes.saturating_mul(COPIES);
             // The copies of the largest batches do not fit into an isolate beside the largest files.

@@ -2,6 +2,7 @@
 
 use super::attention::SOURCES;
 use super::fields::Fields;
+use crate::operate::catalogue::Need;
 
 /// One thing that a person can do.
 pub(super) struct Action {
@@ -23,7 +24,7 @@ pub(super) struct Field {
     pub(super) name: &'static str,
     pub(super) label: &'static str,
     pub(super) input: Input,
-    pub(super) is_required: bool,
+    pub(super) need: Need,
 }
 
 #[derive(Clone, Copy)]
@@ -46,13 +47,13 @@ const fn required(name: &'static str, label: &'static str, input: Input) -> Fiel
         name,
         label,
         input,
-        is_required: true,
+        need: Need::Required,
     }
 }
 
 const fn optional(name: &'static str, label: &'static str, input: Input) -> Field {
     Field {
-        is_required: false,
+        need: Need::Optional,
         ..required(name, label, input)
     }
 }

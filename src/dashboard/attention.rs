@@ -1,110 +1,91 @@
 //! What needs a person: the summary, and each of its views.
 
+use az::SaturatingAs;
+use futures_util::future::join3;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::fields::{Fields, url};
 use super::frame::PageContext;
 use super::lists::Listed;
-use super::mails::MailTable;
-use super::members::Members as _;
+use super::mails::{MailRow, mail_table};
 use super::parts::{
     Tone, badge, button, buttons, facts, family_filter, hidden, input, link, mail_link, mail_url, plain, switch, table,
     tile,
 };
-use super::words::{counted, grouped, phrase, size, when};
+use super::words::{counted, grouped, or_empty, phrase, size, when};
 use super::{personal, troubles};
+use crate::db::operate::unreadable::State;
+use crate::http::answers::{Paged, Time};
 use crate::http::message::Response;
+use crate::mail::app_event::AppEventType;
 use crate::mail::explain::{INVALID_DATA_CAUSES, KEPT_BACK};
+use crate::operate::catalogue::Need;
+use crate::operate::mails::Mail;
+use crate::operate::queues::{DeadMail, QueueStats};
+use crate::operate::unknown::UnknownMail;
+use crate::operate::unreadable::{Parked, ParkedWithBody};
+use crate::operate::watch::UndeliveredMail;
+use crate::operate::webhook::UndeliveredEvent;
 use crate::ports::World;
-
-/// The views: name, path, meaning, and a JSON pointer into the answers to its count or its list.
-const VIEWS: [(&str, &str, &str, &str); 7] = [
-    ("Unknown", "unknown", "may have gone out", "/stats/unknown"),
-    (
-        "Dead letters",
-        "dead_letters?class=pipeline",
-        "cannot be sent",
-        "/stats/dead/pipeline",
-    ),
-    (
-        "Declined",
-        "dead_letters?class=recipient",
-        "by the provider",
-        "/stats/dead/recipient",
-    ),
-    (
-        "Not reached",
-        "mails?which=unreached",
-        "bounced or stopped in 24 hours",
-        "/stats/unreached",
-    ),
-    ("Undelivered", "undelivered", "no report for a day", "/undelivered"),
-    ("Unreadable", "parking", "input, set aside", "/stats/parked"),
-    (
-        "App events",
-        "undelivered_events",
-        "refused by the app",
-        "/undelivered_events",
-    ),
-];
 
 /// Shows the troubles, and the count of each view.
 pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response {
-    let names = ["stats", "causes", "alarms", "undelivered", "undelivered_events"];
-    let answers = context.read_all(&names, &Fields::default()).await;
-    let (troubles, _) = troubles::read(context, &answers).await;
-    let body = html! { (tiles(&answers)) (troubles) };
+    let none = Fields::default();
+    let (troubles, undelivered, events) =
+        join3(troubles::read(context), context.read(&none), context.read(&none)).await;
+    let body = html! { (tiles(troubles.stats.as_ref(), undelivered.ok(), events.ok())) (troubles.shown) };
     context.visit.page(200, "/attention", &plain("Needs attention"), &body)
 }
 
-/// Shows a tile for each view whose count is among the answers.
-pub(super) fn tiles(answers: &Value) -> Markup {
-    let one = |&(name, path, meaning, pointer): &(&str, &str, &str, &str)| {
-        let found = answers.pointer(pointer).filter(|found| !found.is_refusal())?;
-        let count = found.as_i64().or_else(|| i64::try_from(found.items().len()).ok())?;
-        let more = if found.text("next").is_empty() { "" } else { "+" };
-        let tone = match (count, name) {
-            (0, _) => Tone::Plain,
-            (_, "Not reached" | "Undelivered") => Tone::Warn,
-            _ => Tone::Bad,
-        };
-        Some(tile(
-            name,
-            &format!("/dashboard/{path}"),
-            &(grouped(count) + more),
-            meaning,
-            tone,
-        ))
+/// Shows a tile for each view whose count is known.
+pub(super) fn tiles(
+    stats: Option<&QueueStats>,
+    undelivered: Option<Paged<UndeliveredMail>>,
+    events: Option<Paged<UndeliveredEvent>>,
+) -> Markup {
+    let view = |name, path, meaning, figure: String, tone| {
+        let tone = if figure == "0" { Tone::Plain } else { tone };
+        tile(name, &format!("/dashboard/{path}"), &figure, meaning, tone)
     };
-    html! { ul.tiles { @for tile in VIEWS.iter().filter_map(one) { (tile) } } }
+    let count = |items: usize, next: Option<String>| grouped(items) + next.map_or("", |_| "+");
+    html! {
+        ul.tiles {
+            @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
+                (view("Unknown", "unknown", "may have gone out", grouped(*unknown), Tone::Bad))
+                (view("Dead letters", "dead_letters?class=pipeline", "cannot be sent", grouped(dead.pipeline), Tone::Bad))
+                (view("Declined", "dead_letters?class=recipient", "by the provider", grouped(dead.recipient), Tone::Bad))
+                (view("Not reached", "mails?which=unreached", "bounced or stopped in 24 hours", grouped(*unreached), Tone::Warn))
+            }
+            @if let Some(Paged { items, next }) = undelivered {
+                (view("Undelivered", "undelivered", "no report for a day", count(items.len(), next), Tone::Warn))
+            }
+            @if let Some(stats) = stats { (view("Unreadable", "parking", "input, set aside", grouped(stats.parked), Tone::Bad)) }
+            @if let Some(Paged { items, next }) = events {
+                (view("App events", "undelivered_events", "refused by the app", count(items.len(), next), Tone::Bad))
+            }
+        }
+    }
 }
 
 /// Shows a list's mails below the step that reveals their recipients.
-fn mails(listed: &Listed<'_>, status: &str, time: (&str, &str), action: &dyn Fn(&Value) -> Markup) -> Markup {
-    let table = MailTable {
-        status,
-        time,
-        action,
-        ..MailTable::of(listed.answer.items(), listed.revealed, "There are no such mails.")
-    };
+fn mails(listed: &Listed<'_>, time: &str, rows: &[MailRow<'_>]) -> Markup {
     html! {
-        @if !table.mails.is_empty() {
+        @if !rows.is_empty() {
             (personal::offer(listed.visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
         }
-        (table.show(listed.visit))
+        (mail_table(listed.visit, rows, &listed.revealed, time, "There are no such mails."))
     }
 }
 
 /// The filter of a list by family and by `more`, beside the actions on all that it shows. It is left out where nothing can be
 /// filtered.
-fn filters(listed: &Listed<'_>, page: &str, more: &Markup, actions: &[Markup]) -> Markup {
+fn filters(listed: &Listed<'_>, rows: &[MailRow<'_>], page: &str, more: &Markup, actions: &[Markup]) -> Markup {
     let (config, given) = (listed.visit.config, &listed.visit.given);
     let is_set = ["family", "settledFrom", "settledUntil"]
         .iter()
         .any(|name| given.has(name));
     html! {
-        @if is_set || !listed.answer.items().is_empty() {
+        @if is_set || !rows.is_empty() {
             div.tools {
                 form.filters action=(url(page, &[])) {
                     @for name in ["which", "cause", "class"] { (hidden(name, given.get(name))) }
@@ -118,12 +99,12 @@ fn filters(listed: &Listed<'_>, page: &str, more: &Markup, actions: &[Markup]) -
     }
 }
 
-pub(super) fn waiting(listed: &Listed<'_>) -> Markup {
-    let (visit, items) = (listed.visit, listed.answer.items());
+pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
+    let (visit, rows): (_, Vec<_>) = (listed.visit, items.iter().map(MailRow::from).collect());
     let (family, cause) = (visit.given.get("family"), visit.given.get("cause"));
-    let has_failed = |mail: &Value| {
-        let is_later = mail.time("waitsUntil").is_some_and(|until| until > visit.now);
-        is_later && mail.text("status") == "retry" && !KEPT_BACK.contains(&mail.text("cause"))
+    let has_failed = |mail: &Mail| {
+        let is_later = mail.waits_until.is_some_and(|Time(until)| until > visit.now);
+        is_later && mail.status == "retry" && !KEPT_BACK.contains(&mail.cause.as_str())
     };
     let mut actions = Vec::new();
     if items.iter().any(has_failed) {
@@ -138,30 +119,44 @@ pub(super) fn waiting(listed: &Listed<'_>) -> Markup {
             p { "Only mails with this cause: " (badge(&phrase(cause), Tone::Warn)) " "
                 (link(&url("mails", &[("which", "waiting")]), "Show all waiting mails")) }
         }
-        (filters(listed, "mails", &html! {}, &actions))
-        (mails(listed, "", ("Recorded", "createdAt"), &|_| html! {}))
+        (filters(listed, &rows, "mails", &html! {}, &actions))
+        (mails(listed, "Recorded", &rows))
     }
 }
 
 /// Mails that were sent, or that reached nobody.
-pub(super) fn ended(listed: &Listed<'_>) -> Markup {
+pub(super) fn ended(listed: &Listed<'_>, items: &[Mail]) -> Markup {
+    let rows = items.iter().map(|mail| MailRow {
+        time: mail.settled_at,
+        ..mail.into()
+    });
+    let rows: Vec<_> = rows.collect();
     let day = |name: &str| listed.visit.given.get(name).get(..10).unwrap_or_default();
     let period = html! {
-        (input("From (UTC)", "settledFrom", "date", day("settledFrom"), false))
-        (input("Until (UTC)", "settledUntil", "date", day("settledUntil"), false))
+        (input("From (UTC)", "settledFrom", "date", day("settledFrom"), Need::Optional))
+        (input("Until (UTC)", "settledUntil", "date", day("settledUntil"), Need::Optional))
     };
-    html! { (filters(listed, "mails", &period, &[])) (mails(listed, "", ("When", "settledAt"), &|_| html! {})) }
+    html! { (filters(listed, &rows, "mails", &period, &[])) (mails(listed, "When", &rows)) }
 }
 
-pub(super) fn unknown(listed: &Listed<'_>) -> Markup {
-    let decide = |mail: &Value| button(&mail_url(mail.text("id")), "Open and decide");
-    mails(listed, "unknown", ("Since", "since"), &decide)
+pub(super) fn unknown(listed: &Listed<'_>, items: &[UnknownMail]) -> Markup {
+    let rows = items.iter().map(|mail| MailRow {
+        id: &mail.id,
+        family: &mail.family,
+        status: "unknown",
+        cause: &mail.cause,
+        time: Some(mail.since),
+        is_repeat: mail.resend_of.is_some(),
+        buttons: button(&mail_url(&mail.id), "Open and decide"),
+        ..MailRow::default()
+    });
+    mails(listed, "Since", &rows.collect::<Vec<_>>())
 }
 
-pub(super) fn dead_letters(listed: &Listed<'_>) -> Markup {
-    let (visit, items) = (listed.visit, listed.answer.items());
-    let may_go = |mail: &Value| {
-        visit.config.policy.family(mail.text("family")).is_some() && !INVALID_DATA_CAUSES.contains(&mail.text("cause"))
+pub(super) fn dead_letters(listed: &Listed<'_>, items: &[DeadMail]) -> Markup {
+    let visit = listed.visit;
+    let may_go = |mail: &DeadMail| {
+        visit.config.policy.family(&mail.family).is_some() && !INVALID_DATA_CAUSES.contains(&mail.cause.as_str())
     };
     let chosen = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
     let mut actions = Vec::new();
@@ -171,23 +166,38 @@ pub(super) fn dead_letters(listed: &Listed<'_>) -> Markup {
     if !items.is_empty() {
         actions.push(listed.tried("purge", chosen.with("scope", "dead"), "Cancel all these"));
     }
-    let each = |mail: &Value| {
-        html! {
-            @if may_go(mail) { (button(&url("retry_dead", &[("ids", mail.text("id"))]), "Retry")) }
-            (button(&url("cancel", &[("id", mail.text("id"))]), "Cancel"))
-        }
-    };
+    let rows = items.iter().map(|mail| MailRow {
+        id: &mail.id,
+        family: &mail.family,
+        status: "dead_letter",
+        cause: &mail.cause,
+        time: Some(mail.since),
+        buttons: html! {
+            @if may_go(mail) { (button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
+            (button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
+        },
+        ..MailRow::default()
+    });
+    let rows: Vec<_> = rows.collect();
     html! {
-        (filters(listed, "dead_letters", &html! {}, &actions))
-        (mails(listed, "dead_letter", ("Since", "since"), &each))
+        (filters(listed, &rows, "dead_letters", &html! {}, &actions))
+        (mails(listed, "Since", &rows))
     }
 }
 
-pub(super) fn undelivered(listed: &Listed<'_>) -> Markup {
+pub(super) fn undelivered(listed: &Listed<'_>, items: &[UndeliveredMail]) -> Markup {
+    let rows = items.iter().map(|mail| MailRow {
+        id: &mail.id,
+        family: &mail.family,
+        status: "sent",
+        delivery: or_empty(&mail.delivery),
+        time: Some(mail.sent_at),
+        ..MailRow::default()
+    });
     let ages = [("24", "Older than a day"), ("1", "An hour"), ("72", "Three days")];
     html! {
         (switch("undelivered", &listed.visit.given, "hours", &ages))
-        (mails(listed, "sent", ("Sent", "sentAt"), &|_| html! {}))
+        (mails(listed, "Sent", &rows.collect::<Vec<_>>()))
     }
 }
 
@@ -201,44 +211,44 @@ pub(super) const SOURCES: [(&str, &str); 6] = [
     ("outbox", "Dead letter"),
 ];
 
-fn source(entry: &Value) -> &str {
-    let known = SOURCES.iter().find(|(source, _)| *source == entry.text("source"));
-    known.map_or(entry.text("source"), |(_, name)| name)
+fn source(entry: &Parked) -> &str {
+    let known = SOURCES.iter().find(|(source, _)| *source == entry.source);
+    known.map_or(&entry.source, |(_, name)| name)
 }
 
 /// The buttons of an unreadable input. A dead letter has its own on its page.
-fn parked_actions(listed: &Listed<'_>, entry: &Value) -> Markup {
-    let hash = [("hash", entry.text("hash"))];
+fn parked_actions(listed: &Listed<'_>, entry: &Parked) -> Markup {
+    let hash = [("hash", entry.hash.as_str())];
     html! {
-        @if entry.text("source") == "outbox" {
-            (button(&mail_url(entry.text("origin")), "Open the mail"))
-        } @else if entry.text("state") == "parked" {
+        @if entry.source == "outbox" {
+            (button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
+        } @else if entry.state == State::Parked {
             (listed.tried("replay_parked", Fields::of(&hash), "Read again"))
             (button(&url("discard_parked", &hash), "Discard"))
         }
     }
 }
 
-pub(super) fn parking(listed: &Listed<'_>) -> Markup {
-    let (visit, items) = (listed.visit, listed.answer.items());
+pub(super) fn parking(listed: &Listed<'_>, items: &[Parked]) -> Markup {
+    let visit = listed.visit;
     let states = [
         ("parked", "Open"),
         ("replayed", "Processed"),
         ("discarded", "Discarded"),
     ];
-    let cells = |entry: &Value| {
+    let cells = |entry: &Parked| {
         vec![
-            link(&url("parked", &[("hash", entry.text("hash"))]), source(entry)),
-            plain(&phrase(entry.text("reason"))),
-            plain(&counted(entry.number("times"), "time")),
-            when(entry, "lastSeenAt", visit.now),
+            link(&url("parked", &[("hash", &entry.hash)]), source(entry)),
+            plain(&phrase(&entry.reason)),
+            plain(&counted(entry.times, "time")),
+            when(entry.last_seen_at, visit.now),
             parked_actions(listed, entry),
         ]
     };
     html! {
         div.tools {
             (switch("parking", &visit.given, "state", &states))
-            @if items.len() > 1 && items.iter().any(|entry| entry.text("state") == "parked") {
+            @if items.len() > 1 && items.iter().any(|entry| entry.state == State::Parked) {
                 (buttons(&[button("/dashboard/discard_many", "Discard all of one kind")]))
             }
         }
@@ -246,22 +256,22 @@ pub(super) fn parking(listed: &Listed<'_>) -> Markup {
     }
 }
 
-pub(super) fn parked(listed: &Listed<'_>) -> Markup {
-    let (visit, entry) = (listed.visit, listed.answer);
+pub(super) fn parked(listed: &Listed<'_>, input: Option<&ParkedWithBody>) -> Markup {
+    let visit = listed.visit;
     html! {
         (personal::offer(visit, "The input is hidden, because it may hold personal data.", "Show the input"))
-        @if !entry.is_null() {
+        @if let Some(ParkedWithBody { entry, body }) = input {
             div.card {
                 (facts(&[
                     ("Input", plain(source(entry))),
-                    ("Problem", plain(&phrase(entry.text("reason")))),
-                    ("First arrived", when(entry, "firstSeenAt", visit.now)),
-                    ("Size", plain(&size(entry.number("bodyBytes")))),
+                    ("Problem", plain(&phrase(&entry.reason))),
+                    ("First arrived", when(entry.first_seen_at, visit.now)),
+                    ("Size", plain(&size(entry.body_bytes.saturating_as()))),
                 ]))
-                @if entry.flag("bodyGone") {
+                @if entry.body_gone {
                     p { "Its content is not stored any more." }
                 } @else {
-                    pre { (entry.text("body")) }
+                    pre { (body) }
                 }
             }
             (buttons(&[parked_actions(listed, entry)]))
@@ -269,23 +279,23 @@ pub(super) fn parked(listed: &Listed<'_>) -> Markup {
     }
 }
 
-pub(super) fn events(listed: &Listed<'_>) -> Markup {
-    let (now, items) = (listed.visit.now, listed.answer.items());
-    let cells = |event: &Value| {
-        let error = event.text("lastError");
+pub(super) fn events(listed: &Listed<'_>, items: &[UndeliveredEvent]) -> Markup {
+    let now = listed.visit.now;
+    let cells = |event: &UndeliveredEvent| {
+        let error = &event.last_error;
         let error = error
             .strip_prefix("http_")
             .map_or_else(|| phrase(error), |status| format!("HTTP status {status}"));
         vec![
-            html! { code { (event.text("type")) } small { (when(event, "at", now)) } },
-            mail_link(event.text("id")),
-            plain(event.text("app")),
-            html! { (error) small { (counted(event.number("tries"), "attempt")) } },
-            match event.time("nextTryAt") {
-                Some(_) => when(event, "nextTryAt", now),
+            html! { code { (event.r#type.map_or("", AppEventType::as_str)) } small { (when(event.at, now)) } },
+            mail_link(&event.id),
+            plain(or_empty(&event.app)),
+            html! { (error) small { (counted(event.tries, "attempt")) } },
+            match event.next_try_at {
+                Some(at) => when(at, now),
                 None => badge("Given up", Tone::Bad),
             },
-            button(&url("retry_events", &[("event", event.text("event"))]), "Retry"),
+            button(&url("retry_events", &[("event", &event.event)]), "Retry"),
         ]
     };
     let columns = ["Event", "Mail", "App", "Last answer", "Next try", ""];

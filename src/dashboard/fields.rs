@@ -79,7 +79,7 @@ impl Fields {
             let text = self.get(argument.name);
             let value = match argument.kind {
                 ArgumentType::Text | ArgumentType::Word(_) => Value::from(text),
-                ArgumentType::Time => Value::from(rfc3339(text, argument.name.ends_with("Until"))),
+                ArgumentType::Time => Value::from(rfc3339(text, argument.name)),
                 // Text that is no number is passed on, and the operation refuses it.
                 ArgumentType::Number(_, _) => text.parse::<i64>().map_or_else(|_| Value::from(text), Value::from),
                 ArgumentType::Flag => Value::from(text != "false"),
@@ -101,8 +101,8 @@ pub(super) fn url(page: &str, pairs: &[(&str, &str)]) -> String {
 }
 
 /// Completes what a browser's date and time fields send. The end of a period includes its last day or minute.
-fn rfc3339(text: &str, is_end: bool) -> String {
-    let rest = match (text.len(), is_end) {
+fn rfc3339(text: &str, name: &str) -> String {
+    let rest = match (text.len(), name.ends_with("Until")) {
         (10, false) => "T00:00:00Z",
         (10, true) => "T23:59:59.999Z",
         (16, false) => ":00Z",

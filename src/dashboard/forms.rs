@@ -3,22 +3,22 @@
 use core::time::Duration;
 
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::actions::{Action, Field, Input};
 use super::fields::Fields;
 use super::frame::{PageContext, Visit};
-use super::mails::MailTable;
-use super::members::Members as _;
-use super::outcomes::{describe, has_effect, has_more};
+use super::mails::{MailRow, mail_table};
+use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
 use super::parts::{alert, button, families, hidden, input, link, mail_url, plain, select};
-use super::personal;
+use super::personal::Revealed;
 use super::words::refusal;
+use crate::http::answers::OrNull;
 use crate::http::lists::{note, query_invalid, required_note};
 use crate::http::message::Response;
 use crate::mail::id::is_outbox_id;
-use crate::operate::catalogue::{Need, Operation};
+use crate::operate::catalogue::{Answer, Need, Operation};
 use crate::operate::confirm::{CONFIRM, Step, step};
+use crate::operate::search::FoundMails;
 use crate::ports::World;
 
 const NOTE: &str = "note";
@@ -46,8 +46,8 @@ struct Form<'a> {
 }
 
 /// Shows the next page of an action. Only a posted confirmation changes anything.
-pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action, is_posted: bool) -> Response {
-    let (visit, given) = (&context.visit, &context.visit.given);
+pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action) -> Response {
+    let (visit, given, is_posted) = (&context.visit, &context.visit.given, context.visit.is_posted);
     let Some(operation) = Operation::named(action.name) else {
         return super::not_found();
     };
@@ -61,7 +61,7 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action,
     let lacks = action
         .fields
         .iter()
-        .any(|field| field.is_required && !given.has(field.name));
+        .any(|field| field.need == Need::Required && !given.has(field.name));
     let mut chosen = given.with(
         NOTE,
         if form.note() == Some(Need::Required) {
@@ -90,41 +90,41 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action,
             proof,
             note,
         );
-        Some(Box::pin(stepped).await.unwrap_or_else(|_| Step::Done(query_invalid())))
+        let stepped = Box::pin(stepped).await;
+        Some(stepped.unwrap_or_else(|_| Step::Refused(query_invalid())))
     };
-    if let Some(id) = form.mail_id() {
-        let mut found = context.read("search", &Fields::of(&[("q", id)])).await.items().to_vec();
-        found.retain(|mail| mail.text("id") == id);
-        let revealed = personal::of_mails(context, &found, "id").await;
-        if !found.is_empty() {
-            form.mail = MailTable::of(&found, &revealed, "").show(visit);
-        }
+    if let Some(id) = form.mail_id()
+        && let Ok(FoundMails { items, .. }) = context.read(&Fields::of(&[("q", id)])).await
+        && let Some(mail) = items.iter().find(|mail| mail.id == id)
+    {
+        let revealed = Revealed::of(context, &[id]).await;
+        form.mail = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
     }
     match stepped {
         None => form.page(refused, &form.ask(is_posted.then_some("Fill in the fields below."))),
         // The same confirmation can be sent again: it is carried out once.
-        Some(Step::Done(failed)) if failed.status == 503 && is_confirmed => {
-            let body = html! { (alert(refusal(&failed.body))) (form.confirmation(given.get(CONFIRM))) };
+        Some(Step::Refused(failed)) if failed.status == 503 && proof.is_some() => {
+            let body = html! { (alert(refusal(&failed))) (form.confirmation(given.get(CONFIRM))) };
             form.page(503, &body)
         }
-        Some(Step::Done(failed) | Step::DryRun(failed, None)) if failed.status >= 400 => {
+        Some(Step::Refused(failed)) => {
             let status = if failed.status >= 500 { failed.status } else { refused };
-            form.page(status, &form.ask(Some(refusal(&failed.body))))
+            form.page(status, &form.ask(Some(refusal(&failed))))
         }
         Some(Step::Done(done)) => Response {
             to_publish: done.to_publish,
             sweeps: done.sweeps,
-            ..form.page(200, &form.done(&done.body))
+            ..form.page(200, &form.done(&done.answer))
         },
         Some(Step::Changed(dry_run, proof)) => {
             let warning =
                 "Nothing was changed, because this page was too old or the result would differ by now. Check it again.";
-            form.page(200, &form.review(&dry_run.body, proof.as_deref(), Some(warning)))
+            form.page(200, &form.review(&dry_run.answer, &proof, Some(warning)))
         }
         Some(Step::DryRun(dry_run, proof)) => {
             let warning = wrong_note.as_ref().map(refusal);
             let status = if warning.is_some() { refused } else { 200 };
-            form.page(status, &form.review(&dry_run.body, proof.as_deref(), warning))
+            form.page(status, &form.review(&dry_run.answer, &proof, warning))
         }
     }
 }
@@ -148,13 +148,12 @@ impl Form<'_> {
     }
 
     /// Returns the problem with the note that was given, if there is one.
-    fn check_note(&self) -> Option<Value> {
+    fn check_note(&self) -> Option<Response> {
         let text = Some(self.visit.given.get(NOTE).to_owned());
-        let problem = match self.note()? {
+        match self.note()? {
             Need::Required => required_note(text).err(),
             Need::Optional | Need::Default(_) => note(text).err(),
-        };
-        problem.map(|problem| problem.body)
+        }
     }
 
     fn mail_id(&self) -> Option<&str> {
@@ -194,25 +193,20 @@ impl Form<'_> {
     }
 
     fn field(&self, field: &Field) -> Markup {
-        let Field {
-            name,
-            label,
-            is_required,
-            ..
-        } = *field;
+        let Field { name, label, need, .. } = *field;
         let value = self.visit.given.get(name);
         match field.input {
-            Input::Reference => input(label, name, "text", value, is_required),
+            Input::Reference => input(label, name, "text", value, need),
             // A browser would drop a time with an offset from its own field for times.
-            Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, is_required),
-            Input::Typed(kind) => input(label, name, kind, value, is_required),
+            Input::Typed("datetime-local") if value.len() > 16 => input(label, name, "text", value, need),
+            Input::Typed(kind) => input(label, name, kind, value, need),
             Input::Checkbox => {
                 html! {
                     label.check { input type="checkbox" name=(name) value="true" checked[!value.is_empty()]; (label) }
                 }
             }
-            Input::Choice(choices) => select(label, name, choices, value, is_required),
-            Input::Family(first) => select(label, name, &families(self.visit.config, first), value, is_required),
+            Input::Choice(choices) => select(label, name, choices, value, need),
+            Input::Family(first) => select(label, name, &families(self.visit.config, first), value, need),
             Input::End(first) => {
                 let end = |hours: u64| self.visit.now.plus(Duration::from_secs(hours.saturating_mul(3_600)));
                 let ends = DURATIONS.map(|(hours, text)| (end(hours).to_string(), text));
@@ -220,7 +214,7 @@ impl Form<'_> {
                 let mut choices = vec![("", first)];
                 choices.extend(Some((value, chosen.as_str())).filter(|_| !value.is_empty()));
                 choices.extend(ends.iter().map(|(end, text)| (end.as_str(), *text)));
-                select(label, name, &choices, value, is_required)
+                select(label, name, &choices, value, need)
             }
         }
     }
@@ -234,16 +228,15 @@ impl Form<'_> {
     }
 
     /// Shows the result of the dry run, with the button that carries it out unless that would change nothing.
-    fn review(&self, answer: &Value, proof: Option<&str>, warning: Option<&str>) -> Markup {
-        let name = self.action.name;
+    fn review(&self, answer: &Answer, proof: &str, warning: Option<&str>) -> Markup {
         html! {
             @if let Some(warning) = warning { (alert(warning)) }
-            p.outcome { (describe(name, &self.visit.given, answer, false)) }
-            @if has_effect(name, answer) {
-                @if has_more(name, answer) {
+            p.outcome { (describe(&self.visit.given, answer, Tense::Future)) }
+            @if has_effect(answer) {
+                @if has_more(answer) {
                     p { "More match than one step takes. You can go on with the rest afterwards." }
                 }
-                (self.confirmation(proof.unwrap_or_default()))
+                (self.confirmation(proof))
             } @else {
                 (self.onward(answer))
             }
@@ -256,41 +249,39 @@ impl Form<'_> {
         let content = html! {
             (hidden(CONFIRM, proof))
             (self.carried(&[NOTE]))
-            @if let Some(is_required) = self.note().map(|need| need == Need::Required) {
-                @let label = if is_required {
+            @if let Some(need) = self.note() {
+                @let label = if need == Need::Required {
                     "Reason, for the operator log"
                 } else { "Reason, for the operator log (optional)" };
-                (input(label, NOTE, "text", self.visit.given.get(NOTE), is_required))
+                (input(label, NOTE, "text", self.visit.given.get(NOTE), need))
             }
             p.buttons { button { (self.action.title) } (link(&self.back(), "Go back without a change")) }
         };
         self.visit.form(self.action.name, "stack", &content)
     }
 
-    fn done(&self, answer: &Value) -> Markup {
-        let tone = if answer.text("warning").is_empty() {
-            "good"
-        } else {
-            "warn"
-        };
+    fn done(&self, answer: &Answer) -> Markup {
+        let tone = if has_warning(answer) { "warn" } else { "good" };
         html! {
-            p.note.(tone) role="status" { (describe(self.action.name, &self.visit.given, answer, true)) }
+            p.note.(tone) role="status" { (describe(&self.visit.given, answer, Tense::Past)) }
             (self.onward(answer))
         }
     }
 
     /// Leads to the dry run for the rows that were left, if there are any, and back.
-    fn onward(&self, answer: &Value) -> Markup {
+    fn onward(&self, answer: &Answer) -> Markup {
         let mut next = Fields::default();
         for argument in self.operation.arguments.iter().filter(|argument| argument.name != NOTE) {
             next = next.with(argument.name, self.visit.given.get(argument.name));
         }
-        if let Some(after) = answer.member("next").as_i64() {
+        if let Answer::RetryDead(retried) = answer
+            && let Some(OrNull(Some(after))) = retried.next
+        {
             next = next.with("after", &after.to_string());
         }
         html! {
             p.buttons {
-                @if has_more(self.action.name, answer) { (button(&next.url(self.action.name), "Go on with the rest")) }
+                @if has_more(answer) { (button(&next.url(self.action.name), "Go on with the rest")) }
                 (link(&self.back(), if self.mail_id().is_some() { "Back to the mail" } else { "Back to the list" }))
             }
         }

@@ -1,17 +1,18 @@
 //! What every page of the dashboard shares: its context, the menu, and the HTML around its content.
 
-use futures_util::future::join_all;
 use maud::{DOCTYPE, Markup, html};
 use serde_json::Value;
 
 use super::fields::Fields;
+use super::forms::TRIAL_NOTE;
+use super::outcomes::has_effect;
 use super::parts::hidden;
 use super::session::Session;
 use crate::config::Config;
 use crate::http::lists::query_invalid;
 use crate::http::message::Response;
 use crate::mail::time::Millis;
-use crate::operate::catalogue::{DRY_RUN, Effect, Operation};
+use crate::operate::catalogue::{Answer, DRY_RUN, Effect, Operation, Shown};
 use crate::operate::run::run_call;
 use crate::ports::World;
 
@@ -65,6 +66,7 @@ pub(super) struct Visit<'a> {
     pub(super) now: Millis,
     /// The fields of the query, or of the posted form.
     pub(super) given: Fields,
+    pub(super) is_posted: bool,
     /// The URL that shows this page again.
     pub(super) here: String,
     /// The CSRF token of every form on the page.
@@ -82,7 +84,7 @@ pub(super) struct PageContext<'a, W: World> {
 
 impl<W: World> PageContext<'_, W> {
     /// Returns what an operation answers to these fields. Of an operation that changes something, it is the dry run.
-    pub(super) async fn read(&self, name: &str, fields: &Fields) -> Value {
+    pub(super) async fn run(&self, name: &str, fields: &Fields) -> Result<Answer, Response> {
         let call = Operation::named(name).and_then(|operation| {
             let mut arguments = fields.arguments(operation);
             if operation.effect == Effect::Changes {
@@ -90,24 +92,20 @@ impl<W: World> PageContext<'_, W> {
             }
             operation.call(&arguments).ok()
         });
-        match call {
-            Some(call) => {
-                Box::pin(run_call(self.world, self.visit.config, &self.session.operator, &call))
-                    .await
-                    .body
-            }
-            None => query_invalid().body,
-        }
+        let call = call.ok_or_else(query_invalid)?;
+        let done = Box::pin(run_call(self.world, self.visit.config, &self.session.operator, &call)).await?;
+        Ok(done.answer)
     }
 
-    /// Reads several operations side by side, with the same fields.
-    pub(super) async fn read_all(&self, names: &[&str], fields: &Fields) -> Value {
-        let answers = join_all(names.iter().map(|name| self.read(name, fields))).await;
-        let mut all = serde_json::Map::new();
-        for (name, answer) in names.iter().zip(answers) {
-            all.insert((*name).to_owned(), answer);
-        }
-        Value::Object(all)
+    /// Runs the operation that answers with this type.
+    pub(super) async fn read<T: Shown>(&self, fields: &Fields) -> Result<T, Response> {
+        T::of(self.run(T::OPERATION, fields).await?).ok_or_else(Response::no_such_endpoint)
+    }
+
+    /// Whether the dry run of an operation changes anything.
+    pub(super) async fn would_work(&self, name: &str, fields: &Fields) -> bool {
+        let answer = self.run(name, &fields.with("note", TRIAL_NOTE)).await;
+        answer.is_ok_and(|answer| has_effect(&answer))
     }
 }
 

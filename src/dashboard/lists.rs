@@ -3,28 +3,24 @@
 use core::cell::RefCell;
 
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::fields::Fields;
-use super::forms::TRIAL_NOTE;
 use super::frame::{PageContext, Visit};
-use super::members::Members as _;
-use super::outcomes::has_effect;
 use super::parts::{alert, button, link, paging, plain};
+use super::personal::Revealed;
 use super::words::refusal;
-use super::{attention, controls, logs, personal, rates};
+use super::{attention, controls, logs, rates};
 use crate::http::message::Response;
+use crate::operate::catalogue::Answer;
 use crate::ports::World;
 
 /// The most dry runs for the buttons of one page. Each costs a round trip or two.
 const TRIALS_MAX: usize = 10;
 
-/// What a list shows.
+/// What a list needs beside its entries.
 pub(super) struct Listed<'a> {
     pub(super) visit: &'a Visit<'a>,
-    pub(super) answer: &'a Value,
-    /// The recipients and subjects of the entries' mails; null while personal data is hidden.
-    pub(super) revealed: &'a Value,
+    pub(super) revealed: Revealed,
     /// The actions that the page would like to offer, and the URLs of those whose dry run has an effect.
     wanted: RefCell<Vec<(&'static str, Fields)>>,
     working: Vec<String>,
@@ -48,183 +44,63 @@ pub(super) struct List {
     tab: &'static str,
     title: &'static str,
     about: &'static str,
-    /// The member of an entry that holds the id of a mail whose personal data the page can show; empty if there is none.
-    mail: &'static str,
-    render: fn(&Listed<'_>) -> Markup,
 }
 
+const fn list(
+    (name, only): (&'static str, Option<(&'static str, &'static str)>),
+    tab: &'static str,
+    title: &'static str,
+    about: &'static str,
+) -> List {
+    List {
+        name,
+        only,
+        tab,
+        title,
+        about,
+    }
+}
+
+#[rustfmt::skip]
 const LISTS: [List; 19] = [
-    List {
-        name: "mails",
-        only: Some(("which", "unreached")),
-        tab: "/mails?which=unreached",
-        title: "Mails that did not arrive",
-        about: "These mails bounced, failed, expired or were suppressed, for at least one recipient. Open one to see why, and to send it again.",
-        mail: "id",
-        render: attention::ended,
-    },
-    List {
-        name: "mails",
-        only: Some(("which", "sent")),
-        tab: "/mails",
-        title: "Sent mails",
-        about: "The provider has accepted these mails.",
-        mail: "id",
-        render: attention::ended,
-    },
-    List {
-        name: "mails",
-        only: None,
-        tab: "/mails",
-        title: "Waiting mails",
-        about: "These mails have not gone out yet. Those whose turn comes first are at the top.",
-        mail: "id",
-        render: attention::waiting,
-    },
-    List {
-        name: "unknown",
-        only: None,
-        tab: "/unknown",
-        title: "Mails with an unknown outcome",
-        about: "The provider may have accepted these mails, but its answer was lost. Sealpost does not risk sending them twice. Open each one and decide.",
-        mail: "id",
-        render: attention::unknown,
-    },
-    List {
-        name: "dead_letters",
-        only: Some(("class", "recipient")),
-        tab: "/dead_letters?class=recipient",
-        title: "Declined mails",
-        about: "The provider declined these mails until their tries were used up. None of them went out.",
-        mail: "id",
-        render: attention::dead_letters,
-    },
-    List {
-        name: "dead_letters",
-        only: None,
-        tab: "/dead_letters?class=pipeline",
-        title: "Dead letters",
-        about: "These mails did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them.",
-        mail: "id",
-        render: attention::dead_letters,
-    },
-    List {
-        name: "undelivered",
-        only: None,
-        tab: "/undelivered",
-        title: "Mails without a delivery report",
-        about: "The provider accepted these mails, and has reported neither a delivery nor a bounce. If every mail is here, check the provider's webhook.",
-        mail: "id",
-        render: attention::undelivered,
-    },
-    List {
-        name: "parking",
-        only: None,
-        tab: "/parking",
-        title: "Unreadable input",
-        about: "Sealpost keeps every queue message, provider event and letter that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it.",
-        mail: "",
-        render: attention::parking,
-    },
-    List {
-        name: "parked",
-        only: None,
-        tab: "/parking",
-        title: "One unreadable input",
-        about: "This is the input as it arrived.",
-        mail: "",
-        render: attention::parked,
-    },
-    List {
-        name: "undelivered_events",
-        only: None,
-        tab: "/undelivered_events",
-        title: "Events that the app has not accepted",
-        about: "The app's webhook endpoint refused these events, or did not answer. The mails are not affected. Each event is tried for about a day.",
-        mail: "",
-        render: attention::events,
-    },
-    List {
-        name: "rates",
-        only: None,
-        tab: "/rates",
-        title: "Rates",
-        about: "A mail counts on the day (UTC) on which the provider accepted it. Bounces and complaints can still arrive for the last days.",
-        mail: "",
-        render: rates::render,
-    },
-    List {
-        name: "suppressions",
-        only: None,
-        tab: "/suppressions",
-        title: "Suppressions",
-        about: "Sealpost sends nothing to these recipients. It stores a hash in place of each address. To check one person, search for their address.",
-        mail: "outboxId",
-        render: controls::suppressions,
-    },
-    List {
-        name: "pauses",
-        only: None,
-        tab: "/pauses",
-        title: "Pauses",
-        about: "During a pause, mails are recorded and wait. Sealpost also pauses by itself when the provider refuses every call.",
-        mail: "",
-        render: controls::pauses,
-    },
-    List {
-        name: "queues",
-        only: None,
-        tab: "/queues",
-        title: "Families",
-        about: "A family is a kind of mail. To change one, edit families.toml and deploy.",
-        mail: "",
-        render: controls::families,
-    },
-    List {
-        name: "audit",
-        only: None,
-        tab: "/audit",
-        title: "Operator log",
-        about: "Every change by an operator, and every view of personal data.",
-        mail: "",
-        render: logs::audit,
-    },
-    List {
-        name: "reconciliation",
-        only: None,
-        tab: "/reconciliation",
-        title: "Daily check",
-        about: "Once a day, Sealpost checks that every recorded mail is still in the database, and that the provider has reported on every mail that it accepted.",
-        mail: "",
-        render: logs::days,
-    },
-    List {
-        name: "differences",
-        only: None,
-        tab: "/reconciliation",
-        title: "What did not add up",
-        about: "These are the findings of one daily check.",
-        mail: "",
-        render: logs::differences,
-    },
-    List {
-        name: "replays",
-        only: None,
-        tab: "/replays",
-        title: "Replays",
-        about: "In a replay, an app hands over a backlog of mails once more. Sealpost records only those that it does not know.",
-        mail: "",
-        render: logs::replays,
-    },
-    List {
-        name: "replay",
-        only: None,
-        tab: "/replays",
-        title: "One replay",
-        about: "This is what the requests of one replay came to.",
-        mail: "",
-        render: logs::replays,
-    },
+    list(("mails", Some(("which", "unreached"))), "/mails?which=unreached", "Mails that did not arrive",
+        "These mails bounced, failed, expired or were suppressed, for at least one recipient. Open one to see why, and to send it again."),
+    list(("mails", Some(("which", "sent"))), "/mails", "Sent mails",
+        "The provider has accepted these mails."),
+    list(("mails", None), "/mails", "Waiting mails",
+        "These mails have not gone out yet. Those whose turn comes first are at the top."),
+    list(("unknown", None), "/unknown", "Mails with an unknown outcome",
+        "The provider may have accepted these mails, but its answer was lost. Sealpost does not risk sending them twice. Open each one and decide."),
+    list(("dead_letters", Some(("class", "recipient"))), "/dead_letters?class=recipient", "Declined mails",
+        "The provider declined these mails until their tries were used up. None of them went out."),
+    list(("dead_letters", None), "/dead_letters?class=pipeline", "Dead letters",
+        "These mails did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them."),
+    list(("undelivered", None), "/undelivered", "Mails without a delivery report",
+        "The provider accepted these mails, and has reported neither a delivery nor a bounce. If every mail is here, check the provider's webhook."),
+    list(("parking", None), "/parking", "Unreadable input",
+        "Sealpost keeps every queue message, provider event and letter that it cannot understand. Once its cause is fixed, you can have it read again. Otherwise, discard it."),
+    list(("parked", None), "/parking", "One unreadable input",
+        "This is the input as it arrived."),
+    list(("undelivered_events", None), "/undelivered_events", "Events that the app has not accepted",
+        "The app's webhook endpoint refused these events, or did not answer. The mails are not affected. Each event is tried for about a day."),
+    list(("rates", None), "/rates", "Rates",
+        "A mail counts on the day (UTC) on which the provider accepted it. Bounces and complaints can still arrive for the last days."),
+    list(("suppressions", None), "/suppressions", "Suppressions",
+        "Sealpost sends nothing to these recipients. It stores a hash in place of each address. To check one person, search for their address."),
+    list(("pauses", None), "/pauses", "Pauses",
+        "During a pause, mails are recorded and wait. Sealpost also pauses by itself when the provider refuses every call."),
+    list(("queues", None), "/queues", "Families",
+        "A family is a kind of mail. To change one, edit families.toml and deploy."),
+    list(("audit", None), "/audit", "Operator log",
+        "Every change by an operator, and every view of personal data."),
+    list(("reconciliation", None), "/reconciliation", "Daily check",
+        "Once a day, Sealpost checks that every recorded mail is still in the database, and that the provider has reported on every mail that it accepted."),
+    list(("differences", None), "/reconciliation", "What did not add up",
+        "These are the findings of one daily check."),
+    list(("replays", None), "/replays", "Replays",
+        "In a replay, an app hands over a backlog of mails once more. Sealpost records only those that it does not know."),
+    list(("replay", None), "/replays", "One replay",
+        "This is what the requests of one replay came to."),
 ];
 
 impl List {
@@ -245,51 +121,75 @@ impl List {
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) -> Response {
     let visit = &context.visit;
     let answer = match list.name {
-        "parked" if visit.reveals.is_none() => Value::Null,
-        name => context.read(name, &visit.given).await,
+        "parked" if visit.reveals.is_none() => Ok(None),
+        name => context.run(name, &visit.given).await.map(Some),
     };
-    let revealed = personal::of_mails(context, answer.items(), list.mail).await;
+    let answer = match answer {
+        Ok(answer) => answer,
+        Err(refused) => {
+            let whole = link(&format!("/dashboard{}", list.tab), "Show the whole list");
+            let body = html! { p.lead { (list.about) } (alert(refusal(&refused))) p { (whole) } };
+            return visit.page(refused.status, list.tab, &plain(list.title), &body);
+        }
+    };
+    let ids: Vec<&str> = match &answer {
+        Some(Answer::Mails(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(Answer::Unknown(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(Answer::DeadLetters(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(Answer::Undelivered(page)) => page.items.iter().map(|mail| &*mail.id).collect(),
+        Some(Answer::Suppressions(page)) => page.items.iter().filter_map(|one| one.outbox_id.as_deref()).collect(),
+        _ => Vec::new(),
+    };
     let mut listed = Listed {
         visit,
-        answer: &answer,
-        revealed: &revealed,
+        revealed: Revealed::of(context, &ids).await,
         wanted: RefCell::default(),
         working: Vec::new(),
     };
-    let page = render(list, &listed);
+    let mut shown = render(&listed, answer.as_ref());
     for (name, fields) in listed.wanted.take().into_iter().take(TRIALS_MAX) {
         // A purge would cancel a thousand mails only to roll that back.
-        let trial = fields
-            .with("note", TRIAL_NOTE)
-            .with("limit", if name == "purge" { "1" } else { "" });
-        if has_effect(name, &context.read(name, &trial).await) {
+        let trial = fields.with("limit", if name == "purge" { "1" } else { "" });
+        if context.would_work(name, &trial).await {
             listed.working.push(fields.url(name));
         }
     }
-    if listed.working.is_empty() {
-        page
-    } else {
-        render(list, &listed)
+    if !listed.working.is_empty() {
+        shown = render(&listed, answer.as_ref());
     }
+    let (content, next) = shown;
+    let body = html! { p.lead { (list.about) } (content) (paging(list.name, &visit.given, next.as_deref())) };
+    visit.page(200, list.tab, &plain(list.title), &body)
 }
 
-fn render(list: &List, listed: &Listed<'_>) -> Response {
-    let Listed { visit, answer, .. } = listed;
-    let body = html! {
-        p.lead { (list.about) }
-        @if answer.is_refusal() {
-            (alert(refusal(answer)))
-            p { (link(&format!("/dashboard{}", list.tab), "Show the whole list")) }
-        } @else {
-            ((list.render)(listed))
-            (paging(list.name, &visit.given, answer))
+/// Returns the content of a list, and the cursor of its next page. An unreadable input has no answer while it is hidden.
+fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a Option<String>) {
+    let has_ended = matches!(listed.visit.given.get("which"), "sent" | "unreached");
+    match answer {
+        Some(Answer::Mails(page)) if has_ended => (attention::ended(listed, &page.items), &page.next),
+        Some(Answer::Mails(page)) => (attention::waiting(listed, &page.items), &page.next),
+        Some(Answer::Unknown(page)) => (attention::unknown(listed, &page.items), &page.next),
+        Some(Answer::DeadLetters(page)) => (attention::dead_letters(listed, &page.items), &page.next),
+        Some(Answer::Undelivered(page)) => (attention::undelivered(listed, &page.items), &page.next),
+        Some(Answer::Parking(page)) => (attention::parking(listed, &page.items), &page.next),
+        Some(Answer::Parked(input)) => (attention::parked(listed, Some(input)), &None),
+        None => (attention::parked(listed, None), &None),
+        Some(Answer::UndeliveredEvents(page)) => (attention::events(listed, &page.items), &page.next),
+        Some(Answer::Rates(rates)) => (rates::render(listed.visit, rates), &None),
+        Some(Answer::Suppressions(page)) => (controls::suppressions(listed, &page.items), &page.next),
+        Some(Answer::Pauses(pauses)) => (controls::pauses(listed, &pauses.items), &None),
+        Some(Answer::Queues(queues)) => (controls::families(&queues.items), &None),
+        Some(Answer::Audit(page)) => (logs::audit(listed, &page.items), &page.next),
+        Some(Answer::Reconciliation(days)) => (logs::days(&days.items), &None),
+        Some(Answer::Differences(day)) => (logs::differences(listed, day), &None),
+        Some(Answer::Replays(all)) => {
+            let entries: Vec<_> = all.items.iter().map(|one| (&one.batch, &one.totals)).collect();
+            (logs::replays(listed, &entries), &None)
         }
-    };
-    visit.page(status(answer), list.tab, &plain(list.title), &body)
-}
-
-/// The HTTP status of a page that shows this answer.
-pub(super) fn status(answer: &Value) -> u16 {
-    let refused = u16::try_from(answer.number("status")).ok();
-    refused.filter(|_| answer.is_refusal()).unwrap_or(200)
+        Some(Answer::Replay(one)) => {
+            let entries: Vec<_> = one.modes.iter().map(|totals| (&one.batch, totals)).collect();
+            (logs::replays(listed, &entries), &None)
+        }
+        Some(_) => (html! {}, &None),
+    }
 }

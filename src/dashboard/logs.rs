@@ -5,33 +5,34 @@ use serde_json::Value;
 
 use super::fields::{Fields, url};
 use super::lists::Listed;
-use super::mails::MailTable;
-use super::members::Members as _;
+use super::mails::{MailRow, mail_table};
 use super::parts::{Tone, badge, button, buttons, foreign, link, mail_link, plain, recipient_link, switch, table};
-use super::words::{counted, date, grouped, phrase, scope, short, when};
+use super::words::{counted, date, grouped, or_empty, phrase, scope, short, when};
+use crate::operate::replays::ReplayTotals;
+use crate::operate::watch::{Differences, LogEntry, ReconciledDay, StrayNews};
 
-pub(super) fn audit(listed: &Listed<'_>) -> Markup {
+pub(super) fn audit(listed: &Listed<'_>, items: &[LogEntry]) -> Markup {
     let visit = listed.visit;
-    let cells = |entry: &Value| {
+    let cells = |entry: &LogEntry| {
         let (deed, subject) = deed(entry);
         vec![
             plain(&deed),
             subject,
-            html! { @if !entry.text("note").is_empty() { (foreign(entry.text("note"))) } },
-            plain(entry.text("operator")),
-            when(entry, "at", visit.now),
+            html! { @if let Some(note) = &entry.note { (foreign(note)) } },
+            plain(&entry.operator),
+            when(entry.at, visit.now),
         ]
     };
     let columns = ["Action", "About", "Reason", "Operator", "When"];
     html! {
         (switch("audit", &visit.given, "first", &[("newest", "Newest first"), ("oldest", "Oldest first")]))
-        (table(&columns, listed.answer.items(), "No operator has done anything yet.", &cells))
+        (table(&columns, items, "No operator has done anything yet.", &cells))
     }
 }
 
 /// Says what an entry of the operator log records, and what it is about.
-fn deed(entry: &Value) -> (String, Markup) {
-    let (subject, result) = (entry.text("subject"), entry.text("result"));
+fn deed(entry: &LogEntry) -> (String, Markup) {
+    let (subject, result) = (entry.subject.as_str(), entry.result.as_str());
     let (mail, recipient) = (|| mail_link(subject), || recipient_link(subject));
     let suppression = || html! { (recipient()) small { (scope(result)) } };
     let input = || {
@@ -40,7 +41,7 @@ fn deed(entry: &Value) -> (String, Markup) {
             &format!("Input {}", short(subject)),
         )
     };
-    let (text, about) = match entry.text("action") {
+    let (text, about) = match entry.action.as_str() {
         "intent_canceled" => ("Canceled a mail", mail()),
         "purged" => ("Canceled a mail, with others", mail()),
         "dead_letter_retried" if result == "retried" => ("Retried a dead letter", mail()),
@@ -74,26 +75,27 @@ fn deed(entry: &Value) -> (String, Markup) {
 }
 
 /// Says how many mails' recipients and subjects were viewed.
-fn revealed(entry: &Value) -> Markup {
-    let selection: Value = serde_json::from_str(entry.text("selection")).unwrap_or_default();
-    match i64::try_from(selection.list("seqs").len()) {
-        Ok(count @ 1..) => plain(&counted(count, "mail")),
+fn revealed(entry: &LogEntry) -> Markup {
+    // SQL writes the selection, and cuts a long one.
+    let selection: Value = serde_json::from_str(or_empty(&entry.selection)).unwrap_or_default();
+    match selection.get("seqs").and_then(Value::as_array).map(Vec::len) {
+        Some(count @ 1..) => plain(&counted(count, "mail")),
         _ => plain("A list of mails"),
     }
 }
 
-pub(super) fn days(listed: &Listed<'_>) -> Markup {
-    let cells = |day: &Value| {
-        let chosen = [("day", day.text("day"))];
-        let missing = day.number("missing");
+pub(super) fn days(items: &[ReconciledDay]) -> Markup {
+    let cells = |day: &ReconciledDay| {
+        let chosen = [("day", day.day.as_str())];
+        let missing = day.missing;
         let findings = [
-            (day.number("owed"), "mail", " not finished"),
-            (day.number("notHeardOf"), "mail", " without a report"),
-            (day.number("newsWithoutMail"), "report", " without a mail"),
+            (day.owed, "mail", " not finished"),
+            (day.not_heard_of, "mail", " without a report"),
+            (day.news_without_mail, "report", " without a mail"),
         ];
         let is_clean = missing == 0 && findings.iter().all(|(count, ..)| *count == 0);
         vec![
-            plain(&date(day.text("day"))),
+            plain(&date(&day.day)),
             html! {
                 @if is_clean { (badge("Everything adds up", Tone::Good)) }
                 @if missing != 0 { (badge(&(counted(missing, "mail") + " missing"), Tone::Bad)) " " }
@@ -101,70 +103,63 @@ pub(super) fn days(listed: &Listed<'_>) -> Markup {
                     @if count > 0 { (badge(&(counted(count, thing) + state), Tone::Warn)) " " }
                 }
             },
-            plain(&grouped(day.number("sent"))),
-            plain(&grouped(day.number("recorded"))),
+            plain(&grouped(day.sent)),
+            plain(&grouped(day.recorded)),
             html! { @if !is_clean { (button(&url("differences", &chosen), "See the findings")) } },
         ]
     };
     let columns = ["Day", "Result", "Sent that day", "Recorded in all", ""];
     let empty = "The first check runs after the first whole day.";
-    table(&columns, listed.answer.items(), empty, &cells)
+    table(&columns, items, empty, &cells)
 }
 
-pub(super) fn differences(listed: &Listed<'_>) -> Markup {
-    let (visit, day) = (listed.visit, listed.answer);
-    let stray = |news: &Value| {
+pub(super) fn differences(listed: &Listed<'_>, day: &Differences) -> Markup {
+    let visit = listed.visit;
+    let stray = |news: &StrayNews| {
         vec![
-            plain(&phrase(news.text("news"))),
-            foreign(news.text("messageId")),
-            when(news, "at", visit.now),
+            plain(&phrase(&news.news)),
+            foreign(or_empty(&news.message_id)),
+            when(news.at, visit.now),
         ]
     };
-    let parts = ["missing", "owed", "notHeardOf", "newsWithoutMail"];
+    let is_clean = day.missing.is_empty()
+        && day.owed.is_empty()
+        && day.not_heard_of.is_empty()
+        && day.news_without_mail.is_empty();
     html! {
-        p { b { (date(day.text("day"))) } }
-        @if parts.iter().all(|part| day.list(part).is_empty()) { p.empty { "Nothing is left of this day's findings." } }
-        @if !day.list("missing").is_empty() {
+        p { b { (date(&day.day)) } }
+        @if is_clean { p.empty { "Nothing is left of this day's findings." } }
+        @if !day.missing.is_empty() {
             h2 { "Mails that are missing from the database" }
             p {
                 "Something other than Sealpost deleted them. Compare the table outbox with a backup. Their numbers in the column seq: "
-                @for (place, gap) in day.list("missing").iter().enumerate() {
+                @for (place, gap) in day.missing.iter().enumerate() {
                     @if place > 0 { ", " }
-                    (gap.number("firstSeq"))
-                    @if gap.number("lastSeq") > gap.number("firstSeq") { " to " (gap.number("lastSeq")) }
+                    (gap.first_seq)
+                    @if gap.last_seq > gap.first_seq { " to " (gap.last_seq) }
                 }
                 "."
             }
-            (buttons(&[listed.tried("accept_missing", Fields::of(&[("day", day.text("day"))]), "Accept the loss")]))
+            (buttons(&[listed.tried("accept_missing", Fields::of(&[("day", &day.day)]), "Accept the loss")]))
         }
-        @for (part, title) in [("owed", "Mails that were not finished"), ("notHeardOf", "Mails without a report from the provider")] {
-            @if !day.list(part).is_empty() {
-                h2 { (title) } (MailTable::of(day.list(part), &Value::Null, "").show(visit))
-            }
+        @for (part, title) in [(&day.owed, "Mails that were not finished"), (&day.not_heard_of, "Mails without a report from the provider")] {
+            @let rows: Vec<_> = part.iter().map(MailRow::from).collect();
+            @if !rows.is_empty() { h2 { (title) } (mail_table(visit, &rows, &listed.revealed, "Recorded", "")) }
         }
-        @if !day.list("newsWithoutMail").is_empty() {
+        @if !day.news_without_mail.is_empty() {
             h2 { "Reports that belong to no mail" }
-            (table(&["Report", "Provider's id", "When"], day.list("newsWithoutMail"), "", &stray))
+            (table(&["Report", "Provider's id", "When"], &day.news_without_mail, "", &stray))
         }
-        @if day.flag("more") { p { "There are more findings than this page shows." } }
+        @if day.more { p { "There are more findings than this page shows." } }
     }
 }
 
 /// Shows the latest replays, or one.
-pub(super) fn replays(listed: &Listed<'_>) -> Markup {
-    let answer = listed.answer;
-    let entries = if answer.items().is_empty() {
-        answer.list("modes")
-    } else {
-        answer.items()
-    };
-    let cells = |replay: &Value| {
-        let mut cells = vec![
-            foreign(replay.member("batch").as_str().unwrap_or(answer.text("batch"))),
-            plain(&phrase(replay.text("mode"))),
-        ];
-        cells.extend(["new", "known", "changed"].map(|name| plain(&grouped(replay.number(name)))));
-        cells.push(when(replay, "lastAt", listed.visit.now));
+pub(super) fn replays(listed: &Listed<'_>, entries: &[(&String, &ReplayTotals)]) -> Markup {
+    let cells = |(batch, totals): &(&String, &ReplayTotals)| {
+        let mut cells = vec![foreign(batch), plain(&phrase(&totals.mode))];
+        cells.extend([totals.new, totals.known, totals.changed].map(|count| plain(&grouped(count))));
+        cells.push(when(totals.last_at, listed.visit.now));
         cells
     };
     let columns = [

@@ -1,21 +1,25 @@
 //! The page of one mail: where it stands, what can be done about it, what it said, and its timeline.
 
+use futures_util::future::join3;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::fields::{Fields, url};
-use super::forms::TRIAL_NOTE;
 use super::frame::{PageContext, Visit, redirect};
-use super::members::Members as _;
-use super::outcomes::has_effect;
 use super::parts::{Tone, alert, badge, button, buttons, facts, foreign, link, mail_link, mailboxes, plain};
 use super::states::{UNCLEAR, standing, state_badge, step_tone};
-use super::words::{moment, phrase, refusal, when};
-use super::{lists, message, personal};
+use super::words::{moment, or_empty, phrase, refusal, when};
+use super::{message, personal};
 use crate::db::operate::send_again::original;
 use crate::http::message::Response;
+use crate::mail::explain::May;
 use crate::mail::id::is_outbox_id;
+use crate::mail::status::Status;
+use crate::operate::catalogue::Answer;
+use crate::operate::explain::Explained;
+use crate::operate::message::ShownMessage;
 use crate::operate::send_again::sendable;
+use crate::operate::story::Story;
+use crate::operate::timeline::{RecipientState, Timeline};
 use crate::ports::{LookUp, World};
 use crate::provider::{self, Access};
 
@@ -50,53 +54,52 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     }
     let fields = Fields::of(&[("id", id), ("note", visit.reveals.as_deref().unwrap_or_default())]);
     let told = if visit.reveals.is_some() { "message" } else { "timeline" };
-    let answers = context.read_all(&["explain", "intent", told], &fields).await;
-    let [explained, story, told] = ["explain", "intent", told].map(|name| answers.member(name));
-    if let Some(problem) = [explained, story, told].into_iter().find(|answer| answer.is_refusal()) {
-        let body = html! { (alert(refusal(problem))) p { (link("/dashboard/mails", "See all mails")) } };
-        return visit.page(
-            lists::status(problem),
-            "/mails",
-            &plain("This mail cannot be shown"),
-            &body,
-        );
-    }
+    let answers = join3(context.read(&fields), context.read(&fields), context.run(told, &fields)).await;
+    let (explained, story, course, message) = match &answers {
+        (Ok(explained), Ok(story), Ok(Answer::Message(message))) => (explained, story, &message.course, Some(message)),
+        (Ok(explained), Ok(story), Ok(Answer::Timeline(course))) => (explained, story, course, None),
+        (Err(refused), _, _) | (_, Err(refused), _) | (_, _, Err(refused)) => {
+            let body = html! { (alert(refusal(refused))) p { (link("/dashboard/mails", "See all mails")) } };
+            return visit.page(refused.status, "/mails", &plain("This mail cannot be shown"), &body);
+        }
+        _ => return super::not_found(),
+    };
     let again = again(context, id).await;
     let mut actions = Vec::new();
     for (name, fields, text) in candidates(visit, explained, again) {
         // The answers above do not tell whether these would work, and a dry run does.
         let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
-        if !is_doubtful || has_effect(name, &context.read(name, &fields.with("note", TRIAL_NOTE)).await) {
+        if !is_doubtful || context.would_work(name, &fields).await {
             actions.push(button(&fields.url(name), text));
         }
     }
-    render(visit, [explained, story, told], again, &actions)
+    render(visit, explained, story, course, message, again, &actions)
 }
 
 /// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
-fn candidates(visit: &Visit<'_>, explained: &Value, again: Again) -> Vec<(&'static str, Fields, &'static str)> {
-    let id = explained.text("id");
+fn candidates(visit: &Visit<'_>, explained: &Explained, again: Again) -> Vec<(&'static str, Fields, &'static str)> {
+    let id = explained.id.as_str();
     let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
-    let suppressed = explained.text("suppressedFor");
+    let suppressed = or_empty(&explained.suppressed_for);
     let mut all = Vec::new();
     // A dead letter is retried instead, and a copy of a mail that this deployment may not send would end the same way.
-    let is_futile = explained.text("status") == "dead_letter"
-        || matches!(explained.text("cause"), "recipient_not_allowed" | "replaced_by_copy");
+    let is_futile = explained.status == Status::DeadLetter
+        || matches!(explained.cause.as_str(), "recipient_not_allowed" | "replaced_by_copy");
     if !matches!(again, Again::No(_)) && suppressed.is_empty() && !is_futile {
         all.push(("send_again", mail.clone(), "Send again"));
     }
     if matches!(again, Again::ToAnybody) {
         all.push(("send_again", mail.with("elsewhere", "true"), "Send to another address"));
     }
-    for name in explained.texts("may") {
-        match name {
-            "cancel" => all.push(("cancel", mail.clone(), "Cancel the mail")),
-            "try_now" => all.push(("try_now", mails.clone(), "Try now")),
-            "retry_dead" => all.push(("retry_dead", mails.clone(), "Retry")),
-            "look_up" if can_be_asked(visit, explained.text("family")) => {
+    for may in &explained.may {
+        match may {
+            May::Cancel => all.push(("cancel", mail.clone(), "Cancel the mail")),
+            May::TryNow => all.push(("try_now", mails.clone(), "Try now")),
+            May::RetryDead => all.push(("retry_dead", mails.clone(), "Retry")),
+            May::LookUp if can_be_asked(visit, &explained.family) => {
                 all.push(("look_up", mail.clone(), "Ask the provider"));
             }
-            "resolve" => all.extend(
+            May::Resolve => all.extend(
                 [
                     ("sent", "Mark as sent"),
                     ("not_sent", "Mark as not sent"),
@@ -104,18 +107,15 @@ fn candidates(visit: &Visit<'_>, explained: &Value, again: Again) -> Vec<(&'stat
                 ]
                 .map(|(verdict, text)| ("resolve", mail.with("verdict", verdict), text)),
             ),
-            "lift_pause" => {
-                let pause = Fields::of(&[("scope", explained.text("pausedFor"))]);
+            May::LiftPause => {
+                let pause = Fields::of(&[("scope", or_empty(&explained.paused_for))]);
                 all.push(("lift_pause", pause, "Lift the pause"));
             }
-            "lift_suppression" => {
-                let entry = Fields::of(&[
-                    ("recipientHash", explained.text("recipientHash")),
-                    ("family", suppressed),
-                ]);
+            May::LiftSuppression => {
+                let entry = Fields::of(&[("recipientHash", &explained.recipient_hash), ("family", suppressed)]);
                 all.push(("lift_suppression", entry, "Lift the suppression"));
             }
-            _ => {}
+            May::LookUp | May::RetryEvents => {}
         }
     }
     all
@@ -130,49 +130,55 @@ fn can_be_asked(visit: &Visit<'_>, family: &str) -> bool {
     })
 }
 
-fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again, actions: &[Markup]) -> Response {
-    let (id, state, family) = (explained.text("id"), told.text("state"), explained.text("family"));
-    let title = match told.text("subject") {
+fn render(
+    visit: &Visit<'_>,
+    explained: &Explained,
+    story: &Story,
+    course: &Timeline,
+    message: Option<&ShownMessage>,
+    again: Again,
+    actions: &[Markup],
+) -> Response {
+    let (id, state, family) = (&explained.id, &course.state, &explained.family);
+    let title = match message.map_or("", |message| or_empty(&message.subject)) {
         "" => html! { "Mail " span.id { (id) } },
         subject => foreign(subject),
     };
-    let mut reasons = ["stop", "pauseReason", "cause"]
-        .into_iter()
-        .map(|name| explained.text(name));
-    let reason = match reasons.find(|code| !code.is_empty()).unwrap_or_default() {
-        _ if state == "bounced" && told.list("recipients").is_empty() && !story.text("deliveryDetail").is_empty() => {
-            format!("{} bounce", phrase(story.text("deliveryDetail")))
+    let kept_by = explained.stop.or(explained.pause_reason.as_deref());
+    let reason = match kept_by.unwrap_or(&explained.cause) {
+        _ if state == "bounced" && course.recipients.is_empty() && !or_empty(&story.delivery_detail).is_empty() => {
+            format!("{} bounce", phrase(or_empty(&story.delivery_detail)))
         }
-        _ if explained.text("status") == "sent" => String::new(),
+        _ if explained.status == Status::Sent => String::new(),
         "recorded" | "published" | "claimed" => String::new(),
         code => phrase(code),
     };
-    let each = told.list("recipients");
+    let each = &course.recipients;
     let body = html! {
         div.card {
-            p.standing { (state_badge(state)) " " (standing(explained, !each.is_empty())) }
+            p.standing { (state_badge(state)) " " (standing(explained, each)) }
             (recipients(each))
             (facts(&[
                 ("Reason", plain(&reason)),
-                ("Waits until", when(explained, "until", visit.now)),
+                ("Waits until", when(explained.until, visit.now)),
                 ("Wrong data", html! {
-                    @for error in explained.list("errors") {
-                        div { code { (foreign(error.text("path"))) } " " (error.text("detail")) }
+                    @for error in &explained.errors {
+                        div { code { (foreign(&error.path)) } " " (error.detail) }
                     }
                 }),
-                ("Repeats", mail_link(told.text("resendOf"))),
-                ("Sent again as", html! { @for id in told.texts("sentAgainAs") { div { (mail_link(id)) } } }),
+                ("Repeats", mail_link(or_empty(&course.resend_of))),
+                ("Sent again as", html! { @for id in &course.sent_again_as { div { (mail_link(id)) } } }),
             ]))
             (buttons(actions))
-            @if let (Again::No(why), Some(_)) = (again, story.time("settledAt")) {
+            @if let (Again::No(why), Some(_)) = (again, story.settled_at) {
                 p { small { "It cannot be sent again. " (why) } }
             }
         }
         div.columns {
             section {
                 h2 { "Content" }
-                @if visit.reveals.is_some() {
-                    div.card { (message::show(told)) }
+                @if let Some(message) = message {
+                    div.card { (message::show(message)) }
                 } @else {
                     (personal::offer(visit, "The recipient and the content are hidden.", "Show the mail"))
                 }
@@ -180,13 +186,14 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
             section {
                 h2 { "Timeline" }
                 ol.card.timeline {
-                    @for step in told.list("timeline") {
-                        li class=(step_tone(step.text("step")).class()) data-step=(step.text("step")) {
-                            (step.text("text"))
-                            @if matches!(step.text("step"), "attempt_failed" | "failed" | "dead_letter") && !step.text("code").is_empty() {
-                                " Reason: " (phrase(step.text("code"))) "."
+                    @for step in &course.timeline {
+                        li class=(step_tone(step.step).class()) data-step=(step.step) {
+                            (step.text)
+                            @if matches!(step.step, "attempt_failed" | "failed" | "dead_letter") && !or_empty(&step.code).is_empty() {
+                                " Reason: " (phrase(or_empty(&step.code))) "."
                             }
-                            small { time datetime=(step.text("at")) { (moment(step.text("at"))) } }
+                            @let at = step.at.0.to_string();
+                            small { time datetime=(at) { (moment(&at)) } }
                         }
                     }
                 }
@@ -196,15 +203,15 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
                 div.card { (facts(&[
                     ("Id", html! { span.id { (id) } }),
                     ("Provider's id", html! {
-                        @if let Some(id) = story.member("providerMessageId").as_str() { span.id { (id) } }
+                        @if let Some(id) = &story.provider_message_id { span.id { (id) } }
                     }),
                     ("Family", link(&url("mails", &[("family", family)]), family)),
-                    ("App", plain(story.text("app"))),
+                    ("App", plain(or_empty(&story.app))),
                     ("Recipient", html! { @if each.is_empty() {
-                        (link(&url("mails", &[("q", explained.text("recipientHash"))]), "All mails to this recipient"))
+                        (link(&url("mails", &[("q", &explained.recipient_hash)]), "All mails to this recipient"))
                     } }),
-                    ("Not after", when(story, "notAfter", visit.now)),
-                    ("Revision", html! { @if story.number("revision") > 1 { (story.number("revision")) } }),
+                    ("Not after", when(story.not_after, visit.now)),
+                    ("Revision", html! { @if story.revision > 1 { (story.revision) } }),
                 ])) }
             }
         }
@@ -213,22 +220,22 @@ fn render(visit: &Visit<'_>, [explained, story, told]: [&Value; 3], again: Again
 }
 
 /// Shows what is known of each recipient. The timeline knows them by their numbers.
-fn recipients(each: &[Value]) -> Markup {
+fn recipients(each: &[RecipientState]) -> Markup {
     html! {
         @if !each.is_empty() {
             ol.recipients {
                 @for (one, number) in each.iter().zip(1..) {
                     li {
-                        a href=(url("mails", &[("q", one.text("recipientHash"))])) {
+                        a href=(url("mails", &[("q", &one.recipient_hash)])) {
                             "Recipient " (number)
-                            @if let Some(address) = one.member("address").as_str() { ": " (mailboxes(&[address])) }
+                            @if one.address.is_some() { ": " (mailboxes(one.address.as_slice())) }
                         }
                         " "
-                        @if one.flag("leftOut") { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.text("state"))) }
+                        @if one.left_out { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.state)) }
                     }
                 }
             }
-            @if each.iter().any(|one| one.flag("unclear")) { p { small { (UNCLEAR) } } }
+            @if each.iter().any(|one| one.unclear) { p { small { (UNCLEAR) } } }
         }
     }
 }

@@ -1,90 +1,103 @@
 //! A table of mails, as every list of mails shows it.
 
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::frame::Visit;
-use super::members::Members as _;
-use super::parts::{alert, foreign, mail_link, mail_url, plain, split_mailbox, table};
-use super::personal::of_mail;
+use super::parts::{foreign, mail_link, mail_url, plain, split_mailbox, table};
+use super::personal::Revealed;
 use super::states::{UNCLEAR, state_badge};
-use super::words::{phrase, refusal, when};
+use super::words::{or_empty, phrase, when};
+use crate::http::answers::Time;
 use crate::mail::reach::state_of;
+use crate::operate::mails::Mail;
+use crate::operate::search::FoundMail;
 
 /// Recipients that a row names; the mail's page has them all.
 const RECIPIENTS_SHOWN: usize = 2;
 
-/// Mails, and how to show them.
-pub(super) struct MailTable<'a> {
-    pub(super) mails: &'a [Value],
-    /// Their recipients and subjects; null while personal data is hidden.
-    pub(super) revealed: &'a Value,
-    /// The status of all mails, for a list whose entries have none.
+/// What a row shows of a mail. What its list does not tell stays empty.
+#[derive(Default)]
+pub(super) struct MailRow<'a> {
+    pub(super) id: &'a str,
+    pub(super) family: &'a str,
     pub(super) status: &'a str,
-    /// The name of the column of times, and the member that it shows.
-    pub(super) time: (&'a str, &'a str),
-    /// What to say if there are no mails.
-    pub(super) empty: &'a str,
-    /// The button of a row, if it has one.
-    pub(super) action: &'a dyn Fn(&Value) -> Markup,
+    pub(super) cause: &'a str,
+    pub(super) delivery: &'a str,
+    pub(super) time: Option<Time>,
+    pub(super) waits_until: Option<Time>,
+    pub(super) is_repeat: bool,
+    pub(super) is_unclear: bool,
+    pub(super) buttons: Markup,
 }
 
-impl<'a> MailTable<'a> {
-    /// A table of mails by the time when they were recorded, without buttons.
-    pub(super) fn of(mails: &'a [Value], revealed: &'a Value, empty: &'a str) -> Self {
+impl<'a> From<&'a Mail> for MailRow<'a> {
+    fn from(mail: &'a Mail) -> Self {
         Self {
-            mails,
-            revealed,
-            status: "",
-            time: ("Recorded", "createdAt"),
-            empty,
-            action: &|_| html! {},
+            id: &mail.id,
+            family: &mail.family,
+            status: &mail.status,
+            cause: &mail.cause,
+            delivery: or_empty(&mail.delivery),
+            time: Some(mail.created_at),
+            waits_until: mail.waits_until,
+            ..Self::default()
         }
     }
+}
 
-    pub(super) fn show(&self, visit: &Visit<'_>) -> Markup {
-        let is_revealed = !self.revealed.items().is_empty();
-        let columns = [
-            "Recipient",
-            if is_revealed { "Subject" } else { "Mail" },
-            "State",
-            "Family",
-            self.time.0,
-            "",
-        ];
-        let cells = |mail: &Value| {
-            let id = mail.text("id");
-            let personal = of_mail(self.revealed, id);
-            let status = mail.member("status").as_str().unwrap_or(self.status);
-            let state = state_of(status, mail.text("delivery"));
-            vec![
-                recipients(&personal.texts("to")),
-                html! {
-                    @match personal.text("subject") {
-                        "" => {
-                            (mail_link(id)) @if is_revealed && personal.list("to").is_empty() {
-                                small { "Its text is not stored any more." }
-                            }
-                        }
-                        subject => a href=(mail_url(id)) { (foreign(subject)) },
-                    }
-                    @if !mail.text("resendOf").is_empty() { small { "Repeats an earlier mail" } }
-                },
-                html! { (state_badge(state)) (reason(visit, mail, status)) },
-                plain(mail.text("family")),
-                when(mail, self.time.1, visit.now),
-                (self.action)(mail),
-            ]
-        };
-        html! {
-            @if self.revealed.is_refusal() { (alert(refusal(self.revealed))) }
-            div.mails { (table(&columns, self.mails, self.empty, &cells)) }
+impl<'a> From<&'a FoundMail> for MailRow<'a> {
+    fn from(mail: &'a FoundMail) -> Self {
+        Self {
+            id: &mail.id,
+            family: &mail.family,
+            status: mail.status.as_str(),
+            cause: &mail.cause,
+            delivery: mail.delivery.unwrap_or_default(),
+            time: Some(mail.created_at),
+            is_repeat: mail.resend_of.is_some(),
+            is_unclear: mail.unclear,
+            ..Self::default()
         }
     }
+}
+
+/// Shows mails, or `empty` if there are none. `time` is the name of the column of times.
+pub(super) fn mail_table(
+    visit: &Visit<'_>,
+    rows: &[MailRow<'_>],
+    revealed: &Revealed,
+    time: &str,
+    empty: &str,
+) -> Markup {
+    let is_revealed = !revealed.mails.is_empty();
+    let about = if is_revealed { "Subject" } else { "Mail" };
+    let columns = ["Recipient", about, "State", "Family", time, ""];
+    let cells = |mail: &MailRow<'_>| {
+        let personal = revealed.mail(mail.id);
+        let to = personal.map_or(&[][..], |personal| &personal.to);
+        vec![
+            recipients(to),
+            html! {
+                @match personal.map_or("", |personal| or_empty(&personal.subject)) {
+                    "" => {
+                        (mail_link(mail.id))
+                        @if is_revealed && to.is_empty() { small { "Its text is not stored any more." } }
+                    }
+                    subject => a href=(mail_url(mail.id)) { (foreign(subject)) },
+                }
+                @if mail.is_repeat { small { "Repeats an earlier mail" } }
+            },
+            html! { (state_badge(state_of(mail.status, mail.delivery))) (reason(visit, mail)) },
+            plain(mail.family),
+            when(mail.time, visit.now),
+            mail.buttons.clone(),
+        ]
+    };
+    html! { (revealed.alert) div.mails { (table(&columns, rows, empty, &cells)) } }
 }
 
 /// Shows the addresses of some mailboxes, without their names.
-fn recipients(mailboxes: &[&str]) -> Markup {
+fn recipients(mailboxes: &[String]) -> Markup {
     html! {
         @for (place, mailbox) in mailboxes.iter().take(RECIPIENTS_SHOWN).enumerate() {
             @if place > 0 { ", " }
@@ -95,15 +108,15 @@ fn recipients(mailboxes: &[&str]) -> Markup {
 }
 
 /// Says why a mail has not gone out, and until when it waits.
-fn reason(visit: &Visit<'_>, mail: &Value, status: &str) -> Markup {
-    let is_later = mail.time("waitsUntil").is_some_and(|until| until > visit.now);
+fn reason(visit: &Visit<'_>, mail: &MailRow<'_>) -> Markup {
+    let is_later = mail.waits_until.is_some_and(|Time(until)| until > visit.now);
     html! {
-        @match mail.text("cause") {
-            _ if mail.flag("unclear") => small { (UNCLEAR) },
-            _ if matches!(status, "sent" | "external" | "shadowed") => {}
-            "recorded" if is_later => small { "Scheduled: " (when(mail, "waitsUntil", visit.now)) },
+        @match mail.cause {
+            _ if mail.is_unclear => small { (UNCLEAR) },
+            _ if matches!(mail.status, "sent" | "external" | "shadowed") => {}
+            "recorded" if is_later => small { "Scheduled: " (when(mail.waits_until, visit.now)) },
             "recorded" | "recipient_suppressed" | "" => {}
-            cause => small { (phrase(cause)) @if is_later { ", next try " (when(mail, "waitsUntil", visit.now)) } },
+            cause => small { (phrase(cause)) @if is_later { ", next try " (when(mail.waits_until, visit.now)) } },
         }
     }
 }

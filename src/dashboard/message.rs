@@ -1,11 +1,10 @@
 //! Shows what a mail said: its head, its files, and its body in a frame that can do nothing.
 
 use maud::{Markup, html};
-use serde_json::Value;
 
-use super::members::Members as _;
 use super::parts::{facts, foreign, mailboxes};
-use super::words::size;
+use super::words::{or_empty, size};
+use crate::operate::message::ShownMessage;
 
 /// Stands before the sender's markup. Nothing is loaded, so no tracking pixel counts the view as an opening. Links ask for a new
 /// window, which the sandbox refuses, so nobody unsubscribes the recipient by a click.
@@ -14,26 +13,25 @@ const FRAME_HEAD: &str = "<!doctype html><meta http-equiv=\"Content-Security-Pol
     <style>body{font-family:system-ui,sans-serif;overflow-wrap:anywhere}</style>";
 
 /// Shows the answer of the operation `message`.
-pub(super) fn show(message: &Value) -> Markup {
-    let (page, text) = (message.text("html"), message.text("text"));
-    let from: Vec<&str> = message.member("from").as_str().into_iter().collect();
+pub(super) fn show(message: &ShownMessage) -> Markup {
+    let (page, text) = (or_empty(&message.html), or_empty(&message.text));
     let files = html! {
-        @for file in message.list("files") {
+        @for file in &message.files {
             div {
-                (foreign(file.text("name")))
-                @if let Some(bytes) = file.member("bytes").as_i64() { " " small { (size(bytes)) } }
+                (foreign(&file.name))
+                @if let Some(bytes) = file.bytes { " " small { (size(bytes)) } }
             }
         }
     };
     html! {
-        @if !message.text("notice").is_empty() { p.note.warn { (message.text("notice")) } }
+        @if let Some(notice) = message.notice { p.note.warn { (notice) } }
         (facts(&[
-            ("From", mailboxes(&from)),
-            ("To", mailboxes(&message.texts("to"))),
-            ("Cc", mailboxes(&message.texts("cc"))),
-            ("Bcc", mailboxes(&message.texts("bcc"))),
-            ("Left out", mailboxes(&message.texts("leftOut"))),
-            ("Reply to", mailboxes(&message.texts("replyTo"))),
+            ("From", mailboxes(message.from.as_slice())),
+            ("To", mailboxes(&message.to)),
+            ("Cc", mailboxes(&message.cc)),
+            ("Bcc", mailboxes(&message.bcc)),
+            ("Left out", mailboxes(&message.left_out)),
+            ("Reply to", mailboxes(&message.reply_to)),
             ("Files", files),
         ]))
         @if !page.is_empty() {
@@ -43,6 +41,6 @@ pub(super) fn show(message: &Value) -> Markup {
         } @else if !text.is_empty() {
             pre dir="auto" { (text) }
         }
-        @if !message.list("hidden").is_empty() { p { small { "One-time codes and links are hidden." } } }
+        @if !message.hidden.is_empty() { p { small { "One-time codes and links are hidden." } } }
     }
 }

@@ -14,7 +14,6 @@ mod lists;
 mod logs;
 mod mail;
 mod mails;
-mod members;
 mod message;
 mod outcomes;
 mod overview;
@@ -93,30 +92,33 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
         csrf_token: session.csrf_token(config, now),
         reveals: session.reveals(config, request, now),
         given,
+        is_posted,
     };
     // Posting the form of an operation that reveals is a deliberate step, too. It counts for this one answer.
     if is_posted && matches!(name, "reveal" | "message" | "parked") {
         visit.reveals = Some(visit.given.get("note").to_owned());
     }
-    route(&PageContext { world, session, visit }, name, is_posted).await
+    route(&PageContext { world, session, visit }, name).await
 }
 
-async fn route<W: World>(context: &PageContext<'_, W>, name: &str, is_posted: bool) -> Response {
+async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
     let PageContext { session, visit, .. } = context;
     match name {
-        "sign-out" if is_posted => match once::end(context.world.database(), &session.end_id(), visit.now).await {
-            Ok(()) => redirect("/dashboard").with_header("set-cookie", Session::end(visit.config)),
-            Err(_) => notice(
-                503,
-                "You are not signed out yet",
-                "The database did not answer. Send the form once more.",
-            ),
-        },
-        "show" if is_posted => personal::show(session, visit),
-        "hide" if is_posted => personal::hide(visit),
+        "sign-out" if visit.is_posted => {
+            match once::end(context.world.database(), &session.end_id(), visit.now).await {
+                Ok(()) => redirect("/dashboard").with_header("set-cookie", Session::end(visit.config)),
+                Err(_) => notice(
+                    503,
+                    "You are not signed out yet",
+                    "The database did not answer. Send the form once more.",
+                ),
+            }
+        }
+        "show" if visit.is_posted => personal::show(session, visit),
+        "hide" if visit.is_posted => personal::hide(visit),
         "" | "alarms" | "causes" | "stats" => overview::show(context).await,
         "attention" => attention::summary(context).await,
-        "search" | "recipient" | "reveal_mails" => search::find(context, is_posted).await,
+        "search" | "recipient" | "reveal_mails" => search::from_box(context).await,
         "mails" if !visit.given.has("which") && !visit.given.has("cause") => search::show(context).await,
         "mail" | "explain" | "intent" | "timeline" | "reveal" | "message" => mail::show(context).await,
         _ => match (
@@ -124,7 +126,7 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str, is_posted: bo
             actions::Action::of(name, &visit.given),
         ) {
             (Some(list), _) => lists::show(context, list).await,
-            (None, Some(action)) => forms::run(context, action, is_posted).await,
+            (None, Some(action)) => forms::run(context, action).await,
             (None, None) => not_found(),
         },
     }

@@ -1,56 +1,81 @@
 //! Says what an operation will do after its dry run, or what it has done.
 
+use az::SaturatingAs;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::fields::Fields;
-use super::members::Members as _;
 use super::parts::{foreign, link, mail_url, recipient_link};
-use super::words::{counted, grouped, moment, phrase};
+use super::words::{counted, grouped, moment, or_empty, phrase};
+use crate::db::operate::forget::Removed;
+use crate::http::answers::{OrNull, Time};
+use crate::operate::catalogue::Answer;
+use crate::operate::queues::RetriedMails;
+use crate::operate::unknown::Resolved;
 
-/// What `forget` removes: the member of its answer, and the name of one such thing.
-const ERASED: [(&str, &str); 10] = [
-    ("letters", "mail text"),
-    ("attachments", "attachment"),
-    ("parked", "unreadable input"),
-    ("letterbox", "letter"),
-    ("leads", "lead"),
-    ("applications", "application"),
-    ("invitations", "invitation"),
-    ("pledges", "pledge"),
-    ("formSubmissions", "submitted form"),
-    ("sharedCalls", "shared call's text"),
-];
+/// Whether a sentence is about a dry run, or about what was done.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Tense {
+    Future,
+    Past,
+}
 
 /// Whether the operation that gave this answer changes anything.
-pub(super) fn has_effect(name: &str, answer: &Value) -> bool {
-    match name {
-        _ if answer.is_refusal() => false,
-        "purge" => answer.number("purged") > 0,
-        "try_now" => answer.number("woken") > 0,
-        "discard_many" => answer.number("discarded") > 0,
-        "retry_events" => answer.number("retried") > 0,
-        "retry_dead" => {
-            let [retried, ended, _] = retried(answer);
-            retried > 0 || ended > 0
-        }
-        "resolve" => !answer.flag("duplicate"),
-        _ => true,
-    }
+pub(super) fn has_effect(answer: &Answer) -> bool {
+    let is_idle = matches!(answer, Answer::Purge(done) if done.purged == 0)
+        || matches!(answer, Answer::TryNow(done) if done.woken == 0)
+        || matches!(answer, Answer::DiscardMany(done) if done.discarded == 0)
+        || matches!(answer, Answer::RetryEvents(done) if done.retried == 0)
+        || matches!(answer, Answer::RetryDead(done) if matches!(retried(done), [0, 0, _]))
+        || matches!(answer, Answer::Resolve(done) if is_duplicate(done));
+    !is_idle
 }
 
 /// Whether more matches than one run of the operation takes.
-pub(super) fn has_more(name: &str, answer: &Value) -> bool {
-    let is_left = name != "lift_pause" && answer.number("remaining") > 0;
-    is_left || answer.flag("more") || answer.flag("hasMore") || answer.member("next").is_number()
+pub(super) fn has_more(answer: &Answer) -> bool {
+    matches!(answer, Answer::Purge(done) if done.remaining > 0)
+        || matches!(answer, Answer::TryNow(done) if done.remaining > 0)
+        || matches!(answer, Answer::DiscardMany(done) if done.more)
+        || matches!(answer, Answer::RetryEvents(done) if done.has_more)
+        || matches!(answer, Answer::RetryDead(done) if matches!(done.next, Some(OrNull(Some(_)))))
+}
+
+/// Whether the operation leaves something undone.
+pub(super) fn has_warning(answer: &Answer) -> bool {
+    matches!(answer, Answer::Purge(done) if done.warning.is_some())
+        || matches!(answer, Answer::Forget(done) if done.warning.is_some())
+}
+
+const fn is_duplicate(resolved: &Resolved) -> bool {
+    match resolved {
+        Resolved::SentAgain(mail) => mail.duplicate,
+        Resolved::Closed(mail) => mail.duplicate,
+    }
+}
+
+/// Names what `forget` removes, kind by kind.
+fn erased(removed: &Removed) -> Vec<String> {
+    let kinds = [
+        (removed.letters, "mail text"),
+        (removed.attachments, "attachment"),
+        (removed.parked, "unreadable input"),
+        (removed.letterbox, "letter"),
+        (removed.leads, "lead"),
+        (removed.applications, "application"),
+        (removed.invitations, "invitation"),
+        (removed.pledges, "pledge"),
+        (removed.form_submissions, "submitted form"),
+        (removed.shared_calls.unwrap_or_default(), "shared call's text"),
+    ];
+    let found = kinds.into_iter().filter(|(count, _)| *count > 0);
+    found.map(|(count, thing)| counted(count, thing)).collect()
 }
 
 /// Counts the dead letters that go on, those that end because they must not be sent any more, and those that stay.
-fn retried(answer: &Value) -> [i64; 3] {
+fn retried(answer: &RetriedMails) -> [i64; 3] {
     let mut counts = [0_i64; 3];
     let [retried, ended, stay] = &mut counts;
-    for mail in answer.items() {
-        let count = match mail.text("result") {
+    for mail in &answer.items {
+        let count = match mail.result {
             "retried" => &mut *retried,
             "still_unreadable" => &mut *stay,
             "not_dead" | "not_found" => continue,
@@ -62,107 +87,102 @@ fn retried(answer: &Value) -> [i64; 3] {
 }
 
 /// Describes the answer of an operation, or of its dry run.
-pub(super) fn describe(name: &str, given: &Fields, answer: &Value, is_done: bool) -> Markup {
-    let be = |count: i64| match (is_done, count) {
-        (false, _) => "will be",
-        (true, 1) => "was",
-        (true, _) => "were",
+pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup {
+    let be = |count: i64| match (tense, count) {
+        (Tense::Future, _) => "will be",
+        (Tense::Past, 1) => "was",
+        (Tense::Past, _) => "were",
     };
     let some = |count: i64, thing: &str, deed: &str| match count {
         0 => format!("There is no {thing} to be {deed}."),
         _ => format!("{} {} {deed}.", counted(count, thing), be(count)),
     };
-    let covered = |member: &str| match answer.text(member) {
+    let covered = |scope: &str| match scope {
         "*" => "all mails".to_owned(),
         family => format!("the family {family}"),
     };
-    let new_mail = html! { @if is_done { " " (link(&mail_url(answer.text("id")), "Open the new mail")) } };
+    let new_mail = |id: &Option<String>| {
+        html! { @if tense == Tense::Past { " " (link(&mail_url(or_empty(id)), "Open the new mail")) } }
+    };
+    let recipient = |hash: &str| {
+        html! { @if given.has("address") { b { (foreign(given.get("address"))) } } @else { (recipient_link(hash)) } }
+    };
+    let until = |Time(end): Time| format!(", until {}", moment(&end.to_string()));
     let be = be(1);
     html! {
-        @match name {
-            "send_again" => {
+        @match answer {
+            Answer::SendAgain(copy) => {
                 "A new mail " (be) " queued for "
                 @if given.has("to") { b { (foreign(given.get("to"))) } } @else { "the same recipients" }
                 "."
-                @if answer.flag("replacesDeadLetter") { " It takes the place of the dead letter, which goes to nobody any more." }
-                (new_mail)
+                @if copy.replaces_dead_letter { " It takes the place of the dead letter, which goes to nobody any more." }
+                (new_mail(&copy.id))
             }
-            "cancel" if answer.flag("canceled") => { "The mail " (be) " canceled." }
-            "cancel" => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
-            "try_now" => (some(answer.number("woken"), "mail", "queued for another try")),
-            "purge" => {
-                (some(answer.number("purged"), "mail", "canceled"))
-                @for (place, kind) in answer.items().iter().enumerate() {
+            Answer::Cancel(done) if done.canceled => { "The mail " (be) " canceled." }
+            Answer::Cancel(_) => { "The mail " (be) " stopped, but an earlier try may have gone out already." }
+            Answer::TryNow(done) => (some(done.woken.saturating_as(), "mail", "queued for another try")),
+            Answer::Purge(done) => {
+                (some(done.purged.saturating_as(), "mail", "canceled"))
+                @for (place, kind) in done.items.iter().enumerate() {
                     (if place == 0 { " By family: " } else { ", " })
-                    (grouped(kind.number("count"))) " " (kind.text("family"))
-                    @if place.saturating_add(1) == answer.items().len() { "." }
+                    (grouped(kind.count)) " " (kind.family)
+                    @if place.saturating_add(1) == done.items.len() { "." }
                 }
-                @if answer.number("passedOver") > 0 {
-                    " " (counted(answer.number("passedOver"), "mail")) " cannot be canceled any more, and may still go out."
+                @if done.passed_over > 0 {
+                    " " (counted(done.passed_over, "mail")) " cannot be canceled any more, and may still go out."
                 }
             }
-            "retry_dead" => {
-                @let [retried, ended, stay] = retried(answer);
+            Answer::RetryDead(done) => {
+                @let [retried, ended, stay] = retried(done);
                 (some(retried, "mail", "retried"))
                 @if ended > 0 { " " (some(ended, "expired, suppressed or replaced mail", "closed")) }
                 @if stay > 0 { " This version still cannot send " (counted(stay, "mail")) "." }
             }
-            "look_up" => @match answer.text("result") {
+            Answer::LookUp(found) => @match found.result {
                 "not_asked" => "Sealpost will look for this mail in the provider's list.",
                 "sent" => "The provider has this mail, so it is marked as sent.",
-                _ => (answer.text("why")),
+                _ => (found.why),
             },
-            "resolve" if answer.flag("duplicate") => "This decision was recorded before.",
-            "resolve" => @match given.get("verdict") {
-                "sent" => { "The mail " (be) " marked as sent." }
-                "not_sent" => { "The mail " (be) " marked as not sent, and counts as failed." }
-                _ => { "A new mail " (be) " queued for the same recipients." (new_mail) }
-            },
-            "suppress" | "lift_suppression" => {
-                @if given.has("address") {
-                    b { (foreign(given.get("address"))) }
-                } @else {
-                    (recipient_link(answer.text("recipientHash")))
-                }
-                @if name == "suppress" {
-                    " " (be) " suppressed for " (covered("family"))
-                    @if answer.time("until").is_some() { ", until " (moment(answer.text("until"))) }
-                    "."
-                } @else {
-                    ": the suppression for " (covered("family")) " " (be) " lifted. Its reason: " (phrase(answer.text("reason"))) "."
-                }
+            Answer::Resolve(done) if is_duplicate(done) => "This decision was recorded before.",
+            Answer::Resolve(Resolved::SentAgain(mail)) => {
+                "A new mail " (be) " queued for the same recipients." (new_mail(&mail.id))
             }
-            "forget" => {
-                @let removed = answer.member("removed");
-                @let kinds: Vec<String> = ERASED.iter().filter(|(member, _)| removed.number(member) > 0)
-                    .map(|(member, thing)| counted(removed.number(member), thing)).collect();
+            Answer::Resolve(_) if given.get("verdict") == "sent" => { "The mail " (be) " marked as sent." }
+            Answer::Resolve(_) => { "The mail " (be) " marked as not sent, and counts as failed." }
+            Answer::Suppress(entry) => {
+                (recipient(&entry.recipient_hash)) " " (be) " suppressed for " (covered(&entry.family))
+                (entry.until.map(until).unwrap_or_default()) "."
+            }
+            Answer::LiftSuppression(entry) => {
+                (recipient(&entry.recipient_hash)) ": the suppression for " (covered(&entry.family))
+                " " (be) " lifted. Its reason: " (phrase(&entry.reason)) "."
+            }
+            Answer::Forget(done) => {
+                @let kinds = erased(&done.removed);
                 "Of the data about " b { (foreign(given.get("address"))) } ", "
                 @if kinds.is_empty() {
                     "nothing can be erased"
                 } @else {
                     "the following " (be) " erased: " (kinds.join(", "))
                 }
-                ". " (answer.text("warning"))
+                ". " (or_empty(&done.warning))
             }
-            "replay_parked" => { "This version understands the input. It " (be) " processed." }
-            "discard_parked" => { "The input " (be) " discarded." }
-            "discard_many" => (some(answer.number("discarded"), "input", "discarded")),
-            "pause" => {
-                "Sending " (be) " paused for " (covered("scope")) ", until " (moment(answer.text("until"))) "."
-                @if answer.flag("longerOneStays") {
-                    " That is the end of a longer pause, which stays. To shorten it, lift it first."
-                }
-                @if answer.number("underWay") > 0 {
-                    " " (counted(answer.number("underWay"), "mail")) " may still go out in the next half minute."
-                }
+            Answer::ReplayParked(_) => { "This version understands the input. It " (be) " processed." }
+            Answer::DiscardParked(_) => { "The input " (be) " discarded." }
+            Answer::DiscardMany(done) => (some(done.discarded.saturating_as(), "input", "discarded")),
+            Answer::Pause(set) => {
+                "Sending " (be) " paused for " (covered(&set.pause.scope)) (until(set.pause.until)) "."
+                @if set.longer_one_stays { " That is the end of a longer pause, which stays. To shorten it, lift it first." }
+                @if set.under_way > 0 { " " (counted(set.under_way, "mail")) " may still go out in the next half minute." }
             }
-            "lift_pause" => {
-                "The pause for " (covered("scope")) " " (be) " lifted."
-                @let waiting = answer.number("woken").saturating_add(answer.number("remaining"));
+            Answer::LiftPause(done) => {
+                "The pause for " (covered(&done.scope)) " " (be) " lifted."
+                @let waiting = done.remaining.saturating_add(done.woken.saturating_as());
                 @if waiting > 0 { " " (some(waiting, "waiting mail", "released")) }
             }
-            "retry_events" => (some(answer.number("retried"), "event", "queued for another try")),
-            _ => { "The loss of " (counted(answer.number("accepted"), "mail")) " " (be) " accepted." }
+            Answer::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for another try")),
+            Answer::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
+            _ => {}
         }
     }
 }

@@ -1,18 +1,21 @@
 //! The overview: current troubles with advice, the rates of the week, the mails under way, and charts of the last day.
 
+use az::SaturatingAs;
+use futures_util::future::join4;
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::chart::Chart;
 use super::fields::{Fields, url};
-use super::frame::{PageContext, Visit};
-use super::members::Members as _;
+use super::frame::PageContext;
 use super::parts::{Tone, link, plain, table, tile};
 use super::words::{counted, date, duration, grouped};
 use super::{attention, rates, troubles};
 use crate::db::watch::samples::{SAMPLE_MS, Sample};
+use crate::http::answers::Items;
 use crate::http::message::Response;
 use crate::mail::time::Millis;
+use crate::operate::queues::FamilyStats;
+use crate::operate::watch::ReconciledDay;
 use crate::ports::World;
 
 /// Samples of a day.
@@ -22,32 +25,26 @@ const WAITING: &str = "/dashboard/mails?which=waiting";
 
 /// Shows the overview.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
-    let names = [
-        "stats",
-        "causes",
-        "alarms",
-        "rates",
-        "undelivered_events",
-        "reconciliation",
-    ];
-    let answers = context.read_all(&names, &Fields::default()).await;
-    let (troubles, samples) = troubles::read(context, &answers).await;
-    render(&context.visit, &answers, &troubles, &samples)
-}
-
-fn render(visit: &Visit<'_>, answers: &Value, troubles: &Markup, samples: &[Sample]) -> Response {
-    let (stats, rates) = (answers.member("stats"), answers.member("rates"));
-    let stage = |name, member, hint| {
-        let count = stats.number(member);
+    let (visit, none) = (&context.visit, &Fields::default());
+    let (troubles, rates, events, days) = join4(
+        troubles::read(context),
+        context.read(none),
+        context.read(none),
+        context.read::<Items<ReconciledDay>>(none),
+    )
+    .await;
+    let (stats, samples) = (troubles.stats.as_ref(), &troubles.samples);
+    let age = |ms: Option<u64>| duration(ms.unwrap_or_default().saturating_as());
+    let stage = |name, count: i64, hint| {
         let tone = if count == 0 { Tone::Plain } else { Tone::Info };
         tile(name, WAITING, &grouped(count), hint, tone)
     };
-    let family = |entry: &Value| {
-        let name = entry.text("family");
+    let family = |entry: &FamilyStats| {
+        let name = &entry.family;
         vec![
             link(&url("mails", &[("which", "waiting"), ("family", name)]), name),
-            plain(&grouped(entry.number("ready"))),
-            plain(&duration(entry.number("pendingAgeMs"))),
+            plain(&grouped(entry.ready)),
+            plain(&age(entry.pending_age_ms)),
         ]
     };
     let body = html! {
@@ -57,20 +54,20 @@ fn render(visit: &Visit<'_>, answers: &Value, troubles: &Markup, samples: &[Samp
             }
         }
         div #live {
-            div { (troubles) }
-            @if !rates.is_refusal() { h2 { "The last 7 days" } (rates::tiles(rates, "", true)) }
-            @if !stats.is_refusal() {
+            div { (troubles.shown) }
+            @if let Ok(rates) = &rates { h2 { "The last 7 days" } (rates::tiles(rates, &|_| url("rates", &[]))) }
+            @if let Some(stats) = stats {
                 h2 { "Needs attention" }
-                (attention::tiles(answers))
+                (attention::tiles(Some(stats), None, events.ok()))
                 h2 { "Under way" }
                 ul.tiles {
-                    (stage("Waiting", "delayed", "for their time or their next try"))
-                    (stage("Due", "ready", "on their way to a Worker"))
-                    (stage("Being sent", "inFlight", "by a Worker, at this moment"))
-                    (tile("Longest wait", "", &duration(stats.number("pendingAgeMs")), "of a mail that is due", Tone::Info))
+                    (stage("Waiting", stats.delayed, "for their time or their next try"))
+                    (stage("Due", stats.ready, "on their way to a Worker"))
+                    (stage("Being sent", stats.in_flight, "by a Worker, at this moment"))
+                    (tile("Longest wait", "", &age(stats.pending_age_ms), "of a mail that is due", Tone::Info))
                 }
-                @if stats.flag("more") {
-                    p { small { "Counting stops at " (grouped(stats.number("countedTo"))) ", so there may be more." } }
+                @if stats.more {
+                    p { small { "Counting stops at " (grouped(stats.counted_to)) ", so there may be more." } }
                 }
             }
             div.charts {
@@ -78,15 +75,15 @@ fn render(visit: &Visit<'_>, answers: &Value, troubles: &Markup, samples: &[Samp
                 (chart("Longest wait of a mail that was due", visit.now, samples, |sample| sample.late_ms, rates::milliseconds))
             }
             div {
-                @if !stats.list("families").is_empty() {
+                @if let Some(stats) = stats.filter(|stats| !stats.families.is_empty()) {
                     h2 { "Due, by family" }
-                    (table(&["Family", "Mails", "Longest wait"], stats.list("families"), "", &family))
+                    (table(&["Family", "Mails", "Longest wait"], &stats.families, "", &family))
                 }
             }
-            @if let Some(day) = answers.member("reconciliation").items().first() {
+            @if let Some(day) = days.iter().flat_map(|days| &days.items).next() {
                 p { small {
-                    (link("/dashboard/reconciliation", "Daily check")) " of " (date(day.text("day"))) ": "
-                    (counted(day.number("recorded"), "mail")) " recorded in all, " (grouped(day.number("missing"))) " missing."
+                    (link("/dashboard/reconciliation", "Daily check")) " of " (date(&day.day)) ": "
+                    (counted(day.recorded, "mail")) " recorded in all, " (grouped(day.missing)) " missing."
                 } }
             }
         }

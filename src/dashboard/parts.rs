@@ -1,13 +1,12 @@
 //! The parts that pages are made of: tables, badges, tiles, buttons and fields.
 
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::fields::{Fields, url};
-use super::members::Members as _;
 use super::words::short;
 use crate::config::Config;
 use crate::mail::message::invisible::is_direction_control;
+use crate::operate::catalogue::Need;
 
 /// The colour of a badge, a tile or a step. The text beside it always says the same.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -55,7 +54,7 @@ pub(super) fn split_mailbox(mailbox: &str) -> (&str, &str) {
 }
 
 /// Shows mailboxes, each name apart from its address.
-pub(super) fn mailboxes(list: &[&str]) -> Markup {
+pub(super) fn mailboxes(list: &[String]) -> Markup {
     html! {
         @for (place, mailbox) in list.iter().enumerate() {
             @if place > 0 { ", " }
@@ -113,11 +112,15 @@ pub(super) fn facts(all: &[(&str, Markup)]) -> Markup {
 
 /// Shows entries as a table, or `empty` if there are none. A column without content is left out, and one without a name holds
 /// buttons. Each cell carries its column's name, so that a phone can show the rows as cards.
-pub(super) fn table(columns: &[&str], entries: &[Value], empty: &str, cells: &dyn Fn(&Value) -> Vec<Markup>) -> Markup {
-    if entries.is_empty() {
+pub(super) fn table<T>(columns: &[&str], entries: &[T], empty: &str, cells: &dyn Fn(&T) -> Vec<Markup>) -> Markup {
+    table_of_rows(columns, &entries.iter().map(cells).collect::<Vec<_>>(), empty)
+}
+
+/// The part of [`table`] that is not compiled anew for each type of entry.
+fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup {
+    if rows.is_empty() {
         return html! { p.empty { (empty) } };
     }
-    let rows: Vec<Vec<Markup>> = entries.iter().map(cells).collect();
     let is_filled = |place: &usize| {
         rows.iter()
             .any(|row| row.get(*place).is_some_and(|cell| !cell.0.is_empty()))
@@ -135,7 +138,7 @@ pub(super) fn table(columns: &[&str], entries: &[Value], empty: &str, cells: &dy
                 }
             } }
             tbody {
-                @for row in &rows {
+                @for row in rows {
                     tr {
                         @for (place, name) in &shown {
                             td data-name=(name) { @if let Some(cell) = row.get(*place) { (cell) } }
@@ -148,13 +151,13 @@ pub(super) fn table(columns: &[&str], entries: &[Value], empty: &str, cells: &dy
 }
 
 /// Links to the next page of a list, and back to its first.
-pub(super) fn paging(page: &str, given: &Fields, answer: &Value) -> Markup {
+pub(super) fn paging(page: &str, given: &Fields, next: Option<&str>) -> Markup {
     let mut links = Vec::new();
     if given.has("after") {
         links.push(button(&given.with("after", "").url(page), "First page"));
     }
-    if !answer.text("next").is_empty() {
-        links.push(button(&given.with("after", answer.text("next")).url(page), "Next page"));
+    if let Some(next) = next {
+        links.push(button(&given.with("after", next).url(page), "Next page"));
     }
     buttons(&links)
 }
@@ -179,16 +182,16 @@ pub(super) fn hidden(name: &str, value: &str) -> Markup {
 }
 
 /// A labelled field; `kind` is the type of its input.
-pub(super) fn input(label: &str, name: &str, kind: &str, value: &str, is_required: bool) -> Markup {
-    html! { label { (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[is_required]; } }
+pub(super) fn input(label: &str, name: &str, kind: &str, value: &str, need: Need) -> Markup {
+    html! { label { (label) input type=(kind) name=(name) value=(value) autocomplete="off" required[need == Need::Required]; } }
 }
 
 /// A labelled list of values with their texts. A value from the URL that is not among them is added, so that it is not lost.
-pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &str, is_required: bool) -> Markup {
+pub(super) fn select(label: &str, name: &str, choices: &[(&str, &str)], value: &str, need: Need) -> Markup {
     html! {
         label {
             (label)
-            select name=(name) required[is_required] {
+            select name=(name) required[need == Need::Required] {
                 @for (other, text) in choices { option value=(other) selected[*other == value] { (text) } }
                 @if !value.is_empty() && choices.iter().all(|(other, _)| *other != value) {
                     option selected { (value) }
@@ -207,5 +210,5 @@ pub(super) fn families<'a>(config: &Config, first: &[(&'a str, &'a str)]) -> Vec
 /// The filter by family.
 pub(super) fn family_filter(config: &Config, given: &Fields) -> Markup {
     let choices = families(config, &[("", "All families")]);
-    select("Family", "family", &choices, given.get("family"), false)
+    select("Family", "family", &choices, given.get("family"), Need::Optional)
 }

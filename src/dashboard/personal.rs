@@ -1,16 +1,16 @@
 //! The deliberate step before personal data is shown. The operations that reveal it write each view to the operator log.
 
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::fields::Fields;
 use super::frame::{PageContext, Visit, redirect};
-use super::members::Members as _;
 use super::parts::{alert, hidden, link, plain};
 use super::session::{REVEAL, Session};
 use super::words::refusal;
+use crate::http::answers::Items;
 use crate::http::lists::note;
 use crate::http::message::Response;
+use crate::operate::reveal::RevealedMail;
 use crate::ports::World;
 
 /// Characters of the reason. It travels in a cookie, which has 4096 bytes.
@@ -37,7 +37,7 @@ pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
 pub(super) fn show(session: &Session, visit: &Visit<'_>) -> Response {
     let reason: String = visit.given.get("note").chars().take(NOTE_CHARS_MAX).collect();
     if let Err(problem) = note(Some(reason.clone())) {
-        let body = html! { (alert(refusal(&problem.body))) p { (link(visit.given.back(), "Go back")) } };
+        let body = html! { (alert(refusal(&problem))) p { (link(visit.given.back(), "Go back")) } };
         return visit.page(422, "/mails", &plain("Show personal data"), &body);
     }
     redirect(visit.given.back()).with_header("set-cookie", session.reveal(visit.config, &reason, visit.now))
@@ -48,21 +48,30 @@ pub(super) fn hide(visit: &Visit<'_>) -> Response {
     redirect(visit.given.back()).with_header("set-cookie", Session::hide(visit.config))
 }
 
-/// Returns the recipients and subjects of the mails whose ids the entries have in `member`; null while personal data is hidden.
-pub(super) async fn of_mails<W: World>(context: &PageContext<'_, W>, entries: &[Value], member: &str) -> Value {
-    let ids: Vec<&str> = entries.iter().map(|entry| entry.text(member)).collect();
-    let ids = ids.join(" ");
-    match &context.visit.reveals {
-        Some(note) if !ids.trim().is_empty() => {
-            let fields = Fields::of(&[("ids", &ids), ("note", note)]);
-            context.read("reveal_mails", &fields).await
-        }
-        _ => Value::Null,
-    }
+/// The recipients and subjects of some mails; none while personal data is hidden.
+#[derive(Default)]
+pub(super) struct Revealed {
+    pub(super) mails: Vec<RevealedMail>,
+    /// Why they could not be read.
+    pub(super) alert: Markup,
 }
 
-/// Finds one mail in the answer of [`of_mails`].
-pub(super) fn of_mail<'a>(revealed: &'a Value, id: &str) -> &'a Value {
-    let found = revealed.items().iter().find(|mail| mail.text("id") == id);
-    found.unwrap_or(&Value::Null)
+impl Revealed {
+    pub(super) async fn of<W: World>(context: &PageContext<'_, W>, ids: &[&str]) -> Self {
+        let mut revealed = Self::default();
+        if let Some(note) = context.visit.reveals.as_ref().filter(|_| !ids.is_empty()) {
+            match context
+                .read(&Fields::of(&[("ids", &ids.join(" ")), ("note", note)]))
+                .await
+            {
+                Ok(Items::<RevealedMail> { items }) => revealed.mails = items,
+                Err(refused) => revealed.alert = alert(refusal(&refused)),
+            }
+        }
+        revealed
+    }
+
+    pub(super) fn mail(&self, id: &str) -> Option<&RevealedMail> {
+        self.mails.iter().find(|mail| mail.id == id)
+    }
 }

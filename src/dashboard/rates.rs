@@ -1,61 +1,51 @@
 //! Delivery, bounce and complaint rates: as figures, as charts by day, and by family.
 
 use maud::{Markup, html};
-use serde_json::Value;
 
 use super::chart::Chart;
 use super::fields::url;
-use super::lists::Listed;
-use super::members::Members as _;
+use super::frame::Visit;
 use super::parts::{Tone, badge, family_filter, hidden, link, plain, switch, table, tile};
 use super::words::{counted, date, day, duration, grouped, percent};
+use crate::operate::rates::{DayRates, FamilyRates, RateCounts, RateLimits, Rates};
 
 /// The figure where no mail was sent.
 const NONE: &str = "–";
 
-pub(super) fn render(listed: &Listed<'_>) -> Markup {
-    let (visit, rates) = (listed.visit, listed.answer);
-    let (given, days) = (&visit.given, rates.member("total").list("days"));
-    let chart = |title, member: &str, format, limit: &str| {
-        let bar = |counts: &Value| {
-            (
-                day(counts.text("day")),
-                counts.member(member).as_f64().unwrap_or_default(),
-            )
-        };
+pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
+    let (given, days, limits) = (&visit.given, &rates.total.days, &rates.limits);
+    let chart = |title, value: fn(&RateCounts) -> Option<f64>, format, limit| {
+        let bar = |one: &DayRates| (day(&one.day), value(&one.counts).unwrap_or_default());
         let chart = Chart {
             title,
             bars: days.iter().map(bar).collect(),
             format,
-            limit: rates.member("limits").member(limit).as_f64(),
+            limit,
         };
         chart.draw()
     };
-    let cells = |first: Markup, counts: &Value| {
-        let rate = |kind: &str, member: &str| {
-            let (figure, tone) = rate(rates, counts, kind);
-            html! {
-                @if tone == Tone::Good || tone == Tone::Plain {
-                    (figure)
-                } @else {
-                    (badge(&figure, tone))
-                } " (" (grouped(counts.number(member))) ")"
-            }
+    let cells = |first: Markup, counts: &RateCounts| {
+        let cell = |rate: Rate| {
+            let is_high = matches!(rate.tone, Tone::Warn | Tone::Bad);
+            html! { @if is_high { (badge(&rate.figure, rate.tone)) } @else { (rate.figure) } " (" (grouped(rate.mails)) ")" }
         };
-        vec![
-            first,
-            plain(&grouped(counts.number("sent"))),
-            plain(&delivered(counts)),
-            rate("bounce", "bounced"),
-            rate("complaint", "complained"),
-            plain(&time(counts, "acceptMeanMs")),
-        ]
+        let [bounces, complaints] = Rate::both(counts, limits).map(cell);
+        let [sent, delivered, time] =
+            [grouped(counts.sent), delivered(counts), mean_time(counts)].map(|text| plain(&text));
+        vec![first, sent, delivered, bounces, complaints, time]
     };
-    let by_family = |counts: &Value| {
-        let name = counts.text("family");
-        cells(link(&given.with("family", name).url("rates"), name), counts)
+    let by_family = |&FamilyRates { family, period }: &&FamilyRates| {
+        cells(link(&given.with("family", family).url("rates"), family), &period.counts)
     };
-    let by_day = |counts: &Value| cells(plain(&date(counts.text("day"))), counts);
+    let by_day = |one: &DayRates| cells(plain(&date(&one.day)), &one.counts);
+    let mails = |state: &str| {
+        let chosen = [
+            ("state", state),
+            ("family", given.get("family")),
+            ("recordedFrom", &rates.from),
+        ];
+        url("mails", &chosen)
+    };
     let columns = |first| {
         [
             first,
@@ -66,12 +56,7 @@ pub(super) fn render(listed: &Listed<'_>) -> Markup {
             "Mean time to send",
         ]
     };
-    let used: Vec<Value> = rates
-        .items()
-        .iter()
-        .filter(|counts| counts.number("sent") > 0)
-        .cloned()
-        .collect();
+    let used: Vec<_> = rates.items.iter().filter(|one| one.period.counts.sent > 0).collect();
     html! {
         div.tools {
             (switch("rates", given, "days", &[("7", "7 days"), ("30", "30 days"), ("90", "90 days"), ("365", "A year")]))
@@ -81,12 +66,12 @@ pub(super) fn render(listed: &Listed<'_>) -> Markup {
                 button.quiet { "Filter" }
             }
         }
-        (tiles(rates, given.get("family"), false))
+        (tiles(rates, &mails))
         div.charts {
-            (chart("Mails sent", "sent", count, ""))
-            (chart("Mean time to send", "acceptMeanMs", milliseconds, ""))
-            (chart("Bounce rate", "bouncePercent", percent, "bouncePercent"))
-            (chart("Complaint rate", "complaintPercent", percent, "complaintPercent"))
+            (chart("Mails sent", |counts| Some(counts.sent as f64), count, None))
+            (chart("Mean time to send", |counts| counts.accept_mean_ms.map(|ms| ms as f64), milliseconds, None))
+            (chart("Bounce rate", |counts| counts.bounce_percent, percent, Some(limits.bounce_percent)))
+            (chart("Complaint rate", |counts| counts.complaint_percent, percent, Some(limits.complaint_percent)))
         }
         h2 { "By family" }
         (table(&columns("Family"), &used, "No mail was sent in this period.", &by_family))
@@ -94,84 +79,85 @@ pub(super) fn render(listed: &Listed<'_>) -> Markup {
     }
 }
 
-/// Shows the figures of a whole period. They link to the page of rates, or else to the mails that they count.
-pub(super) fn tiles(rates: &Value, family: &str, to_rates: bool) -> Markup {
-    let total = rates.member("total");
-    let address = |state: &str| {
-        let chosen = [
-            ("state", state),
-            ("family", family),
-            ("recordedFrom", rates.text("from")),
-        ];
-        if to_rates {
-            url("rates", &[])
-        } else {
-            url("mails", &chosen)
-        }
+/// Shows the figures of a whole period. `address` tells where the figure of the mails in a state leads.
+pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
+    let total = &rates.total.counts;
+    let [bounces, complaints] = Rate::both(total, &rates.limits);
+    let rate = |name: &str, state: &str, rate: Rate| {
+        let hint = format!("{}; the limit is {}", counted(rate.mails, "mail"), percent(rate.limit));
+        tile(name, &address(state), &rate.figure, &hint, rate.tone)
     };
-    let rate = |name: &str, kind: &str, member: &str| {
-        let (figure, tone) = rate(rates, total, kind);
-        let limit = rates.member("limits").member(&format!("{kind}Percent")).as_f64();
-        let hint = format!(
-            "{}; the limit is {}",
-            counted(total.number(member), "mail"),
-            percent(limit.unwrap_or_default())
-        );
-        tile(name, &address(member), &figure, &hint, tone)
-    };
-    let slowest = match total.member("acceptP95Ms").as_i64() {
+    let slowest = match total.accept_p95_ms {
         Some(ms) => format!("on average; 95% within {}", duration(ms)),
         None => "until the provider accepts a mail".to_owned(),
     };
-    let arrived = counted(total.number("delivered"), "mail");
+    let arrived = counted(total.delivered, "mail");
     html! {
         ul.tiles {
-            (tile("Sent", "", &grouped(total.number("sent")), "accepted by the provider", Tone::Info))
+            (tile("Sent", "", &grouped(total.sent), "accepted by the provider", Tone::Info))
             (tile("Delivered", &address("delivered"), &delivered(total), &arrived, Tone::Info))
-            (rate("Bounce rate", "bounce", "bounced"))
-            (rate("Complaint rate", "complaint", "complained"))
-            (tile("Time to send", "", &time(total, "acceptMeanMs"), &slowest, Tone::Info))
+            (rate("Bounce rate", "bounced", bounces))
+            (rate("Complaint rate", "complained", complaints))
+            (tile("Time to send", "", &mean_time(total), &slowest, Tone::Info))
         }
     }
 }
 
-/// Returns the bounce or complaint rate, and its colour beside the alarm's threshold and the provider's limit.
-fn rate(rates: &Value, counts: &Value, kind: &str) -> (String, Tone) {
-    let name = format!("{kind}Percent");
-    let Some(value) = counts.member(&name).as_f64() else {
-        return (NONE.to_owned(), Tone::Plain);
-    };
-    let reaches = |limit: &str| {
-        rates
-            .member("limits")
-            .member(limit)
-            .as_f64()
-            .is_some_and(|limit| value >= limit)
-    };
-    let tone = if reaches(&name) {
-        Tone::Bad
-    } else if reaches(&format!("{kind}AlarmPercent")) {
-        Tone::Warn
-    } else {
-        Tone::Good
-    };
-    // The answer's figure is rounded down, and a few mails must not show as none.
-    let mails = counts.number(if kind == "bounce" { "bounced" } else { "complained" });
-    (
-        percent(if mails > 0 { value.max(f64::MIN_POSITIVE) } else { value }),
-        tone,
-    )
+/// The bounce or the complaint rate, in the colour that it has beside the alarm's threshold and the provider's limit.
+struct Rate {
+    mails: i64,
+    figure: String,
+    tone: Tone,
+    limit: f64,
 }
 
-fn delivered(counts: &Value) -> String {
-    match counts.number("sent") {
-        0 => NONE.to_owned(),
-        sent => percent(counts.number("delivered") as f64 * 100.0 / sent as f64),
+impl Rate {
+    /// The rates of bounces and of complaints.
+    fn both(counts: &RateCounts, limits: &RateLimits) -> [Self; 2] {
+        [
+            Self::new(
+                counts.bounced,
+                counts.bounce_percent,
+                limits.bounce_alarm_percent,
+                limits.bounce_percent,
+            ),
+            Self::new(
+                counts.complained,
+                counts.complaint_percent,
+                limits.complaint_alarm_percent,
+                limits.complaint_percent,
+            ),
+        ]
+    }
+
+    fn new(mails: i64, value: Option<f64>, alarm: f64, limit: f64) -> Self {
+        let tone = match value {
+            None => Tone::Plain,
+            Some(value) if value >= limit => Tone::Bad,
+            Some(value) if value >= alarm => Tone::Warn,
+            Some(_) => Tone::Good,
+        };
+        // The answer's figure is rounded down, and a few mails must not show as none.
+        let least = if mails > 0 { f64::MIN_POSITIVE } else { 0.0 };
+        let figure = value.map_or_else(|| NONE.to_owned(), |value| percent(value.max(least)));
+        Self {
+            mails,
+            figure,
+            tone,
+            limit,
+        }
     }
 }
 
-fn time(counts: &Value, member: &str) -> String {
-    counts.member(member).as_i64().map_or_else(|| NONE.to_owned(), duration)
+fn delivered(counts: &RateCounts) -> String {
+    match counts.sent {
+        0 => NONE.to_owned(),
+        sent => percent(counts.delivered as f64 * 100.0 / sent as f64),
+    }
+}
+
+fn mean_time(counts: &RateCounts) -> String {
+    counts.accept_mean_ms.map_or_else(|| NONE.to_owned(), duration)
 }
 
 /// Formats a bar that counts.

@@ -1,10 +1,11 @@
 //! A mail's state as one coloured word, and as a sentence.
 
 use maud::Markup;
-use serde_json::Value;
 
-use super::members::Members as _;
 use super::parts::{Tone, badge};
+use crate::mail::explain::Why;
+use crate::operate::explain::Explained;
+use crate::operate::timeline::RecipientState;
 
 /// Each state with its name and colour, in the order of the filter.
 pub(super) const STATES: [(&str, &str, Tone); 14] = [
@@ -46,38 +47,38 @@ pub(super) fn step_tone(step: &str) -> Tone {
 }
 
 /// Says where a mail stands, from the answer of `explain`. Its own text is replaced where it refers to members of the API.
-pub(super) fn standing(explained: &Value, lists_recipients: bool) -> &str {
-    match explained.text("why") {
-        "taken" | "delivered" | "unwanted" | "not_delivered" if lists_recipients => {
+pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> &'static str {
+    match explained.why {
+        Why::Taken | Why::Delivered | Why::Unwanted | Why::NotDelivered if !recipients.is_empty() => {
             "The provider accepted it. This is what is known of each recipient:"
         }
-        "being_sent" => "It is being sent at this moment.",
-        "claim_lost" => {
+        Why::BeingSent => "It is being sent at this moment.",
+        Why::ClaimLost => {
             "Its Worker stopped while sending it. Sealpost tries again by itself, without sending it twice."
         }
-        "stopped" => "It must not be sent any more, and will end at its next turn.",
-        "too_early" => "It is scheduled for later.",
-        "waits_for_try" => "It has not gone out yet. Sealpost tries again by itself.",
-        "will_expire" => "It is held back for longer than it may wait, so it will expire unless that changes.",
-        "paused" => "Sending is paused. It goes out when the pause ends or is lifted.",
-        "waits_for_pace" => "It is due, and waits for its turn under the rate limit.",
-        "to_be_published" | "queued" => "It is due, and about to be sent.",
-        "taken" => "The provider has accepted it, and has not reported a delivery yet.",
-        "delivered" => "The recipient's mail server has accepted it.",
-        "unwanted" => "It was delivered, and the recipient marked it as spam.",
-        "not_delivered" => "The provider accepted it, but it did not reach the recipient.",
-        "refused" => "It was not sent, and will not be tried again.",
-        "suppressed" => "It was not sent, because its recipient must not get it.",
-        "expired" => "It was not sent, because its time ran out first.",
-        "canceled" => "It was canceled before it went out.",
-        "dead" => "It was not sent, and cannot go on by itself. Fix the cause and retry it, or cancel it.",
-        "incomplete" => {
+        Why::Stopped => "It must not be sent any more, and will end at its next turn.",
+        Why::TooEarly => "It is scheduled for later.",
+        Why::WaitsForTry => "It has not gone out yet. Sealpost tries again by itself.",
+        Why::WillExpire => "It is held back for longer than it may wait, so it will expire unless that changes.",
+        Why::Paused => "Sending is paused. It goes out when the pause ends or is lifted.",
+        Why::WaitsForPace => "It is due, and waits for its turn under the rate limit.",
+        Why::ToBePublished | Why::Queued => "It is due, and about to be sent.",
+        Why::Taken => "The provider has accepted it, and has not reported a delivery yet.",
+        Why::Delivered => "The recipient's mail server has accepted it.",
+        Why::Unwanted => "It was delivered, and the recipient marked it as spam.",
+        Why::NotDelivered => "The provider accepted it, but it did not reach the recipient.",
+        Why::Refused => "It was not sent, and will not be tried again.",
+        Why::Suppressed => "It was not sent, because its recipient must not get it.",
+        Why::Expired => "It was not sent, because its time ran out first.",
+        Why::Canceled => "It was canceled before it went out.",
+        Why::Dead => "It was not sent, and cannot go on by itself. Fix the cause and retry it, or cancel it.",
+        Why::Incomplete => {
             "It was not sent, because its data do not fit its template. Have the app send a corrected mail with a higher revision, and cancel this one."
         }
-        "unknown" => {
+        Why::Unknown => {
             "Nobody knows whether it went out, and Sealpost does not send it again by itself. Find out at the provider, and record the answer here."
         }
-        "sent_again" => "Nobody knows whether it went out. An operator had it sent again.",
-        _ => explained.text("text"),
+        Why::SentAgain => "Nobody knows whether it went out. An operator had it sent again.",
+        Why::OnHold | Why::OtherAccount | Why::FirstWasSent | Why::Replaced | Why::NotOurs => explained.text,
     }
 }

@@ -2,46 +2,39 @@
 
 use core::time::Duration;
 
+use futures_util::future::join3;
 use maud::{Markup, html};
-use serde_json::Value;
 
-use super::fields::url;
+use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit};
-use super::members::Members as _;
 use super::parts::{Tone, alert, badge, button, buttons, link, mail_url};
-use super::words::{counted, duration, phrase, when};
+use super::words::{counted, duration, or_empty, phrase, when};
 use crate::db::watch::causes::CAUSE_ROWS_MAX;
 use crate::db::watch::samples::{self, Sample};
-use crate::http::message::Request;
+use crate::http::answers::{Items, Time};
 use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
+use crate::mail::explain::May;
 use crate::mail::time::{Millis, whole_ms};
+use crate::operate::causes::{Class, Holdup};
 use crate::operate::health::health;
+use crate::operate::queues::QueueStats;
+use crate::operate::watch::RaisedAlarm;
 use crate::ports::World;
 
 /// The period of the samples that are read.
 const DAY: Duration = Duration::from_secs(86_400);
-/// The class of causes that are no trouble.
-const ON_PURPOSE: &str = "on_purpose";
-/// The classes of causes, each with its label.
-const CLASSES: [(&str, &str); 8] = [
-    ("provider", "Provider"),
-    ("paused", "Paused"),
-    ("queue", "Queue"),
-    ("ours", "To fix"),
-    ("unknown", "Unknown"),
-    ("app", "App"),
-    ("recovering", "Provider"),
-    (ON_PURPOSE, "On purpose"),
-];
 
 /// Alarms and troubles of `/health` that are hidden while a cause of one of these classes explains them better.
-const EXPLAINED_BY: [(&str, &[&str]); 6] = [
-    ("provider_fails", &["provider", "recovering"]),
-    ("sending_paused", &["paused"]),
-    ("rows_late", &["provider", "recovering", "queue", "ours"]),
-    ("dead_letters", &["ours"]),
-    ("outcomes_unknown", &["unknown"]),
-    ("webhook_fails", &["app"]),
+const EXPLAINED_BY: [(&str, &[Class]); 6] = [
+    ("provider_fails", &[Class::Provider, Class::Recovering]),
+    ("sending_paused", &[Class::Paused]),
+    (
+        "rows_late",
+        &[Class::Provider, Class::Recovering, Class::Queue, Class::Ours],
+    ),
+    ("dead_letters", &[Class::Ours]),
+    ("outcomes_unknown", &[Class::Unknown]),
+    ("webhook_fails", &[Class::App]),
 ];
 
 /// The prefix of the relay's trouble codes.
@@ -49,73 +42,73 @@ const RELAY: &str = "relay_";
 /// Missed ticks after which the dashboard shows the relay as stopped. `/health` waits for more, because it pages people.
 const TICKS_MISSED_MAX: u32 = 2;
 
-/// Shows everything that is wrong, or that nothing is. `answers` has those of `stats`, `causes` and `alarms`. It also returns the
-/// samples of the last day, which it reads to see whether the relay runs.
-pub(super) async fn read<W: World>(context: &PageContext<'_, W>, answers: &Value) -> (Markup, Vec<Sample>) {
-    let visit = &context.visit;
-    let samples = samples::since(context.world.database(), visit.now.minus(DAY)).await;
-    let health = health(context.world, visit.config, &Request::default()).await.body;
-    let is_read = samples.is_ok()
-        && ["stats", "causes", "alarms"]
-            .iter()
-            .all(|name| !answers.member(name).is_refusal());
-    let samples = samples.unwrap_or_default();
-    let last_tick = samples.last().map(|sample| Millis::new(sample.seen_at));
-    (render(visit, answers, &health, last_tick, is_read), samples)
+/// The troubles, and what was read for them that pages show too.
+pub(super) struct Troubles {
+    /// Everything that is wrong, or that nothing is.
+    pub(super) shown: Markup,
+    pub(super) stats: Option<QueueStats>,
+    /// The samples of the last day. They tell whether the relay runs.
+    pub(super) samples: Vec<Sample>,
 }
 
-fn render(visit: &Visit<'_>, answers: &Value, health: &Value, last_tick: Option<Millis>, is_read: bool) -> Markup {
+pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
+    let (visit, none) = (&context.visit, &Fields::default());
+    let (stats, holdups, alarms) = join3(
+        context.read::<QueueStats>(none),
+        context.read::<Items<Holdup>>(none),
+        context.read::<Items<RaisedAlarm>>(none),
+    )
+    .await;
+    let samples = samples::since(context.world.database(), visit.now.minus(DAY)).await;
+    let health = health(context.world, visit.config).await;
+    let is_read = samples.is_ok() && stats.is_ok() && holdups.is_ok() && alarms.is_ok();
+    let (stats, samples) = (stats.ok(), samples.unwrap_or_default());
     // Undelivered alarms concern no mails, so they are shown as the trouble of `/health` instead.
-    let of_mails = answers.member("causes").items().iter();
-    let causes: Vec<&Value> = of_mails.filter(|cause| cause.text("cause") != UNHEARD).collect();
-    let mut codes = codes(answers, health);
+    let mut causes = holdups.map(|all| all.items).unwrap_or_default();
+    causes.retain(|cause| cause.cause != UNHEARD);
+    // The relay raises the alarms, so only `/health` can tell that it has stopped.
+    let mut codes: Vec<&str> = health.troubles.iter().map(|trouble| trouble.as_str()).collect();
+    let raised = alarms.iter().flat_map(|all| &all.items).map(|raised| raised.alarm);
+    // Parked input is shown even below the alarm's threshold.
+    let is_parked = stats.as_ref().is_some_and(|stats| stats.parked > 0);
+    for code in raised.chain(is_parked.then_some(Alarm::InputParked)).map(Alarm::as_str) {
+        if !codes.contains(&code) {
+            codes.push(code);
+        }
+    }
     codes.retain(|code| !is_explained(code, &causes));
-    let silence = last_tick.map(|at| visit.now.since(at));
+    let silence = samples.last().map(|last| visit.now.since(Millis::new(last.seen_at)));
     let has_stopped = silence.is_some_and(|time| time > visit.config.timing.tick.saturating_mul(TICKS_MISSED_MAX))
         || codes.iter().any(|code| code.starts_with(RELAY));
     codes.retain(|code| !code.starts_with(RELAY));
     // The answer lists causes with the same title next to each other.
-    let groups = causes.chunk_by(|one, other| one.text("title") == other.text("title"));
-    let is = |group: &[&Value], class: &str| group.iter().any(|cause| cause.text("class") == class);
-    let (on_purpose, mut wrong): (Vec<_>, Vec<_>) = groups.partition(|group| is(group, ON_PURPOSE));
+    let groups = causes.chunk_by(|one, other| one.title == other.title);
+    let is = |group: &[Holdup], class| group.iter().any(|cause| cause.class == class);
+    let (on_purpose, mut wrong): (Vec<_>, Vec<_>) = groups.partition(|group| is(group, Class::OnPurpose));
     // The stopped relay explains the late mails.
-    wrong.retain(|group| !(has_stopped && is(group, "queue")));
-    html! {
+    wrong.retain(|group| !(has_stopped && is(group, Class::Queue)));
+    let shown = html! {
         @if !is_read {
             (alert("The database does not answer. What is recorded is safe, but this page cannot show all of it now."))
         }
-        @if has_stopped { (relay(silence.map(whole_ms), answers.member("stats"))) }
+        @if has_stopped { (relay(silence.map(whole_ms), stats.as_ref())) }
         @for group in &wrong { (cause(visit, group)) }
         @for code in &codes { (other(code)) }
         @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() {
             p.note.good { "Mail is going out, and no alarm is raised." }
         }
         @for group in on_purpose { (cause(visit, group)) }
-    }
-}
-
-/// Returns the codes of the raised alarms and of the troubles of `/health`, each once. The relay raises the alarms, so only
-/// `/health` can tell that it has stopped.
-fn codes<'a>(answers: &'a Value, health: &'a Value) -> Vec<&'a str> {
-    let alarms = answers.member("alarms").items().iter().map(|alarm| alarm.text("alarm"));
-    // Parked input is shown even below the alarm's threshold.
-    let parked = (answers.member("stats").number("parked") > 0).then_some(Alarm::InputParked.as_str());
-    let mut codes = health.texts("troubles");
-    for code in alarms.chain(parked) {
-        if !codes.contains(&code) {
-            codes.push(code);
-        }
-    }
-    codes
+    };
+    Troubles { shown, stats, samples }
 }
 
 /// Whether one of the causes explains this alarm or trouble better.
-fn is_explained(code: &str, causes: &[&Value]) -> bool {
+fn is_explained(code: &str, causes: &[Holdup]) -> bool {
     let mut classes = EXPLAINED_BY
         .iter()
         .filter(|(explained, _)| *explained == code)
         .flat_map(|(_, by)| *by);
-    classes.any(|class| causes.iter().any(|cause| cause.text("class") == *class))
+    classes.any(|class| causes.iter().any(|cause| cause.class == *class))
 }
 
 /// Shows one trouble: its label and title, the mails that it concerns, the advice, and the actions.
@@ -133,79 +126,79 @@ fn trouble(label: &Markup, title: &str, mails: &Markup, advice: &str, actions: &
 }
 
 /// Shows a group of causes with the same title: a line for each, and the actions on all of them.
-fn cause(visit: &Visit<'_>, group: &[&Value]) -> Markup {
-    let first = group.first().copied().unwrap_or(&Value::Null);
-    let class = first.text("class");
-    let word = CLASSES.iter().find(|(known, _)| *known == class);
-    let tone = match class {
-        ON_PURPOSE => Tone::Plain,
-        "recovering" => Tone::Good,
-        "paused" | "queue" => Tone::Warn,
-        _ => Tone::Bad,
+fn cause(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
+    let Some(first) = group.first() else { return html! {} };
+    let label = match first.class {
+        Class::Provider => badge("Provider", Tone::Bad),
+        Class::Paused => badge("Paused", Tone::Warn),
+        Class::Queue => badge("Queue", Tone::Warn),
+        Class::Ours => badge("To fix", Tone::Bad),
+        Class::Unknown => badge("Unknown", Tone::Bad),
+        Class::App => badge("App", Tone::Bad),
+        Class::Recovering => badge("Provider", Tone::Good),
+        Class::OnPurpose => badge("On purpose", Tone::Plain),
     };
-    let label = badge(word.map_or("", |(_, word)| word), tone);
     let mails = html! { @for cause in group { p { (line(visit, cause)) } } };
     // Causes with one title can allow different things. The retry of a group leaves out the mails that it cannot help.
-    let allowing = group.iter().find(|cause| !cause.texts("may").is_empty());
-    let may = allowing.map(|cause| cause.texts("may")).unwrap_or_default();
-    let actions: Vec<Markup> = may.iter().filter_map(|name| action(name, group)).collect();
-    trouble(&label, first.text("title"), &mails, first.text("text"), &actions)
+    let allowing = group.iter().find(|cause| !cause.may.is_empty());
+    let may = allowing.map(|cause| cause.may).unwrap_or_default();
+    let actions: Vec<Markup> = may.iter().filter_map(|may| action(*may, group)).collect();
+    trouble(&label, first.title, &mails, first.text, &actions)
 }
 
 /// Shows one cause: how many mails, why, since when, and of which family.
-fn line(visit: &Visit<'_>, cause: &Value) -> Markup {
-    let (mails, family) = (cause.number("mails"), cause.text("family"));
+fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
+    let (mails, family) = (cause.mails, or_empty(&cause.family));
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
-    let why = cause.member("pauseReason").as_str().unwrap_or(cause.text("cause"));
+    let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);
     html! {
         @if mails == 0 { "No waiting mails" } @else { (link(&mails_of(cause), &(counted(mails, "mail") + more))) }
         @if !family.is_empty() { " of the family " (family) }
         " · " (phrase(why))
-        " · began " (when(cause, "since", visit.now))
-        @if cause.time("until").is_some_and(|until| until > visit.now) { " · ends " (when(cause, "until", visit.now)) }
+        " · began " (when(cause.since, visit.now))
+        @if cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
     }
 }
 
 /// Returns the URL of the list that holds a cause's mails.
-fn mails_of(cause: &Value) -> String {
-    let (dead, scope) = (cause.text("deadClass"), cause.text("pausedFor"));
+fn mails_of(cause: &Holdup) -> String {
+    let (dead, scope) = (or_empty(&cause.dead_class), or_empty(&cause.paused_for));
     let family = if scope == "*" { "" } else { scope };
-    match cause.text("class") {
-        "unknown" => url("unknown", &[]),
-        "app" => url("undelivered_events", &[]),
-        _ if !dead.is_empty() => url("dead_letters", &[("class", dead)]),
-        _ => url("mails", &[("cause", cause.text("cause")), ("family", family)]),
+    match (cause.class, dead) {
+        (Class::Unknown, _) => url("unknown", &[]),
+        (Class::App, _) => url("undelivered_events", &[]),
+        (_, "") => url("mails", &[("cause", &cause.cause), ("family", family)]),
+        (_, dead) => url("dead_letters", &[("class", dead)]),
     }
 }
 
 /// Returns the button for an operation on a group's mails; `None` if it could not help them.
-fn action(name: &str, group: &[&Value]) -> Option<Markup> {
+fn action(may: May, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
-    let is_one = group.len() == 1 && first.number("mails") == 1;
+    let is_one = group.len() == 1 && first.mails == 1;
     // Such mails go on by themselves once a version can write them, and no retry helps before.
-    let is_strange = |cause: &&Value| {
-        let code = cause.text("cause");
-        cause.texts("may").is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
+    let is_strange = |cause: &Holdup| {
+        let code = cause.cause.as_str();
+        cause.may.is_empty() || matches!(code, "outbox_id_unclaimed" | "template_missing" | "template_failed")
     };
-    let (address, text) = match name {
-        "resolve" if is_one => (mail_url(first.text("example")), "Open and decide"),
-        "resolve" => (url("unknown", &[]), "See the mails"),
+    let (scope, class) = (or_empty(&first.paused_for), or_empty(&first.dead_class));
+    let (address, text) = match may {
+        May::Resolve if is_one => (mail_url(or_empty(&first.example)), "Open and decide"),
+        May::Resolve => (url("unknown", &[]), "See the mails"),
         // Each family of a provider has a pause of its own.
-        "lift_pause" if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
-        "lift_pause" => (url(name, &[("scope", first.text("pausedFor"))]), "Lift the pause"),
-        "retry_dead" if !group.iter().all(is_strange) => {
-            (url(name, &[("class", first.text("deadClass"))]), "Retry the mails")
-        }
-        "try_now" => (url(name, &[]), "Try the mails now"),
-        "retry_events" => (url(name, &[]), "Retry the events"),
-        _ => return None,
+        May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
+        May::LiftPause => (url("lift_pause", &[("scope", scope)]), "Lift the pause"),
+        May::RetryDead if !group.iter().all(is_strange) => (url("retry_dead", &[("class", class)]), "Retry the mails"),
+        May::TryNow => (url("try_now", &[]), "Try the mails now"),
+        May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
+        May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,
     };
     Some(button(&address, text))
 }
 
 /// Shows the trouble that the relay has stopped.
-fn relay(silent_ms: Option<i64>, stats: &Value) -> Markup {
-    let waiting = stats.number("ready").saturating_add(stats.number("delayed"));
+fn relay(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
+    let waiting = stats.map_or(0, |stats| stats.ready.saturating_add(stats.delayed));
     let mails = html! {
         p {
             (link(&url("mails", &[("which", "waiting")]), &counted(waiting, "mail"))) " not sent yet"

@@ -1,9 +1,11 @@
 //! Numbers, times and codes as people read them.
 
+use az::SaturatingCast;
 use maud::{Markup, html};
-use serde_json::Value;
 
-use super::members::Members as _;
+use crate::http::answers::Time;
+use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
 use crate::mail::time::{Millis, whole_ms};
 
 const DAY_MS: i64 = 86_400_000;
@@ -14,7 +16,8 @@ const MONTHS: [&str; 12] = [
 const HASH_DIGITS: usize = 8;
 
 /// Formats a number with commas between its thousands.
-pub(super) fn grouped(number: i64) -> String {
+pub(super) fn grouped(number: impl SaturatingCast<i64>) -> String {
+    let number = number.saturating_cast();
     match number {
         ..1_000 => number.to_string(),
         _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
@@ -22,7 +25,8 @@ pub(super) fn grouped(number: i64) -> String {
 }
 
 /// Formats a number of things: `1 mail`, `2 mails`.
-pub(super) fn counted(number: i64, thing: &str) -> String {
+pub(super) fn counted(number: impl SaturatingCast<i64>, thing: &str) -> String {
+    let number = number.saturating_cast();
     format!("{} {thing}{}", grouped(number), if number == 1 { "" } else { "s" })
 }
 
@@ -73,12 +77,13 @@ pub(super) fn moment(text: &str) -> String {
     format!("{}, {} UTC", date(text), text.get(11..19).unwrap_or_default())
 }
 
-/// Shows a member that holds a time: as a distance from now within a day, and otherwise as a date.
-pub(super) fn when(entry: &Value, name: &str, now: Millis) -> Markup {
-    let Some(at) = entry.time(name) else {
-        return html! {};
-    };
-    let text = entry.text(name);
+/// Shows a time, if there is one: as a distance from now within a day, and otherwise as a date.
+pub(super) fn when(time: impl Into<Option<Time>>, now: Millis) -> Markup {
+    time.into().map(|Time(at)| distance(at, now)).unwrap_or_default()
+}
+
+fn distance(at: Millis, now: Millis) -> Markup {
+    let text = &at.to_string();
     let (ago, ahead) = (whole_ms(now.since(at)), whole_ms(at.since(now)));
     let shown = match ago.max(ahead) {
         DAY_MS.. => format!("{}, {}", date(text), text.get(11..16).unwrap_or_default()),
@@ -88,6 +93,10 @@ pub(super) fn when(entry: &Value, name: &str, now: Millis) -> Markup {
         _ => format!("{} ago", duration(ago)),
     };
     html! { time datetime=(text) title=(moment(text)) { (shown) } }
+}
+
+pub(super) fn or_empty(text: &Option<String>) -> &str {
+    text.as_deref().unwrap_or_default()
 }
 
 /// The first digits of a hash.
@@ -152,25 +161,37 @@ pub(super) fn phrase(code: &str) -> String {
 }
 
 /// Says why an operation was refused. The API's own text is replaced where it speaks of members and formats.
-pub(super) fn refusal(problem: &Value) -> &str {
-    match problem.text("code") {
-        "address_invalid" | "recipient_required" => "Enter one email address, such as name@example.com.",
-        "until_invalid" => "Choose an end that is still to come, at most 90 days from now for a pause.",
-        "message_id_invalid" => "Enter the id that the provider's dashboard shows for this mail.",
-        "note_required" => "Enter a reason for the operator log.",
-        "note_names_somebody" => "Leave email addresses out of the reason: the operator log is kept for ever.",
-        "family_unknown" => "There is no family of this name. Choose one from the list.",
-        "query_invalid" | "selection_invalid" | "order_invalid" => "This selection is not valid. Choose again.",
-        "not_finished" => "This mail is still on its way, or its outcome is unknown. Its page says what can be done.",
-        "no_such_intent" => "There is no mail with this id.",
-        "no_such_day" => "This day has not been checked.",
-        "not_unknown" => "The outcome of this mail is known by now, so there is nothing to decide.",
-        "too_late" => "It is too late: the mail has ended, or is part of a call to the provider with other mails.",
-        "order_known" => "This was done before, and nothing was changed now. The operator log has the details.",
-        code if code.starts_with("database_") && code != "database_ambiguous" => {
+pub(super) fn refusal(refused: &Response) -> &str {
+    match refused.code() {
+        Some(RefusalCode::AddressInvalid | RefusalCode::RecipientRequired) => {
+            "Enter one email address, such as name@example.com."
+        }
+        Some(RefusalCode::UntilInvalid) => "Choose an end that is still to come, at most 90 days from now for a pause.",
+        Some(RefusalCode::MessageIdInvalid) => "Enter the id that the provider's dashboard shows for this mail.",
+        Some(RefusalCode::NoteRequired) => "Enter a reason for the operator log.",
+        Some(RefusalCode::NoteNamesSomebody) => {
+            "Leave email addresses out of the reason: the operator log is kept for ever."
+        }
+        Some(RefusalCode::FamilyUnknown) => "There is no family of this name. Choose one from the list.",
+        Some(RefusalCode::QueryInvalid | RefusalCode::SelectionInvalid | RefusalCode::OrderInvalid) => {
+            "This selection is not valid. Choose again."
+        }
+        Some(RefusalCode::NotFinished) => {
+            "This mail is still on its way, or its outcome is unknown. Its page says what can be done."
+        }
+        Some(RefusalCode::NoSuchIntent) => "There is no mail with this id.",
+        Some(RefusalCode::NoSuchDay) => "This day has not been checked.",
+        Some(RefusalCode::NotUnknown) => "The outcome of this mail is known by now, so there is nothing to decide.",
+        Some(RefusalCode::TooLate) => {
+            "It is too late: the mail has ended, or is part of a call to the provider with other mails."
+        }
+        Some(RefusalCode::OrderKnown) => {
+            "This was done before, and nothing was changed now. The operator log has the details."
+        }
+        Some(code) if code.as_str().starts_with("database_") && code != RefusalCode::DatabaseAmbiguous => {
             "The database does not answer. What is recorded is safe. Try again in a moment."
         }
-        _ => problem.text("detail"),
+        _ => refused.problem.as_ref().map_or("", |problem| &problem.detail),
     }
 }
 

@@ -1,6 +1,8 @@
 //! What the JSON answers are made of. Each answer is a type, from which `docs/openapi.json` has its schema.
 
-use serde::Serialize;
+use std::borrow::Cow;
+
+use serde::{Serialize, Serializer};
 
 use crate::mail::codes::RefusalCode;
 use crate::mail::problem::FieldError;
@@ -22,15 +24,22 @@ macro_rules! answers {
 }
 pub(crate) use answers;
 
-#[derive(Serialize)]
+#[derive(Clone, Copy, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(inline, extend("format" = "date-time")))]
-pub(crate) struct Time(String);
+pub(crate) struct Time(
+    #[serde(serialize_with = "rfc3339")]
+    #[cfg_attr(feature = "schemas", schemars(with = "String"))]
+    pub(crate) Millis,
+);
 
-impl From<Millis> for Time {
-    fn from(at: Millis) -> Self {
-        Self(at.to_string())
-    }
+fn rfc3339<S: Serializer>(at: &Millis, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(at)
 }
+
+// In an `Option` that is left out where it is `None`: a member that only some answers have, and that may be null in those.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(inline))]
+pub(crate) struct OrNull<T>(pub(crate) Option<T>);
 
 /// A whole list.
 #[derive(Serialize)]
@@ -51,38 +60,39 @@ pub(crate) struct Paged<T> {
 answers! {
     /// RFC 9457; docs/errors.md lists the codes.
     #[serde(rename = "Problem")]
-    struct ProblemDocument<'a> {
+    #[derive(Clone, Debug, PartialEq)]
+    struct ProblemDocument {
         r#type: String,
         title: &'static str,
         status: u16,
         code: RefusalCode,
-        detail: &'static str,
+        detail: Cow<'static, str>,
         /// The fields that have to change.
         #[serde(skip_serializing_if = "Option::is_none")]
-        errors: Option<&'a [FieldError]>,
+        errors: Option<Vec<FieldError>>,
         /// Where a mail's state forbids the request: that state.
         #[serde(skip_serializing_if = "Option::is_none")]
         intent_status: Option<Status>,
         /// Why the mail is in that state.
         #[serde(skip_serializing_if = "Option::is_none")]
-        cause: Option<&'a str>,
+        cause: Option<String>,
         /// With `decided_otherwise`: the decision that stands.
         #[serde(skip_serializing_if = "Option::is_none")]
         decision: Option<&'static str>,
         /// The mail of that decision.
         #[serde(skip_serializing_if = "Option::is_none")]
-        mail_id: Option<Option<&'a str>>,
+        mail_id: Option<OrNull<String>>,
     }
 }
 
-impl<'a> ProblemDocument<'a> {
+impl ProblemDocument {
     pub(crate) fn new(code: RefusalCode, detail: &'static str) -> Self {
         Self {
             r#type: format!("urn:sealpost:problem:{code}"),
             title: title(code.status()),
             status: code.status(),
             code,
-            detail,
+            detail: detail.into(),
             errors: None,
             intent_status: None,
             cause: None,
@@ -92,10 +102,10 @@ impl<'a> ProblemDocument<'a> {
     }
 
     /// The same problem with the state of the mail that it is about.
-    pub(crate) fn of_mail(self, status: Status, cause: &'a str) -> Self {
+    pub(crate) fn of_mail(self, status: Status, cause: &str) -> Self {
         Self {
             intent_status: Some(status),
-            cause: Some(cause),
+            cause: Some(cause.to_owned()),
             ..self
         }
     }

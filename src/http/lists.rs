@@ -1,7 +1,6 @@
 //! Paging of operators' lists, and the checks that several operations share.
 
 use az::SaturatingAs;
-use serde::Serialize;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 
@@ -78,17 +77,17 @@ impl Page {
     }
 
     /// The answer: `{"items": [...], "next": "..." or null}`.
-    pub(crate) fn answer<'a, T, S: Serialize>(
+    pub(crate) fn answer<'a, T, S>(
         &self,
         rows: &'a [T],
         cursor: impl Fn(&T) -> String,
         show: impl Fn(&'a T) -> S,
-    ) -> Response {
+    ) -> Paged<S> {
         let more = rows.len() > self.limit;
         let shown: Vec<&T> = rows.iter().take(self.limit).collect();
         let next = shown.last().filter(|_| more).map(|last| cursor(last));
         let items = shown.into_iter().map(show).collect();
-        Response::json(200, Paged { items, next })
+        Paged { items, next }
     }
 }
 
@@ -102,14 +101,14 @@ pub(crate) fn query_invalid() -> Response {
 
 /// Refuses a family that this version does not know and of which no rows were found. Otherwise a misspelt name would look like a
 /// family without mails.
-pub(crate) fn refuse_unknown_family(config: &Config, family: Option<&str>, found: bool) -> Option<Response> {
-    let unknown = family.is_some_and(|family| config.policy.family(family).is_none());
-    (unknown && !found).then(|| {
-        Response::problem(
-            RefusalCode::FamilyUnknown,
-            "Nothing of this family was found, and this version has none of that name: GET /v1/queues lists them.",
-        )
-    })
+pub(crate) fn refuse_unknown_family(config: &Config, family: Option<&str>, rows_found: usize) -> Result<(), Response> {
+    if rows_found > 0 || family.is_none_or(|family| config.policy.family(family).is_some()) {
+        return Ok(());
+    }
+    Err(Response::problem(
+        RefusalCode::FamilyUnknown,
+        "Nothing of this family was found, and this version has none of that name: GET /v1/queues lists them.",
+    ))
 }
 
 /// Whether a text is 64 hexadecimal digits, in either case.
@@ -195,7 +194,7 @@ mod tests {
     #[test]
     fn says_whether_there_is_more() {
         let page = Page { after: None, limit: 2 };
-        let shown = |rows: &[u8]| page.answer(rows, u8::to_string, |row| json!(row)).body;
+        let shown = |rows: &[u8]| json!(page.answer(rows, u8::to_string, |row| *row));
         assert_eq!(page.rows_max(), 3);
         assert_eq!(shown(&[]), json!({ "items": [], "next": null }));
         assert_eq!(shown(&[1, 2]), json!({ "items": [1, 2], "next": null }));

@@ -1,5 +1,7 @@
 //! Requests and answers as plain values.
 
+use std::borrow::Cow;
+
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -8,7 +10,7 @@ use super::answers::ProblemDocument;
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::attachment::Upload;
-use crate::mail::problem::Problem;
+use crate::mail::problem::{FieldError, Problem};
 use crate::pipeline::after_intake::all_wait;
 
 /// The longest body of an operation.
@@ -110,6 +112,8 @@ pub struct Response {
     pub content_type: &'static str,
     /// The JSON body. Where `page` is set, it holds what the page reports and is not sent.
     pub body: Value,
+    /// Of a refusal: what `body` was made of. Code that needs to know more than the status reads this.
+    pub(crate) problem: Option<Box<ProblemDocument>>,
     /// The body, where it is a page.
     pub page: Option<Box<str>>,
     /// Rows to publish after the answer.
@@ -131,6 +135,7 @@ impl Response {
             headers: Vec::new(),
             content_type: "application/json",
             body,
+            problem: None,
             page: None,
             to_publish: Vec::new(),
             sweeps: false,
@@ -196,18 +201,33 @@ impl Response {
             _ => "Nothing was written. The list names every field that has to change.",
         };
         ProblemDocument {
-            errors: Some(&problem.errors),
+            errors: Some(problem.errors.clone()),
             ..ProblemDocument::new(problem.code, detail)
         }
         .into()
     }
 
     /// The same problem with another `detail`.
-    pub(crate) fn with_detail(mut self, detail: &'static str) -> Self {
-        if let Value::Object(members) = &mut self.body {
-            members.insert("detail".to_owned(), detail.into());
+    pub(crate) fn with_detail(self, detail: impl Into<Cow<'static, str>>) -> Self {
+        let Some(mut problem) = self.problem else { return self };
+        problem.detail = detail.into();
+        Self {
+            headers: self.headers,
+            ..(*problem).into()
         }
-        self
+    }
+
+    /// The code of a refusal.
+    pub(crate) fn code(&self) -> Option<RefusalCode> {
+        self.problem.as_ref().map(|problem| problem.code)
+    }
+
+    /// The fields that a refusal names.
+    pub(crate) fn errors(&self) -> &[FieldError] {
+        self.problem
+            .as_ref()
+            .and_then(|problem| problem.errors.as_deref())
+            .unwrap_or_default()
     }
 
     /// The same answer, after which the mails that are due go to the queue.
@@ -227,11 +247,13 @@ impl Response {
     }
 }
 
-impl From<ProblemDocument<'_>> for Response {
-    fn from(problem: ProblemDocument<'_>) -> Self {
+impl From<ProblemDocument> for Response {
+    fn from(problem: ProblemDocument) -> Self {
+        let json = Self::json(problem.status, &problem);
         Self {
             content_type: "application/problem+json",
-            ..Self::json(problem.status, problem)
+            problem: Some(Box::new(problem)),
+            ..json
         }
     }
 }

@@ -5,36 +5,24 @@
 //! 1. *Cancel* (one transaction) the mail and any resend of it. After a crash it is canceled, and a repeated request says so. A
 //!    message that is still in the queue finds a settled row and is acknowledged.
 
-use serde::Deserialize;
-
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent};
 use crate::db::operate::cancel::{cancel as cancel_rows, is_called_off};
 use crate::db::operate::operator_log::Attribution;
-use crate::http::answers::ProblemDocument;
-use crate::http::answers::answers;
+use crate::http::answers::{ProblemDocument, answers};
 use crate::http::lists::note;
-use crate::http::message::Response;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::status::{Standing, Status};
-use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct CancelArguments {
-    note: Option<String>,
-}
-
 /// Cancels for an operator, who is named in the operator log.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Canceled, Failure> {
     let id = intent_id(context.value)?;
-    let arguments: CancelArguments = context.request.json_body()?;
-    let note = note(arguments.note)?;
+    let note = note(context.only_note()?)?;
     let attribution = context
         .operator
         .attribution(note.as_deref(), context.world.clock().now());
-    Ok(cancel(context.world, id, Some(&attribution)).await?)
+    cancel(context.world, id, Some(&attribution)).await
 }
 
 /// Cancels a mail unless it is being sent.
@@ -42,12 +30,10 @@ pub(crate) async fn cancel<W: World>(
     world: &W,
     id: &str,
     attribution: Option<&Attribution<'_>>,
-) -> Result<Response, DatabaseError> {
+) -> Result<Canceled, Failure> {
     let now = attribution.map_or_else(|| world.clock().now(), |attribution| attribution.now);
     let rows = cancel_rows(world.database(), id, now, attribution).await?;
-    let Some(newest) = rows.last() else {
-        return Ok(no_such_intent());
-    };
+    let newest = rows.last().ok_or_else(no_such_intent)?;
     for row in rows.iter().filter(|row| row.moved) {
         let fields = [("outboxId", Field::Id(&row.id))];
         if row.status == Status::Unknown {
@@ -62,14 +48,11 @@ pub(crate) async fn cancel<W: World>(
         let may_be_there = [Status::Sent, Status::Unknown]
             .into_iter()
             .find(|status| rows.iter().any(|row| row.status == *status));
-        return Ok(Response::json(
-            200,
-            Canceled {
-                id,
-                canceled: may_be_there.is_none(),
-                status: may_be_there.unwrap_or(Status::Canceled),
-            },
-        ));
+        return Ok(Canceled {
+            id: id.to_owned(),
+            canceled: may_be_there.is_none(),
+            status: may_be_there.unwrap_or(Status::Canceled),
+        });
     }
     let problem = match newest.status.standing() {
         Standing::Open if !newest.together => ProblemDocument::new(
@@ -81,13 +64,13 @@ pub(crate) async fn cancel<W: World>(
             "The mail has come to its end, or is frozen in one request with others; see its status. Nothing was written.",
         ),
     };
-    Ok(problem.of_mail(newest.status, &newest.cause).into())
+    Err(problem.of_mail(newest.status, &newest.cause).into())
 }
 
 answers! {
     /// A mail that is not tried again.
-    struct Canceled<'a> {
-        id: &'a str,
+    struct Canceled {
+        id: String,
         /// False where it may have gone out already.
         canceled: bool,
         status: Status,

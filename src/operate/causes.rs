@@ -4,9 +4,10 @@ use serde::Serialize;
 
 use super::handler::{Context, Failure};
 use super::story::time;
+use crate::db::watch::alarms;
 use crate::db::watch::causes::{Kept, causes};
 use crate::http::answers::{Items, Time, answers};
-use crate::http::message::Response;
+use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
 use crate::mail::explain::{INVALID_DATA_CAUSES, May};
 use crate::mail::providers::Providers;
 use crate::ports::{Clock as _, World};
@@ -53,37 +54,54 @@ struct Meaning {
     may: &'static [May],
 }
 
-/// Answers an operator.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+/// Lists the causes, and adds a last entry if alarms cannot be posted.
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
     let world = context.world;
     let kept = causes(world.database(), world.clock().now()).await?;
     let providers = &context.config.providers;
-    let mut groups: Vec<(Meaning, &Kept)> = kept.iter().map(|kept| (meaning(kept, providers), kept)).collect();
+    let mut items: Vec<_> = kept.iter().map(|kept| shown(&meaning(kept, providers), kept)).collect();
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
-    groups.sort_by_key(|(meaning, _)| (meaning.class, meaning.title));
-    let items: Vec<_> = groups.iter().map(|(meaning, kept)| shown(meaning, kept)).collect();
-    Ok(Response::json(200, Items { items }))
+    items.sort_by_key(|holdup| (holdup.class, holdup.title));
+    if context.config.alarm_url.is_some() {
+        let raised = alarms::raised(world.database()).await?;
+        items.extend(raised.iter().find(|alarm| alarm.reached_nobody()).map(|alarm| Holdup {
+            cause: UNHEARD.to_owned(),
+            class: Class::Ours,
+            mails: 0,
+            since: time(alarm.since),
+            title: "Alarms reach nobody",
+            text: UNHEARD_TEXT,
+            may: &[],
+            family: None,
+            example: None,
+            dead_class: None,
+            paused_for: None,
+            pause_reason: None,
+            until: None,
+        }));
+    }
+    Ok(Items { items })
 }
 
-fn shown<'a>(meaning: &Meaning, kept: &'a Kept) -> Holdup<'a> {
-    let pause = kept.reason.as_ref().and(kept.scope.as_deref());
-    let dead_class = DEAD.contains(&kept.standing.as_str()).then_some(kept.standing.as_str());
+fn shown(meaning: &Meaning, kept: &Kept) -> Holdup {
+    let pause = kept.reason.as_ref().and(kept.scope.clone());
+    let dead_class = DEAD.contains(&kept.standing.as_str()).then(|| kept.standing.clone());
     Holdup {
-        cause: &kept.cause,
+        cause: kept.cause.clone(),
         class: meaning.class,
         mails: kept.mails,
         since: time(kept.since),
         family: kept
             .family
-            .as_deref()
-            .or(kept.scope.as_deref().filter(|scope| *scope != EVERYTHING)),
-        example: kept.example.as_deref(),
+            .clone()
+            .or(kept.scope.clone().filter(|scope| scope != EVERYTHING)),
+        example: kept.example.clone(),
         dead_class,
         title: meaning.title,
         text: meaning.text,
         may: meaning.may,
         paused_for: pause,
-        pause_reason: kept.reason.as_deref(),
+        pause_reason: kept.reason.clone(),
         until: kept.until.map(time),
     }
 }
@@ -117,11 +135,7 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
             "It gives errors, or no answer. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
         ),
-        "paused" => paused(
-            kept.reason.as_deref().unwrap_or_default(),
-            kept.scope.as_deref() == Some(EVERYTHING),
-            remedy,
-        ),
+        "paused" => paused(kept, remedy),
         "held" => means(
             Class::OnPurpose,
             "A family is on hold",
@@ -164,10 +178,10 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
 }
 
 /// What a pause means, by its reason. `remedy` is what the provider says of that reason.
-fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) -> Meaning {
+fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
     let remedy = remedy.unwrap_or(MEND_THE_SET_UP);
     let mut class = Class::Paused;
-    let (title, text) = match reason {
+    let (title, text) = match kept.reason.as_deref().unwrap_or_default() {
         "provider_day_quota" | "provider_month_quota" => (
             "Sending is paused: the provider's quota is used up",
             "The mails go out by themselves when the quota is renewed. To send them sooner, raise the quota or change PROVIDER, and then lift the pause.",
@@ -196,7 +210,7 @@ fn paused(reason: &str, is_of_everything: bool, remedy: Option<&'static str>) ->
             "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
         _ => {
-            if !is_of_everything {
+            if kept.scope.as_deref() != Some(EVERYTHING) {
                 class = Class::OnPurpose;
             }
             (
@@ -303,20 +317,20 @@ fn unsendable(cause: &str) -> Meaning {
 
 answers! {
     /// The mails that one cause keeps from going out.
-    struct Holdup<'a> {
-        cause: &'a str,
+    struct Holdup {
+        cause: String,
         class: Class,
         mails: i64,
         since: Time,
-        family: Option<&'a str>,
+        family: Option<String>,
         /// The id of one of them.
-        example: Option<&'a str>,
-        dead_class: Option<&'a str>,
+        example: Option<String>,
+        dead_class: Option<String>,
         title: &'static str,
         text: &'static str,
         may: &'static [May],
-        paused_for: Option<&'a str>,
-        pause_reason: Option<&'a str>,
+        paused_for: Option<String>,
+        pause_reason: Option<String>,
         until: Option<Time>,
     }
 }

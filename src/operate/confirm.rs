@@ -6,6 +6,10 @@
 
 use serde_json::{Map, Value};
 
+use super::catalogue::{Answer, ArgumentError, DRY_RUN, ORDER_ID, Operation};
+use super::dry_run::is_operation_id;
+use super::failure::operation_known;
+use super::handler::Done;
 use super::run::run_call;
 use crate::config::Config;
 use crate::db::operate::once;
@@ -13,9 +17,6 @@ use crate::http::auth::Operator;
 use crate::http::message::Response;
 use crate::mail::proof::confirmation::{ConfirmedRequest, GOOD_FOR, confirmation, is_confirmed};
 use crate::mail::time::Millis;
-use crate::operate::catalogue::{ArgumentError, DRY_RUN, ORDER_ID, Operation};
-use crate::operate::dry_run::is_operation_id;
-use crate::operate::failure::operation_known;
 use crate::ports::{Clock as _, World};
 
 /// The name of the argument that holds the confirmation token.
@@ -35,12 +36,13 @@ const VOLATILE: [&str; 8] = [
 
 /// The result of one step.
 pub(crate) enum Step {
-    /// The answer of the dry run, and the confirmation token unless the operation would be refused.
-    DryRun(Response, Option<String>),
+    /// The answer of the dry run, and the confirmation token.
+    DryRun(Done<Answer>, String),
     /// The token has expired or is for another result. Holds the answer of a new dry run, and the new token.
-    Changed(Response, Option<String>),
-    /// The operation ran, or was refused.
-    Done(Response),
+    Changed(Done<Answer>, String),
+    Done(Done<Answer>),
+    /// The operation or its dry run was refused.
+    Refused(Response),
 }
 
 /// Runs the operation if the token in `proof` is valid, and otherwise only its dry run. `note` is the note of the real run, for a
@@ -58,7 +60,7 @@ pub(crate) async fn step<W: World>(
     if let Some(proof) = proof.filter(|proof| is_operation_id(proof))
         && once::is_over(world.database(), proof).await == Ok(true)
     {
-        return Ok(Step::Done(operation_known()));
+        return Ok(Step::Refused(operation_known()));
     }
     let with = |name: &str, value: Value, note: Option<&str>| {
         let mut arguments = arguments.clone();
@@ -69,19 +71,15 @@ pub(crate) async fn step<W: World>(
         operation.call(&arguments)
     };
     let began = world.clock().now();
-    let dry_run = run_call(world, config, operator, &with(DRY_RUN, true.into(), None)?).await;
+    let dry_run = match run_call(world, config, operator, &with(DRY_RUN, true.into(), None)?).await {
+        Ok(dry_run) => dry_run,
+        Err(refusal) => return Ok(Step::Refused(refusal)),
+    };
     let now = world.clock().now();
-    if dry_run.status >= 400 {
-        return Ok(if proof.is_some() {
-            Step::Done(dry_run)
-        } else {
-            Step::DryRun(dry_run, None)
-        });
-    }
     let body = format!(
         "{}\n{}",
         call.body.as_deref().unwrap_or_default(),
-        stable_part(&dry_run.body, began, now)
+        stable_part(&dry_run.response().body, began, now)
     );
     let proved = ConfirmedRequest {
         operator: &operator.name,
@@ -89,17 +87,17 @@ pub(crate) async fn step<W: World>(
         body: &body,
     };
     let secret = &config.recipient_secret;
-    let renewed = || Some(confirmation(secret, &proved, now.plus(GOOD_FOR)));
+    let renewed = || confirmation(secret, &proved, now.plus(GOOD_FOR));
     match proof {
         None => Ok(Step::DryRun(dry_run, renewed())),
         Some(proof) if is_confirmed(secret, &proved, proof, now) => {
             let confirmed = with(ORDER_ID, proof.into(), note)?;
             let done = run_call(world, config, operator, &confirmed).await;
-            if done.status < 400 {
+            if done.is_ok() {
                 // An operation of one transaction has recorded its id already. Any other is safe to repeat if this write is lost.
                 let _ = once::end(world.database(), proof, now).await;
             }
-            Ok(Step::Done(done))
+            Ok(done.map_or_else(Step::Refused, Step::Done))
         }
         Some(_) => Ok(Step::Changed(dry_run, renewed())),
     }

@@ -31,7 +31,7 @@ pub(crate) async fn retry<W: World>(
         let (mails, around) = facts::about(world.database(), &ids, config.program()).await?;
         let decisions: Vec<Retried> = mails
             .iter()
-            .map(|mail| decide(mail, unsendable.contains(&mail.seq), around.clone(), attribution.now))
+            .map(|mail| decide(mail, unsendable, around.clone(), attribution.now))
             .collect();
         if decisions.iter().all(|one| one.result == "not_dead") {
             retried.extend(decisions);
@@ -52,7 +52,7 @@ pub(crate) async fn retry<W: World>(
 }
 
 /// Works out a dead letter's new state from the step that it would take if it were dequeued now.
-fn decide(mail: &Mail, is_unsendable: bool, mut around: Surroundings<'_>, now: Millis) -> Retried {
+fn decide(mail: &Mail, unsendable: &[i64], mut around: Surroundings<'_>, now: Millis) -> Retried {
     let (result, why, status) = if mail.status == Status::DeadLetter {
         around.is_dequeued = true;
         // Its count of crashes in isolation is reset, as its tries are.
@@ -64,7 +64,7 @@ fn decide(mail: &Mail, is_unsendable: bool, mut around: Surroundings<'_>, now: M
         match next_step(&anew, &around, now) {
             NextStep::Stop(Status::DeadLetter, cause) => ("still_unreadable", cause.as_str(), None),
             NextStep::Stop(status, cause) => (status.as_str(), cause.as_str(), Some(status)),
-            NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing if is_unsendable => {
+            NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing if unsendable.contains(&mail.seq) => {
                 let cause = Cause::ALL.iter().find(|cause| **cause == mail.cause.as_str());
                 (
                     "still_unreadable",

@@ -8,7 +8,8 @@ use core::cell::{Cell, RefCell};
 
 use serde_json::Value;
 
-use super::catalogue::{DRY_RUN, ORDER_ID};
+use super::catalogue::{DRY_RUN, ORDER_ID, Operation};
+use super::handler::Done;
 use crate::db::operate::once::{OPERATION_ID, run_once};
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -45,9 +46,9 @@ pub(crate) struct OperationLog<'a, L> {
 }
 
 impl<'a, W: World> OperationWorld<'a, W> {
-    /// `is_one_write`: the operation is a single transaction, so its id can keep it from running twice. An operation of
-    /// several transactions is meant to be repeated until it is done, and its id is ignored.
-    pub(crate) fn new(world: &'a W, options: &Options, is_one_write: bool) -> Self {
+    /// An id keeps only an operation of one transaction from running twice. One of several transactions is meant to be repeated
+    /// until it is done, and its id is ignored.
+    pub(crate) fn new(world: &'a W, options: &Options, operation: &Operation) -> Self {
         let dry = options.dry;
         Self {
             world,
@@ -55,7 +56,7 @@ impl<'a, W: World> OperationWorld<'a, W> {
                 database: world.database(),
                 dry,
                 now: world.clock().now(),
-                id: RefCell::new(options.id.clone().filter(|_| is_one_write)),
+                id: RefCell::new(options.id.clone().filter(|_| operation.is_one_write)),
                 was_known: Cell::new(false),
             },
             log: OperationLog { log: world.log(), dry },
@@ -148,6 +149,20 @@ pub(crate) struct Options {
     pub(crate) body: Option<Vec<u8>>,
 }
 
+impl Options {
+    /// Marks the answer of a dry run, and removes the work that would follow it.
+    pub(crate) fn finish<T>(&self, done: Done<T>) -> Done<T> {
+        if self.dry {
+            Done {
+                is_dry_run: true,
+                ..done.answer.into()
+            }
+        } else {
+            done
+        }
+    }
+}
+
 /// Takes `dryRun` and `orderId` out of an operation's body.
 ///
 /// # Errors
@@ -193,15 +208,4 @@ fn invalid() -> Response {
         RefusalCode::OrderInvalid,
         "Send the members that this endpoint names, each with its type, and no others.",
     )
-}
-
-/// Marks an answer as that of a dry run, and removes the work that would follow it.
-pub(crate) fn dry_run_answer(mut answer: Response) -> Response {
-    answer.to_publish.clear();
-    answer.sweeps = false;
-    if let (200..=299, Value::Object(members)) = (answer.status, &mut answer.body) {
-        members.insert(DRY_RUN.to_owned(), true.into());
-        answer.status = 200;
-    }
-    answer
 }

@@ -4,7 +4,6 @@ use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent, time};
 use crate::db::operate::explain::known;
 use crate::http::answers::{Time, answers};
-use crate::http::message::Response;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
 use crate::mail::explain::{May, Why, explain};
@@ -17,13 +16,13 @@ use crate::pipeline::intake::Families;
 use crate::ports::{Clock as _, World};
 
 /// Explains one intent.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explained, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let now = world.clock().now();
-    let Some(known) = known(world.database(), id, config.program()).await? else {
-        return Ok(no_such_intent());
-    };
+    let known = known(world.database(), id, config.program())
+        .await?
+        .ok_or_else(no_such_intent)?;
     let (mail, around) = (known.mail, known.surroundings);
     // The data are checked against this version's template. The version that gave up may have had another.
     let invalid_data = known.letter.and_then(|text| {
@@ -38,67 +37,64 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         .map(|attempt| ExplainedAttempt {
             opened_at: time(attempt.opened_at),
             outcome: attempt.outcome,
-            code: attempt.error.as_deref(),
+            code: attempt.error.clone(),
             may_have_gone_out: attempt
                 .outcome
                 .is_none_or(|outcome| outcome == Outcome::Accepted || outcome.is_ambiguous()),
         })
         .collect();
-    Ok(Response::json(
-        200,
-        Explained {
-            id: &mail.id,
-            family: &mail.family,
-            status: mail.status,
-            cause: &mail.cause,
-            delivery: mail.delivery.map(EventKind::as_str),
-            why: explanation.why,
-            text: explanation.why.text_for(mail.recipients.len()),
-            until: explanation.until.map(Time::from),
-            stop: explanation.stop.map(StopCause::as_str),
-            paused_for: explanation.pause.map(|pause| pause.scope.as_str()),
-            pause_reason: explanation.pause.map(|pause| pause.reason.as_str()),
-            doubts: mail.ambiguous_attempts,
-            repeated_until: around.program.repeated_until(&mail).map(Time::from),
-            recipient_hash: &mail.recipient_hash,
-            suppressed_for: around
-                .suppression_of(&mail, now)
-                .map(|suppression| suppression.family.as_str()),
-            may: &explanation.may,
-            attempts,
-            errors: invalid_data.into_iter().collect(),
-        },
-    ))
+    Ok(Explained {
+        id: mail.id.clone(),
+        family: mail.family.clone(),
+        status: mail.status,
+        cause: mail.cause.clone(),
+        delivery: mail.delivery.map(EventKind::as_str),
+        why: explanation.why,
+        text: explanation.why.text_for(mail.recipients.len()),
+        until: explanation.until.map(Time),
+        stop: explanation.stop.map(StopCause::as_str),
+        paused_for: explanation.pause.map(|pause| pause.scope.clone()),
+        pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
+        doubts: mail.ambiguous_attempts,
+        repeated_until: around.program.repeated_until(&mail).map(Time),
+        recipient_hash: mail.recipient_hash.clone(),
+        suppressed_for: around
+            .suppression_of(&mail, now)
+            .map(|suppression| suppression.family.clone()),
+        may: explanation.may,
+        attempts,
+        errors: invalid_data.into_iter().collect(),
+    })
 }
 
 answers! {
     /// One call to the provider.
-    struct ExplainedAttempt<'a> {
+    struct ExplainedAttempt {
         opened_at: Time,
         outcome: Option<Outcome>,
-        code: Option<&'a str>,
+        code: Option<String>,
         may_have_gone_out: bool,
     }
 
     /// Where an intent is, what happens next, and what may be done now.
-    struct Explained<'a> {
-        id: &'a str,
-        family: &'a str,
+    struct Explained {
+        id: String,
+        family: String,
         status: Status,
-        cause: &'a str,
+        cause: String,
         delivery: Option<&'static str>,
         why: Why,
         text: &'static str,
         until: Option<Time>,
         stop: Option<&'static str>,
-        paused_for: Option<&'a str>,
-        pause_reason: Option<&'a str>,
+        paused_for: Option<String>,
+        pause_reason: Option<String>,
         doubts: u32,
         repeated_until: Option<Time>,
-        recipient_hash: &'a str,
-        suppressed_for: Option<&'a str>,
-        may: &'a [May],
-        attempts: Vec<ExplainedAttempt<'a>>,
+        recipient_hash: String,
+        suppressed_for: Option<String>,
+        may: Vec<May>,
+        attempts: Vec<ExplainedAttempt>,
         errors: Vec<FieldError>,
     }
 }

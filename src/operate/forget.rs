@@ -7,7 +7,6 @@ use super::handler::{Context, Failure};
 use crate::db::operate::forget::{Person, Removed, forget};
 use crate::http::answers::answers;
 use crate::http::lists::note;
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
@@ -38,11 +37,11 @@ struct ForgetArguments {
 }
 
 /// Removes a person's data.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotten, Failure> {
     let Context { world, config, .. } = context;
     let arguments: ForgetArguments = context.request.json_body()?;
     let Ok(address) = address::parse(&arguments.address) else {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::AddressInvalid,
             "Send one address, as an intent has it in to.",
         ));
@@ -67,31 +66,28 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         (!are_files_gone).then_some(FILES_STAY),
     ];
     let warning = warnings.into_iter().flatten().collect::<Vec<_>>().join(" ");
-    Ok(Response::json(
-        200,
-        Forgotten {
-            recipient_hash: &hash,
-            removed: done.removed,
-            open: done
-                .kept
-                .unfinished
-                .saturating_add(done.kept.shared)
-                .saturating_as::<i64>(),
-            mentions: done.kept.mentions,
-            warning: Some(warning.as_str()).filter(|warning| !warning.is_empty()),
-        },
-    ))
+    Ok(Forgotten {
+        recipient_hash: hash,
+        removed: done.removed,
+        open: done
+            .kept
+            .unfinished
+            .saturating_add(done.kept.shared)
+            .saturating_as::<i64>(),
+        mentions: done.kept.mentions,
+        warning: Some(warning).filter(|warning| !warning.is_empty()),
+    })
 }
 
 answers! {
     /// What was removed of one person's data.
-    struct Forgotten<'a> {
-        recipient_hash: &'a str,
+    struct Forgotten {
+        recipient_hash: String,
         removed: Removed,
         /// Mails whose data had to stay: they are still owed or undecided, or share a call with mails that are still owed.
         open: i64,
         /// Unfinished mails to the team, and waiting letters of the letterbox, that name the person. They stay too.
         mentions: usize,
-        warning: Option<&'a str>,
+        warning: Option<String>,
     }
 }

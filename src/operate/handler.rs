@@ -2,8 +2,11 @@
 
 use super::failure::database_failed;
 use crate::config::Config;
+use crate::db::publish::Reservation;
+use crate::http::answers::ProblemDocument;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 use crate::ports::database::DatabaseError;
 
@@ -19,6 +22,57 @@ pub(crate) struct Context<'a, W> {
     pub(crate) order_id: Option<&'a str>,
 }
 
+impl<W> Context<'_, W> {
+    /// The unchecked note of an operation that takes nothing else in its body.
+    pub(crate) fn only_note(&self) -> Result<Option<String>, Response> {
+        #[derive(serde::Deserialize)]
+        #[serde(deny_unknown_fields)]
+        struct Arguments {
+            note: Option<String>,
+        }
+        Ok(self.request.json_body::<Arguments>()?.note)
+    }
+}
+
+/// An operation's answer with what goes with it. A handler that has nothing to add returns the answer alone.
+pub(crate) struct Done<T> {
+    pub(crate) answer: T,
+    pub(crate) status: u16,
+    /// As in a [`Response`].
+    pub(crate) to_publish: Vec<Reservation>,
+    pub(crate) sweeps: bool,
+    pub(crate) is_dry_run: bool,
+}
+
+impl<T> From<T> for Done<T> {
+    fn from(answer: T) -> Self {
+        Self {
+            answer,
+            status: 200,
+            to_publish: Vec::new(),
+            sweeps: false,
+            is_dry_run: false,
+        }
+    }
+}
+
+impl<T> Done<T> {
+    pub(crate) fn map<U>(self, wrap: fn(T) -> U) -> Done<U> {
+        Done {
+            answer: wrap(self.answer),
+            status: self.status,
+            to_publish: self.to_publish,
+            sweeps: self.sweeps,
+            is_dry_run: self.is_dry_run,
+        }
+    }
+
+    /// The same, after which the mails that are due go to the queue.
+    pub(crate) fn then_sweep(self) -> Self {
+        Self { sweeps: true, ..self }
+    }
+}
+
 /// Why a request failed.
 pub(crate) enum Failure {
     /// It is refused with this answer.
@@ -28,6 +82,10 @@ pub(crate) enum Failure {
 }
 
 impl Failure {
+    pub(crate) fn refused(code: RefusalCode, detail: &'static str) -> Self {
+        Self::Refused(Response::problem(code, detail))
+    }
+
     /// The answer to a request that is no operation.
     pub(crate) fn answer<W: World>(self, world: &W) -> Response {
         match self {
@@ -40,6 +98,12 @@ impl Failure {
 impl From<Response> for Failure {
     fn from(refusal: Response) -> Self {
         Self::Refused(refusal)
+    }
+}
+
+impl From<ProblemDocument> for Failure {
+    fn from(problem: ProblemDocument) -> Self {
+        Self::Refused(problem.into())
     }
 }
 

@@ -45,7 +45,14 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
 }
 
 /// 200 where intake and pipeline work, 503 otherwise; details for operators only.
-pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
+    let mut health = health(world, config).await;
+    let is_operator = bearer(request).is_some_and(|token| config.operators.admits(token));
+    health.details = health.details.filter(|_| is_operator);
+    Response::json(if health.troubles.is_empty() { 200 } else { 503 }, health).with_header("cache-control", "no-store")
+}
+
+pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     let now = world.clock().now();
     let mut troubles: Vec<Trouble> = Vec::new();
     let mut pauses = Vec::new();
@@ -109,13 +116,12 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
         troubles.push(Trouble::MemoryShort);
     }
     let status = if troubles.is_empty() { "ok" } else { "troubled" };
-    let is_operator = bearer(request).is_some_and(|token| config.operators.admits(token));
-    let details = health.as_ref().filter(|_| is_operator).map(|health| HealthDetails {
+    let details = health.as_ref().map(|health| HealthDetails {
         schema_version: health.schema_version,
         last_tick_at: health.last_tick_at.map(time),
         oldest_due_at: health.oldest_due_at.map(time),
         pause: WidePause {
-            reason: health.pause_reason.as_deref(),
+            reason: health.pause_reason.clone(),
             until: health.pause_until.map(time),
         },
         pauses: listed(&pauses, now),
@@ -128,34 +134,33 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config, request: &Reque
             waiting: memory.waiting,
             stalled_uploads: memory.stalled,
         },
-        queue_error: health.broker_error.as_deref(),
+        queue_error: health.broker_error.clone(),
         parked: health.parked,
         unknown: health.unknown,
     });
-    let body = Health {
+    Health {
         status,
-        troubles: &troubles,
+        troubles,
         version: env!("CARGO_PKG_VERSION"),
         details,
-    };
-    Response::json(if troubles.is_empty() { 200 } else { 503 }, body).with_header("cache-control", "no-store")
+    }
 }
 
 answers! {
     /// Whether the pipeline moves. Only an operator gets more than `status`, `troubles` and `version`.
-    struct Health<'a> {
+    struct Health {
         /// `ok` or `troubled`.
         status: &'static str,
-        troubles: &'a [Trouble],
+        troubles: Vec<Trouble>,
         /// The release of Sealpost that answers.
         version: &'static str,
         #[serde(flatten)]
-        details: Option<HealthDetails<'a>>,
+        details: Option<HealthDetails>,
     }
 
     /// The pause of everything; null twice where there is none.
-    struct WidePause<'a> {
-        reason: Option<&'a str>,
+    struct WidePause {
+        reason: Option<String>,
         until: Option<Time>,
     }
 
@@ -175,15 +180,15 @@ answers! {
     }
 
     /// What only an operator sees.
-    struct HealthDetails<'a> {
+    struct HealthDetails {
         schema_version: Option<i64>,
         last_tick_at: Option<Time>,
         oldest_due_at: Option<Time>,
-        pause: WidePause<'a>,
-        pauses: Vec<ShownPause<'a>>,
+        pause: WidePause,
+        pauses: Vec<ShownPause>,
         bulk: BulkBacklog,
         memory: InstanceMemory,
-        queue_error: Option<&'a str>,
+        queue_error: Option<String>,
         parked: i64,
         unknown: i64,
     }

@@ -3,31 +3,25 @@
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::operate::mails::{ListedMail, Of, Which, beginning, mails};
-use crate::http::answers::{Time, answers};
+use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, query_invalid, refuse_unknown_family};
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::World;
 
 /// Lists mails.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Paged<Mail>, Failure> {
     let Context {
         world, config, request, ..
     } = context;
-    let page = match Page::of(request) {
-        Ok(page) => page,
-        Err(refusal) => return Ok(refusal),
-    };
+    let page = Page::of(request)?;
     let which = match request.parameter("which").as_deref() {
         None | Some("waiting") => Which::Waiting,
         Some("sent") => Which::Sent,
         Some("unreached") => Which::Unreached,
-        Some(_) => return Ok(query_invalid()),
+        Some(_) => return Err(query_invalid().into()),
     };
-    let Some(after) = page.after_place(beginning(which)) else {
-        return Ok(query_invalid());
-    };
+    let after = page.after_place(beginning(which)).ok_or_else(query_invalid)?;
     let time = |name| {
         request
             .parameter(name)
@@ -40,7 +34,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         // A waiting mail has no time of settling to filter by.
         (Ok(from), Ok(until)) if which != Which::Waiting => (from, until),
         _ => {
-            return Ok(Response::problem(
+            return Err(Failure::refused(
                 RefusalCode::QueryInvalid,
                 "Send settledFrom and settledUntil as RFC 3339 times with an offset, with which=sent or which=unreached.",
             ));
@@ -49,7 +43,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let family = request.parameter("family");
     let cause = request.parameter("cause").filter(|cause| !cause.is_empty());
     if cause.is_some() && which != Which::Waiting {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::QueryInvalid,
             "Send cause with which=waiting alone.",
         ));
@@ -61,21 +55,19 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         until,
     };
     let rows = mails(world.database(), which, of, after, page.rows_max()).await?;
-    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), !rows.is_empty()) {
-        return Ok(refusal);
-    }
+    refuse_unknown_family(config, family.as_deref(), rows.len())?;
     Ok(page.answer(&rows, |mail| format!("{}.{}", mail.place, mail.seq), shown))
 }
 
 /// One mail, as lists have it.
-pub(crate) fn shown(mail: &ListedMail) -> Mail<'_> {
+pub(crate) fn shown(mail: &ListedMail) -> Mail {
     Mail {
-        id: &mail.id,
+        id: mail.id.clone(),
         seq: mail.seq,
-        family: &mail.family,
-        status: &mail.status,
-        cause: &mail.cause,
-        delivery: mail.delivery.as_deref(),
+        family: mail.family.clone(),
+        status: mail.status.clone(),
+        cause: mail.cause.clone(),
+        delivery: mail.delivery.clone(),
         created_at: time(mail.created_at),
         waits_until: mail.waits_until.map(time),
         settled_at: mail.settled_at.map(time),
@@ -84,14 +76,14 @@ pub(crate) fn shown(mail: &ListedMail) -> Mail<'_> {
 
 answers! {
     /// One mail, as lists have it.
-    struct Mail<'a> {
-        id: &'a str,
+    struct Mail {
+        id: String,
         seq: i64,
-        family: &'a str,
+        family: String,
         #[cfg_attr(feature = "schemas", schemars(with = "crate::mail::status::Status"))]
-        status: &'a str,
-        cause: &'a str,
-        delivery: Option<&'a str>,
+        status: String,
+        cause: String,
+        delivery: Option<String>,
         created_at: Time,
         waits_until: Option<Time>,
         settled_at: Option<Time>,

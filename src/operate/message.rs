@@ -3,7 +3,6 @@
 use serde::Serialize;
 
 use super::handler::{Context, Failure};
-use super::reveal::RevealArguments;
 use super::send_again::sendable;
 use super::story::{intent_id, no_such_intent};
 use super::timeline::{Timeline, timeline};
@@ -11,7 +10,6 @@ use crate::db::operate::message::{FileRow, message};
 use crate::db::stored_mail::StoredMail;
 use crate::http::answers::answers;
 use crate::http::lists::note;
-use crate::http::message::Response;
 use crate::pipeline::view::{MailView, Wording, mailbox};
 use crate::ports::{Clock as _, World};
 
@@ -61,15 +59,14 @@ impl TextSource {
 }
 
 /// Logs the access, and answers with the mail.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMessage, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
-    let arguments: RevealArguments = context.request.json_body()?;
-    let (note, now) = (note(arguments.note)?, world.clock().now());
+    let (note, now) = (note(context.only_note()?)?, world.clock().now());
     let attribution = context.operator.attribution(note.as_deref(), now);
-    let Some((mail, files, course)) = message(world.database(), id, &attribution).await? else {
-        return Ok(no_such_intent());
-    };
+    let (mail, files, course) = message(world.database(), id, &attribution)
+        .await?
+        .ok_or_else(no_such_intent)?;
     let again = sendable(world, config, &mail, now).map(|(_, letter)| letter.secret.is_empty());
     let mail = mail.into_stored(id);
     let view = MailView::of(&mail, config);
@@ -86,36 +83,33 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     {
         one.address = Some(mailbox(address));
     }
-    Ok(Response::json(
-        200,
-        ShownMessage {
-            course,
-            content,
-            notice: content.notice(),
-            from,
-            to,
-            cc,
-            bcc,
-            left_out: view.map(MailView::left_out).unwrap_or_default(),
-            reply_to: reply_to.unwrap_or_default(),
-            subject: wording.subject,
-            html: wording.html,
-            text: wording.text,
-            hidden: view.map(MailView::secret_names).unwrap_or_default(),
-            files: files.iter().map(|row| file(row, view)).collect(),
-            send_again: MaySendAgain {
-                possible: again.is_ok(),
-                to_another_address: again == Ok(true),
-                why: again.err().map(|(_, why)| why),
-            },
+    Ok(ShownMessage {
+        course,
+        content,
+        notice: content.notice(),
+        from,
+        to,
+        cc,
+        bcc,
+        left_out: view.map(MailView::left_out).unwrap_or_default(),
+        reply_to: reply_to.unwrap_or_default(),
+        subject: wording.subject,
+        html: wording.html,
+        text: wording.text,
+        hidden: view.map(MailView::secret_names).unwrap_or_default(),
+        files: files.iter().map(|row| file(row, view)).collect(),
+        send_again: MaySendAgain {
+            possible: again.is_ok(),
+            to_another_address: again == Ok(true),
+            why: again.err().map(|(_, why)| why),
         },
-    ))
+    })
 }
 
-fn file<'a>(row: &'a FileRow, view: Option<&MailView<'_>>) -> ShownFile<'a> {
+fn file(row: &FileRow, view: Option<&MailView<'_>>) -> ShownFile {
     ShownFile {
         name: view.map(|view| view.hide(&row.name)).unwrap_or_default(),
-        content_type: row.content_type.as_deref(),
+        content_type: row.content_type.clone(),
         bytes: row.bytes,
         inline: row.inline,
     }
@@ -123,10 +117,10 @@ fn file<'a>(row: &'a FileRow, view: Option<&MailView<'_>>) -> ShownFile<'a> {
 
 answers! {
     /// A file of a mail, without its content.
-    struct ShownFile<'a> {
+    struct ShownFile {
         /// Empty if the mail's letter cannot be read.
         name: String,
-        content_type: Option<&'a str>,
+        content_type: Option<String>,
         /// Null for a file that the provider fetches.
         bytes: Option<i64>,
         inline: bool,
@@ -142,9 +136,9 @@ answers! {
     }
 
     /// A mail with its text, in which the values of `secret` are hidden.
-    struct ShownMessage<'a> {
+    struct ShownMessage {
         #[serde(flatten)]
-        course: Timeline<'a>,
+        course: Timeline,
         content: TextSource,
         /// What a person has to know about `content`.
         notice: Option<&'static str>,
@@ -161,7 +155,7 @@ answers! {
         text: Option<String>,
         /// The names of the secrets that are hidden.
         hidden: Vec<String>,
-        files: Vec<ShownFile<'a>>,
+        files: Vec<ShownFile>,
         send_again: MaySendAgain,
     }
 }

@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Done, Failure};
 use super::story::time;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::pauses::{self, Pause};
@@ -21,15 +21,12 @@ const UNTIL_MS_MAX: i64 = 90 * 86_400_000;
 /// The longest scope that is looked for; a family's name is shorter.
 const SCOPE_BYTES_MAX: usize = 64;
 
-pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Items<ShownPause>, Failure> {
     let now = world.clock().now();
     let pauses = pauses::list(world.database()).await?;
-    Ok(Response::json(
-        200,
-        Items {
-            items: listed(&pauses, now),
-        },
-    ))
+    Ok(Items {
+        items: listed(&pauses, now),
+    })
 }
 
 /// Why an operator pauses; the words are those of the database column.
@@ -66,18 +63,12 @@ struct PauseArguments {
     note: Option<String>,
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct LiftArguments {
-    note: Option<String>,
-}
-
-pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<PauseSet, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
     let arguments: PauseArguments = context.request.json_body()?;
     if arguments.scope != EVERYTHING && config.policy.family(&arguments.scope).is_none() {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
@@ -86,7 +77,7 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
     let until = match Millis::parse_rfc3339(&arguments.until) {
         Ok(until) if until > now && until.get() <= latest => until,
         _ => {
-            return Ok(Response::problem(
+            return Err(Failure::refused(
                 RefusalCode::UntilInvalid,
                 "Send an RFC 3339 time with an offset that is still to come, at most 90 days from now.",
             ));
@@ -106,19 +97,17 @@ pub(crate) async fn set<W: World>(context: Context<'_, W>) -> Result<Response, F
         &attribution,
     )
     .await?;
-    let answer = PauseSet {
+    Ok(PauseSet {
         pause: shown(&pause, now),
         longer_one_stays: pause.until > until.get(),
         under_way,
-    };
-    Ok(Response::json(200, answer))
+    })
 }
 
-pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<PauseLifted>, Failure> {
     let Context { world, value, .. } = context;
     let now = world.clock().now();
-    let arguments: LiftArguments = context.request.json_body()?;
-    let note = note(arguments.note)?;
+    let note = note(context.only_note()?)?;
     // Browsers and clients may percent-encode the `*`.
     let scope = if value.eq_ignore_ascii_case("%2A") {
         EVERYTHING
@@ -133,27 +122,24 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
     };
     let named = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
     if scope != EVERYTHING && (scope.len() > SCOPE_BYTES_MAX || !scope.bytes().all(named)) {
-        return Ok(none());
+        return Err(none().into());
     }
     let attribution = context.operator.attribution(note.as_deref(), now);
     let lifted = pauses::lift(world.database(), scope, &attribution).await?;
     if lifted.pause.is_none() && lifted.woken == 0 {
-        return Ok(none());
+        return Err(none().into());
     }
-    Ok(Response::json(
-        200,
-        PauseLifted {
-            scope,
-            pause: lifted.pause.as_ref().map(|pause| shown(pause, now)),
-            woken: lifted.woken,
-            remaining: lifted.remaining,
-        },
-    )
-    .then_sweep())
+    let answer = PauseLifted {
+        scope: scope.to_owned(),
+        pause: lifted.pause.as_ref().map(|pause| shown(pause, now)),
+        woken: lifted.woken,
+        remaining: lifted.remaining,
+    };
+    Ok(Done::from(answer).then_sweep())
 }
 
 /// Formats the pauses, without those that ran out behind another.
-pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause<'_>> {
+pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause> {
     pauses
         .iter()
         .filter(|pause| !pause.behind || pause.until > now.get())
@@ -162,7 +148,7 @@ pub(crate) fn listed(pauses: &[Pause], now: Millis) -> Vec<ShownPause<'_>> {
 }
 
 /// One pause, as lists and answers have it. It names nobody.
-fn shown(pause: &Pause, now: Millis) -> ShownPause<'_> {
+fn shown(pause: &Pause, now: Millis) -> ShownPause {
     let state = if pause.behind {
         "behind"
     } else if pause.probing && pause.until > now.get() {
@@ -173,42 +159,42 @@ fn shown(pause: &Pause, now: Millis) -> ShownPause<'_> {
         "run_out"
     };
     ShownPause {
-        scope: &pause.scope,
+        scope: pause.scope.clone(),
         state,
-        reason: &pause.reason,
+        reason: pause.reason.clone(),
         until: time(pause.until),
         strikes: pause.strikes,
-        set_by: &pause.set_by,
+        set_by: pause.set_by.clone(),
         since: time(pause.created_at),
     }
 }
 
 answers! {
     /// A pause of one family, or of everything.
-    struct ShownPause<'a> {
-        scope: &'a str,
+    struct ShownPause {
+        scope: String,
         /// `in_force`, `probing`, `behind` or `run_out`.
         state: &'static str,
-        reason: &'a str,
+        reason: String,
         until: Time,
         strikes: i64,
-        set_by: &'a str,
+        set_by: String,
         since: Time,
     }
 
     /// The pause that is in force after the request.
-    struct PauseSet<'a> {
+    struct PauseSet {
         #[serde(flatten)]
-        pause: ShownPause<'a>,
+        pause: ShownPause,
         /// A longer pause stays, and this one is recorded behind it. To shorten a pause, lift it first.
         longer_one_stays: bool,
         under_way: i64,
     }
 
     /// A pause that was lifted, and the mails that it woke.
-    struct PauseLifted<'a> {
-        scope: &'a str,
-        pause: Option<ShownPause<'a>>,
+    struct PauseLifted {
+        scope: String,
+        pause: Option<ShownPause>,
         woken: usize,
         remaining: i64,
     }

@@ -7,6 +7,7 @@
 //!    the queue find settled rows and are acknowledged. An operator who got no answer repeats the operation, which takes the next
 //!    rows.
 
+use az::SaturatingAs;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -18,7 +19,6 @@ use crate::db::operate::purge::{Purge, PurgedGroup, Scope, purge};
 use crate::db::operate::queues::DeadClass;
 use crate::http::answers::answers;
 use crate::http::lists::{mark, refuse_unknown_family, required_note, selection};
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -43,7 +43,7 @@ struct PurgeArguments {
 }
 
 /// Cancels the mails that the request selects.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Purged, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
     let arguments: PurgeArguments = context.request.json_body()?;
@@ -55,7 +55,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         time_of(arguments.recorded_until),
         (1..=PURGES_MAX).contains(&rows_max) && (class.is_none() || scope == Scope::Dead),
     ) else {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send limit as 1 to 1000, recordedFrom and recordedUntil as RFC 3339 times with an offset, and class with scope dead alone.",
         ));
@@ -82,47 +82,42 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         ..context.operator.attribution(Some(&note), world.clock().now())
     };
     let purged = purge(world.database(), &chosen, &attribution).await?;
-    let found = !purged.ids.is_empty() || purged.passed_over > 0;
-    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), found) {
-        return Ok(refusal);
-    }
-    Ok(Response::json(
-        200,
-        Purged {
-            purged: purged.ids.len(),
-            remaining: purged.remaining,
-            passed_over: purged.passed_over,
-            warning: (purged.passed_over > 0).then_some(GOES_ON),
-            items: purged.kinds.iter().map(kind).collect(),
-            mark: mark(purged.ids),
-        },
-    ))
+    let found = purged.ids.len().max(purged.passed_over.saturating_as());
+    refuse_unknown_family(config, family.as_deref(), found)?;
+    Ok(Purged {
+        purged: purged.ids.len(),
+        remaining: purged.remaining,
+        passed_over: purged.passed_over,
+        warning: (purged.passed_over > 0).then_some(GOES_ON),
+        items: purged.kinds.iter().map(kind).collect(),
+        mark: mark(purged.ids),
+    })
 }
 
-fn kind(kind: &PurgedGroup) -> PurgedKind<'_> {
+fn kind(kind: &PurgedGroup) -> PurgedKind {
     PurgedKind {
-        family: &kind.family,
-        was: &kind.was,
+        family: kind.family.clone(),
+        was: kind.was.clone(),
         count: kind.count,
     }
 }
 
 answers! {
     /// What a purge canceled.
-    struct Purged<'a> {
+    struct Purged {
         purged: usize,
         remaining: i64,
         passed_over: i64,
         warning: Option<&'static str>,
-        items: Vec<PurgedKind<'a>>,
+        items: Vec<PurgedKind>,
         /// A short hash of exactly these mails.
         mark: String,
     }
 
     /// The canceled mails of one family and former state.
-    struct PurgedKind<'a> {
-        family: &'a str,
-        was: &'a str,
+    struct PurgedKind {
+        family: String,
+        was: String,
         count: i64,
     }
 }

@@ -13,7 +13,7 @@ use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::queues::{self, Chosen, DeadClass, DeadLetter, Filter, Retried};
 use crate::db::watch::figures::{self, COUNT_MAX};
-use crate::http::answers::{Items, Time, answers};
+use crate::http::answers::{Items, OrNull, Paged, Time, answers};
 use crate::http::lists::{self, Page, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -26,7 +26,7 @@ const RETRIES_MAX: usize = 100;
 /// Another name of the main queue, the same wherever Sealpost runs.
 const MAIN: &str = "main";
 /// The result for an id or a number that no mail has.
-const NOT_FOUND: RetriedMail<'static> = RetriedMail {
+const NOT_FOUND: RetriedMail = RetriedMail {
     id: None,
     seq: None,
     result: "not_found",
@@ -48,7 +48,7 @@ pub(crate) fn is_main(config: &Config, name: &str) -> Result<(), Response> {
 }
 
 /// Lists the queues with their settings and families.
-pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Result<Items<Queue>, Failure> {
     let ms = |duration: Duration| duration.as_millis().saturating_as::<u64>();
     let timing = &config.timing;
     let families: Vec<_> = config
@@ -64,9 +64,9 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
         })
         .collect();
     let main = MainQueue {
-        name: &config.queue_name,
+        name: config.queue_name.clone(),
         role: MAIN,
-        dead_letter_queue: &config.dead_letter_queue_name,
+        dead_letter_queue: config.dead_letter_queue_name.clone(),
         lease_ms: ms(timing.lease),
         rows_per_invocation: timing.rows_per_invocation(),
         calls_at_once: timing.calls_at_once,
@@ -75,14 +75,14 @@ pub(crate) async fn list<W: World>(Context { config, .. }: Context<'_, W>) -> Re
         families,
     };
     let dead_letter = DeadLetterQueue {
-        name: &config.dead_letter_queue_name,
+        name: config.dead_letter_queue_name.clone(),
         role: "dead_letter",
     };
     let items = vec![Queue::Main(main), Queue::DeadLetter(dead_letter)];
-    Ok(Response::json(200, Items { items }))
+    Ok(Items { items })
 }
 
-pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<QueueStats, Failure> {
     is_main(context.config, context.value)?;
     let world = context.world;
     let now = world.clock().now();
@@ -100,35 +100,32 @@ pub(crate) async fn stats<W: World>(context: Context<'_, W>) -> Result<Response,
     let families: Vec<_> = families
         .iter()
         .map(|waiting| FamilyStats {
-            family: &waiting.family,
+            family: waiting.family.clone(),
             ready: waiting.ready,
             pending_age_ms: age(waiting.since),
         })
         .collect();
-    Ok(Response::json(
-        200,
-        QueueStats {
-            ready: stats.ready,
-            in_flight: stats.in_flight,
-            delayed: stats.delayed,
-            dead: DeadCounts {
-                pipeline: stats.dead_pipeline,
-                recipient: stats.dead_recipient,
-            },
-            unknown: stats.unknown,
-            parked: stats.parked,
-            unreached: stats.unreached,
-            receipts_waiting: stats.receipts_waiting,
-            suppressed: stats.suppressed,
-            pending_age_ms: stats.oldest_owed_at.and_then(age),
-            families,
-            counted_to: COUNT_MAX,
-            more: looked_at.iter().any(|count| *count > COUNT_MAX),
+    Ok(QueueStats {
+        ready: stats.ready,
+        in_flight: stats.in_flight,
+        delayed: stats.delayed,
+        dead: DeadCounts {
+            pipeline: stats.dead_pipeline,
+            recipient: stats.dead_recipient,
         },
-    ))
+        unknown: stats.unknown,
+        parked: stats.parked,
+        unreached: stats.unreached,
+        receipts_waiting: stats.receipts_waiting,
+        suppressed: stats.suppressed,
+        pending_age_ms: stats.oldest_owed_at.and_then(age),
+        families,
+        counted_to: COUNT_MAX,
+        more: looked_at.iter().any(|count| *count > COUNT_MAX),
+    })
 }
 
-pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Paged<DeadMail>, Failure> {
     let Context { config, request, .. } = context;
     is_main(config, context.value)?;
     let page = Page::of(request)?;
@@ -138,7 +135,7 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Re
         Some(text) => DeadClass::of(text).map(Some).ok_or(()),
     };
     let (Ok(after), Ok(class)) = (after, class) else {
-        return Ok(query_invalid());
+        return Err(query_invalid().into());
     };
     // Any family is accepted, because one that this version does not know is often the cause.
     let family = request.parameter("family");
@@ -147,20 +144,18 @@ pub(crate) async fn dead_letters<W: World>(context: Context<'_, W>) -> Result<Re
         family: family.as_deref(),
     };
     let letters = queues::dead_letters(context.world.database(), filter, after, page.rows_max()).await?;
-    if let Some(refusal) = lists::refuse_unknown_family(config, family.as_deref(), !letters.is_empty()) {
-        return Ok(refusal);
-    }
+    lists::refuse_unknown_family(config, family.as_deref(), letters.len())?;
     Ok(page.answer(&letters, |letter| letter.seq.to_string(), shown))
 }
 
-fn shown(letter: &DeadLetter) -> DeadMail<'_> {
+fn shown(letter: &DeadLetter) -> DeadMail {
     DeadMail {
-        id: &letter.id,
+        id: letter.id.clone(),
         seq: letter.seq,
-        family: &letter.family,
+        family: letter.family.clone(),
         class: letter.dead_class,
-        cause: &letter.cause,
-        last_error: letter.last_error.as_deref(),
+        cause: letter.cause.clone(),
+        last_error: letter.last_error.clone(),
         attempt_count: letter.attempt_count,
         since: time(letter.updated_at),
     }
@@ -216,13 +211,13 @@ impl RetryArguments {
     }
 }
 
-pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<RetriedMails, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
     let mut arguments: RetryArguments = context.request.json_body()?;
     let note = note(arguments.note.take())?;
     let Some(selection) = arguments.selection() else {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send seq, or 1 to 100 ids, or at least one of class, family and limit (1 to 100), with after if need be.",
         ));
@@ -256,7 +251,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
             let ids = chosen.into_iter().map(|Chosen { id, .. }| id).collect();
             let chosen_by =
                 lists::selection(json!({ "class": class, "family": family, "limit": limit, "after": after }));
-            (None, ids, Some(next), Some(chosen_by))
+            (None, ids, Some(OrNull(next)), Some(chosen_by))
         }
     };
     let attribution = Attribution {
@@ -268,7 +263,7 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
     let mut items: Vec<_> = retried.iter().map(item).collect();
     let missing = |id: &&&str| !retried.iter().any(|row| row.id == **id);
     items.extend(ids.iter().filter(missing).map(|id| RetriedMail {
-        id: Some(id),
+        id: Some((*id).to_owned()),
         ..NOT_FOUND
     }));
     if let Some(seq) = seq
@@ -279,13 +274,13 @@ pub(crate) async fn retry_dead<W: World>(context: Context<'_, W>) -> Result<Resp
             ..NOT_FOUND
         });
     }
-    Ok(Response::json(200, RetriedMails { items, next }))
+    Ok(RetriedMails { items, next })
 }
 
 /// What became of one row.
-pub(crate) fn item(row: &Retried) -> RetriedMail<'_> {
+pub(crate) fn item(row: &Retried) -> RetriedMail {
     RetriedMail {
-        id: Some(&row.id),
+        id: Some(row.id.clone()),
         seq: Some(row.seq),
         result: row.result,
         why: Some(row.why),
@@ -296,9 +291,9 @@ pub(crate) fn item(row: &Retried) -> RetriedMail<'_> {
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(untagged)]
-pub(crate) enum Queue<'a> {
-    Main(MainQueue<'a>),
-    DeadLetter(DeadLetterQueue<'a>),
+pub(crate) enum Queue {
+    Main(MainQueue),
+    DeadLetter(DeadLetterQueue),
 }
 
 answers! {
@@ -313,10 +308,10 @@ answers! {
     }
 
     /// The queue of the mails, with the role `main`.
-    struct MainQueue<'a> {
-        name: &'a str,
+    struct MainQueue {
+        name: String,
         role: &'static str,
-        dead_letter_queue: &'a str,
+        dead_letter_queue: String,
         lease_ms: u64,
         rows_per_invocation: usize,
         calls_at_once: usize,
@@ -326,14 +321,14 @@ answers! {
     }
 
     /// The queue with the role `dead_letter`.
-    struct DeadLetterQueue<'a> {
-        name: &'a str,
+    struct DeadLetterQueue {
+        name: String,
         role: &'static str,
     }
 
     /// The mails of one family that are ready.
-    struct FamilyStats<'a> {
-        family: &'a str,
+    struct FamilyStats {
+        family: String,
         ready: i64,
         pending_age_ms: Option<u64>,
     }
@@ -345,7 +340,7 @@ answers! {
     }
 
     /// The figures of the main queue.
-    struct QueueStats<'a> {
+    struct QueueStats {
         ready: i64,
         in_flight: i64,
         delayed: i64,
@@ -356,7 +351,7 @@ answers! {
         receipts_waiting: i64,
         suppressed: i64,
         pending_age_ms: Option<u64>,
-        families: Vec<FamilyStats<'a>>,
+        families: Vec<FamilyStats>,
         /// Where counting stops.
         counted_to: i64,
         /// Whether a count has stopped there.
@@ -364,30 +359,30 @@ answers! {
     }
 
     /// A mail that cannot go on by itself.
-    struct DeadMail<'a> {
-        id: &'a str,
+    struct DeadMail {
+        id: String,
         seq: i64,
-        family: &'a str,
+        family: String,
         class: DeadClass,
-        cause: &'a str,
-        last_error: Option<&'a str>,
+        cause: String,
+        last_error: Option<String>,
         attempt_count: u32,
         since: Time,
     }
 
     /// What became of one dead letter.
-    struct RetriedMail<'a> {
-        id: Option<&'a str>,
+    struct RetriedMail {
+        id: Option<String>,
         seq: Option<i64>,
         result: &'static str,
         why: Option<&'static str>,
     }
 
     /// What became of the dead letters that were chosen.
-    struct RetriedMails<'a> {
-        items: Vec<RetriedMail<'a>>,
+    struct RetriedMails {
+        items: Vec<RetriedMail>,
         /// Only for a choice by class, family or limit: send it as `after` to go on.
         #[serde(skip_serializing_if = "Option::is_none")]
-        next: Option<Option<i64>>,
+        next: Option<OrNull<i64>>,
     }
 }

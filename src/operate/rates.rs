@@ -6,7 +6,6 @@ use super::handler::{Context, Failure};
 use crate::db::watch::rates::of_days;
 use crate::http::answers::answers;
 use crate::http::lists::refuse_unknown_family;
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, first_day};
 use crate::mail::time::Millis;
@@ -20,13 +19,13 @@ pub(crate) const DAYS_MAX: i64 = 366;
 type ByDay = BTreeMap<i64, Counts>;
 
 /// Answers with the rates.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Rates, Failure> {
     let Context {
         world, config, request, ..
     } = context;
     let days = request.parameter("days").map_or(Ok(DAYS_DEFAULT), |text| text.parse());
     let Some(days) = days.ok().filter(|days| (1..=DAYS_MAX).contains(days)) else {
-        return Ok(Response::problem(RefusalCode::QueryInvalid, "Send days as 1 to 366."));
+        return Err(Failure::refused(RefusalCode::QueryInvalid, "Send days as 1 to 366."));
     };
     let family = request.parameter("family");
     let is_meant = |name: &str| family.as_deref().is_none_or(|family| family == name);
@@ -34,9 +33,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let (first, today) = (first_day(now, days), first_day(now, 1));
     let mut rows = of_days(world.database(), first, today).await?;
     rows.retain(|row| is_meant(&row.family));
-    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), !rows.is_empty()) {
-        return Ok(refusal);
-    }
+    refuse_unknown_family(config, family.as_deref(), rows.len())?;
     let known = config.policy.families().filter(|known| is_meant(known.name));
     let mut families: BTreeMap<&str, ByDay> = known.map(|known| (known.name, ByDay::new())).collect();
     let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).collect();
@@ -45,25 +42,22 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             by_day.entry(row.day).or_default().add(&row.counts);
         }
     }
-    let of_family = |(family, by_day)| FamilyRates {
-        family,
+    let of_family = |(family, by_day): (&str, ByDay)| FamilyRates {
+        family: family.to_owned(),
         period: period(&by_day),
     };
-    Ok(Response::json(
-        200,
-        Rates {
-            from: date(first),
-            until: date(today),
-            items: families.into_iter().map(of_family).collect(),
-            total: period(&total),
-            limits: RateLimits {
-                bounce_percent: as_percent(BOUNCES.per_10000),
-                complaint_percent: as_percent(COMPLAINTS.per_10000),
-                bounce_alarm_percent: as_percent(BOUNCES.alarm_per_10000),
-                complaint_alarm_percent: as_percent(COMPLAINTS.alarm_per_10000),
-            },
+    Ok(Rates {
+        from: date(first),
+        until: date(today),
+        items: families.into_iter().map(of_family).collect(),
+        total: period(&total),
+        limits: RateLimits {
+            bounce_percent: as_percent(BOUNCES.per_10000),
+            complaint_percent: as_percent(COMPLAINTS.per_10000),
+            bounce_alarm_percent: as_percent(BOUNCES.alarm_per_10000),
+            complaint_alarm_percent: as_percent(COMPLAINTS.alarm_per_10000),
         },
-    ))
+    })
 }
 
 fn period(by_day: &ByDay) -> PeriodRates {
@@ -138,8 +132,8 @@ answers! {
     }
 
     /// One family's counts. Days without mails are left out.
-    struct FamilyRates<'a> {
-        family: &'a str,
+    struct FamilyRates {
+        family: String,
         #[serde(flatten)]
         period: PeriodRates,
     }
@@ -153,10 +147,10 @@ answers! {
     }
 
     /// What became of the mails of some days, today included.
-    struct Rates<'a> {
+    struct Rates {
         from: String,
         until: String,
-        items: Vec<FamilyRates<'a>>,
+        items: Vec<FamilyRates>,
         total: PeriodRates,
         limits: RateLimits,
     }

@@ -4,25 +4,24 @@ use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::extras::replays::{Totals, latest, totals};
 use crate::http::answers::{Items, Time, answers};
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::ports::World;
 
-pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn list<W: World>(Context { world, .. }: Context<'_, W>) -> Result<Items<ListedReplay>, Failure> {
     let latest = latest(world.database()).await?;
     let items = latest
         .iter()
         .map(|totals| ListedReplay {
-            batch: &totals.batch,
+            batch: totals.batch.clone(),
             totals: figures(totals),
         })
         .collect();
-    Ok(Response::json(200, Items { items }))
+    Ok(Items { items })
 }
 
-fn figures(totals: &Totals) -> ReplayTotals<'_> {
+fn figures(totals: &Totals) -> ReplayTotals {
     ReplayTotals {
-        mode: &totals.mode,
+        mode: totals.mode.clone(),
         requests: totals.requests,
         new: totals.fresh,
         known: totals.known,
@@ -32,25 +31,28 @@ fn figures(totals: &Totals) -> ReplayTotals<'_> {
     }
 }
 
-pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ReplaySummary, Failure> {
     let Context {
         world, value: batch, ..
     } = context;
     let totals = totals(world.database(), batch).await?;
     let modes: Vec<_> = totals.iter().map(figures).collect();
     if modes.is_empty() {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::NoSuchReplay,
             "No replay of this name was recorded.",
         ));
     }
-    Ok(Response::json(200, ReplaySummary { batch, modes }))
+    Ok(ReplaySummary {
+        batch: batch.to_owned(),
+        modes,
+    })
 }
 
 answers! {
     /// What the requests of a replay in one mode came to.
-    struct ReplayTotals<'a> {
-        mode: &'a str,
+    struct ReplayTotals {
+        mode: String,
         requests: i64,
         new: i64,
         known: i64,
@@ -60,15 +62,15 @@ answers! {
     }
 
     /// One replay in one mode.
-    struct ListedReplay<'a> {
-        batch: &'a str,
+    struct ListedReplay {
+        batch: String,
         #[serde(flatten)]
-        totals: ReplayTotals<'a>,
+        totals: ReplayTotals,
     }
 
     /// What a replay came to.
-    struct ReplaySummary<'a> {
-        batch: &'a str,
-        modes: Vec<ReplayTotals<'a>>,
+    struct ReplaySummary {
+        batch: String,
+        modes: Vec<ReplayTotals>,
     }
 }

@@ -6,17 +6,10 @@ use super::handler::{Context, Failure};
 use crate::db::operate::reveal::{reveal, reveal_mails};
 use crate::http::answers::{Items, answers};
 use crate::http::lists::note;
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::pipeline::view::MailView;
 use crate::ports::{Clock as _, World};
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(super) struct RevealArguments {
-    pub(super) note: Option<String>,
-}
 
 /// The most mails of one request: a page of any list.
 const IDS_MAX: usize = 100;
@@ -29,52 +22,33 @@ struct ListArguments {
 }
 
 /// Logs the access, and answers with the recipient.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
-    let Context {
-        world,
-        config,
-        value: id,
-        ..
-    } = context;
-    let arguments: RevealArguments = context.request.json_body()?;
-    let note = note(arguments.note)?;
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Revealed, Failure> {
+    let (world, config, id) = (context.world, context.config, context.value);
+    let note = note(context.only_note()?)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let mail = reveal(world.database(), id, &attribution).await?;
-    Ok(match mail.as_ref().map(|mail| MailView::of(mail, config)) {
-        Some(Some(view)) => {
-            let line = |mailboxes: Vec<String>| Some(mailboxes.join(", ")).filter(|text| !text.is_empty());
-            let ([to, cc, bcc], left_out) = (view.mailboxes().map(line), line(view.left_out()));
-            Response::json(
-                200,
-                Revealed {
-                    id,
-                    to,
-                    cc,
-                    bcc,
-                    left_out,
-                },
-            )
-        }
-        Some(None) => Response::problem(
-            RefusalCode::LetterUnreadable,
-            "The stored letter is not what it should be.",
-        ),
-        None => Response::problem(
-            RefusalCode::NoSuchLetter,
-            "There is no letter of such an intent, or it was removed after the retention.",
-        ),
+    let gone = "There is no letter of such an intent, or it was removed after the retention.";
+    let mail = mail.ok_or_else(|| Failure::refused(RefusalCode::NoSuchLetter, gone))?;
+    let unreadable = "The stored letter is not what it should be.";
+    let view =
+        MailView::of(&mail, config).ok_or_else(|| Failure::refused(RefusalCode::LetterUnreadable, unreadable))?;
+    let line = |mailboxes: Vec<String>| Some(mailboxes.join(", ")).filter(|text| !text.is_empty());
+    let ([to, cc, bcc], left_out) = (view.mailboxes().map(line), line(view.left_out()));
+    Ok(Revealed {
+        id: id.to_owned(),
+        to,
+        cc,
+        bcc,
+        left_out,
     })
 }
 
 /// Logs the access once, and answers with the recipients and the subject of each mail.
-pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Items<RevealedMail>, Failure> {
     let Context { world, config, .. } = context;
     let ListArguments { ids, note: text } = context.request.json_body()?;
     if !(1..=IDS_MAX).contains(&ids.len()) || !ids.iter().all(|id| is_outbox_id(id)) {
-        return Ok(Response::problem(
-            RefusalCode::IdsInvalid,
-            "Send 1 to 100 ids of mails.",
-        ));
+        return Err(Failure::refused(RefusalCode::IdsInvalid, "Send 1 to 100 ids of mails."));
     }
     let note = note(text)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
@@ -84,19 +58,19 @@ pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Response, 
         let [to, ..] = view.as_ref().map(MailView::mailboxes).unwrap_or_default();
         let is_cut = row.is_cut == Some(true);
         RevealedMail {
-            id: &row.mail.id,
+            id: row.mail.id.clone(),
             to,
             left_out: view.iter().flat_map(MailView::left_out).collect(),
             subject: view.and_then(|view| if is_cut { view.own_subject() } else { view.subject() }),
         }
     });
-    Ok(Response::json(200, Items { items: items.collect() }))
+    Ok(Items { items: items.collect() })
 }
 
 answers! {
     /// Who a mail is for and what it is about. Both are empty once its text is gone.
-    struct RevealedMail<'a> {
-        id: &'a str,
+    struct RevealedMail {
+        id: String,
         to: Vec<String>,
         /// Those whom the app named, and to whom it was not sent.
         #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -106,8 +80,8 @@ answers! {
     }
 
     /// Who a mail is for. As in a header, several mailboxes are separated by commas.
-    struct Revealed<'a> {
-        id: &'a str,
+    struct Revealed {
+        id: String,
         #[serde(skip_serializing_if = "Option::is_none")]
         to: Option<String>,
         #[serde(skip_serializing_if = "Option::is_none")]

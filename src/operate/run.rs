@@ -3,19 +3,45 @@
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
+use super::cancel;
+use super::catalogue::{Answer, Call, DRY_RUN, Effect, Method, Operation, handle};
+use super::dry_run::{OperationWorld, options};
+use super::failure::{database_failed, operation_failed};
+use super::handler::{Context, Done, Failure};
+use super::story::{no_such_intent, story};
 use crate::config::Config;
 use crate::db::intake::origin::origin;
 use crate::http::auth::Operator;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::json;
-use crate::operate::cancel;
-use crate::operate::catalogue::{Call, Effect, Method, Operation, handle};
-use crate::operate::dry_run::{OperationWorld, dry_run_answer, options};
-use crate::operate::failure::{database_failed, operation_failed};
-use crate::operate::handler::{Context, Failure};
-use crate::operate::story::{no_such_intent, story};
 use crate::ports::World;
+
+/// What an operation came to, or its refusal.
+pub(crate) type Outcome = Result<Done<Answer>, Response>;
+
+impl Done<Answer> {
+    /// The answer as JSON, in which it leaves the process.
+    pub(crate) fn response(&self) -> Response {
+        let mut response = Response::json(self.status, &self.answer);
+        if let (true, Value::Object(members)) = (self.is_dry_run, &mut response.body) {
+            members.insert(DRY_RUN.to_owned(), true.into());
+        }
+        Response {
+            to_publish: self.to_publish.clone(),
+            sweeps: self.sweeps,
+            ..response
+        }
+    }
+}
+
+/// The response to an operator.
+pub(crate) fn respond(outcome: Outcome) -> Response {
+    outcome.map_or_else(
+        |refusal| refusal,
+        |done| done.response().with_header("cache-control", "no-store"),
+    )
+}
 
 /// Runs an operation for a producer, who may read a mail's history and cancel a mail.
 pub(crate) async fn for_producer<W: World>(
@@ -31,8 +57,8 @@ pub(crate) async fn for_producer<W: World>(
         return Ok(no_such_intent());
     }
     match operation.name {
-        "intent" => Ok(story(world, id).await?),
-        "cancel" => cancel_for_producer(world, request, id).await,
+        "intent" => Ok(Response::json(200, story(world, id).await?)),
+        "cancel" => cancel_for_producer(world, request, operation, id).await,
         _ => Ok(Response::no_such_endpoint()),
     }
 }
@@ -43,7 +69,12 @@ pub(crate) async fn for_producer<W: World>(
 struct NoArguments {}
 
 /// Cancels a mail for its producer, who may ask for a dry run as an operator may.
-async fn cancel_for_producer<W: World>(world: &W, request: &Request<'_>, id: &str) -> Result<Response, Failure> {
+async fn cancel_for_producer<W: World>(
+    world: &W,
+    request: &Request<'_>,
+    operation: &Operation,
+    id: &str,
+) -> Result<Response, Failure> {
     let mut options = options(request)?;
     // The prefix keeps the operation ids of producers and operators from colliding.
     options.id = options.id.map(|id| format!("producer {id}"));
@@ -62,14 +93,16 @@ async fn cancel_for_producer<W: World>(world: &W, request: &Request<'_>, id: &st
             ));
         }
     }
-    let operation_world = OperationWorld::new(world, &options, true);
-    let done = cancel::cancel(&operation_world, id, None).await;
-    let answer = done.unwrap_or_else(|error| operation_failed(&operation_world, &options, &error));
-    Ok(if options.dry { dry_run_answer(answer) } else { answer })
+    let operation_world = OperationWorld::new(world, &options, operation);
+    match cancel::cancel(&operation_world, id, None).await {
+        Ok(canceled) => Ok(options.finish(Answer::Cancel(canceled).into()).response()),
+        Err(Failure::Database(error)) => Ok(operation_failed(&operation_world, &options, &error)),
+        Err(refusal) => Err(refusal),
+    }
 }
 
 /// Runs an operation for the dashboard or `/mcp`.
-pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Response {
+pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Operator, call: &Call) -> Outcome {
     let request = Request {
         method: call.method.as_str(),
         path: &call.path,
@@ -80,7 +113,7 @@ pub(crate) async fn run_call<W: World>(world: &W, config: &Config, operator: &Op
     };
     match Operation::at(request.method, request.path) {
         Some((operation, value)) => operate(world, config, &request, operator, operation, value).await,
-        None => Response::no_such_endpoint(),
+        None => Err(Response::no_such_endpoint()),
     }
 }
 
@@ -92,16 +125,16 @@ pub(crate) async fn operate<W: World>(
     operator: &Operator,
     operation: &Operation,
     value: &str,
-) -> Response {
-    let options = match options(request) {
-        Ok(options) => options,
-        Err(refusal) => return refusal,
-    };
+) -> Outcome {
+    let options = options(request)?;
     if options.dry && operation.effect == Effect::Reveals {
         // Revealed data cannot be rolled back, so its line in the operator log must not be either.
-        return Response::problem(RefusalCode::OrderInvalid, "To reveal has no dry run.");
+        return Err(Response::problem(
+            RefusalCode::OrderInvalid,
+            "To reveal has no dry run.",
+        ));
     }
-    let operation_world = OperationWorld::new(world, &options, operation.is_one_write);
+    let operation_world = OperationWorld::new(world, &options, operation);
     let context = Context {
         world: &operation_world,
         config,
@@ -113,12 +146,12 @@ pub(crate) async fn operate<W: World>(
         value,
         order_id: options.id.as_deref(),
     };
-    let answer = match handle(operation, context).await {
-        Ok(answer) | Err(Failure::Refused(answer)) => answer.with_header("cache-control", "no-store"),
-        Err(Failure::Database(error)) if operation.method == Method::Post => {
+    let done = handle(operation, context).await.map_err(|failure| match failure {
+        Failure::Refused(refusal) => refusal.with_header("cache-control", "no-store"),
+        Failure::Database(error) if operation.method == Method::Post => {
             operation_failed(&operation_world, &options, &error)
         }
-        Err(Failure::Database(error)) => database_failed(world, &error),
-    };
-    if options.dry { dry_run_answer(answer) } else { answer }
+        Failure::Database(error) => database_failed(world, &error),
+    })?;
+    Ok(options.finish(done))
 }

@@ -41,14 +41,14 @@ struct SearchArguments {
 }
 
 /// Answers with a page of mails.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
     let page = Page::new(arguments.limit, arguments.after.clone())?;
     let filter = filter(&arguments, &page)?;
     let text = arguments.q.as_deref().unwrap_or_default().trim();
     if text.len() > KEY_TEXT_BYTES_MAX {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::QueryInvalid,
             "Send q with at most 2048 bytes.",
         ));
@@ -68,22 +68,17 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         };
         (find(world.database(), &sought, filter).await?, None)
     };
-    if let Some(refusal) = refuse_unknown_family(config, filter.family, !rows.is_empty()) {
-        return Ok(refusal);
-    }
+    refuse_unknown_family(config, filter.family, rows.len())?;
     let has_more = rows.len() > page.limit;
     rows.truncate(page.limit);
     let next = rows.last().filter(|_| has_more).map(|last| last.seq).or(rest);
     let items = rows.iter().map(|row| shown(row, hash.as_deref()));
     let items = items.filter(|mail| filter.state.is_none_or(|state| state == mail.state));
-    Ok(Response::json(
-        200,
-        FoundMails {
-            items: items.collect(),
-            next: next.map(|seq| seq.to_string()),
-            recipient_hash: hash,
-        },
-    ))
+    Ok(FoundMails {
+        items: items.collect(),
+        next: next.map(|seq| seq.to_string()),
+        recipient_hash: hash,
+    })
 }
 
 fn filter<'a>(arguments: &'a SearchArguments, page: &Page) -> Result<Filter<'a>, Response> {
@@ -180,44 +175,45 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
 }
 
 /// A mail as it stands for the person who was sought, if one was.
-fn shown<'a>(row: &'a FoundRow, hash: Option<&str>) -> FoundMail<'a> {
+fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
     let reached = row.reach.of(hash);
     FoundMail {
-        id: &row.id,
+        id: row.id.clone(),
         seq: row.seq,
-        family: &row.family,
+        family: row.family.clone(),
         state: reached.state(),
         status: reached.status,
-        cause: reached.cause(&row.cause),
+        cause: reached.cause(&row.cause).to_owned(),
         delivery: reached.delivery.map(EventKind::as_str),
         unclear: reached.is_unclear,
         created_at: time(row.created_at),
         settled_at: row.settled_at.map(time),
-        resend_of: row.resend_of.as_deref(),
+        resend_of: row.resend_of.clone(),
     }
 }
 
 answers! {
     /// A mail that a search has found. If `q` names a recipient, its state is what is known of them.
-    struct FoundMail<'a> {
-        id: &'a str,
+    struct FoundMail {
+        id: String,
         seq: i64,
-        family: &'a str,
+        family: String,
         /// One word for `status` and `delivery` together.
-        state: &'a str,
+        state: &'static str,
         status: Status,
-        cause: &'a str,
-        delivery: Option<&'a str>,
+        cause: String,
+        delivery: Option<&'static str>,
         /// Whether a bounce, a complaint or the provider's suppression is not known to be somebody else's.
         unclear: bool,
         created_at: Time,
         settled_at: Option<Time>,
-        resend_of: Option<&'a str>,
+        resend_of: Option<String>,
     }
 
     /// One page of a search, the newest mail first.
-    struct FoundMails<'a> {
-        items: Vec<FoundMail<'a>>,
+    #[derive(Default)]
+    struct FoundMails {
+        items: Vec<FoundMail>,
         /// Send it as `after` for the next page; null on the last one. Even an empty page may have one.
         next: Option<String>,
         /// If `q` names a recipient: the hash, which finds the same mails and names nobody.

@@ -3,7 +3,7 @@
 
 use serde::Deserialize;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Done, Failure};
 use super::story::{intent_id, no_such_intent};
 use crate::config::Config;
 use crate::db::intake::record::NewIntent;
@@ -85,7 +85,7 @@ struct SendAgainArguments {
 }
 
 /// Sends a mail again.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<NewCopy>, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let arguments: SendAgainArguments = context.request.json_body()?;
@@ -96,12 +96,21 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
             "Send one address as to, or leave it out for the same recipients.",
         )
     })?;
-    let Some((first, copies)) = original(world.database(), id).await? else {
-        return Ok(no_such_intent());
-    };
-    let refused = |(code, detail): Obstacle| -> Response {
+    let (first, copies) = original(world.database(), id).await?.ok_or_else(no_such_intent)?;
+    let refused = |(code, detail): Obstacle| -> Failure {
         let problem = ProblemDocument::new(code, detail);
         problem.of_mail(first.status, &first.cause).into()
+    };
+    let new_copy = |named: Option<(String, i64)>, status| {
+        let (new_id, seq) = named.unzip();
+        NewCopy {
+            id: new_id,
+            seq,
+            status,
+            duplicate: false,
+            resend_of: id.to_owned(),
+            replaces_dead_letter: first.status == Status::DeadLetter || Cause::ReplacedByCopy == first.cause.as_str(),
+        }
     };
     let order = context
         .order_id
@@ -111,18 +120,17 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let hash = to.as_ref().map(|to| recipient_hash(&config.recipient_secret, to));
     if let Some(copy) = copy_with(&identity, &first, &copies, config) {
         if copy.recipient_hash != *hash.as_ref().unwrap_or(&first.recipient_hash) {
-            return Ok(refused(OTHER_ADDRESS));
+            return Err(refused(OTHER_ADDRESS));
         }
-        return Ok(Response::json(
-            200,
-            sent_again((id, &first), Some((&copy.id, copy.seq)), copy.status, true),
-        ));
+        let mut known = new_copy(Some((copy.id.clone(), copy.seq)), copy.status);
+        known.duplicate = true;
+        return Ok(known.into());
     }
     let now = world.clock().now();
     let (family, mut letter) = sendable(world, config, &first, now).map_err(refused)?;
     let is_other = to.is_some_and(|to| readdress(&mut letter, to));
     if is_other && !letter.secret.is_empty() {
-        return Ok(refused(HAS_SECRET));
+        return Err(refused(HAS_SECRET));
     }
     let new = new_row(
         world,
@@ -134,19 +142,20 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     let result = if is_other { "other_address" } else { "same_address" };
     let attribution = context.operator.attribution(note.as_deref(), now);
     let recorded = match record_copy(world.database(), (id, first.status), &new, result, &attribution).await {
-        Err(error) if error.refused_by() == Some(AS_IT_WAS_READ) => return Ok(refused(CHANGED)),
-        Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Ok(refused(REPLACED)),
-        Err(error) if error.refused_by() == Some(LETTER_THERE) => return Ok(refused(GONE)),
-        Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Ok(refused(SUPPRESSED)),
+        Err(error) if error.refused_by() == Some(AS_IT_WAS_READ) => return Err(refused(CHANGED)),
+        Err(error) if error.refused_by() == Some(ONE_COPY_EACH) => return Err(refused(REPLACED)),
+        Err(error) if error.refused_by() == Some(LETTER_THERE) => return Err(refused(GONE)),
+        Err(error) if error.refused_by() == Some(NOT_SUPPRESSED) => return Err(refused(SUPPRESSED)),
         other => other?,
     };
     let new = [new];
     let accepted = build_answer(&new, &new, &[0], &recorded, config, now).ok_or(DatabaseError::Shape)?;
     let mail = accepted.receipts.first().ok_or(DatabaseError::Shape)?;
-    let named = (!world.is_dry_run()).then_some((mail.id.as_str(), mail.seq));
-    Ok(Response {
+    let named = (!world.is_dry_run()).then(|| (mail.id.clone(), mail.seq));
+    Ok(Done {
+        status: 202,
         to_publish: accepted.to_publish,
-        ..Response::json(202, sent_again((id, &first), named, mail.status, false))
+        ..new_copy(named, mail.status).into()
     })
 }
 
@@ -247,34 +256,17 @@ fn new_row<W: World>(
     })
 }
 
-fn sent_again<'a>(
-    (first_id, first): (&'a str, &Original),
-    new: Option<(&'a str, i64)>,
-    status: Status,
-    duplicate: bool,
-) -> NewCopy<'a> {
-    let (id, seq) = new.unzip();
-    NewCopy {
-        id,
-        seq,
-        status,
-        duplicate,
-        resend_of: first_id,
-        replaces_dead_letter: first.status == Status::DeadLetter || Cause::ReplacedByCopy == first.cause.as_str(),
-    }
-}
-
 answers! {
     /// The mail that repeats another.
-    struct NewCopy<'a> {
+    struct NewCopy {
         /// Null in a dry run.
-        id: Option<&'a str>,
+        id: Option<String>,
         seq: Option<i64>,
         status: Status,
         /// Whether an earlier request with this `orderId` has recorded it.
         duplicate: bool,
         /// The first mail.
-        resend_of: &'a str,
+        resend_of: String,
         /// Whether the first mail was a dead letter. It is canceled then, and cannot be retried any more.
         replaces_dead_letter: bool,
     }

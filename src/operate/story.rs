@@ -10,7 +10,6 @@ use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
-use crate::ports::database::DatabaseError;
 
 /// Checks that an outside text can be an intent's id.
 ///
@@ -30,25 +29,23 @@ pub(crate) fn no_such_intent() -> Response {
 }
 
 /// Answers an operator.
-pub(crate) async fn answer<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Response, Failure> {
-    Ok(story(world, intent_id(value)?).await?)
+pub(crate) async fn answer<W: World>(Context { world, value, .. }: Context<'_, W>) -> Result<Story, Failure> {
+    story(world, intent_id(value)?).await
 }
 
 /// Answers with a mail's state, attempts, state changes and receipts.
-pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Response, DatabaseError> {
-    let Some(story) = inspect::story(world.database(), id).await? else {
-        return Ok(no_such_intent());
-    };
+pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failure> {
+    let story = inspect::story(world.database(), id).await?.ok_or_else(no_such_intent)?;
     let attempts: Vec<_> = story
         .attempts
         .iter()
         .map(|attempt| Attempt {
-            id: &attempt.id,
+            id: attempt.id.clone(),
             opened_at: time(attempt.opened_at),
             closed_at: attempt.closed_at.map(time),
             outcome: attempt.outcome,
             http_status: attempt.http_status,
-            code: attempt.error.as_deref(),
+            code: attempt.error.clone(),
         })
         .collect();
     let events: Vec<_> = story
@@ -57,116 +54,113 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Response, Dat
         .map(|event| StateChange {
             from: event.from_status,
             to: event.to_status,
-            cause: &event.cause,
+            cause: event.cause.clone(),
             at: time(event.at),
-            replay_batch: event.replay_batch.as_deref(),
+            replay_batch: event.replay_batch.clone(),
         })
         .collect();
     let receipts: Vec<_> = story
         .receipts
         .iter()
         .map(|receipt| Receipt {
-            news: &receipt.news,
-            detail: receipt.detail.as_deref(),
+            news: receipt.news.clone(),
+            detail: receipt.detail.clone(),
             at: time(receipt.at),
             received_at: time(receipt.received_at),
             recipient_unclear: receipt.recipient_unclear,
         })
         .collect();
     let row = story.intent;
-    Ok(Response::json(
-        200,
-        Story {
-            id: &row.id,
-            seq: row.seq,
-            family: &row.family,
-            revision: row.revision,
-            app: row.app.as_deref(),
-            recipients: row.recipients,
-            recipients_left_out: row.recipients_left_out,
-            status: row.status,
-            cause: &row.cause,
-            dead_letter_class: row.dead_class.as_deref(),
-            delivery: row.delivery.as_deref(),
-            delivery_at: row.delivery_at.map(time),
-            delivery_detail: row.delivery_detail.as_deref(),
-            resend: row.resend,
-            resend_of: row.resend_of.as_deref(),
-            replay_batch: row.replay_batch.as_deref(),
-            batch_id: row.batch_id.as_deref(),
-            resolved_at: row.resolved_at.map(time),
-            attempt_count: row.attempt_count,
-            claim_count: row.claim_count,
-            publish_count: row.publish_count,
-            next_attempt_at: row.next_attempt_at.map(time),
-            not_before: row.not_before.map(time),
-            not_after: row.not_after.map(time),
-            provider_message_id: row.provider_message_id.as_deref(),
-            last_error: row.last_error.as_deref(),
-            created_at: time(row.created_at),
-            updated_at: time(row.updated_at),
-            settled_at: row.settled_at.map(time),
-            attempts,
-            events,
-            receipts,
-        },
-    ))
+    Ok(Story {
+        id: row.id,
+        seq: row.seq,
+        family: row.family,
+        revision: row.revision,
+        app: row.app,
+        recipients: row.recipients,
+        recipients_left_out: row.recipients_left_out,
+        status: row.status,
+        cause: row.cause,
+        dead_letter_class: row.dead_class,
+        delivery: row.delivery,
+        delivery_at: row.delivery_at.map(time),
+        delivery_detail: row.delivery_detail,
+        resend: row.resend,
+        resend_of: row.resend_of,
+        replay_batch: row.replay_batch,
+        batch_id: row.batch_id,
+        resolved_at: row.resolved_at.map(time),
+        attempt_count: row.attempt_count,
+        claim_count: row.claim_count,
+        publish_count: row.publish_count,
+        next_attempt_at: row.next_attempt_at.map(time),
+        not_before: row.not_before.map(time),
+        not_after: row.not_after.map(time),
+        provider_message_id: row.provider_message_id,
+        last_error: row.last_error,
+        created_at: time(row.created_at),
+        updated_at: time(row.updated_at),
+        settled_at: row.settled_at.map(time),
+        attempts,
+        events,
+        receipts,
+    })
 }
 
 /// A moment as every answer shows it.
 pub(crate) fn time(unix_ms: i64) -> Time {
-    Millis::new(unix_ms).into()
+    Time(Millis::new(unix_ms))
 }
 
 answers! {
     /// One call to the provider.
-    struct Attempt<'a> {
-        id: &'a str,
+    struct Attempt {
+        id: String,
         opened_at: Time,
         closed_at: Option<Time>,
         outcome: Option<Outcome>,
         http_status: Option<u16>,
-        code: Option<&'a str>,
+        code: Option<String>,
     }
 
     /// One change of state.
-    struct StateChange<'a> {
+    struct StateChange {
         from: Option<Status>,
         to: Status,
-        cause: &'a str,
+        cause: String,
         at: Time,
         #[serde(skip_serializing_if = "Option::is_none")]
-        replay_batch: Option<&'a str>,
+        replay_batch: Option<String>,
     }
 
     /// What the provider told of the mail.
-    struct Receipt<'a> {
-        news: &'a str,
-        detail: Option<&'a str>,
+    struct Receipt {
+        news: String,
+        detail: Option<String>,
         at: Time,
         received_at: Time,
         recipient_unclear: bool,
     }
 
     /// An intent's state and history, without personal data.
-    struct Story<'a> {
-        id: &'a str,
+    struct Story {
+        id: String,
         seq: i64,
-        family: &'a str,
+        family: String,
         revision: u32,
-        app: Option<&'a str>,
+        app: Option<String>,
         recipients: usize,
         recipients_left_out: usize,
         status: Status,
-        cause: &'a str,
-        dead_letter_class: Option<&'a str>,
-        delivery: Option<&'a str>,
+        cause: String,
+        dead_letter_class: Option<String>,
+        delivery: Option<String>,
         delivery_at: Option<Time>,
-        delivery_detail: Option<&'a str>,
+        delivery_detail: Option<String>,
         resend: u32,
-        resend_of: Option<&'a str>,
-        replay_batch: Option<&'a str>,
-        batch_id: Option<&'a str>,
+        resend_of: Option<String>,
+        replay_batch: Option<String>,
+        batch_id: Option<String>,
         resolved_at: Option<Time>,
         attempt_count: u32,
         claim_count: u32,
@@ -174,13 +168,13 @@ answers! {
         next_attempt_at: Option<Time>,
         not_before: Option<Time>,
         not_after: Option<Time>,
-        provider_message_id: Option<&'a str>,
-        last_error: Option<&'a str>,
+        provider_message_id: Option<String>,
+        last_error: Option<String>,
         created_at: Time,
         updated_at: Time,
         settled_at: Option<Time>,
-        attempts: Vec<Attempt<'a>>,
-        events: Vec<StateChange<'a>>,
-        receipts: Vec<Receipt<'a>>,
+        attempts: Vec<Attempt>,
+        events: Vec<StateChange>,
+        receipts: Vec<Receipt>,
     }
 }

@@ -8,30 +8,33 @@ use super::story::time;
 use crate::config::Config;
 use crate::db::operate::mails::Latest;
 use crate::db::operate::suppressions::{self, Change, Entry, Lifted, Subject};
-use crate::http::answers::{Time, answers};
+use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, is_sha256, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
+use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
 
 /// Every family.
 const ALL_FAMILIES: &str = "*";
 
-pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn list<W: World>(
+    Context { world, request, .. }: Context<'_, W>,
+) -> Result<Paged<Suppression>, Failure> {
     let page = Page::of(request)?;
     let listed = match request.parameter("all").as_deref() {
         None | Some("false") => suppressions::Listed::InForce,
         Some("true") => suppressions::Listed::All,
-        Some(_) => return Ok(query_invalid()),
+        Some(_) => return Err(query_invalid().into()),
     };
     let after = match page.after.as_deref().map(|cursor| cursor.split_once('.')) {
         None => None,
         Some(Some((recipient_hash, family))) => Some(Subject { recipient_hash, family }),
-        Some(None) => return Ok(query_invalid()),
+        Some(None) => return Err(query_invalid().into()),
     };
     let now = world.clock().now();
     let entries = suppressions::list(world.database(), now, listed, after, page.rows_max()).await?;
@@ -112,7 +115,7 @@ fn recipient_hash_of(config: &Config, address: Option<&str>, hash: Option<&str>)
     }
 }
 
-pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
     let arguments: SuppressArguments = context.request.json_body()?;
@@ -123,14 +126,14 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Respon
     )?;
     let family = arguments.family.as_deref().unwrap_or(ALL_FAMILIES);
     if family != ALL_FAMILIES && config.policy.family(family).is_none() {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::FamilyUnknown,
             "Send a family of this version, or * for all.",
         ));
     }
     let until = arguments.until.as_deref().map(Millis::parse_rfc3339).transpose();
     let Some(until) = until.ok().filter(|until| until.is_none_or(|at| at > now)) else {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::UntilInvalid,
             "Send an RFC 3339 time with an offset that is still to come, or leave until out.",
         ));
@@ -149,10 +152,10 @@ pub(crate) async fn suppress<W: World>(context: Context<'_, W>) -> Result<Respon
         &attribution,
     )
     .await?;
-    Ok(Response::json(200, shown(&entry, now)))
+    Ok(shown(&entry, now))
 }
 
-pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Suppression, Failure> {
     let Context { world, config, .. } = context;
     let now = world.clock().now();
     let arguments: LiftArguments = context.request.json_body()?;
@@ -162,7 +165,7 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
         arguments.recipient_hash.as_deref(),
     )?;
     let Ok(created_at) = arguments.created_at.as_deref().map(Millis::parse_rfc3339).transpose() else {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::CreatedAtInvalid,
             "Send createdAt as the list or the look-up shows it, or leave it out.",
         ));
@@ -174,22 +177,20 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Response, 
         family: arguments.family.as_deref().unwrap_or(ALL_FAMILIES),
     };
     let attribution = context.operator.attribution(note.as_deref(), now);
-    Ok(
-        match suppressions::lift(world.database(), subject, created_at, &attribution).await? {
-            Lifted::Done(entry) => Response::json(200, shown(&entry, now)),
-            Lifted::Changed => Response::problem(
-                RefusalCode::SuppressionChanged,
-                "The suppression is another one than createdAt names. Nothing was lifted; look it up and decide anew.",
-            ),
-            Lifted::NotThere => Response::problem(
-                RefusalCode::NoSuchSuppression,
-                "No suppression of this recipient and family is in force.",
-            ),
-        },
-    )
+    match suppressions::lift(world.database(), subject, created_at, &attribution).await? {
+        Lifted::Done(entry) => Ok(shown(&entry, now)),
+        Lifted::Changed => Err(Failure::refused(
+            RefusalCode::SuppressionChanged,
+            "The suppression is another one than createdAt names. Nothing was lifted; look it up and decide anew.",
+        )),
+        Lifted::NotThere => Err(Failure::refused(
+            RefusalCode::NoSuchSuppression,
+            "No suppression of this recipient and family is in force.",
+        )),
+    }
 }
 
-pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Recipient, Failure> {
     let Context { world, config, .. } = context;
     let arguments: RecipientArguments = context.request.json_body()?;
     let hash = recipient_hash_of(
@@ -199,48 +200,45 @@ pub(crate) async fn look_up<W: World>(context: Context<'_, W>) -> Result<Respons
     )?;
     let now = world.clock().now();
     let (entries, history, mails) = suppressions::look_up(world.database(), &hash).await?;
-    Ok(Response::json(
-        200,
-        Recipient {
-            recipient_hash: &hash,
-            entries: entries.iter().map(|entry| shown(entry, now)).collect(),
-            history: history.iter().map(change).collect(),
-            mails: mails.iter().map(|one| mail(one, &hash)).collect(),
-        },
-    ))
+    Ok(Recipient {
+        recipient_hash: hash.clone(),
+        entries: entries.iter().map(|entry| shown(entry, now)).collect(),
+        history: history.iter().map(change).collect(),
+        mails: mails.iter().map(|one| mail(one, &hash)).collect(),
+    })
 }
 
-fn shown(entry: &Entry, now: Millis) -> Suppression<'_> {
+fn shown(entry: &Entry, now: Millis) -> Suppression {
     Suppression {
-        recipient_hash: &entry.recipient_hash,
-        family: &entry.family,
-        reason: &entry.reason,
+        recipient_hash: entry.recipient_hash.clone(),
+        family: entry.family.clone(),
+        reason: entry.reason.clone(),
         in_force: entry.in_force(now),
         until: entry.until.map(time),
         lifted_at: entry.lifted_at.map(time),
         created_at: time(entry.created_at),
-        outbox_id: entry.outbox_id.as_deref(),
+        outbox_id: entry.outbox_id.clone(),
     }
 }
 
-fn change(change: &Change) -> SuppressionChange<'_> {
+fn change(change: &Change) -> SuppressionChange {
     SuppressionChange {
-        change: &change.change,
-        family: &change.family,
-        reason: &change.reason,
+        change: change.change.clone(),
+        family: change.family.clone(),
+        reason: change.reason.clone(),
         until: change.until.map(time),
-        outbox_id: change.outbox_id.as_deref(),
+        outbox_id: change.outbox_id.clone(),
         at: time(change.at),
     }
 }
 
-fn mail<'a>(mail: &'a Latest, hash: &str) -> RecipientMail<'a> {
+fn mail(mail: &Latest, hash: &str) -> RecipientMail {
     let reached = mail.reach.of(Some(hash));
     RecipientMail {
-        id: &mail.id,
-        family: &mail.family,
-        status: reached.status.as_str(),
-        cause: reached.cause(&mail.cause),
+        id: mail.id.clone(),
+        family: mail.family.clone(),
+        status: reached.status,
+        cause: reached.cause(&mail.cause).to_owned(),
         delivery: reached.delivery.map(EventKind::as_str),
         created_at: time(mail.created_at),
     }
@@ -248,43 +246,42 @@ fn mail<'a>(mail: &'a Latest, hash: &str) -> RecipientMail<'a> {
 
 answers! {
     /// One recipient's suppressions and latest mails.
-    struct Recipient<'a> {
-        recipient_hash: &'a str,
-        entries: Vec<Suppression<'a>>,
-        history: Vec<SuppressionChange<'a>>,
-        mails: Vec<RecipientMail<'a>>,
+    struct Recipient {
+        recipient_hash: String,
+        entries: Vec<Suppression>,
+        history: Vec<SuppressionChange>,
+        mails: Vec<RecipientMail>,
     }
 
     /// A recipient who must not be written to.
-    struct Suppression<'a> {
-        recipient_hash: &'a str,
-        family: &'a str,
-        reason: &'a str,
+    struct Suppression {
+        recipient_hash: String,
+        family: String,
+        reason: String,
         in_force: bool,
         until: Option<Time>,
         lifted_at: Option<Time>,
         created_at: Time,
-        outbox_id: Option<&'a str>,
+        outbox_id: Option<String>,
     }
 
     /// One change of a suppression.
-    struct SuppressionChange<'a> {
-        change: &'a str,
-        family: &'a str,
-        reason: &'a str,
+    struct SuppressionChange {
+        change: String,
+        family: String,
+        reason: String,
         until: Option<Time>,
-        outbox_id: Option<&'a str>,
+        outbox_id: Option<String>,
         at: Time,
     }
 
     /// One mail to a recipient.
-    struct RecipientMail<'a> {
-        id: &'a str,
-        family: &'a str,
-        #[cfg_attr(feature = "schemas", schemars(with = "crate::mail::status::Status"))]
-        status: &'a str,
-        cause: &'a str,
-        delivery: Option<&'a str>,
+    struct RecipientMail {
+        id: String,
+        family: String,
+        status: Status,
+        cause: String,
+        delivery: Option<&'static str>,
         created_at: Time,
     }
 }

@@ -6,7 +6,6 @@ use crate::config::Config;
 use crate::db::operate::inspect::{AttemptRow, Story};
 use crate::db::operate::message::{AppEventRow, Course, course};
 use crate::http::answers::{Time, answers};
-use crate::http::message::Response;
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
@@ -15,17 +14,17 @@ use crate::mail::status::{Standing, Status};
 use crate::ports::World;
 
 /// A step with its time in Unix ms.
-type Timed<'a> = (i64, TimelineStep<'a>);
+type Timed = (i64, TimelineStep);
 
 /// Answers with the timeline.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Timeline, Failure> {
     let course = course(context.world.database(), intent_id(context.value)?).await?;
     let course = course.ok_or_else(no_such_intent)?;
-    Ok(Response::json(200, timeline(&course, context.config)))
+    Ok(timeline(&course, context.config))
 }
 
 /// Puts a mail's attempts, states, receipts and events for the app into one order. Of steps with the same time, the cause comes first.
-pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> {
+pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
     let (story, row) = (&course.story, &course.story.intent);
     let recorded = match &row.resend_of {
         Some(first) => format!("An operator had the mail {first} sent again as this one."),
@@ -49,9 +48,8 @@ pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> 
         )
     }));
     steps.extend(deliveries(story));
-    let has_endpoint = has_endpoint(config, row.app.as_deref(), &row.app_tokens);
     let app_events = course.app_events.iter().rev();
-    steps.extend(app_events.filter_map(|event| app_event(event, has_endpoint)));
+    steps.extend(app_events.filter_map(|event| app_event(event, story, config)));
     steps.extend(course.copies.iter().map(|copy| {
         let text = format!("An operator had it sent again as {}.", copy.id);
         step(copy.created_at, "sent_again", &text, None)
@@ -63,20 +61,20 @@ pub(super) fn timeline<'a>(course: &'a Course, config: &Config) -> Timeline<'a> 
     let mut timeline: Vec<_> = steps.into_iter().map(|(_, step)| step).collect();
     timeline.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
     Timeline {
-        id: &row.id,
-        family: &row.family,
-        state: &row.state,
-        resend_of: row.resend_of.as_deref(),
-        sent_again_as: course.copies.iter().map(|copy| copy.id.as_str()).collect(),
+        id: row.id.clone(),
+        family: row.family.clone(),
+        state: row.state.clone(),
+        resend_of: row.resend_of.clone(),
+        sent_again_as: course.copies.iter().map(|copy| copy.id.clone()).collect(),
         recipients: recipients(&course.reach),
         timeline,
     }
 }
 
-fn recipients(reach: &Reach) -> Vec<RecipientState<'_>> {
+fn recipients(reach: &Reach) -> Vec<RecipientState> {
     let each = reach.each().filter(|_| reach.differs_by_recipient());
     let shown = each.map(|one| RecipientState {
-        recipient_hash: one.hash,
+        recipient_hash: one.hash.to_owned(),
         address: None,
         state: one.state(),
         left_out: one.is_left_out,
@@ -99,17 +97,17 @@ fn has_endpoint(config: &Config, app: Option<&str>, tokens: &[String]) -> bool {
     names.any(|name| Some(name) == app || (name.is_empty() && !is_apart))
 }
 
-fn step<'a>(at: i64, step: &'static str, text: &str, code: Option<&'a str>) -> Timed<'a> {
+fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
     let shown = TimelineStep {
         at: time(at),
         step,
         text: text.to_owned(),
-        code,
+        code: code.map(str::to_owned),
     };
     (at, shown)
 }
 
-fn failed_attempt(attempt: &AttemptRow) -> Option<Timed<'_>> {
+fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
     let text = match attempt.outcome? {
         Outcome::Accepted => return None,
         Outcome::Refused => "The provider refused an attempt to send it.",
@@ -124,7 +122,7 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed<'_>> {
 }
 
 /// The changes of state that matter to a person. Once the retention has taken them, the mail's row still has the last.
-fn states(story: &Story) -> Vec<Timed<'_>> {
+fn states(story: &Story) -> Vec<Timed> {
     let row = &story.intent;
     let is_change = |from, to| from != Some(to) || to == Status::Retry;
     let changes = story
@@ -176,7 +174,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 }
 
 /// What the provider told of the mail. Once the retention has taken the receipts, the mail's row still has their result.
-fn deliveries(story: &Story) -> Vec<Timed<'_>> {
+fn deliveries(story: &Story) -> Vec<Timed> {
     let row = &story.intent;
     let receipts = story.receipts.iter();
     let mut told: Vec<_> = receipts
@@ -228,14 +226,17 @@ fn deliveries(story: &Story) -> Vec<Timed<'_>> {
 }
 
 /// An event for the app, at the time when it was made: when the endpoint took it is not stored.
-fn app_event(event: &AppEventRow, has_endpoint: bool) -> Option<Timed<'_>> {
+fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Timed> {
+    let has_endpoint = has_endpoint(config, story.intent.app.as_deref(), &story.intent.app_tokens);
     let name = AppEventType::of(&event.word, event.is_news)?.as_str();
     let text = match &event.last_error {
         Some(error) if event.is_given_up => {
             format!("The app's endpoint did not accept the event {name} ({error}), and it is not tried again.")
         }
         Some(error) => format!("The app's endpoint has not accepted the event {name} ({error}). It is tried again."),
-        None if !(has_endpoint && event.is_for_webhook) => format!("The app can read the event {name} in its feed."),
+        None if !(has_endpoint && event.is_for_webhook) => {
+            format!("The app can read the event {name} in its feed.")
+        }
         None if event.is_done => format!("The app's endpoint accepted the event {name}."),
         None => format!("The event {name} is on its way to the app's endpoint."),
     };
@@ -244,7 +245,7 @@ fn app_event(event: &AppEventRow, has_endpoint: bool) -> Option<Timed<'_>> {
 
 answers! {
     /// One thing that happened to a mail.
-    struct TimelineStep<'a> {
+    struct TimelineStep {
         at: Time,
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
         /// `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
@@ -252,12 +253,12 @@ answers! {
         /// The same for a person.
         text: String,
         /// The cause, the provider's code, the kind of a bounce, or the type of an event for the app.
-        code: Option<&'a str>,
+        code: Option<String>,
     }
 
     /// What is known of one recipient.
-    struct RecipientState<'a> {
-        recipient_hash: &'a str,
+    struct RecipientState {
+        recipient_hash: String,
         /// Only where the mail's text is shown.
         #[serde(skip_serializing_if = "Option::is_none")]
         address: Option<String>,
@@ -270,17 +271,17 @@ answers! {
     }
 
     /// What happened to a mail, the oldest step first.
-    struct Timeline<'a> {
-        id: &'a str,
-        family: &'a str,
+    struct Timeline {
+        id: String,
+        family: String,
         /// One word for its status and its delivery together.
-        state: &'a str,
+        state: String,
         /// The mail that this one repeats.
-        resend_of: Option<&'a str>,
+        resend_of: Option<String>,
         /// The mails that repeat this one.
-        sent_again_as: Vec<&'a str>,
+        sent_again_as: Vec<String>,
         /// Everybody whom the app named, through `to`, `cc` and `bcc`. Empty if it named one, who was not left out.
-        recipients: Vec<RecipientState<'a>>,
-        timeline: Vec<TimelineStep<'a>>,
+        recipients: Vec<RecipientState>,
+        timeline: Vec<TimelineStep>,
     }
 }

@@ -4,13 +4,12 @@
 use serde::Deserialize;
 use serde_json::json;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Done, Failure};
 use super::queues::is_main;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::try_now::try_now;
 use crate::http::answers::answers;
 use crate::http::lists::{note, refuse_unknown_family, selection};
-use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
 use crate::ports::{Clock as _, World};
@@ -27,7 +26,7 @@ struct TryNowArguments {
 }
 
 /// Makes mails due.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<Woken>, Failure> {
     let Context { world, config, .. } = context;
     is_main(config, context.value)?;
     let TryNowArguments {
@@ -37,7 +36,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
     } = context.request.json_body()?;
     let legal = |ids: &Vec<String>| (1..=IDS_MAX).contains(&ids.len()) && ids.iter().all(|id| is_outbox_id(id));
     if !ids.as_ref().is_none_or(legal) {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send 1 to 100 ids, or a family, or neither for everything that waits for its next try.",
         ));
@@ -49,17 +48,12 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Response
         ..context.operator.attribution(note.as_deref(), world.clock().now())
     };
     let done = try_now(world.database(), family.as_deref(), ids.as_deref(), &attribution).await?;
-    if let Some(refusal) = refuse_unknown_family(config, family.as_deref(), done.woken > 0) {
-        return Ok(refusal);
-    }
-    Ok(Response::json(
-        200,
-        Woken {
-            woken: done.woken,
-            remaining: done.remaining,
-        },
-    )
-    .then_sweep())
+    refuse_unknown_family(config, family.as_deref(), done.woken)?;
+    let answer = Woken {
+        woken: done.woken,
+        remaining: done.remaining,
+    };
+    Ok(Done::from(answer).then_sweep())
 }
 
 answers! {

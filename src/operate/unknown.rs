@@ -4,22 +4,20 @@ use core::time::Duration;
 
 use serde::Deserialize;
 
-use super::handler::{Context, Failure};
+use super::handler::{Context, Done, Failure};
 use super::story::{intent_id, no_such_intent, time};
 use crate::config::Config;
 use crate::db::operate::operator_log::Attribution;
 use crate::db::publish::Haste;
 use crate::db::publish::Reservation;
 use crate::db::receipts::unknown::{self, Account, Resend, UnknownRow, VerdictResult};
-use crate::http::answers::ProblemDocument;
-use crate::http::answers::{Time, answers};
+use crate::http::answers::{Paged, ProblemDocument, Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::{is_message_id, outbox_id};
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
-use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::CONSUMER;
 use crate::ports::{Clock as _, World};
 
@@ -27,43 +25,38 @@ use crate::ports::{Clock as _, World};
 const LOOK_UP_TIME_MAX: Duration = Duration::from_secs(90);
 
 /// Records an operator's verdict on one mail.
-pub(crate) async fn resolve_one<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn resolve_one<W: World>(context: Context<'_, W>) -> Result<Done<Resolved>, Failure> {
     let Context { world, config, .. } = context;
     let id = intent_id(context.value)?;
     let verdict = Verdict::of(context.request)?;
     let attribution = context.operator.attribution(None, world.clock().now());
-    Ok(resolve(world, config, id, &verdict, attribution).await?)
+    resolve(world, config, id, &verdict, attribution).await
 }
 
 /// Looks one mail up at the provider.
-pub(crate) async fn look_up_one<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn look_up_one<W: World>(context: Context<'_, W>) -> Result<LookedUp, Failure> {
     let Context { world, request, .. } = context;
     let id = intent_id(context.value)?;
     if request.body != Some(&[]) {
         request.json_body::<LookUpArguments>()?;
     }
     let attribution = context.operator.attribution(None, world.clock().now());
-    Ok(look_up(world, context.config, id, &attribution).await?)
+    look_up(world, context.config, id, &attribution).await
 }
 
-pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
-    let page = match Page::of(request) {
-        Ok(page) => page,
-        Err(refusal) => return Ok(refusal),
-    };
-    let Some(after) = page.after_seq() else {
-        return Ok(query_invalid());
-    };
-    let rows = unknown::unknown(world.database(), after, page.rows_max()).await?;
+pub(crate) async fn list<W: World>(context: Context<'_, W>) -> Result<Paged<UnknownMail>, Failure> {
+    let page = Page::of(context.request)?;
+    let after = page.after_seq().ok_or_else(query_invalid)?;
+    let rows = unknown::unknown(context.world.database(), after, page.rows_max()).await?;
     Ok(page.answer(&rows, |row| row.seq.to_string(), item))
 }
 
-fn item(row: &UnknownRow) -> UnknownMail<'_> {
+fn item(row: &UnknownRow) -> UnknownMail {
     UnknownMail {
-        id: &row.id,
+        id: row.id.clone(),
         seq: row.seq,
-        family: &row.family,
-        cause: &row.cause,
+        family: row.family.clone(),
+        cause: row.cause.clone(),
         since: time(row.updated_at),
         attempt_count: row.attempt_count,
         doubts: row.doubts,
@@ -73,7 +66,7 @@ fn item(row: &UnknownRow) -> UnknownMail<'_> {
             .look_up_at
             .filter(|_| row.look_ups < look_up::LOOK_UPS_MAX)
             .map(time),
-        resend_of: row.resend_of.as_deref(),
+        resend_of: row.resend_of.clone(),
     }
 }
 
@@ -109,7 +102,7 @@ impl Verdict {
                 "Say in note why you think so. Name nobody.",
             ));
         }
-        let fits = match (verdict.kind(), &verdict.message_id) {
+        let fits = match (verdict.verdict, &verdict.message_id) {
             (VerdictWord::Sent, Some(id)) => is_message_id(id),
             (VerdictWord::NotSent | VerdictWord::SendAgain, None) => true,
             (VerdictWord::Sent, None) | (VerdictWord::NotSent | VerdictWord::SendAgain, Some(_)) => false,
@@ -123,10 +116,6 @@ impl Verdict {
             ))
         }
     }
-
-    const fn kind(&self) -> VerdictWord {
-        self.verdict
-    }
 }
 
 async fn resolve<W: World>(
@@ -135,14 +124,14 @@ async fn resolve<W: World>(
     id: &str,
     verdict: &Verdict,
     attribution: Attribution<'_>,
-) -> Result<Response, DatabaseError> {
+) -> Result<Done<Resolved>, Failure> {
     let database = world.database();
     let attribution = Attribution {
         note: Some(&verdict.note),
         ..attribution
     };
     let message_id = verdict.message_id.as_deref().unwrap_or_default();
-    let (judged, resend) = match verdict.kind() {
+    let (judged, resend) = match verdict.verdict {
         VerdictWord::Sent => {
             let account = Account {
                 provider: config.providers.usual,
@@ -154,103 +143,102 @@ async fn resolve<W: World>(
         VerdictWord::NotSent => (unknown::record_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
             // The resend keeps the prefix of the first row, even if the family's has changed since.
-            let Some((prefix, _)) = id.rsplit_once('_') else {
-                return Ok(no_such_intent());
-            };
+            let (prefix, _) = id.rsplit_once('_').ok_or_else(no_such_intent)?;
             let new_id = outbox_id(prefix, attribution.now, world.random());
             let relay_at = attribution.now.plus(config.timing.pending_grace);
             unknown::record_send_again(database, id, &new_id, relay_at, &attribution).await?
         }
     };
+    let applied = if world.is_dry_run() {
+        Applied::InDryRun
+    } else {
+        Applied::Now
+    };
     match judged {
-        VerdictResult::Done => Ok(done(id, verdict, resend, false, world.is_dry_run())),
+        VerdictResult::Done => Ok(done(id, verdict, resend, applied)),
         VerdictResult::NotUnknown => settled_before(world, id, verdict).await,
-        VerdictResult::MessageIdConflict => Ok(Response::problem(
+        VerdictResult::MessageIdConflict => Err(Failure::refused(
             RefusalCode::MessageIdConflict,
             "Another row has this message id. Nothing was written.",
         )),
-        VerdictResult::ProofExists => Ok(Response::problem(
+        VerdictResult::ProofExists => Err(Failure::refused(
             RefusalCode::ProofExists,
             "The provider has taken a mail of this intent. Nothing was written. Look it up, or judge it sent.",
         )),
-        VerdictResult::CalledOff => Ok(Response::problem(
+        VerdictResult::CalledOff => Err(Failure::refused(
             RefusalCode::CalledOff,
             "This mail was called off while it was in doubt. Nothing was written. Where it must go out after all, its producer sends it with a higher revision.",
         )),
-        VerdictResult::LetterGone => Ok(Response::problem(
+        VerdictResult::LetterGone => Err(Failure::refused(
             RefusalCode::LetterGone,
             "The letter was removed after the retention. Nothing was written; its producer has to record it anew.",
         )),
     }
 }
 
-/// The answer to a verdict that was applied now, or earlier if `duplicate`.
-fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, duplicate: bool, is_dry_run: bool) -> Response {
-    match (verdict.kind(), resend) {
-        (VerdictWord::SendAgain, Some(resend)) => Response {
-            to_publish: if duplicate || resend.publish_count == 0 {
-                Vec::new()
-            } else {
-                vec![Reservation {
-                    id: resend.id.clone(),
-                    publish_count: 1,
-                    claim_count: 0,
-                    due_at: 0,
-                    admitted: false,
-                    haste: Haste::None,
-                }]
-            },
-            ..Response::json(
-                if duplicate { 200 } else { 202 },
-                Resolved::SentAgain(SentAgain {
-                    id: (!is_dry_run).then_some(resend.id.as_str()),
-                    seq: (!is_dry_run).then_some(resend.seq),
-                    status: resend.status,
-                    duplicate,
-                    may_duplicate: true,
-                    resend_of: id,
-                }),
-            )
-        },
-        (VerdictWord::Sent, _) => Response::json(
-            200,
-            Resolved::Closed(Closed {
-                id,
-                status: Status::Sent,
-                message_id: verdict.message_id.as_deref(),
-                duplicate,
-            }),
-        ),
-        (VerdictWord::NotSent | VerdictWord::SendAgain, _) => Response::json(
-            200,
-            Resolved::Closed(Closed {
-                id,
-                status: Status::Failed,
-                message_id: None,
-                duplicate,
-            }),
-        ),
+/// When a verdict was applied.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Applied {
+    Now,
+    InDryRun,
+    Before,
+}
+
+/// The answer to a verdict.
+fn done(id: &str, verdict: &Verdict, resend: Option<Resend>, applied: Applied) -> Done<Resolved> {
+    let duplicate = applied == Applied::Before;
+    let Some(resend) = resend.filter(|_| verdict.verdict == VerdictWord::SendAgain) else {
+        let is_sent = verdict.verdict == VerdictWord::Sent;
+        let closed = Closed {
+            id: id.to_owned(),
+            status: if is_sent { Status::Sent } else { Status::Failed },
+            message_id: verdict.message_id.clone(),
+            duplicate,
+        };
+        return Resolved::Closed(closed).into();
+    };
+    let is_named = applied != Applied::InDryRun;
+    let answer = SentAgain {
+        id: is_named.then(|| resend.id.clone()),
+        seq: is_named.then_some(resend.seq),
+        status: resend.status,
+        duplicate,
+        may_duplicate: true,
+        resend_of: id.to_owned(),
+    };
+    let reservation = (!duplicate && resend.publish_count != 0).then_some(Reservation {
+        id: resend.id,
+        publish_count: 1,
+        claim_count: 0,
+        due_at: 0,
+        admitted: false,
+        haste: Haste::None,
+    });
+    Done {
+        status: if duplicate { 200 } else { 202 },
+        to_publish: reservation.into_iter().collect(),
+        ..Resolved::SentAgain(answer).into()
     }
 }
 
 /// Answers a verdict on a mail that is not unknown. A repeated verdict gets the same answer, and any other is refused.
-async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Response, DatabaseError> {
-    let Some((row, resend)) = unknown::standing(world.database(), id).await? else {
-        return Ok(no_such_intent());
-    };
-    let same = match verdict.kind() {
+async fn settled_before<W: World>(world: &W, id: &str, verdict: &Verdict) -> Result<Done<Resolved>, Failure> {
+    let (row, resend) = unknown::standing(world.database(), id)
+        .await?
+        .ok_or_else(no_such_intent)?;
+    let same = match verdict.verdict {
         VerdictWord::Sent => row.status == Status::Sent && row.provider_message_id == verdict.message_id,
         VerdictWord::NotSent => row.status == Status::Failed && row.cause == "verdict_not_sent",
         VerdictWord::SendAgain => resend.is_some(),
     };
-    Ok(if same {
-        done(id, verdict, resend, true, false)
+    if same {
+        Ok(done(id, verdict, resend, Applied::Before))
     } else {
-        not_unknown(row.status, &row.cause)
-    })
+        Err(not_unknown(row.status, &row.cause))
+    }
 }
 
-fn not_unknown(status: Status, cause: &str) -> Response {
+fn not_unknown(status: Status, cause: &str) -> Failure {
     let detail = "This intent is not in the quarantine. Nothing was written.";
     ProblemDocument::new(RefusalCode::NotUnknown, detail)
         .of_mail(status, cause)
@@ -262,7 +250,7 @@ async fn look_up<W: World>(
     config: &Config,
     id: &str,
     attribution: &Attribution<'_>,
-) -> Result<Response, DatabaseError> {
+) -> Result<LookedUp, Failure> {
     let calls = az::saturating_cast(config.timing.subrequests().beyond(CONSUMER));
     let look_up_request = LookUpRequest {
         attribution: Some(attribution),
@@ -281,30 +269,29 @@ async fn look_up<W: World>(
             answer.result = "not_asked";
             answer.why = "The provider is asked in earnest alone: whether it has this mail is not known yet.";
         }
-        return Ok(Response::json(200, answer));
+        return Ok(answer);
     }
-    Ok(match unknown::standing(world.database(), id).await? {
-        None => no_such_intent(),
-        // The mail was proved sent earlier, in whatever way.
-        Some((row, _)) if row.status == Status::Sent => Response::json(
-            200,
-            looked_up(&LookUpReport {
-                id: id.to_owned(),
-                conclusion: LookUpResult::Sent,
-                message_id: row.provider_message_id,
-                pages: 0,
-                candidates: 0,
-            }),
-        ),
-        Some((row, _)) => not_unknown(row.status, &row.cause),
-    })
+    let (row, _) = unknown::standing(world.database(), id)
+        .await?
+        .ok_or_else(no_such_intent)?;
+    if row.status != Status::Sent {
+        return Err(not_unknown(row.status, &row.cause));
+    }
+    // The mail was proved sent earlier, in whatever way.
+    Ok(looked_up(&LookUpReport {
+        id: id.to_owned(),
+        conclusion: LookUpResult::Sent,
+        message_id: row.provider_message_id,
+        pages: 0,
+        candidates: 0,
+    }))
 }
 
-fn looked_up(report: &LookUpReport) -> LookedUp<'_> {
+fn looked_up(report: &LookUpReport) -> LookedUp {
     LookedUp {
-        id: &report.id,
+        id: report.id.clone(),
         result: report.conclusion.code(),
-        message_id: report.message_id.as_deref(),
+        message_id: report.message_id.clone(),
         looked: Looked {
             pages: report.pages,
             candidates: report.candidates,
@@ -317,43 +304,43 @@ fn looked_up(report: &LookUpReport) -> LookedUp<'_> {
 #[derive(serde::Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(untagged)]
-pub(crate) enum Resolved<'a> {
-    SentAgain(SentAgain<'a>),
-    Closed(Closed<'a>),
+pub(crate) enum Resolved {
+    SentAgain(SentAgain),
+    Closed(Closed),
 }
 
 answers! {
     /// A mail of which nobody knows whether it went out.
-    struct UnknownMail<'a> {
-        id: &'a str,
+    struct UnknownMail {
+        id: String,
         seq: i64,
-        family: &'a str,
-        cause: &'a str,
+        family: String,
+        cause: String,
         since: Time,
         attempt_count: u32,
         doubts: u32,
         first_doubt_at: Option<Time>,
         look_ups: u32,
         look_up_at: Option<Time>,
-        resend_of: Option<&'a str>,
+        resend_of: Option<String>,
     }
 
     /// The new mail of the verdict `send_again`. In a dry run it has no id yet.
-    struct SentAgain<'a> {
-        id: Option<&'a str>,
+    struct SentAgain {
+        id: Option<String>,
         seq: Option<i64>,
         status: Status,
         duplicate: bool,
         may_duplicate: bool,
-        resend_of: &'a str,
+        resend_of: String,
     }
 
     /// A mail after the verdict `sent` or `not_sent`.
-    struct Closed<'a> {
-        id: &'a str,
+    struct Closed {
+        id: String,
         status: Status,
         #[serde(skip_serializing_if = "Option::is_none")]
-        message_id: Option<&'a str>,
+        message_id: Option<String>,
         duplicate: bool,
     }
 
@@ -364,10 +351,10 @@ answers! {
     }
 
     /// What the provider has of a mail.
-    struct LookedUp<'a> {
-        id: &'a str,
+    struct LookedUp {
+        id: String,
         result: &'static str,
-        message_id: Option<&'a str>,
+        message_id: Option<String>,
         looked: Looked,
         why: &'static str,
     }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::dead_letters::retry;
-use super::handler::{Context, Failure};
+use super::handler::{Context, Done, Failure};
 use super::parked_body::without_secrets;
 use super::queues;
 use super::story::time;
@@ -14,7 +14,7 @@ use crate::config::Config;
 use crate::db::operate::discard::{self, EntryFilter};
 use crate::db::operate::operator_log::Attribution;
 use crate::db::operate::unreadable::{self, Entry, State, Whole};
-use crate::http::answers::{Time, answers};
+use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, is_sha256, mark, note, query_invalid, required_note, selection};
 use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
@@ -22,7 +22,6 @@ use crate::mail::envelope::Envelope;
 use crate::mail::id::is_outbox_id;
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::receipts::{EventOutcome, record_event};
-use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, World};
 use crate::provider::author_of;
 
@@ -46,7 +45,7 @@ fn entry_hash(text: &str) -> Result<&str, Response> {
     if is_name { Ok(text) } else { Err(no_such_entry()) }
 }
 
-pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Paged<Parked>, Failure> {
     let page = Page::of(request)?;
     let state = match request.parameter("state").as_deref() {
         None => Some(State::Parked),
@@ -59,7 +58,7 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
             .and_then(|(at, hash)| at.parse::<i64>().ok().map(|at| Some((at, hash)))),
     };
     let (Some(state), Some(after)) = (state, after) else {
-        return Ok(query_invalid());
+        return Err(query_invalid().into());
     };
     let entries = unreadable::list(world.database(), state, after, page.rows_max()).await?;
     Ok(page.answer(
@@ -72,41 +71,31 @@ pub(crate) async fn list<W: World>(Context { world, request, .. }: Context<'_, W
     ))
 }
 
-pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn show<W: World>(context: Context<'_, W>) -> Result<ParkedWithBody, Failure> {
     let Context {
         world, config, value, ..
     } = context;
     let hash = entry_hash(value)?;
     let attribution = context.operator.attribution(None, world.clock().now());
-    Ok(match unreadable::show(world.database(), hash, &attribution).await? {
-        Some(Whole { entry, body }) => Response::json(
-            200,
-            ParkedWithBody {
-                entry: shown(&entry),
-                body: &without_secrets(world.database(), config, &entry.source, &body).await?,
-            },
-        ),
-        None => no_such_entry(),
+    let Whole { entry, body } = unreadable::show(world.database(), hash, &attribution)
+        .await?
+        .ok_or_else(no_such_entry)?;
+    Ok(ParkedWithBody {
+        entry: shown(&entry),
+        body: without_secrets(world.database(), config, &entry.source, &body).await?,
     })
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct NoteArguments {
-    note: Option<String>,
-}
-
-pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn discard<W: World>(context: Context<'_, W>) -> Result<Parked, Failure> {
     let Context { world, value, .. } = context;
     let hash = entry_hash(value)?;
-    let arguments: NoteArguments = context.request.json_body()?;
-    let note = required_note(arguments.note)?;
+    let note = required_note(context.only_note()?)?;
     let attribution = context.operator.attribution(Some(&note), world.clock().now());
-    Ok(match discard::discard(world.database(), hash, &attribution).await? {
-        None => no_such_entry(),
-        Some(discard::Closed::Earlier) => entry_closed(),
-        Some(discard::Closed::Now(entry)) => Response::json(200, shown(&entry)),
-    })
+    match discard::discard(world.database(), hash, &attribution).await? {
+        None => Err(no_such_entry().into()),
+        Some(discard::Closed::Earlier) => Err(entry_closed().into()),
+        Some(discard::Closed::Now(entry)) => Ok(shown(&entry)),
+    }
 }
 
 #[derive(Deserialize)]
@@ -118,14 +107,14 @@ struct DiscardManyArguments {
     note: Option<String>,
 }
 
-pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Discarded, Failure> {
     let world = context.world;
     let arguments: DiscardManyArguments = context.request.json_body()?;
     let note = required_note(arguments.note)?;
     let limit = arguments.limit.unwrap_or(DISCARDS_MAX);
     // An empty request is refused, so that nobody discards everything by accident.
     if (arguments.source.is_none() && arguments.reason.is_none()) || !(1..=DISCARDS_MAX).contains(&limit) {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::SelectionInvalid,
             "Send at least one of source and reason; limit is 1 to 100.",
         ));
@@ -141,46 +130,42 @@ pub(crate) async fn discard_many<W: World>(context: Context<'_, W>) -> Result<Re
         ..context.operator.attribution(Some(&note), world.clock().now())
     };
     let discarded = discard::discard_many(world.database(), kind, rows_max, &attribution).await?;
-    Ok(Response::json(
-        200,
-        Discarded {
-            discarded: discarded.hashes.len(),
-            more: discarded.more,
-            mark: mark(discarded.hashes),
-        },
-    ))
+    Ok(Discarded {
+        discarded: discarded.hashes.len(),
+        more: discarded.more,
+        mark: mark(discarded.hashes),
+    })
 }
 
-pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn replay<W: World>(context: Context<'_, W>) -> Result<Done<ReplayedInput>, Failure> {
     let Context { world, config, .. } = context;
     let hash = entry_hash(context.value)?;
-    let arguments: NoteArguments = context.request.json_body()?;
-    let note = note(arguments.note)?;
+    let note = note(context.only_note()?)?;
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
-    let Some(whole) = unreadable::whole(world.database(), hash).await? else {
-        return Ok(no_such_entry());
-    };
+    let whole = unreadable::whole(world.database(), hash)
+        .await?
+        .ok_or_else(no_such_entry)?;
     if whole.entry.state != State::Parked {
-        return Ok(entry_closed());
+        return Err(entry_closed().into());
     }
     if whole.entry.body_gone {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::BodyGone,
             "The body was removed after the retention, so it cannot be read again. Let its sender send it again, or discard it.",
         ));
     }
     if whole.entry.body_bytes > whole.body.len() {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::BodyWasCut,
             "The input was too long to be kept whole, so it cannot be read again. Discard it.",
         ));
     }
     Ok(match whole.entry.source.as_str() {
-        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?,
-        "outbox" => replay_row(world, config, &whole.entry, &attribution).await?,
-        "receipts" => replay_event(world, config, &whole, &attribution).await?,
+        "queue" | "dead_letter_queue" => replay_envelope(world, hash, &whole.body, &attribution).await?.into(),
+        "outbox" => replay_row(world, config, &whole.entry, &attribution).await?.into(),
+        "receipts" => replay_event(world, config, &whole, &attribution).await?.into(),
         "letterbox" => replay_letter(world, config, &whole.entry, &attribution).await?,
-        _ => still_not_understood(),
+        _ => return Err(still_not_understood().into()),
     })
 }
 
@@ -190,15 +175,10 @@ async fn replay_envelope<W: World>(
     hash: &str,
     body: &str,
     attribution: &Attribution<'_>,
-) -> Result<Response, DatabaseError> {
-    let Ok(envelope) = Envelope::read(Some(body)) else {
-        return Ok(still_not_understood());
-    };
+) -> Result<ReplayedInput, Failure> {
+    let envelope = Envelope::read(Some(body)).map_err(|_| still_not_understood())?;
     let closed = unreadable::replay_envelope(world.database(), hash, &envelope.outbox_id, attribution).await?;
-    Ok(match closed {
-        Some(entry) => Response::json(200, replayed(&entry)),
-        None => still_not_understood(),
-    })
+    Ok(replayed(&closed.ok_or_else(still_not_understood)?))
 }
 
 /// Replays a provider's event, whose signature was checked when it arrived. The event is recorded before the entry is closed, so
@@ -208,26 +188,23 @@ async fn replay_event<W: World>(
     config: &Config,
     whole: &Whole,
     attribution: &Attribution<'_>,
-) -> Result<Response, DatabaseError> {
+) -> Result<ReplayedInput, Failure> {
     let event_id = whole.entry.origin.as_deref().unwrap_or(&whole.entry.hash);
     let body = whole.body.as_bytes();
     let provider = author_of(body, &config.sender.environment);
     let reception = record_event(world, config, provider, event_id, body).await?;
     match reception {
-        EventOutcome::Unreadable(_) => return Ok(still_not_understood()),
-        EventOutcome::TooEarly => return Ok(call_runs()),
+        EventOutcome::Unreadable(_) => return Err(still_not_understood().into()),
+        EventOutcome::TooEarly => return Err(call_runs().into()),
         EventOutcome::Recorded | EventOutcome::Known | EventOutcome::Unmatched | EventOutcome::Skipped => {}
     }
-    let Some(entry) = unreadable::understood(world.database(), &whole.entry.hash, attribution).await? else {
-        return Ok(entry_closed());
-    };
-    Ok(Response::json(
-        200,
-        ReplayedInput {
-            event: Some(reception.code()),
-            ..replayed(&entry)
-        },
-    ))
+    let entry = unreadable::understood(world.database(), &whole.entry.hash, attribution)
+        .await?
+        .ok_or_else(entry_closed)?;
+    Ok(ReplayedInput {
+        event: Some(reception.code()),
+        ..replayed(&entry)
+    })
 }
 
 /// Replays an unreadable outbox row by retrying it. The row's change of state closes the entry.
@@ -236,22 +213,18 @@ async fn replay_row<W: World>(
     config: &Config,
     entry: &Entry,
     attribution: &Attribution<'_>,
-) -> Result<Response, DatabaseError> {
+) -> Result<ReplayedInput, Failure> {
     let id = entry.origin.as_deref().unwrap_or_default();
     let retried = retry(world, config, &[id], &[], attribution).await?;
-    let Some(row) = retried.first().filter(|row| row.result != "still_unreadable") else {
-        return Ok(still_not_understood());
-    };
-    let Some(whole) = unreadable::whole(world.database(), &entry.hash).await? else {
-        return Ok(no_such_entry());
-    };
-    Ok(Response::json(
-        200,
-        ReplayedInput {
-            row: Some(queues::item(row)),
-            ..replayed(&whole.entry)
-        },
-    ))
+    let row = retried.first().filter(|row| row.result != "still_unreadable");
+    let row = row.ok_or_else(still_not_understood)?;
+    let whole = unreadable::whole(world.database(), &entry.hash)
+        .await?
+        .ok_or_else(no_such_entry)?;
+    Ok(ReplayedInput {
+        row: Some(queues::item(row)),
+        ..replayed(&whole.entry)
+    })
 }
 
 /// Replays an invalid letter by adopting it as it is now. The adoption closes the entry.
@@ -260,7 +233,7 @@ async fn replay_letter<W: World>(
     config: &Config,
     entry: &Entry,
     attribution: &Attribution<'_>,
-) -> Result<Response, DatabaseError> {
+) -> Result<Done<ReplayedInput>, Failure> {
     let id = entry.origin.as_deref().unwrap_or_default();
     // The operator log is written first, so that nothing is recorded without its line.
     unreadable::log_replay(world.database(), &entry.hash, attribution).await?;
@@ -268,15 +241,11 @@ async fn replay_letter<W: World>(
     // A dry run leaves the entry open, so the adoption's result tells whether the letter was valid.
     let understood = adopted.adopted.iter().any(|letter| letter == id);
     let whole = unreadable::whole(world.database(), &entry.hash).await?;
-    Ok(
-        match whole.filter(|whole| understood || whole.entry.state == State::Replayed) {
-            Some(whole) => Response {
-                to_publish: adopted.to_publish,
-                ..Response::json(200, replayed(&whole.entry))
-            },
-            None => still_not_understood(),
-        },
-    )
+    let whole = whole.filter(|whole| understood || whole.entry.state == State::Replayed);
+    Ok(Done {
+        to_publish: adopted.to_publish,
+        ..replayed(&whole.ok_or_else(still_not_understood)?.entry).into()
+    })
 }
 
 fn no_such_entry() -> Response {
@@ -304,12 +273,12 @@ fn still_not_understood() -> Response {
     )
 }
 
-fn shown(entry: &Entry) -> Parked<'_> {
+fn shown(entry: &Entry) -> Parked {
     Parked {
-        hash: &entry.hash,
-        source: &entry.source,
-        reason: &entry.reason,
-        origin: entry.origin.as_deref(),
+        hash: entry.hash.clone(),
+        source: entry.source.clone(),
+        reason: entry.reason.clone(),
+        origin: entry.origin.clone(),
         body_bytes: entry.body_bytes,
         body_gone: entry.body_gone,
         times: entry.times,
@@ -320,7 +289,7 @@ fn shown(entry: &Entry) -> Parked<'_> {
     }
 }
 
-fn replayed(entry: &Entry) -> ReplayedInput<'_> {
+fn replayed(entry: &Entry) -> ReplayedInput {
     ReplayedInput {
         entry: shown(entry),
         event: None,
@@ -330,11 +299,11 @@ fn replayed(entry: &Entry) -> ReplayedInput<'_> {
 
 answers! {
     /// An input that nobody understood.
-    struct Parked<'a> {
-        hash: &'a str,
-        source: &'a str,
-        reason: &'a str,
-        origin: Option<&'a str>,
+    struct Parked {
+        hash: String,
+        source: String,
+        reason: String,
+        origin: Option<String>,
         body_bytes: usize,
         body_gone: bool,
         times: i64,
@@ -345,22 +314,22 @@ answers! {
     }
 
     /// An unreadable input with its body, which may hold personal data.
-    struct ParkedWithBody<'a> {
+    struct ParkedWithBody {
         #[serde(flatten)]
-        entry: Parked<'a>,
-        body: &'a str,
+        entry: Parked,
+        body: String,
     }
 
     /// An input that was read once more.
-    struct ReplayedInput<'a> {
+    struct ReplayedInput {
         #[serde(flatten)]
-        entry: Parked<'a>,
+        entry: Parked,
         /// For a provider's event: what became of it.
         #[serde(skip_serializing_if = "Option::is_none")]
         event: Option<&'static str>,
         /// For a mail: what became of it.
         #[serde(skip_serializing_if = "Option::is_none")]
-        row: Option<queues::RetriedMail<'a>>,
+        row: Option<queues::RetriedMail>,
     }
 
     /// How many unreadable inputs were discarded.

@@ -3,20 +3,18 @@
 use core::time::Duration;
 
 use az::SaturatingAs;
-use serde::Deserialize;
-use serde_json::{Value, json};
 
 use super::handler::{Context, Failure};
+use super::mails;
 use super::story::time;
-use super::{causes, mails};
+use crate::config::Config;
 use crate::db::operate::operator_log::{Linked, Start, lines};
 use crate::db::receipts::differences::{self, Gap, Stray};
 use crate::db::receipts::reconciliations::{self, days};
 use crate::db::watch::alarms;
-use crate::http::answers::{Items, Time, answers};
+use crate::http::answers::{Items, Paged, Time, answers};
 use crate::http::lists::{Page, query_invalid, required_note};
-use crate::http::message::Response;
-use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
+use crate::mail::alarm::Alarm;
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -31,16 +29,16 @@ const HOURS_MAX: u32 = 168;
 const NEWEST: &str = "newest";
 const OLDEST: &str = "oldest";
 
-pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn alarms<W: World>(context: Context<'_, W>) -> Result<Items<RaisedAlarm>, Failure> {
     Page::of(context.request)?;
     let raised = alarms::raised(context.world.database()).await?;
-    let posts = context.config.alarm_url.is_some();
-    let items: Vec<_> = raised.iter().map(|alarm| shown(alarm, posts)).collect();
-    Ok(Response::json(200, Items { items }))
+    let items: Vec<_> = raised.iter().map(|alarm| shown(alarm, context.config)).collect();
+    Ok(Items { items })
 }
 
 /// Formats one alarm. If alarms are posted, `toldAt` is set once the post was accepted; otherwise, once the alarm is logged.
-fn shown(alarm: &alarms::Raised, posts: bool) -> RaisedAlarm {
+fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
+    let posts = config.alarm_url.is_some();
     RaisedAlarm {
         alarm: alarm.code,
         figure: alarm.figure,
@@ -51,38 +49,8 @@ fn shown(alarm: &alarms::Raised, posts: bool) -> RaisedAlarm {
     }
 }
 
-/// Lists the causes that keep mails from going out, and adds a last entry if alarms cannot be posted.
-pub(crate) async fn overview<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
-    let (world, config) = (context.world, context.config);
-    let mut answer = causes::answer(context).await?;
-    if config.alarm_url.is_none() {
-        return Ok(answer);
-    }
-    let raised = alarms::raised(world.database()).await?;
-    let unheard = raised.iter().find(|alarm| alarm.reached_nobody());
-    if let (Some(alarm), Some(Value::Array(items))) = (unheard, answer.body.get_mut("items")) {
-        let holdup = causes::Holdup {
-            cause: UNHEARD,
-            class: causes::Class::Ours,
-            mails: 0,
-            since: time(alarm.since),
-            title: "Alarms reach nobody",
-            text: UNHEARD_TEXT,
-            may: &[],
-            family: None,
-            example: None,
-            dead_class: None,
-            paused_for: None,
-            pause_reason: None,
-            until: None,
-        };
-        items.push(json!(holdup));
-    }
-    Ok(answer)
-}
-
 /// Lists the newest days. There are never many, so the list has only one page.
-pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<Items<ReconciledDay>, Failure> {
     let page = Page::of(context.request)?;
     let rows_max = page.limit.saturating_as::<i64>();
     let days = days(context.world.database(), rows_max).await?;
@@ -99,11 +67,11 @@ pub(crate) async fn reconciliation<W: World>(context: Context<'_, W>) -> Result<
             owed: day.owed,
         })
         .collect();
-    Ok(Response::json(200, Items { items }))
+    Ok(Items { items })
 }
 
 /// Lists each difference that a day's reconciliation found.
-pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Differences, Failure> {
     let Context { world, value: day, .. } = context;
     let page = Page::of(context.request)?;
     let found = match Millis::parse_rfc3339(&format!("{day}T00:00:00Z")) {
@@ -111,7 +79,7 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Res
         Err(_) => None,
     };
     let Some(found) = found else {
-        return Ok(Response::problem(
+        return Err(Failure::refused(
             RefusalCode::NoSuchDay,
             "That day is not reckoned. GET /v1/reconciliation lists those that are.",
         ));
@@ -128,105 +96,96 @@ pub(crate) async fn differences<W: World>(context: Context<'_, W>) -> Result<Res
         first_seq: gap.first,
         last_seq: gap.last,
     };
-    Ok(Response::json(
-        200,
-        Differences {
-            day,
-            missing: found.missing.iter().take(page.limit).map(gap).collect(),
-            owed: found.owed.iter().take(page.limit).map(mails::shown).collect(),
-            not_heard_of: found.silent.iter().take(page.limit).map(mails::shown).collect(),
-            news_without_mail: found.strays.iter().take(page.limit).map(stray).collect(),
-            more,
-        },
-    ))
+    Ok(Differences {
+        day: day.to_owned(),
+        missing: found.missing.iter().take(page.limit).map(gap).collect(),
+        owed: found.owed.iter().take(page.limit).map(mails::shown).collect(),
+        not_heard_of: found.silent.iter().take(page.limit).map(mails::shown).collect(),
+        news_without_mail: found.strays.iter().take(page.limit).map(stray).collect(),
+        more,
+    })
 }
 
-fn stray(stray: &Stray) -> StrayNews<'_> {
+fn stray(stray: &Stray) -> StrayNews {
     StrayNews {
-        message_id: stray.message_id.as_deref(),
-        news: &stray.news,
+        message_id: stray.message_id.clone(),
+        news: stray.news.clone(),
         at: time(stray.at),
     }
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct AcceptArguments {
-    note: Option<String>,
-}
-
 /// Accepts a day's missing rows after an operator has looked into them. It ends the alarm and restores nothing.
-pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn accept<W: World>(context: Context<'_, W>) -> Result<MissingAccepted, Failure> {
     let Context { world, value: day, .. } = context;
-    let arguments: AcceptArguments = context.request.json_body()?;
-    let note = required_note(arguments.note)?;
+    let note = required_note(context.only_note()?)?;
     let attribution = context.operator.attribution(Some(&note), world.clock().now());
     let accepted = match Millis::parse_rfc3339(&format!("{day}T00:00:00Z")) {
         Ok(beginning) => reconciliations::accept(world.database(), (beginning, day), &attribution).await?,
         Err(_) => None,
     };
-    Ok(match accepted {
-        Some(rows) => Response::json(200, MissingAccepted { day, accepted: rows }),
-        None => Response::problem(
-            RefusalCode::NothingMissing,
-            "That day is not reckoned, or has no missing rows that nobody has accepted yet.",
-        ),
+    let detail = "That day is not reckoned, or has no missing rows that nobody has accepted yet.";
+    let accepted = accepted.ok_or_else(|| Failure::refused(RefusalCode::NothingMissing, detail))?;
+    Ok(MissingAccepted {
+        day: day.to_owned(),
+        accepted,
     })
 }
 
-pub(crate) async fn undelivered<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn undelivered<W: World>(
+    Context { world, request, .. }: Context<'_, W>,
+) -> Result<Paged<UndeliveredMail>, Failure> {
     let page = Page::of(request)?;
     let hours = match request.parameter("hours").map(|hours| hours.parse::<u32>()) {
         None => Some(HOURS_DEFAULT),
         Some(hours) => hours.ok().filter(|hours| (1..=HOURS_MAX).contains(hours)),
     };
     let Some(hours) = hours else {
-        return Ok(Response::problem(RefusalCode::QueryInvalid, "Send hours as 1 to 168."));
+        return Err(Failure::refused(RefusalCode::QueryInvalid, "Send hours as 1 to 168."));
     };
-    let Some(after) = page.after_place((0, 0)) else {
-        return Ok(query_invalid());
-    };
+    let after = page.after_place((0, 0)).ok_or_else(query_invalid)?;
     let until = world.clock().now().minus(Duration::from_secs(u64::from(hours) * 3_600));
     let rows = reconciliations::undelivered(world.database(), until, after, page.rows_max()).await?;
     Ok(page.answer(
         &rows,
         |row| format!("{}.{}", row.settled_at, row.seq),
         |row| UndeliveredMail {
-            id: &row.id,
+            id: row.id.clone(),
             seq: row.seq,
-            family: &row.family,
+            family: row.family.clone(),
             sent_at: time(row.settled_at),
-            delivery: row.delivery.as_deref(),
-            message_id: row.provider_message_id.as_deref(),
+            delivery: row.delivery.clone(),
+            message_id: row.provider_message_id.clone(),
         },
     ))
 }
 
-pub(crate) async fn audit<W: World>(Context { world, request, .. }: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn audit<W: World>(
+    Context { world, request, .. }: Context<'_, W>,
+) -> Result<Paged<LogEntry>, Failure> {
     let page = Page::of(request)?;
     let start = match (request.parameter("first").as_deref(), page.after_seq()) {
         (None | Some(NEWEST), Some(_)) if page.after.is_none() => Start::Before(i64::MAX),
         (None | Some(NEWEST), Some(seq)) => Start::Before(seq),
         (Some(OLDEST), Some(seq)) => Start::After(seq),
-        _ => return Ok(query_invalid()),
+        _ => return Err(query_invalid().into()),
     };
     let log = lines(world.database(), start, page.rows_max()).await?;
     Ok(page.answer(&log, |entry| entry.line.seq.to_string(), log_entry))
 }
 
-fn log_entry(entry: &Linked) -> LogEntry<'_> {
+fn log_entry(entry: &Linked) -> LogEntry {
     let line = &entry.line;
     LogEntry {
         seq: line.seq,
         at: time(line.at),
-        operator: &line.operator,
-        action: &line.action,
-        subject: &line.subject,
-        was: line.was.as_deref(),
-        result: &line.result,
-        selection: line.selection.as_deref(),
-        note: line.note.as_deref(),
-        chain: entry.chain.as_deref(),
+        operator: line.operator.clone(),
+        action: line.action.clone(),
+        subject: line.subject.clone(),
+        was: line.was.clone(),
+        result: line.result.clone(),
+        selection: line.selection.clone(),
+        note: line.note.clone(),
+        chain: entry.chain.clone(),
     }
 }
 
@@ -260,49 +219,49 @@ answers! {
     }
 
     /// An event of the provider that belongs to no mail.
-    struct StrayNews<'a> {
-        message_id: Option<&'a str>,
-        news: &'a str,
+    struct StrayNews {
+        message_id: Option<String>,
+        news: String,
         at: Time,
     }
 
     /// What did not add up on a day.
-    struct Differences<'a> {
-        day: &'a str,
+    struct Differences {
+        day: String,
         missing: Vec<MissingRows>,
-        owed: Vec<mails::Mail<'a>>,
-        not_heard_of: Vec<mails::Mail<'a>>,
-        news_without_mail: Vec<StrayNews<'a>>,
+        owed: Vec<mails::Mail>,
+        not_heard_of: Vec<mails::Mail>,
+        news_without_mail: Vec<StrayNews>,
         more: bool,
     }
 
     /// How many missing rows of a day were accepted.
-    struct MissingAccepted<'a> {
-        day: &'a str,
+    struct MissingAccepted {
+        day: String,
         accepted: i64,
     }
 
     /// A mail that the provider took, and of which nothing final was heard.
-    struct UndeliveredMail<'a> {
-        id: &'a str,
+    struct UndeliveredMail {
+        id: String,
         seq: i64,
-        family: &'a str,
+        family: String,
         sent_at: Time,
-        delivery: Option<&'a str>,
-        message_id: Option<&'a str>,
+        delivery: Option<String>,
+        message_id: Option<String>,
     }
 
     /// One line of the operator log.
-    struct LogEntry<'a> {
+    struct LogEntry {
         seq: i64,
         at: Time,
-        operator: &'a str,
-        action: &'a str,
-        subject: &'a str,
-        was: Option<&'a str>,
-        result: &'a str,
-        selection: Option<&'a str>,
-        note: Option<&'a str>,
-        chain: Option<&'a str>,
+        operator: String,
+        action: String,
+        subject: String,
+        was: Option<String>,
+        result: String,
+        selection: Option<String>,
+        note: Option<String>,
+        chain: Option<String>,
     }
 }

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use super::handler::{Context, Failure};
 use super::story::time;
 use crate::db::app_events::deliveries::{self, RETRY_ROWS_MAX};
-use crate::http::answers::{Time, answers};
+use crate::http::answers::{Paged, Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::Response;
 use crate::mail::app_event::{AppEventType, event_id, parse_event_id};
@@ -13,7 +13,7 @@ use crate::mail::codes::RefusalCode;
 use crate::ports::{Clock as _, World};
 
 /// `GET /v1/webhook/undelivered`
-pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Paged<UndeliveredEvent>, Failure> {
     let page = Page::of(context.request)?;
     let after = page.after_seq().ok_or_else(query_invalid)?;
     let rows = deliveries::undelivered(context.world.database(), after, page.rows_max()).await?;
@@ -23,11 +23,11 @@ pub(crate) async fn undelivered<W: World>(context: Context<'_, W>) -> Result<Res
         |row| UndeliveredEvent {
             event: event_id(&row.outbox_id, row.seq),
             r#type: AppEventType::of(&row.word, row.is_news),
-            id: &row.outbox_id,
+            id: row.outbox_id.clone(),
             at: time(row.at),
-            app: Some(row.endpoint.as_str()).filter(|name| !name.is_empty()),
+            app: Some(row.endpoint.clone()).filter(|name| !name.is_empty()),
             tries: row.tries,
-            last_error: &row.last_error,
+            last_error: row.last_error.clone(),
             next_try_at: row.next_try_at.map(time),
         },
     ))
@@ -41,7 +41,7 @@ struct RetryArguments {
 }
 
 /// `POST /v1/webhook/retry`
-pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<Response, Failure> {
+pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<RetriedEvents, Failure> {
     let arguments: RetryArguments = context.request.json_body()?;
     let wrong = || {
         Response::problem(
@@ -59,22 +59,22 @@ pub(crate) async fn retry<W: World>(context: Context<'_, W>) -> Result<Response,
         .attribution(note.as_deref(), context.world.clock().now());
     let retried = deliveries::retry(context.world.database(), event.transpose()?, &attribution).await?;
     let has_more = retried >= u64::from(RETRY_ROWS_MAX);
-    Ok(Response::json(200, RetriedEvents { retried, has_more }))
+    Ok(RetriedEvents { retried, has_more })
 }
 
 answers! {
     /// An event that the app's endpoint has not accepted.
-    struct UndeliveredEvent<'a> {
+    struct UndeliveredEvent {
         /// The event's id.
         event: String,
         r#type: Option<AppEventType>,
         /// The mail's id.
-        id: &'a str,
+        id: String,
         at: Time,
         /// The app whose endpoint it is for; null for the common one.
-        app: Option<&'a str>,
+        app: Option<String>,
         tries: u32,
-        last_error: &'a str,
+        last_error: String,
         /// Null if it is given up.
         next_try_at: Option<Time>,
     }

@@ -1,11 +1,12 @@
 //! Puts a problem document into the shape of Resend's errors: `{statusCode, name, message}`.
 
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::http::answers::answers;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::problem::FieldError;
 
 /// Whether the caller expects Resend's errors. Its SDKs also ask for domains and contacts, which are not served here.
 pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
@@ -18,33 +19,18 @@ pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
 
 /// The same refusal with Resend's status and name. Our own `code` stays beside them. Other answers are left as they are.
 pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) -> Response {
-    let text = |value: &Value, name: &str| value.get(name).and_then(Value::as_str).unwrap_or_default().to_owned();
-    let code = text(&answer.body, "code");
-    if answer.status < 400 || code.is_empty() {
-        return answer;
-    }
-    let errors = answer
-        .body
-        .get("errors")
-        .and_then(Value::as_array)
-        .map_or(&[][..], Vec::as_slice);
-    let (path, field_code) = errors
-        .first()
-        .map(|error| (text(error, "path"), text(error, "code")))
-        .unwrap_or_default();
-    let is = |known: RefusalCode| code == known.as_str();
-    let field_is = |known: FieldCode| field_code == known.as_str();
+    let Some(problem) = &answer.problem else { return answer };
+    let (code, errors) = (problem.code, answer.errors());
+    let path = errors.first().map_or("", |error| &error.path);
+    let field_is = |known: FieldCode| errors.first().is_some_and(|error| error.code == known);
     let field = path
         .split_once("].")
         .filter(|_| path.starts_with("emails["))
-        .map_or(&*path, |(_, field)| field);
-    let mut message = match errors {
-        [] => text(&answer.body, "detail"),
-        errors => errors
-            .iter()
-            .map(|error| sentence(&text(error, "path"), &text(error, "detail")))
-            .collect::<Vec<_>>()
-            .join(" "),
+        .map_or(path, |(_, field)| field);
+    let mut message = if errors.is_empty() {
+        problem.detail.to_string()
+    } else {
+        sentences(errors)
     };
     let (status, name) = match answer.status {
         401 if bearer(request).is_none_or(str::is_empty) => (401, "missing_api_key"),
@@ -52,13 +38,13 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
             message = "The API key is invalid. Use a producer token of this Sealpost, not a key of Resend.".to_owned();
             (403, "invalid_api_key")
         }
-        404 if is(RefusalCode::NoSuchDoor) => {
+        404 if code == RefusalCode::NoSuchDoor => {
             message = "Sealpost serves only /emails. For domains, contacts and the rest, use a second client that talks to Resend.".to_owned();
             (404, "not_found")
         }
         404 => (404, "not_found"),
         405 => (405, "method_not_allowed"),
-        409 if is(RefusalCode::KeyKnownWithOtherMeaning) => {
+        409 if code == RefusalCode::KeyKnownWithOtherMeaning => {
             message =
                 "This idempotency key was used with another request in the last 24 hours. Use a new key.".to_owned();
             (409, "invalid_idempotent_request")
@@ -78,19 +64,19 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
             status_code: status,
             name,
             message,
-            code
+            code: code.as_str()
         }),
         ..answer
     }
 }
 
-/// One field's error as a sentence of a message.
-pub(super) fn sentence(field: &str, detail: &str) -> String {
-    if field.is_empty() {
-        detail.to_owned()
-    } else {
-        format!("`{field}`: {detail}")
-    }
+/// The errors of fields as the sentences of one message.
+pub(super) fn sentences(errors: &[FieldError]) -> String {
+    let sentence = |FieldError { path, detail, .. }: &FieldError| match path.as_str() {
+        "" => detail.to_string(),
+        field => format!("`{field}`: {detail}"),
+    };
+    errors.iter().map(sentence).collect::<Vec<_>>().join(" ")
 }
 
 answers! {
@@ -100,6 +86,6 @@ answers! {
         name: &'static str,
         message: String,
         /// The code of docs/errors.md.
-        code: String,
+        code: &'static str,
     }
 }

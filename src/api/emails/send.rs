@@ -4,7 +4,7 @@ use serde_json::Value;
 use sha2::{Digest, Sha256};
 
 use super::Emails;
-use super::errors::sentence;
+use super::errors::sentences;
 use super::repeated::{Keyed, Placed, recipients};
 use super::translate::{in_resends_names, intent_of};
 use crate::config::Config;
@@ -149,17 +149,10 @@ async fn record<W: World>(
 }
 
 fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
-    let sentences = |(_, problem): &(usize, Problem)| {
-        let errors = problem.errors.iter();
-        errors
-            .map(|error| sentence(&error.path, &error.detail))
-            .collect::<Vec<_>>()
-            .join(" ")
-    };
-    let message = problems.iter().find(|(place, _)| *place == index).map(sentences);
+    let found = problems.iter().find(|(place, _)| *place == index);
     RefusedEmail {
         index,
-        message: message.unwrap_or_else(|| REFUSED_BEFORE.to_owned()),
+        message: found.map_or_else(|| REFUSED_BEFORE.to_owned(), |(_, problem)| sentences(&problem.errors)),
     }
 }
 

@@ -120,14 +120,14 @@ pub(super) async fn update<W: World>(
 /// `POST /emails/{id}/cancel`. It succeeds only if the mail has certainly not gone out, and never will.
 pub(super) async fn cancel<W: World>(world: &W, names: &[String], id: &str) -> Result<Response, Failure> {
     require_own(world, names, id).await?;
-    let answer = cancel::cancel(world, id, None).await?;
-    Ok(match answer.body.get("canceled").and_then(Value::as_bool) {
-        Some(true) => Response::json(200, ChangedEmail { object: "email", id }),
-        Some(false) => Response::problem(
+    Ok(match cancel::cancel(world, id, None).await {
+        Ok(answer) if answer.canceled => Response::json(200, ChangedEmail { object: "email", id }),
+        Ok(_) => Response::problem(
             RefusalCode::TooLate,
             "The mail is not tried again, but it may have gone out already.",
         ),
-        None => answer,
+        Err(Failure::Refused(refusal)) => refusal,
+        Err(failure) => return Err(failure),
     })
 }
 

@@ -18,7 +18,7 @@ use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::RefusalCode;
 use crate::operate::catalogue::{DRY_RUN, Effect, OPERATIONS, ORDER_ID, Operation};
 use crate::operate::confirm::{CONFIRM, Step, step};
-use crate::operate::run::run_call;
+use crate::operate::run::{respond, run_call};
 use crate::ports::World;
 
 /// The revision assumed for a client that names none.
@@ -209,7 +209,7 @@ async fn call<W: World>(
     }
     if operation.effect != Effect::Changes {
         return Ok(match operation.call(&arguments) {
-            Ok(call) => tool_result(run_call(world, config, operator, &call).await, None),
+            Ok(call) => tool_result(respond(run_call(world, config, operator, &call).await), None),
             Err(_) => invalid_arguments(),
         });
     }
@@ -217,8 +217,9 @@ async fn call<W: World>(
     Ok(
         match step(world, config, operator, operation, &arguments, proof, None).await {
             Err(_) => invalid_arguments(),
-            Ok(Step::Done(answer)) => tool_result(answer, None),
-            Ok(Step::DryRun(answer, proof)) => tool_result(answer, proof),
+            Ok(Step::Refused(refusal)) => tool_result(refusal, None),
+            Ok(Step::Done(done)) => tool_result(done.response(), None),
+            Ok(Step::DryRun(dry_run, proof)) => tool_result(dry_run.response(), Some(proof)),
             Ok(Step::Changed(_, _)) => tool_result(
                 Response::problem(
                     RefusalCode::ConfirmationInvalid,

@@ -13,7 +13,9 @@ use serde_json::{Map, Value, json};
 
 pub use columns::{label, names_entry, place};
 pub use list::OPERATIONS;
-pub(crate) use list::handle;
+#[cfg(feature = "schemas")]
+pub(crate) use list::answer_schema;
+pub(crate) use list::{Answer, handle};
 
 /// An argument of every changing operation: run it and roll it back.
 pub const DRY_RUN: &str = "dryRun";
@@ -41,6 +43,14 @@ pub struct Operation {
     pub is_one_write: bool,
     /// Whether a producer may run it too; see `src/operate/run.rs`.
     pub for_producers: bool,
+}
+
+/// The answer of one operation that changes nothing, by whose type a caller can ask for it.
+pub(crate) trait Shown: Sized {
+    const OPERATION: &str;
+
+    /// `None` for the answer of another operation.
+    fn of(answer: Answer) -> Option<Self>;
 }
 
 /// What an operation does to the data.

@@ -3,11 +3,11 @@
 
 use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
 
-/// Generates the table of operations and the dispatch to their handlers from one list. Handlers are generic over the world, so
-/// the table cannot hold them.
+/// Generates the table of operations, the type of their answers and the dispatch to their handlers from one list. Handlers are
+/// generic over the world, so the table cannot hold them.
 macro_rules! operations {
     ($(
-        $kind:ident($name:literal, $path:literal, $handler:path, $about:literal, [$($argument:expr),* $(,)?])
+        $kind:ident($name:literal, $path:literal, $handler:path => $variant:ident($answer:ty), $about:literal, [$($argument:expr),* $(,)?])
         $(.$more:ident())*
     ),* $(,)?) => {
         /// Every operation.
@@ -15,19 +15,49 @@ macro_rules! operations {
             $($kind($name, $path, $about, &[$($argument),*])$(.$more())*),*
         ];
 
+        /// What an operation answers.
+        #[derive(serde::Serialize)]
+        #[serde(untagged)]
+        pub(crate) enum Answer { $($variant($answer),)* }
+        $(shown!($kind, $name, $variant, $answer);)*
+
         /// Calls the handler of an operation.
-        pub(crate) async fn handle<W: World>(
-            operation: &Operation,
-            context: Context<'_, W>,
-        ) -> Result<Response, Failure> {
+        pub(crate) async fn handle<W: World>(operation: &Operation, context: Context<'_, W>) -> Result<Done<Answer>, Failure> {
             match operation.name {
-                $($name => $handler(context).await,)*
+                $($name => Ok(Done::<$answer>::from($handler(context).await?).map(Answer::$variant)),)*
                 _ => Err(Response::no_such_endpoint().into()),
+            }
+        }
+
+        /// The schema of an operation's answer.
+        #[cfg(feature = "schemas")]
+        pub(crate) fn answer_schema(operation: &Operation) -> Option<fn(&mut schemars::SchemaGenerator) -> schemars::Schema> {
+            match operation.name {
+                $($name => Some(schemars::SchemaGenerator::subschema_for::<$answer>),)*
+                _ => None,
             }
         }
     };
 }
-pub(super) use operations;
+
+/// Ties the answer of an operation that changes nothing to that operation.
+macro_rules! shown {
+    (changes, $($rest:tt)*) => {};
+    (shows, $name:literal, $variant:ident, $answer:ty) => {
+        impl Shown for $answer {
+            const OPERATION: &str = $name;
+
+            fn of(answer: Answer) -> Option<Self> {
+                if let Answer::$variant(answer) = answer {
+                    Some(answer)
+                } else {
+                    None
+                }
+            }
+        }
+    };
+}
+pub(super) use {operations, shown};
 
 /// An operation that changes nothing, by GET.
 pub(super) const fn shows(
