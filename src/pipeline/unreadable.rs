@@ -1,6 +1,8 @@
 //! Parking: input that cannot be understood is stored for an operator before it is acknowledged. If it cannot be
 //! stored, it is retried.
 
+use std::collections::BTreeMap;
+
 use sha2::{Digest, Sha256};
 
 use crate::db::operate::unreadable::{UnreadableInput, park};
@@ -27,42 +29,61 @@ const ENTRY_BYTES: usize = 512;
 /// bodies for ever.
 const STATEMENT_BYTES_MAX: usize = 4 * 1024 * 1024;
 
-/// Parks the messages that are no valid envelopes, and returns a decision for each index.
-pub(crate) async fn park_unreadable<W: World>(
-    world: &W,
+/// The messages of one batch of a queue, and what becomes of each. A message is retried unless something else is decided.
+pub(super) struct Batch<'a> {
     source: &'static str,
-    messages: &[ReceivedMessage],
-    unreadable: &[(usize, EnvelopeError)],
-) -> Vec<(usize, AckOrRetry)> {
-    let entries: Vec<(usize, &'static str)> = unreadable
-        .iter()
-        .map(|(index, error)| (*index, envelope_code(*error)))
-        .collect();
-    park_messages(world, source, messages, &entries).await
+    messages: &'a [ReceivedMessage],
+    pub(super) decisions: Vec<AckOrRetry>,
 }
 
-/// Parks the envelopes that name a mail that does not exist.
-pub(crate) async fn park_orphans<W: World>(
-    world: &W,
-    source: &'static str,
-    messages: &[ReceivedMessage],
-    indexes: &[usize],
-) -> Vec<(usize, AckOrRetry)> {
-    let entries: Vec<(usize, &'static str)> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
-    park_messages(world, source, messages, &entries).await
-}
-
-async fn park_messages<W: World>(
-    world: &W,
-    source: &'static str,
-    messages: &[ReceivedMessage],
-    entries: &[(usize, &'static str)],
-) -> Vec<(usize, AckOrRetry)> {
-    let mut decided = Vec::with_capacity(entries.len());
-    for chunk in chunks(messages, entries) {
-        decided.extend(park_chunk(world, source, messages, &chunk).await);
+impl<'a> Batch<'a> {
+    pub(super) fn new(source: &'static str, messages: &'a [ReceivedMessage]) -> Self {
+        let retries = messages.iter().map(|message| redelivery_delay(message.attempts));
+        Self {
+            source,
+            messages,
+            decisions: retries.collect(),
+        }
     }
-    decided
+
+    pub(super) fn decide(&mut self, indexes: &[usize], decision: AckOrRetry) {
+        for index in indexes {
+            if let Some(place) = self.decisions.get_mut(*index) {
+                *place = decision;
+            }
+        }
+    }
+
+    /// Parks the messages that are no valid envelopes. Returns the indexes of the others, by their mail's id.
+    pub(super) async fn read(&mut self, world: &impl World) -> BTreeMap<String, Vec<usize>> {
+        let mut by_id: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        let mut unreadable = Vec::new();
+        for (index, message) in self.messages.iter().enumerate() {
+            match Envelope::read(message.body.as_deref()) {
+                Ok(envelope) => by_id.entry(envelope.outbox_id).or_default().push(index),
+                Err(error) => unreadable.push((index, envelope_code(error))),
+            }
+        }
+        self.park(world, &unreadable).await;
+        by_id
+    }
+
+    /// Parks the envelopes that name a mail that does not exist.
+    pub(super) async fn park_orphans(&mut self, world: &impl World, indexes: &[usize]) {
+        let entries: Vec<_> = indexes.iter().map(|index| (*index, "envelope_without_row")).collect();
+        self.park(world, &entries).await;
+    }
+
+    async fn park(&mut self, world: &impl World, entries: &[(usize, &'static str)]) {
+        for chunk in chunks(self.messages, entries) {
+            match park_chunk(world, self.source, self.messages, &chunk).await {
+                Ok(()) => chunk
+                    .iter()
+                    .for_each(|(index, _)| self.decide(&[*index], AckOrRetry::Acknowledge)),
+                Err(error) => world.log().warn(LogCode::ParkingFailed, error.code()),
+            }
+        }
+    }
 }
 
 /// Splits the entries into chunks that one statement can carry. Usually there is one.
@@ -92,7 +113,7 @@ async fn park_chunk<W: World>(
     source: &'static str,
     messages: &[ReceivedMessage],
     entries: &[(usize, &'static str)],
-) -> Vec<(usize, AckOrRetry)> {
+) -> Result<(), DatabaseError> {
     let mut parked: Vec<UnreadableInput> = Vec::new();
     for (index, reason) in entries {
         let body = messages
@@ -107,24 +128,7 @@ async fn park_chunk<W: World>(
             parked.push(entry);
         }
     }
-    let kept = park(world.database(), &parked, world.clock().now()).await;
-    if let Err(error) = &kept {
-        world.log().warn(LogCode::ParkingFailed, error.code());
-    }
-    entries
-        .iter()
-        .map(|(index, _)| {
-            let attempts = messages.get(*index).map_or(1, |message| message.attempts);
-            (
-                *index,
-                if kept.is_ok() {
-                    AckOrRetry::Acknowledge
-                } else {
-                    redelivery_delay(attempts)
-                },
-            )
-        })
-        .collect()
+    park(world.database(), &parked, world.clock().now()).await.map(drop)
 }
 
 /// Parks a signed event that cannot be read or has no effect that we know. `event_id` is the provider's: the same event

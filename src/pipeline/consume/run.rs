@@ -28,8 +28,6 @@ const ROUND_TRIP_LEAD_MAX: Duration = Duration::from_millis(500);
 pub(super) enum MessageOutcome {
     /// The mail's state is known, and its messages get this decision.
     Decided(AckOrRetry),
-    /// The claim failed, so nothing is known and the messages are retried.
-    Unfinished,
     /// The database has no such mail, so the messages are parked.
     MailMissing,
 }
@@ -82,10 +80,8 @@ impl<'a, W: World> Run<'a, W> {
         }
     }
 
-    /// Claims, sends and settles these mails. Afterwards each id has an outcome.
+    /// Claims, sends and settles these mails. If the claim fails, they get no outcome, and their messages are retried.
     pub(super) async fn process(&mut self, ids: &[&str]) {
-        self.outcomes
-            .extend(ids.iter().map(|id| ((*id).to_owned(), MessageOutcome::Unfinished)));
         let Some((claimed, claim)) = self.claim(ids, ClaimKind::Ordinary).await else {
             return;
         };
