@@ -19,10 +19,6 @@ use std::time::{Duration, Instant};
 use sealpost_testkit::{ONE_BY_ONE, TestWorld, config_with, copy_rows, notice_with_key, policy_with, release, text};
 use serde_json::{Value as Json, json};
 
-// The usual one takes longer the more the database holds, and its time would be counted.
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 /// Mails that are in the database already.
 const STORED: [usize; 3] = [1_000, 100_000, 1_000_000];
 /// Mails of one request, and how many such requests are measured.

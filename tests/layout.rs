@@ -74,9 +74,12 @@ fn a_file_has_one_job() {
     let folders = [
         "src",
         "crates/command/src",
+        "crates/in-memory/src",
         "crates/node/src",
         "crates/provider-model/src",
+        "crates/simulation/src",
         "crates/templates/src",
+        "crates/testkit/src",
     ];
     let all = folders.into_iter().flat_map(|folder| files(folder, ".rs"));
     let long: Vec<_> = all

@@ -14,7 +14,7 @@ use serde_json::json;
 
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
-use crate::world::{FuzzWorld, Says, now};
+use crate::world::{Says, now, with_database};
 
 const NAMES: &[&str] = &[
     "intents",
@@ -185,7 +185,7 @@ proptest! {
         method in method(), path in path(), authorization in authorization(), content_type in content_type(), body in body(),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
-        let world = FuzzWorld::new(Says(Err(error)));
+        let world = with_database(Says(Err(error)));
         let request = Request {
             method: &method, path: &path, authorization: authorization.as_deref(), content_type: content_type.as_deref(), body: body.as_deref(),
             ..Request::default()
@@ -215,7 +215,7 @@ proptest! {
         method in method(), token in prop_oneof![hostile::text(), "[a-z]{3}_[0-9a-z]{5,70}\\.[A-Za-z0-9_=-]{0,30}", Just(format!("{MARK}.{MARK}"))],
         content_type in content_type(), body in body(), said in said(),
     ) {
-        let (world, config) = (FuzzWorld::new(said), config());
+        let (world, config) = (with_database(said), config());
         let foreign = format!("/v1/unsubscribe/{token}");
         let ours = format!("/v1/unsubscribe/{}", unsubscribe::token(&config.recipient_secret, "ann_0123456789"));
         for path in [&foreign, &ours] {
@@ -244,7 +244,7 @@ proptest! {
 
     #[test]
     fn whatever_the_database_says_is_an_answer(said in said(), path in path(), body in body()) {
-        let world = FuzzWorld::new(said);
+        let world = with_database(said);
         for method in ["GET", "POST"] {
             let request = Request {
                 method, path: &path, authorization: Some("Bearer producer"), content_type: Some("application/json"), body: body.as_deref(),
@@ -254,7 +254,7 @@ proptest! {
             prop_assert!((200..600).contains(&answer.status));
             // Only rows of the right shape make a success.
             if answer.status == 202 {
-                prop_assert!(world.database.0.is_ok());
+                prop_assert!(world.database().0.is_ok());
             }
         }
     }

@@ -1,20 +1,15 @@
 //! What the database server answers, or what stands between it and us.
 
-use std::cell::{Cell, RefCell};
-use std::rc::Rc;
-
-use core::time::Duration;
-
 use libsql::Value as Sql;
 use proptest::prelude::*;
-use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError, WireError, read_answer};
-use sealpost::mail::time::Millis;
-use sealpost::ports::Clock;
+use sealpost::db::hrana::{Hrana, Reply, TransportError, WireError, read_answer};
 use sealpost::ports::database::{Database as _, DatabaseError, Statement, Transaction};
+use sealpost_testkit::{HandClock, Script};
 use serde_json::{Value, json};
 
 use crate::document::{changed, changes};
 use crate::hostile::{self, MARK};
+use crate::world::now;
 
 const NAMES: &[&str] = &[
     "baton",
@@ -153,35 +148,9 @@ fn proves_commit(body: &[u8], count: usize) -> bool {
 }
 
 /// Answers once, with these bytes; what is asked after that finds nobody.
-#[derive(Clone)]
-struct Once {
-    reply: Rc<RefCell<Option<Reply>>>,
-    posts: Rc<Cell<usize>>,
-}
-
-impl Once {
-    fn new(status: u16, body: Vec<u8>) -> Self {
-        Self {
-            reply: Rc::new(RefCell::new(Some(Reply { status, body }))),
-            posts: Rc::default(),
-        }
-    }
-}
-
-impl Transport for Once {
-    async fn post(&self, _: Option<&str>, _: &str, _: String) -> Result<Reply, TransportError> {
-        self.posts.set(self.posts.get() + 1);
-        self.reply.borrow_mut().take().ok_or(TransportError::Disconnected)
-    }
-}
-
-struct NoTime;
-
-impl Clock for NoTime {
-    fn now(&self) -> Millis {
-        Millis::new(0)
-    }
-    async fn sleep(&self, _: Duration) {}
+fn once(status: u16, body: Vec<u8>) -> Script {
+    let nobody = vec![Err(TransportError::Disconnected); 2];
+    Script::of([vec![Ok(Reply { status, body })], nobody].concat())
 }
 
 pub fn counted() -> impl Strategy<Value = (usize, Vec<u8>)> {
@@ -224,8 +193,9 @@ proptest! {
             { "type": "ok", "response": { "type": "sequence" } }, { "type": "ok", "response": { "type": "close" } },
         ]});
         let body = changed(&good, &changes);
-        let database = Hrana::new(Once::new(status, body.clone()), NoTime);
-        let outcome = futures_util::FutureExt::now_or_never(database.run_script("BEGIN; COMMIT;")).expect("nothing waits");
+        let transport = once(status, body.clone());
+        let database = Hrana::new(&transport, HandClock::new());
+        let outcome = now(database.run_script("BEGIN; COMMIT;"));
         if outcome.is_ok() {
             let (kind, response) = first_result(&body).unwrap();
             prop_assert_eq!(status, 200);
@@ -236,10 +206,10 @@ proptest! {
 
     #[test]
     fn a_write_that_may_not_be_repeated_is_sent_once_whatever_comes_back((count, body) in counted(), status in prop_oneof![4 => Just(200_u16), 1 => any::<u16>()]) {
-        let transport = Once::new(status, body.clone());
+        let transport = once(status, body.clone());
         let statements = (0..count).map(|_| Statement::new("SELECT 1", vec![Sql::Null])).collect();
-        let database = Hrana::new(transport.clone(), NoTime);
-        let outcome = futures_util::FutureExt::now_or_never(database.run(Transaction::write(statements))).expect("nothing waits");
+        let database = Hrana::new(&transport, HandClock::new());
+        let outcome = now(database.run(Transaction::write(statements)));
         let leaked = read_answer(&body, count).leaked.is_some() && status == 200;
         let busy = status == 429 || (status == 200 && read_answer(&body, count).outcome == Err(WireError::BeginBusy));
         match outcome {
@@ -249,7 +219,7 @@ proptest! {
             Err(error) => prop_assert!(hostile::is_quiet(&error)),
         }
         if !busy {
-            prop_assert_eq!(transport.posts.get(), 1 + usize::from(leaked));
+            prop_assert_eq!(transport.requests(), 1 + usize::from(leaked));
         }
     }
 }
@@ -319,9 +289,9 @@ fn a_script_is_not_done_by_the_answer_to_something_else() {
         let body = json!({ "results": [{ "type": "ok", "response": response }] })
             .to_string()
             .into_bytes();
-        let database = Hrana::new(Once::new(200, body), NoTime);
-        let outcome =
-            futures_util::FutureExt::now_or_never(database.run_script("BEGIN; COMMIT;")).expect("nothing waits");
+        let transport = once(200, body);
+        let database = Hrana::new(&transport, HandClock::new());
+        let outcome = now(database.run_script("BEGIN; COMMIT;"));
         assert_eq!(outcome, Err(DatabaseError::Ambiguous), "{response}");
     }
 }

@@ -11,7 +11,7 @@ use serde_json::json;
 use crate::document::{changed, changes};
 use crate::endpoints::{SETTINGS, said};
 use crate::hostile::{self, MARK};
-use crate::world::{FuzzWorld, Says, now};
+use crate::world::{Says, now, with_database};
 
 const NAMES: &[&str] = &[
     "address",
@@ -133,7 +133,7 @@ proptest! {
         path in path(), query in query(), body in body(), post in any::<bool>(),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Failed { guard: Some(SCHEMA) }, DatabaseError::Shape]),
     ) {
-        let world = FuzzWorld::new(Says(Err(error)));
+        let world = with_database(Says(Err(error)));
         let request = Request {
             method: if post { "POST" } else { "GET" }, path: &path, query: query.as_deref(),
             authorization: Some("Bearer operator"), content_type: Some("application/json"), body: Some(&body),
@@ -147,7 +147,7 @@ proptest! {
 
     #[test]
     fn whatever_the_database_says_to_an_order_is_an_answer(said in said(), path in path(), query in query(), body in body()) {
-        let world = FuzzWorld::new(said);
+        let world = with_database(said);
         for method in ["GET", "POST"] {
             let request = Request {
                 method, path: &path, query: query.as_deref(), authorization: Some("Bearer operator"),
@@ -156,7 +156,7 @@ proptest! {
             };
             let answer = now(answer(&world, &config(), &request));
             prop_assert!((200..600).contains(&answer.status));
-            prop_assert!(answer.status != 200 || world.database.0.is_ok());
+            prop_assert!(answer.status != 200 || world.database().0.is_ok());
         }
     }
 }

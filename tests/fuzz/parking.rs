@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::document::{changed, changes};
 use crate::endpoints::config;
 use crate::hostile::{self, MARK};
-use crate::world::{FuzzWorld, Says, engine, now};
+use crate::world::{Says, now, with_database, with_engine};
 
 /// What is kept of a body, in bytes.
 const KEPT_BYTES_MAX: usize = 16 * 1024;
@@ -59,10 +59,10 @@ fn beginning(text: &str) -> &str {
 
 #[test]
 fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
-    let world = FuzzWorld::new(engine());
+    let world = with_engine();
     let config = config();
     proptest!(|(deliveries in deliveries(), dead in any::<bool>())| {
-        sql(&world.database, "DELETE FROM parking");
+        sql(world.database(), "DELETE FROM parking");
         let decisions = if dead {
             now(consume_dead_letters(&world, &config, &deliveries))
         } else {
@@ -71,7 +71,8 @@ fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
         // No row exists, so all are parked, and only then acknowledged.
         prop_assert_eq!(decisions, vec![AckOrRetry::Acknowledge; deliveries.len()]);
         prop_assert!(!world.notes.take().contains(MARK));
-        let kept = kept(&world.database);
+        world.transport.take_requests();
+        let kept = kept(world.database());
         for (body, bytes) in &kept {
             prop_assert!(body.len() <= KEPT_BYTES_MAX && body.len() <= *bytes);
         }
@@ -84,7 +85,7 @@ fn every_message_is_decided_and_the_unreadable_is_kept_as_it_came() {
 
 #[test]
 fn a_full_batch_of_the_longest_bodies_is_kept() {
-    let world = FuzzWorld::new(engine());
+    let world = with_engine();
     for (round, piece) in ["\u{1}", "\"", "\u{1f600}", "a"].into_iter().enumerate() {
         let deliveries: Vec<ReceivedMessage> = (0..100)
             .map(|number| ReceivedMessage {
@@ -94,14 +95,14 @@ fn a_full_batch_of_the_longest_bodies_is_kept() {
             .collect();
         let decisions = now(consume(&world, &config(), &deliveries));
         assert_eq!(decisions, vec![AckOrRetry::Acknowledge; 100], "{piece:?}");
-        assert_eq!(kept(&world.database).len(), 100 * (round + 1));
+        assert_eq!(kept(world.database()).len(), 100 * (round + 1));
     }
 }
 
 proptest! {
     #[test]
     fn what_cannot_be_kept_comes_again(deliveries in deliveries(), dead in any::<bool>()) {
-        let world = FuzzWorld::new(Says(Err(DatabaseError::Busy)));
+        let world = with_database(Says(Err(DatabaseError::Busy)));
         let config = config();
         let decisions = if dead {
             now(consume_dead_letters(&world, &config, &deliveries))
@@ -120,12 +121,12 @@ proptest! {
 
 #[test]
 fn an_envelope_is_parked_only_where_its_row_is_nowhere() {
-    let world = FuzzWorld::new(engine());
+    let world = with_engine();
     let body = Envelope::to_row("inv_0123456789").to_body();
     let deliveries = [ReceivedMessage {
         body: Some(body.clone()),
         attempts: 1,
     }];
     assert_eq!(now(consume(&world, &config(), &deliveries)), [AckOrRetry::Acknowledge]);
-    assert_eq!(kept(&world.database), [(body.clone(), body.len())]);
+    assert_eq!(kept(world.database()), [(body.clone(), body.len())]);
 }

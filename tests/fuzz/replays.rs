@@ -16,7 +16,7 @@ use crate::document::{changed, changes};
 use crate::endpoints::config;
 use crate::hostile::MARK;
 use crate::intents::families;
-use crate::world::{FuzzWorld, Says, now};
+use crate::world::{Says, now, with_database};
 
 const NAMES: &[&str] = &[
     "batch",
@@ -88,7 +88,7 @@ proptest! {
         changes in changes(NAMES),
         error in prop::sample::select(vec![DatabaseError::Busy, DatabaseError::Ambiguous, DatabaseError::Constraint { guard: None }]),
     ) {
-        let world = FuzzWorld::new(Says(Err(error)));
+        let world = with_database(Says(Err(error)));
         let mut document = request("send");
         document["intents"][0] = json!({ "family": "notice", "idempotencyKey": "n0", "to": "a@b.example", "content": { "subject": "s", "text": "t" } });
         let body = changed(&document, &changes);

@@ -1,13 +1,9 @@
 //! Who is let in: the dashboard's sessions, and how much of a body is read before its sender is known.
 
-use std::time::Duration;
-
 use sha2::{Digest as _, Sha256};
 
 use sealpost_testkit::inside::{BodyReader, ConfirmedRequest, confirmation};
-use sealpost_testkit::{OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
-
-const HOUR: Duration = Duration::from_secs(3_600);
+use sealpost_testkit::{HOUR, OPERATOR, PRODUCER, Request, Response, TestWorld, config_with};
 
 pub async fn send(world: &TestWorld, path: &str, cookie: Option<&str>, form: Option<&str>) -> Response {
     let request = Request {

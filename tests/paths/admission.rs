@@ -2,16 +2,13 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{TestWorld, bulk, config_with, copy_rows, look, notice_with_key, policy_with};
-
-const MINUTE: Duration = Duration::from_secs(60);
+use sealpost_testkit::{
+    MINUTE, TestWorld, bulk, config_with, copy_rows, look, notice_with_key, policy_with, without_quiet_hours,
+};
 
 /// A call a second; nobody keeps quiet.
 async fn paced() -> TestWorld {
-    let settings = [("PACE_PER_SECOND", "1"), ("PACE_WAIT_MS", "30000")];
-    let mut world = TestWorld::with(config_with(&settings)).await;
-    world.config.policy = policy_with(|family| family.quiet_hours = None);
-    world
+    without_quiet_hours(&[("PACE_PER_SECOND", "1"), ("PACE_WAIT_MS", "30000")]).await
 }
 
 #[tokio::test]
@@ -61,7 +58,10 @@ async fn the_more_urgent_family_goes_first_and_a_slow_one_takes_its_own_share_al
     let of = |prefix: &str| messages.iter().filter(|message| message.body.contains(prefix)).count();
     assert_eq!([of("rnw_"), of("ann_"), of("cmp_")], [20, 50, 48]);
     // Their messages come in bursts, each of half of what a claimed mail may wait for its call.
-    let mut delays: Vec<u32> = messages.iter().map(|message| message.delay_seconds).collect();
+    let mut delays: Vec<u64> = messages
+        .iter()
+        .map(|message| message.due_at.since(world.clock.now()).as_secs())
+        .collect();
     delays.sort_unstable();
     delays.dedup();
     assert_eq!(delays, [0, 14, 29, 44, 59, 74, 89, 104]);

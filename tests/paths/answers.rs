@@ -1,15 +1,9 @@
 //! What the provider's answers do to a mail: repeated with the same bytes, ended, or put off without using up a try; and
 //! never called sent without a message id.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, config_with, look};
-
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, look};
 
 /// Answers that prove nothing: the fault, whether the mail goes out all the same, outcome and HTTP status of the attempt.
 const NO_PROOF: &[(&str, Option<bool>, &str, i64)] = &[
@@ -43,14 +37,13 @@ async fn an_answer_that_proves_nothing_is_repeated_with_the_same_bytes_and_finds
         let rule = json!({ "kind": kind, "accepts": accepts, "match": { "to": to } });
         world.mailer.rule(&rule);
     }
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     for (id, (kind, accepts, outcome, status)) in ids.iter().zip(NO_PROOF) {
         assert_eq!(world.status(id).await, "retry", "{kind} {accepts:?}");
         let attempts = world.attempts(id).await;
         assert_eq!(attempts, [((*outcome).to_owned(), *status)], "{kind} {accepts:?}");
     }
-    queue.run_for(&world, 3 * MINUTE, 10 * SECOND).await;
+    world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
     for (id, (kind, accepts, ..)) in ids.iter().zip(NO_PROOF) {
         assert_eq!(world.status(id).await, "sent", "{kind} {accepts:?}");
     }
@@ -97,9 +90,8 @@ async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards(
         let world = TestWorld::new().await;
         let ids = world.notices(20).await;
         world.mailer.fault(kind, -1);
-        let queue = TestQueue::default();
-        queue.deliver_all(&world).await;
-        queue.run_for(&world, HOUR / 2, 3 * MINUTE).await;
+        world.deliver_all_due().await;
+        world.run_queue_for(HOUR / 2, 3 * MINUTE).await;
         let calls = world.mailer.calls();
         assert!(calls <= calls_max, "{kind}: {calls} calls");
         for id in &ids {
@@ -107,8 +99,8 @@ async fn a_fault_of_the_account_uses_up_no_try_and_everything_leaves_afterwards(
         }
         world.mailer.clear_faults();
         // Ticks may be far apart while everything is paused, and not when it ends.
-        queue.run_for(&world, recovery - HOUR, 4 * HOUR).await;
-        queue.run_for(&world, HOUR, 3 * MINUTE).await;
+        world.run_queue_for(recovery - HOUR, 4 * HOUR).await;
+        world.run_queue_for(HOUR, 3 * MINUTE).await;
         assert_eq!(
             world.statuses(&ids).await,
             ["sent"; 20],
@@ -126,10 +118,9 @@ async fn a_rate_limit_in_a_batch_holds_back_its_other_calls() {
     let ids = world.notices(20).await;
     let rule = json!({ "kind": "rate_limit", "skip": 3, "retryAfter": 30 });
     world.mailer.rule(&rule);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
-    queue.run_for(&world, 25 * SECOND, 5 * SECOND).await;
+    world.deliver_due().await;
+    world.run_queue_for(25 * SECOND, 5 * SECOND).await;
     assert_eq!(world.mailer.calls(), 4, "nobody calls within half a minute");
-    queue.run_for(&world, 2 * MINUTE, 5 * SECOND).await;
+    world.run_queue_for(2 * MINUTE, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 20]);
 }

@@ -19,7 +19,7 @@ fn config(rules: &str) -> Config {
 }
 
 async fn post(world: &TestWorld, token: &str, intent: Json) -> Response {
-    world.post("/v1/intents", token, &json!({ "intents": [intent] })).await
+    world.submit(token, &[intent]).await
 }
 
 async fn record(world: &TestWorld, token: &str, intent: Json) -> String {

@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 use sha2::{Digest as _, Sha256};
 
 use sealpost_testkit::inside::{DATABASE_BYTES_MAX, INTAKE_BYTES_MAX};
-use sealpost_testkit::{TestQueue, TestWorld, file, notice_with_key, report};
+use sealpost_testkit::{TestWorld, file, notice_with_key, report};
 
 /// Names, content types and bytes of every mail's attachments, as the provider has them.
 fn arrived(world: &TestWorld) -> Vec<Json> {
@@ -53,16 +53,15 @@ async fn the_largest_mails_go_out_one_by_one_and_are_repeated_with_the_same_byte
         world.record(&[largest]).await;
     }
     world.mailer.fault("bad_gateway_html", 1);
-    let queue = TestQueue::default();
     for calls in 1..=3 {
         world.transport.take_requests();
-        assert!(queue.deliver(&world).await > 0);
+        assert!(world.deliver_due().await > 0);
         assert_eq!(world.mailer.calls(), calls, "two of them do not fit into one claim");
         assert_eq!(world.transport.take_requests(), 3);
         world.clock.advance(Duration::from_secs(1));
     }
-    queue
-        .run_for(&world, Duration::from_secs(120), Duration::from_secs(10))
+    world
+        .run_queue_for(Duration::from_secs(120), Duration::from_secs(10))
         .await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (3, 4));
     assert!(

@@ -5,20 +5,9 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, MailAnswer, Millis, TestQueue, TestWorld, click, config_with, hear, notice_with_key, policy_with,
-    refusal,
+    AckOrRetry, HOUR, MINUTE, MailAnswer, Millis, SECOND, TestWorld, click, config_with, hear, notice_with_key,
+    refusal, without_quiet_hours,
 };
-
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
-
-/// A world in which campaigns go out at any hour.
-async fn world_with(changes: &[(&str, &str)]) -> TestWorld {
-    let mut world = TestWorld::with(config_with(changes)).await;
-    world.config.policy = policy_with(|family| family.quiet_hours = None);
-    world
-}
 
 /// A mail of a campaign to one person.
 fn mail(contact: &str) -> Json {
@@ -51,21 +40,10 @@ async fn deliver(world: &TestWorld, ids: &[String]) -> Vec<AckOrRetry> {
 
 /// The calls that the provider saw: path, key, hash of the body.
 fn calls(world: &TestWorld) -> Vec<(String, Option<String>, Option<String>)> {
-    let model = world.mailer.model.borrow();
-    let seen = model.ledger().requests().iter().filter(|seen| seen.method == "POST");
-    seen.map(|seen| {
-        (
-            seen.path.clone(),
-            seen.idempotency_key.clone(),
-            seen.body_sha256.clone(),
-        )
-    })
-    .collect()
-}
-
-/// The paths of the calls.
-fn paths(world: &TestWorld) -> Vec<String> {
-    calls(world).into_iter().map(|(path, ..)| path).collect()
+    let sends = world.mailer.sends().into_iter();
+    sends
+        .map(|seen| (seen.path, seen.idempotency_key, seen.body_sha256))
+        .collect()
 }
 
 /// So many mails were accepted, and each that is sent has the message id of the mail that carries its own tag.
@@ -85,7 +63,7 @@ async fn each_has_its_own_id(world: &TestWorld, ids: &[String], accepted: usize)
 #[tokio::test]
 async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     // On the smallest plan, too, and with others beside them.
-    let world = world_with(&[("SUBREQUEST_BUDGET", "50")]).await;
+    let world = without_quiet_hours(&[("SUBREQUEST_BUDGET", "50")]).await;
     let mut mails: Vec<Json> = (0..95).map(|number| mail(&format!("c{number}"))).collect();
     mails.extend((0..5).map(|number| notice_with_key(&format!("n{number}"))));
     let ids = admitted(&world, &mails).await;
@@ -93,7 +71,7 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 100]);
     assert_eq!(world.transport.take_requests(), 3);
     assert_eq!(world.statuses(&ids).await, ["sent"; 100]);
-    let mut paths = paths(&world);
+    let mut paths = world.mailer.paths();
     paths.sort();
     assert_eq!(
         paths,
@@ -104,14 +82,14 @@ async fn a_hundred_mails_are_one_call_and_three_round_trips() {
 
 #[tokio::test]
 async fn letters_that_are_too_long_together_are_several_calls_and_one_mail_alone_is_no_batch() {
-    let world = world_with(&[]).await;
+    let world = without_quiet_hours(&[]).await;
     let mut mails: Vec<Json> = (0..7).map(|number| mail(&format!("c{number}"))).collect();
     for mail in &mut mails[1..] {
         mail["content"]["text"] = json!("x".repeat(sealpost::provider::BATCH_BYTES_MAX / 6));
     }
     let alone = admitted(&world, &mails[..1]).await;
     world.deliver().await;
-    assert_eq!(paths(&world), ["/emails"]);
+    assert_eq!(world.mailer.paths(), ["/emails"]);
     let ids = admitted(&world, &mails[1..]).await;
     world.deliver().await;
     world.run_for(5 * MINUTE, MINUTE).await;
@@ -122,7 +100,7 @@ async fn letters_that_are_too_long_together_are_several_calls_and_one_mail_alone
 
 /// A batch of five that was accepted, and whose answer was lost.
 async fn in_doubt() -> (TestWorld, Vec<String>) {
-    let world = world_with(&[]).await;
+    let world = without_quiet_hours(&[]).await;
     let ids = campaign(&world, 5).await;
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -216,7 +194,7 @@ async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() 
             ["retry", "retry", "sent"],
         ),
     ] {
-        let world = world_with(&[]).await;
+        let world = without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
         world.mailer.answers.borrow_mut().push_back(ids_of(&answer));
         world.deliver().await;
@@ -231,7 +209,7 @@ async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() 
         );
     }
     // An id that a mail of another call has.
-    let world = world_with(&[]).await;
+    let world = without_quiet_hours(&[]).await;
     let first = world.notices(1).await.remove(0);
     world.deliver().await;
     let known = world.intent(&first).await["providerMessageId"].clone();
@@ -255,7 +233,7 @@ fn ids_of(data: &Json) -> MailAnswer {
 
 #[tokio::test]
 async fn a_batch_that_was_never_accepted_loses_who_must_not_be_written_to_and_goes_out() {
-    let mut world = world_with(&[]).await;
+    let mut world = without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2", "c3", "c4"].map(mail);
     mails[2]["notAfter"] = json!(world.clock.now().plus(3 * MINUTE).to_string());
     let ids = admitted(&world, &mails).await;
@@ -289,7 +267,7 @@ async fn a_batch_that_was_never_accepted_loses_who_must_not_be_written_to_and_go
 
 #[tokio::test]
 async fn the_message_of_a_member_that_is_closed_sends_no_batch() {
-    let world = world_with(&[]).await;
+    let world = without_quiet_hours(&[]).await;
     let ids = campaign(&world, 3).await;
     world.mailer.fault("rate_limit", 1);
     world.deliver().await;
@@ -314,7 +292,7 @@ async fn a_batch_waits_whole_for_the_key_the_limit_or_the_account_that_it_began_
         ("invalid_key", "main"),
         ("accept_then_drop", "other"),
     ] {
-        let mut world = world_with(&[]).await;
+        let mut world = without_quiet_hours(&[]).await;
         let ids = campaign(&world, 3).await;
         world.mailer.fault(fault, 1);
         world.deliver().await;
@@ -338,7 +316,7 @@ async fn a_batch_waits_whole_for_the_key_the_limit_or_the_account_that_it_began_
 /// The pause lasts until the next day. Whoever is too late before that ends in time, and takes nobody along.
 #[tokio::test]
 async fn a_paused_batch_is_looked_at_as_soon_as_one_mail_is_too_late() {
-    let world = world_with(&[]).await;
+    let world = without_quiet_hours(&[]).await;
     let mut mails = ["c0", "c1", "c2"].map(mail);
     mails[1]["notAfter"] = json!(world.clock.now().plus(10 * MINUTE).to_string());
     let ids = admitted(&world, &mails).await;
@@ -353,7 +331,7 @@ async fn a_paused_batch_is_looked_at_as_soon_as_one_mail_is_too_late() {
 #[tokio::test]
 async fn a_refused_batch_is_given_up_and_only_its_own_mail_fails() {
     for refused in ["refuse", "unverified_domain"] {
-        let world = world_with(&[]).await;
+        let world = without_quiet_hours(&[]).await;
         let mut mails = ["c0", "c1", "c2"].map(mail);
         mails[1]["content"]["from"] = json!("Other <post@other.example>");
         let ids = admitted(&world, &mails).await;
@@ -364,7 +342,7 @@ async fn a_refused_batch_is_given_up_and_only_its_own_mail_fails() {
         world.clock.advance(MINUTE);
         deliver(&world, &ids).await;
         assert_eq!(world.statuses(&ids).await, ["sent", "failed", "sent"], "{refused}");
-        assert_eq!(paths(&world), ["/emails/batch", "/emails", "/emails", "/emails"]);
+        assert_eq!(world.mailer.paths(), ["/emails/batch", "/emails", "/emails", "/emails"]);
         assert!(world.notes.alarms().is_empty(), "nobody is paused");
     }
 }
@@ -416,7 +394,7 @@ async fn a_batch_to_people_who_are_never_awake_together_wakes_nobody() {
         ("rate_limit", ["sent", "retry", "sent"], "sent", 3),
         ("accept_then_drop", ["retry"; 3], "unknown", 3),
     ] {
-        let mut world = world_with(&[]).await;
+        let mut world = without_quiet_hours(&[]).await;
         let ids = to_zones(&world, &["America/New_York", "Europe/London", "Asia/Tokyo"]).await;
         world.mailer.fault(fault, 1);
         world.deliver().await;
@@ -448,10 +426,10 @@ async fn batches_to_other_domains_do_not_wait_for_each_other() {
     for part in mails.chunks(100) {
         world.record(part).await;
     }
-    let (queue, began) = (TestQueue::default(), world.clock.now());
+    let began = world.clock.now();
     world.tick().await;
     while world.mailer.accepted() < PEOPLE && world.clock.now().since(began) < 10 * MINUTE {
-        if queue.deliver(&world).await == 0 {
+        if world.deliver_due().await == 0 {
             world.clock.advance(Duration::from_secs(1));
         }
     }

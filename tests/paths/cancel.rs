@@ -1,12 +1,10 @@
 //! What is called off: whatever has not begun to leave stays, and nothing is claimed about what may have left.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable};
-
-const MINUTE: Duration = Duration::from_secs(60);
+use sealpost_testkit::{
+    MINUTE, TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable,
+};
 
 #[tokio::test]
 async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {

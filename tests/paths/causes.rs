@@ -1,12 +1,8 @@
 //! Why mails do not go out, cause by cause: seen at once, and told apart.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{TestWorld, look, notice_with_key, order, refusal, unknown_row};
-
-const MINUTE: Duration = Duration::from_secs(60);
+use sealpost_testkit::{MINUTE, TestWorld, items, look, notice_with_key, order, refusal, unknown_row};
 
 /// Each cause with its class and its mails.
 async fn causes(world: &TestWorld) -> Vec<(String, String, i64)> {
@@ -22,12 +18,6 @@ async fn causes(world: &TestWorld) -> Vec<(String, String, i64)> {
             )
         })
         .collect()
-}
-
-async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
-    let answer = look(world, path).await;
-    assert_eq!(answer.status, 200, "{path}: {}", answer.body);
-    answer.body["items"].as_array().expect("a list").clone()
 }
 
 fn cause(class: &str, cause: &str, mails: i64) -> (String, String, i64) {

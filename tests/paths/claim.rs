@@ -6,10 +6,9 @@ use std::time::Duration;
 use serde_json::json;
 
 use sealpost_testkit::{
-    AckOrRetry, TestQueue, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
+    AckOrRetry, SECOND, TestWorld, Wire, all_pages, config_with, die_when, envelope, notice_with_key,
 };
 
-const SECOND: Duration = Duration::from_secs(1);
 const LEASE: Duration = Duration::from_secs(300);
 
 #[tokio::test]
@@ -126,11 +125,10 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
         for _ in 0..lost_answers {
             world.transport.next(Wire::LoseAnswer);
         }
-        let queue = TestQueue::default();
-        assert_eq!(queue.deliver(&world).await, 100);
-        assert_eq!((world.mailer.calls(), queue.len()), (42, 58));
+        assert_eq!(world.deliver_due().await, 100);
+        assert_eq!((world.mailer.calls(), world.broker.len()), (42, 58));
         assert_eq!(world.transport.take_requests(), 3 + lost_answers);
-        queue.run_for(&world, 10 * SECOND, 2 * SECOND).await;
+        world.run_queue_for(10 * SECOND, 2 * SECOND).await;
         assert_eq!((world.count("sent").await, world.mailer.calls()), (100, 100));
     }
 }
@@ -139,23 +137,22 @@ async fn an_invocation_makes_no_more_requests_than_the_plan_allows() {
 async fn another_account_gets_only_what_the_old_one_has_certainly_not_taken() {
     let mut world = TestWorld::new().await;
     let ids = world.notices(2).await;
-    let queue = TestQueue::default();
     world
         .mailer
         .rule(&json!({ "kind": "security_error", "match": { "to": "n0@" } }));
     world
         .mailer
         .rule(&json!({ "kind": "accept_then_drop", "match": { "to": "n1@" } }));
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2]);
     world.config = config_with(&[("PROVIDER_SCOPE", "other"), ("MAIL_FROM", "New <mail@new.example>")]);
-    queue.run_for(&world, 7_200 * SECOND, 300 * SECOND).await;
+    world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
     assert_eq!(world.status(&ids[0]).await, "sent", "frozen anew");
     let waits = ("retry".to_owned(), "provider_scope_changed".to_owned());
     assert_eq!(world.state(&ids[1]).await, waits, "the old account may have it");
     assert_eq!(world.mailer.calls(), 3);
     world.config = config_with(&[]);
-    queue.run_for(&world, 7_200 * SECOND, 300 * SECOND).await;
+    world.run_queue_for(7_200 * SECOND, 300 * SECOND).await;
     assert_eq!(world.status(&ids[1]).await, "sent");
     assert_eq!((world.mailer.accepted(), world.mailer.hashes_by_key().len()), (2, 3));
 }
@@ -170,12 +167,12 @@ async fn calls_that_stall_hold_up_no_other_and_end_before_the_claim() {
             .mailer
             .rule(&json!({ "kind": "accept_then_stall", "match": { "to": to } }));
     }
-    let (queue, began) = (TestQueue::default(), world.clock.now());
-    queue.deliver(&world).await;
+    let began = world.clock.now();
+    world.deliver_due().await;
     let took = world.clock.now().since(began);
     assert!(took <= 21 * SECOND, "two rounds of the time limit: {took:?}");
     assert_eq!((world.count("sent").await, world.count("retry").await), (4, 6));
-    queue.run_for(&world, 120 * SECOND, 5 * SECOND).await;
+    world.run_queue_for(120 * SECOND, 5 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 10]);
     assert_eq!(world.mailer.accepted(), 10);
 }
@@ -203,8 +200,7 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
     let ids = world.notices(10).await;
     // Each call takes all the time that it may, and the claim has room for five such.
     world.mailer.latency.set(10 * SECOND);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     let early = world.mailer.calls();
     assert!((4..=5).contains(&early), "calls within a lease: {early}");
     let last = world.intent(&ids[9]).await;
@@ -213,7 +209,7 @@ async fn a_slow_provider_does_not_make_two_workers_call_for_the_last_mails_of_a_
         (&json!("lease_too_short"), &json!(0))
     );
     world.mailer.latency.set(SECOND);
-    queue.run_for(&world, 600 * SECOND, 10 * SECOND).await;
+    world.run_queue_for(600 * SECOND, 10 * SECOND).await;
     assert_eq!(
         (world.statuses(&ids).await, world.mailer.calls()),
         (vec!["sent".to_owned(); 10], 10)

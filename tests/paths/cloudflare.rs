@@ -1,29 +1,11 @@
 //! Mails through Cloudflare Email Service: no keys, and events that name nothing but its own id.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, TestWorld, config_with, hear_from_queue, look, message_ids, notice_with_key, refusal,
+    AckOrRetry, MINUTE, SECOND, TestWorld, config_with, hear_from_queue, look, message_ids, notice_to, notice_with_key,
+    refusal, state, with_provider,
 };
-
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-
-/// A world in which `PROVIDER` says this, and both providers are open.
-async fn world(provider: &str) -> TestWorld {
-    TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await
-}
-
-/// Which endpoints of the model were called for sends.
-fn paths(world: &TestWorld) -> Vec<String> {
-    let model = world.mailer.model.borrow();
-    let seen = model.ledger().requests().iter();
-    seen.filter(|seen| seen.method == "POST")
-        .map(|seen| seen.path.clone())
-        .collect()
-}
 
 async fn delivery(world: &TestWorld, id: &str) -> Json {
     world.intent(id).await["delivery"].clone()
@@ -31,11 +13,11 @@ async fn delivery(world: &TestWorld, id: &str) -> Json {
 
 #[tokio::test]
 async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_queue() {
-    let world = world("cloudflare").await;
+    let world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge]);
     assert_eq!(
-        (world.status(&id).await.as_str(), paths(&world)),
+        (world.status(&id).await.as_str(), world.mailer.paths()),
         ("sent", vec!["/binding".to_owned()])
     );
     let message = message_ids(&world).remove(0);
@@ -54,7 +36,7 @@ async fn a_mail_goes_out_through_the_binding_and_its_events_come_through_the_que
 
 #[tokio::test]
 async fn a_mail_whose_answer_was_lost_is_unknown_at_once_until_an_event_proves_it() {
-    let world = world("cloudflare").await;
+    let world = with_provider("cloudflare").await;
     let same_words = |key: &str| {
         let mut mail = notice_with_key(key);
         mail["to"] = json!("ada@example.com");
@@ -79,17 +61,14 @@ async fn a_mail_whose_answer_was_lost_is_unknown_at_once_until_an_event_proves_i
     hear_from_queue(&world, &messages[1], "email.delivered").await;
     assert_eq!(world.status(&ids[0]).await, "unknown");
     hear_from_queue(&world, &messages[0], "email.delivered").await;
-    assert_eq!(
-        world.state(&ids[0]).await,
-        ("sent".to_owned(), "proved_by_receipt".to_owned())
-    );
+    assert_eq!(world.state(&ids[0]).await, state("sent", "proved_by_receipt"));
     assert_eq!(delivery(&world, &ids[0]).await, "delivered");
     assert_eq!(world.mailer.accepted(), 2);
 }
 
 #[tokio::test]
 async fn an_event_that_may_be_about_a_running_call_comes_again() {
-    let world = world("cloudflare").await;
+    let world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
     let dies = sealpost_testkit::die_when(|| world.mailer.accepted() == 1, world.deliver());
     assert_eq!(dies.await, None);
@@ -108,7 +87,7 @@ async fn an_event_that_may_be_about_a_running_call_comes_again() {
 /// A report and a notice, and the families' own providers.
 #[tokio::test]
 async fn a_family_may_have_a_provider_of_its_own_and_the_trouble_of_one_stops_no_other() {
-    let world = world("resend, notice:cloudflare").await;
+    let world = with_provider("resend, notice:cloudflare").await;
     let report = sealpost_testkit::report("r", json!([sealpost_testkit::file("a.csv", 10)]));
     let (report, notice) = (
         world.record(&[report]).await.remove(0),
@@ -117,14 +96,14 @@ async fn a_family_may_have_a_provider_of_its_own_and_the_trouble_of_one_stops_no
     world.mailer.fault("invalid_key", 1);
     world.deliver_ids(&[&report]).await;
     world.deliver_ids(&[&notice]).await;
-    assert_eq!(world.state(&report).await, ("retry".to_owned(), "paused".to_owned()));
+    assert_eq!(world.state(&report).await, state("retry", "paused"));
     assert_eq!(world.status(&notice).await, "sent");
-    assert_eq!(paths(&world), ["/emails", "/binding"]);
+    assert_eq!(world.mailer.paths(), ["/emails", "/binding"]);
 }
 
 #[tokio::test]
 async fn a_mail_stays_with_the_provider_that_it_was_frozen_for() {
-    let mut world = world("resend").await;
+    let mut world = with_provider("resend").await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -132,7 +111,7 @@ async fn a_mail_stays_with_the_provider_that_it_was_frozen_for() {
     let next = world.record(&[notice_with_key("next")]).await.remove(0);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!(world.statuses(&[id, next]).await, ["sent"; 2]);
-    let mut paths = paths(&world);
+    let mut paths = world.mailer.paths();
     paths.sort();
     assert_eq!(paths, ["/binding", "/emails", "/emails"]);
     assert_eq!(world.mailer.accepted(), 2, "the repetition made no second mail");
@@ -140,7 +119,7 @@ async fn a_mail_stays_with_the_provider_that_it_was_frozen_for() {
 
 #[tokio::test]
 async fn a_header_that_the_provider_does_not_take_is_refused_before_anything_is_written() {
-    let world = world("cloudflare").await;
+    let world = with_provider("cloudflare").await;
     let mut mail = notice_with_key("a");
     mail["content"]["headers"] = json!({ "X-Topic": "a", "Disposition": "b" });
     let body = json!({ "intents": [mail] });
@@ -173,14 +152,14 @@ async fn headers_that_pass_its_limits_together_are_refused_on_every_way_in() {
         .to_owned()
     });
     for (headers, name) in [(long, "X-25"), (listed, "Sensitivity")] {
-        let world = world("resend, announcement:cloudflare").await;
+        let world = with_provider("resend, announcement:cloudflare").await;
         let mut mail = notice_with_key("a");
         mail["content"]["headers"] = headers;
         // Resend has no such limits.
         world.record(std::slice::from_ref(&mail)).await;
         mail["family"] = json!("announcement");
         let answer = world
-            .post("/v1/intents", sealpost_testkit::PRODUCER, &json!({ "intents": [mail] }))
+            .submit(sealpost_testkit::PRODUCER, std::slice::from_ref(&mail))
             .await;
         let error = &answer.body["errors"][0];
         assert_eq!(error["code"], "header_not_taken");
@@ -208,15 +187,11 @@ async fn a_mistake_in_the_set_up_pauses_keeps_the_mail_and_says_what_to_do() {
         ("E_RECIPIENT_NOT_ALLOWED", "testing_recipient", "is onboarded"),
         ("E_RECIPIENT_PLAN_RESTRICTED", "testing_recipient", "Workers Free plan"),
     ] {
-        let world = world("resend, notice:cloudflare").await;
+        let world = with_provider("resend, notice:cloudflare").await;
         let id = world.notices(1).await.remove(0);
         world.mailer.throws(code);
         world.deliver().await;
-        assert_eq!(
-            world.state(&id).await,
-            ("retry".to_owned(), "paused".to_owned()),
-            "{code}"
-        );
+        assert_eq!(world.state(&id).await, state("retry", "paused"), "{code}");
         let cause = look(&world, "/v1/causes").await.body["items"][0].clone();
         assert_eq!(cause["pauseReason"], reason);
         assert!(cause["text"].as_str().expect("a text").contains(advice), "{cause}");
@@ -232,14 +207,13 @@ async fn a_mistake_in_the_set_up_pauses_keeps_the_mail_and_says_what_to_do() {
 
 #[tokio::test]
 async fn a_complaint_suppresses_after_the_account_has_changed() {
-    let mut world = world("cloudflare").await;
+    let mut world = with_provider("cloudflare").await;
     let id = world.notices(1).await.remove(0);
     world.deliver().await;
     "second".clone_into(&mut world.config.provider_scope);
     hear_from_queue(&world, &message_ids(&world)[0], "email.complained").await;
     assert_eq!(delivery(&world, &id).await, "complained");
-    let mut next = notice_with_key("next");
-    next["to"] = json!("n0@example.com");
+    let next = notice_to("next", "n0@example.com");
     let next = world.record(&[next]).await.remove(0);
     world.deliver().await;
     assert_eq!(world.status(&next).await, "suppressed");
@@ -272,7 +246,7 @@ async fn health_asks_for_what_tells_of_the_mails_of_the_provider_that_sends() {
 
 #[tokio::test]
 async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_one() {
-    let mut world = world("resend").await;
+    let mut world = with_provider("resend").await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("invalid_key", 1);
     world.deliver().await;
@@ -283,12 +257,12 @@ async fn what_the_old_provider_certainly_did_not_take_goes_out_through_the_new_o
     assert_eq!(lifted.status, 200);
     world.run_for(5 * MINUTE, MINUTE).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
-    assert_eq!(paths(&world), ["/emails", "/binding"]);
+    assert_eq!(world.mailer.paths(), ["/emails", "/binding"]);
 }
 
 #[tokio::test]
 async fn what_the_old_provider_may_have_taken_pauses_nobody_when_that_one_refuses_our_key() {
-    let mut world = world("resend").await;
+    let mut world = with_provider("resend").await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -311,7 +285,7 @@ async fn what_the_old_provider_may_have_taken_pauses_nobody_when_that_one_refuse
 
 #[tokio::test]
 async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
-    let mut world = world("resend").await;
+    let mut world = with_provider("resend").await;
     let old = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -333,15 +307,11 @@ async fn a_mail_of_the_old_provider_does_not_keep_the_pause_of_the_new_one() {
 #[tokio::test]
 async fn mails_to_a_recipient_that_is_not_allowed_are_kept_and_keep_no_other_back() {
     for provider in ["cloudflare", "resend"] {
-        let world = world(provider).await;
+        let world = with_provider(provider).await;
         world
             .mailer
             .rule(&json!({ "kind": "testing_address", "count": -1, "match": { "to": "barred@" } }));
-        let to_barred = |number| {
-            let mut mail = notice_with_key(&format!("barred{number}"));
-            mail["to"] = json!("barred@example.com");
-            mail
-        };
+        let to_barred = |number| notice_to(&format!("barred{number}"), "barred@example.com");
         let barred = world.record(&(0..12).map(to_barred).collect::<Vec<_>>()).await;
         world.deliver().await;
         let other = world.notices(1).await.remove(0);
@@ -402,7 +372,7 @@ async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
             "suppressed_recipient_unclear",
         ),
     ] {
-        let world = world("cloudflare").await;
+        let world = with_provider("cloudflare").await;
         let mut invoice = notice_with_key("invoice");
         invoice["to"] = json!(to);
         invoice["cc"] = json!("sales@example.com");

@@ -1,15 +1,13 @@
 //! The dashboard, used as a browser without scripts uses it. `tests/browser/` looks at it in a real one.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_testkit::{
-    Request, TestWorld, file, hear, look, message_ids, notice_with_key, one_sent, post_event, unknown_row, without,
+    MINUTE, Request, TestWorld, file, hear, look, message_ids, notice_with_key, one_sent, post_event, unknown_row,
+    without,
 };
 use serde_json::{Value as Json, json};
-
-const MINUTE: Duration = Duration::from_secs(60);
 
 /// An operator's browser: it keeps cookies, follows redirects and sends forms.
 struct Browser<'a> {

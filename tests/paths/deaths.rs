@@ -6,9 +6,8 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{TestQueue, TestWorld, config_with, die_when, look, notice_with_key, order};
+use sealpost_testkit::{MINUTE, TestWorld, config_with, die_when, look, notice_with_key, order};
 
-const MINUTE: Duration = Duration::from_secs(60);
 /// Longer than a claim lasts.
 const CLAIM_OVER: Duration = Duration::from_secs(302);
 
@@ -45,7 +44,6 @@ async fn a_mail_whose_worker_dies_each_time_comes_to_an_end_that_people_see() {
 async fn a_mail_that_kills_its_workers_takes_the_others_down_once() {
     let world = TestWorld::new().await;
     let ids = world.notices(11).await;
-    let queue = TestQueue::default();
     let together = Cell::new(true);
     // The worker dies with all of them at first, and then whenever it has written this one alone.
     let kills = || {
@@ -58,7 +56,7 @@ async fn a_mail_that_kills_its_workers_takes_the_others_down_once() {
         world.clock.advance(CLAIM_OVER);
         world.tick().await;
         world.transport.take_requests();
-        queue.die_in_batch_when(&world, kills, MINUTE).await;
+        world.die_in_batch_when(kills, MINUTE).await;
     }
     assert_eq!(world.state(&ids[4]).await.1, "claims_exhausted");
     assert_eq!((world.count("sent").await, world.mailer.calls()), (10, 10));

@@ -1,10 +1,9 @@
 //! A repeated request is the same mail, whatever was deployed in between.
 
-use std::time::Duration;
-
 use sealpost::config::Config;
 use sealpost_testkit::{
-    Request, Response, TestWorld, config_with, file, notice_with_key, policy_with, refusal, report, tokens_of, without,
+    DAY, Request, Response, TestWorld, config_with, file, notice_with_key, policy_with, refusal, report, tokens_of,
+    without,
 };
 use serde_json::{Value as Json, json};
 
@@ -14,7 +13,6 @@ use crate::flows::renewals::notice;
 
 const SHOP: &str = "Bearer shop";
 const BLOG: &str = "Bearer blog";
-const DAY: Duration = Duration::from_secs(86_400);
 const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-validation", "permissive")];
 
 /// The name that the shop's token has, or none, and its rules. The blog has its own name and no rules.

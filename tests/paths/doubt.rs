@@ -1,18 +1,14 @@
 //! While an attempt may have been accepted, a mail ends as sent or as unknown and in no other way; and it is repeated only
 //! for as long as the provider knows its key.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, config_with, die_when, envelope, notice_with_key};
-
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
+use sealpost_testkit::{
+    AckOrRetry, HOUR, MINUTE, SECOND, TestWorld, config_with, die_when, envelope, notice_with_key, state,
+};
 
 fn window_closed() -> (String, String) {
-    ("unknown".to_owned(), "provider_window_closed".to_owned())
+    state("unknown", "provider_window_closed")
 }
 
 /// So many mails that were accepted and whose answers were lost.
@@ -48,9 +44,9 @@ async fn a_mail_in_doubt_is_repeated_until_the_window_closes_however_many_tries_
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("service_unavailable", -1);
-    let (queue, began) = (TestQueue::default(), world.clock.now());
-    queue.deliver_all(&world).await;
-    queue.run_for(&world, 26 * HOUR, 10 * MINUTE).await;
+    let began = world.clock.now();
+    world.deliver_all_due().await;
+    world.run_queue_for(26 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.state(&id).await, window_closed());
     assert!(world.mailer.calls() > 12, "more than any family's limit of tries");
     let model = world.mailer.model.borrow();

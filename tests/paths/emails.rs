@@ -2,11 +2,8 @@
 
 use std::time::Duration;
 
-use sealpost_testkit::{PRODUCER, Response, TestWorld, config_with, envelope, hear, message_ids};
+use sealpost_testkit::{HOUR, MINUTE, PRODUCER, Response, TestWorld, config_with, envelope, hear, id_of, message_ids};
 use serde_json::{Value as Json, json};
-
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 
 pub fn email(to: &str) -> Json {
     json!({ "from": "Shop <shop@example.com>", "to": [format!("{to}@example.com")], "subject": "Hello", "html": "<p>Hello</p>" })
@@ -20,13 +17,6 @@ async fn with_key(world: &TestWorld, path: &str, body: &Json) -> Response {
     world
         .call("POST", path, PRODUCER, &[("idempotency-key", "order/7")], body)
         .await
-}
-
-fn id(answer: &Response) -> String {
-    answer.body["id"]
-        .as_str()
-        .unwrap_or_else(|| panic!("{}", answer.body))
-        .to_owned()
 }
 
 fn error(answer: &Response) -> (u16, &str) {
@@ -43,19 +33,19 @@ async fn a_key_lasts_a_day_and_a_call_without_one_is_a_new_mail() {
     let world = TestWorld::new().await;
     let mut mail = email("ada");
     mail["scheduled_at"] = json!("in 1 min");
-    let first = id(&with_key(&world, "/emails", &mail).await);
+    let first = id_of(&with_key(&world, "/emails", &mail).await);
     let last_moment = world.clock.now().plus(24 * HOUR - Duration::from_millis(1));
     world.run_for(2 * MINUTE, MINUTE).await;
     world.clock.advance(last_moment.since(world.clock.now()));
-    assert_eq!(id(&with_key(&world, "/emails", &mail).await), first);
+    assert_eq!(id_of(&with_key(&world, "/emails", &mail).await), first);
     mail["tags"] = json!([{ "name": "sealpost_family", "value": "notice" }]);
     assert_eq!(
         error(&with_key(&world, "/emails", &mail).await),
         (409, "invalid_idempotent_request")
     );
     world.clock.advance(Duration::from_millis(1));
-    let second = id(&with_key(&world, "/emails", &mail).await);
-    assert!(second.starts_with("ntc_") && id(&with_key(&world, "/emails", &mail).await) == second);
+    let second = id_of(&with_key(&world, "/emails", &mail).await);
+    assert!(second.starts_with("ntc_") && id_of(&with_key(&world, "/emails", &mail).await) == second);
     for _ in 0..2 {
         world.post("/emails", PRODUCER, &mail).await;
     }
@@ -90,7 +80,7 @@ async fn a_batch_of_a_hundred_is_one_call_however_the_queue_splits_it() {
         .iter_mut()
         .for_each(|mail| mail["html"] = json!("<p class=\"a\">b</p>".repeat(1_500)));
     let answer = world.post("/emails/batch", PRODUCER, &batch).await;
-    let other = id(&world.post("/emails", PRODUCER, &email("other")).await);
+    let other = id_of(&world.post("/emails", PRODUCER, &email("other")).await);
     let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
     world.deliver_bodies(&[bodies[57].clone(), envelope(&other)]).await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (101, 2));
@@ -135,7 +125,7 @@ async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
     ] {
         let mut mail = email(to);
         mail["scheduled_at"] = json!(at);
-        ids.push(id(&world.post("/emails", PRODUCER, &mail).await));
+        ids.push(id_of(&world.post("/emails", PRODUCER, &mail).await));
     }
     let update = async |id: &str, at: &str| {
         world
@@ -184,7 +174,7 @@ async fn a_scheduled_mail_goes_out_at_its_last_time_or_not_at_all() {
 async fn the_last_event_is_true() {
     let world = TestWorld::new().await;
     world.mailer.fault("rate_limit", 1);
-    let sent = id(&world.post("/emails", PRODUCER, &email("ada")).await);
+    let sent = id_of(&world.post("/emails", PRODUCER, &email("ada")).await);
     assert_eq!(last_event(&world, &sent).await, "queued");
     world.clock.advance(MINUTE);
     world.deliver().await;
@@ -201,7 +191,7 @@ async fn the_last_event_is_true() {
         assert_eq!(last_event(&world, &sent).await, kind);
     }
     world.mailer.fault("accept_then_drop", -1);
-    let lost = id(&world.post("/emails", PRODUCER, &email("eve")).await);
+    let lost = id_of(&world.post("/emails", PRODUCER, &email("eve")).await);
     let cancel = world
         .post(&format!("/emails/{lost}/cancel"), PRODUCER, &Json::Null)
         .await;

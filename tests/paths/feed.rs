@@ -3,12 +3,10 @@
 use std::time::Duration;
 
 use sealpost_testkit::{
-    PRODUCER, TestWorld, click, config_with, hear, hear_from_queue, message_ids, notice_with_key, one_sent, order,
+    DAY, PRODUCER, TestWorld, click, config_with, hear, hear_from_queue, message_ids, notice_with_key, one_sent, order,
     refusal, tokens_of, unknown_row, unreadable,
 };
 use serde_json::{Value as Json, json};
-
-const DAY: Duration = Duration::from_secs(86_400);
 
 /// Reads the feed to its end. Returns the events and the last cursor.
 async fn read(world: &TestWorld, token: &str, after: &str, limit: usize) -> (Vec<Json>, String) {

@@ -1,14 +1,12 @@
 //! Large files: they are in the store before their mail is recorded, go out with the same bytes, and leave nothing behind.
 
-use std::time::Duration;
-
 use sealpost::mail::message::attachment::Bytes;
 use sealpost::ports::file_store::FileStore as _;
-use sealpost_testkit::{PRODUCER, Response, TestFileStore, TestWorld, config_with, file, order, refusal, report, text};
+use sealpost_testkit::{
+    HOUR, MINUTE, PRODUCER, Response, TestWorld, config_with, file, order, refusal, report, state, text,
+};
 use serde_json::json;
 
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 /// Just too large for the database.
 const LARGE: usize = 64 * 1024 + 1;
 
@@ -16,15 +14,9 @@ async fn world() -> TestWorld {
     TestWorld::new().await.with_file_store()
 }
 
-fn store(world: &TestWorld) -> &TestFileStore {
-    world.files.as_ref().unwrap()
-}
-
 async fn post(world: &TestWorld, run: &str, sizes: &[usize]) -> Response {
     let files = sizes.iter().map(|bytes| file("a.pdf", *bytes)).collect();
-    world
-        .post("/v1/intents", PRODUCER, &json!({ "intents": [report(run, files)] }))
-        .await
+    world.submit(PRODUCER, &[report(run, files)]).await
 }
 
 async fn record(world: &TestWorld, run: &str) -> String {
@@ -42,7 +34,7 @@ async fn large_files_are_not_in_the_database_and_every_try_has_the_same_bytes() 
         .unwrap()
         .to_owned();
     assert_eq!(world.transport.take_requests(), 2, "recorded, and marked as published");
-    assert_eq!(store(&world).keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
+    assert_eq!(world.files().keys(), [format!("test/{id}/0"), format!("test/{id}/2")]);
     world.mailer.fault("bad_gateway_html", 1);
     world.deliver().await;
     assert!(world.transport.bodies().iter().all(|body| body.len() < LARGE));
@@ -67,7 +59,7 @@ async fn a_repeated_request_is_a_duplicate_with_or_without_the_store_and_leaves_
     let world = TestWorld::new().await;
     let id = record(&world, "1").await;
     let world = world.with_file_store();
-    assert_eq!((record(&world, "1").await, store(&world).keys()), (id, vec![]));
+    assert_eq!((record(&world, "1").await, world.files().keys()), (id, vec![]));
     assert_eq!(
         refusal(&post(&world, "1", &[LARGE + 1]).await),
         (409, "key_known_with_other_meaning")
@@ -86,10 +78,7 @@ async fn without_the_store_a_refusal_names_the_binding() {
             post(&world, "1", &[2 * 1024 * 1024 + 1]).await,
             (422, "intents_invalid"),
         ),
-        (
-            world.post("/v1/intents", PRODUCER, &json!({ "intents": two })).await,
-            (413, "body_too_large"),
-        ),
+        (world.submit(PRODUCER, &two).await, (413, "body_too_large")),
     ] {
         assert_eq!(refusal(&answer), wanted);
         assert!(answer.body["errors"][0]["detail"].as_str().unwrap().contains("FILES"));
@@ -100,22 +89,19 @@ async fn without_the_store_a_refusal_names_the_binding() {
 async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded() {
     let world = world().await;
     let id = record(&world, "1").await;
-    store(&world).is_down.set(true);
+    world.files().is_down.set(true);
     assert_eq!(refusal(&post(&world, "2", &[LARGE]).await), (503, "files_unavailable"));
     let plain = world.notices(1).await.remove(0);
     world.run_for(2 * HOUR, 10 * MINUTE).await;
-    assert_eq!(
-        world.state(&id).await,
-        ("retry".to_owned(), "files_unavailable".to_owned())
-    );
+    assert_eq!(world.state(&id).await, state("retry", "files_unavailable"));
     assert_eq!(
         (world.status(&plain).await.as_str(), world.attempts(&id).await),
         ("sent", vec![])
     );
-    store(&world).is_down.set(false);
+    world.files().is_down.set(false);
     world.run_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(
-        (world.status(&id).await.as_str(), store(&world).keys()),
+        (world.status(&id).await.as_str(), world.files().keys()),
         ("sent", vec![format!("test/{id}/0")])
     );
 }
@@ -124,19 +110,25 @@ async fn a_store_that_fails_refuses_new_mails_and_keeps_those_that_are_recorded(
 async fn a_mail_never_goes_out_with_a_file_that_is_gone_or_changed() {
     let world = world().await;
     let (gone, changed) = (record(&world, "1").await, record(&world, "2").await);
-    store(&world).delete(&[format!("test/{gone}/0")]).await.unwrap();
-    store(&world)
+    world
+        .files
+        .as_ref()
+        .unwrap()
+        .delete(&[format!("test/{gone}/0")])
+        .await
+        .unwrap();
+    world
+        .files
+        .as_ref()
+        .unwrap()
         .put(&format!("test/{changed}/0"), &Bytes::from(&[0; LARGE][..]))
         .await
         .unwrap();
     world.deliver().await;
-    assert_eq!(
-        world.state(&gone).await,
-        ("dead_letter".to_owned(), "attachments_missing".to_owned())
-    );
+    assert_eq!(world.state(&gone).await, state("dead_letter", "attachments_missing"));
     assert_eq!(
         world.state(&changed).await,
-        ("dead_letter".to_owned(), "attachments_unreadable".to_owned())
+        state("dead_letter", "attachments_unreadable")
     );
     assert_eq!(world.mailer.calls(), 0);
 }
@@ -172,23 +164,31 @@ async fn forget_and_retention_leave_no_file_but_one_that_a_resend_needs() {
         "sent"
     );
     forget(true).await;
-    assert_eq!(store(&world).keys().len(), 1);
+    assert_eq!(world.files().keys().len(), 1);
     forget(false).await;
-    assert!(store(&world).keys().is_empty());
+    assert!(world.files().keys().is_empty());
 
     record(&world, "2").await;
     world.deliver().await;
     world.run_for(2 * HOUR, HOUR).await;
-    assert_eq!(store(&world).keys().len(), 1);
+    assert_eq!(world.files().keys().len(), 1);
     world.clock.advance(world.config.timing.retention);
     world.tick().await;
-    assert!(store(&world).keys().is_empty());
+    assert!(world.files().keys().is_empty());
 }
 
 #[tokio::test]
 async fn the_sweep_goes_through_every_page_and_spares_what_is_new_or_not_ours() {
     let world = world().await;
-    let put = async |key: String| store(&world).put(&key, &Bytes::from(&b"x"[..])).await.unwrap();
+    let put = async |key: String| {
+        world
+            .files
+            .as_ref()
+            .unwrap()
+            .put(&key, &Bytes::from(&b"x"[..]))
+            .await
+            .unwrap()
+    };
     world.transport.take_requests();
     world.tick().await;
     let with_an_empty_store = world.transport.take_requests();
@@ -199,9 +199,9 @@ async fn the_sweep_goes_through_every_page_and_spares_what_is_new_or_not_ours() 
         put(format!("test/new_{number}/0")).await;
     }
     world.run_for(3 * MINUTE, MINUTE).await;
-    assert_eq!(store(&world).keys().len(), 451);
+    assert_eq!(world.files().keys().len(), 451);
     world.run_for(2 * HOUR, 20 * MINUTE).await;
-    assert_eq!(store(&world).keys(), ["production/em_1/0"]);
+    assert_eq!(world.files().keys(), ["production/em_1/0"]);
 
     let plain = TestWorld::new().await;
     plain.transport.take_requests();

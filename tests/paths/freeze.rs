@@ -1,12 +1,8 @@
 //! The frozen request: one key and one body, whatever changes around it.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, config_with, notice_with_key};
-
-const SECOND: Duration = Duration::from_secs(1);
+use sealpost_testkit::{AckOrRetry, SECOND, TestWorld, config_with, notice_with_key, state};
 
 #[tokio::test]
 async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_version_that_runs() {
@@ -22,8 +18,7 @@ async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_ver
     });
     let mut ids = world.record(&[notice_with_key("n1"), invitation]).await;
     world.mailer.fault("service_unavailable", 2);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     assert_eq!(world.statuses(&ids).await, ["retry"; 2], "{}", world.notes.text());
     world.config = config_with(&[
         ("MAIL_FROM", "Another <other@example.com>"),
@@ -32,7 +27,7 @@ async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_ver
     ]);
     world.change_letters("Ada", "Eve").await;
     ids.extend(world.record(&[notice_with_key("n2")]).await);
-    queue.run_for(&world, 120 * SECOND, 10 * SECOND).await;
+    world.run_queue_for(120 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 3]);
     let seen = world.mailer.hashes_by_key();
     assert_eq!(seen.len(), 3);
@@ -55,7 +50,7 @@ async fn a_frozen_request_outlives_every_change_and_a_new_one_is_made_by_the_ver
 
 #[tokio::test]
 async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
-    let expired = ("expired".to_owned(), "window_missed".to_owned());
+    let expired = state("expired", "window_missed");
     let late = |closes: &str| {
         let mut intent = notice_with_key("late");
         intent["notAfter"] = closes.into();
@@ -71,7 +66,7 @@ async fn a_deadline_that_passes_after_the_freeze_is_seen_before_the_call() {
     let world = TestWorld::new().await;
     let id = world.record(&[late("2026-01-01T00:01:00Z")]).await.remove(0);
     world.mailer.fault("rate_limit", -1);
-    TestQueue::default().run_for(&world, 120 * SECOND, 5 * SECOND).await;
+    world.run_queue_for(120 * SECOND, 5 * SECOND).await;
     assert_eq!(world.state(&id).await, expired);
     let model = world.mailer.model.borrow();
     let last = model.ledger().requests().back().expect("a call").at.to_string();

@@ -4,9 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{TestQueue, TestWorld, Wire, notice_with_key};
-
-const MINUTE: Duration = Duration::from_secs(60);
+use sealpost_testkit::{MINUTE, TestWorld, Wire, notice_with_key};
 
 async fn troubles(world: &TestWorld) -> (u16, Vec<Json>) {
     let answer = world.get("/health", None).await;
@@ -78,9 +76,7 @@ async fn mails_are_late_once_nothing_keeps_them_back_and_nobody_takes_them() {
         assert_eq!(late, minute > 10, "after {minute} minutes");
         world.clock.advance(MINUTE);
     }
-    TestQueue::default()
-        .run_for(&world, MINUTE, Duration::from_secs(10))
-        .await;
+    world.run_queue_for(MINUTE, Duration::from_secs(10)).await;
     assert_eq!(world.count("sent").await, 3);
     assert_eq!(troubles(&world).await, WELL);
 }

@@ -1,47 +1,12 @@
 //! The database client against a scripted wire: what is sent again, and what never is.
 
-use std::cell::RefCell;
-use std::collections::VecDeque;
-
 use libsql::Value;
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::HandClock;
 use sealpost_testkit::inside::{
-    Database as _, DatabaseError, Guard, Hrana, Reply, Rows, Statement, Transaction, Transport, TransportError,
+    Database as _, DatabaseError, Guard, Hrana, Reply, Rows, Statement, Transaction, TransportError,
 };
-
-/// A wire that answers what it was told to, and keeps what it saw.
-#[derive(Default)]
-struct Script {
-    replies: RefCell<VecDeque<Result<Reply, TransportError>>>,
-    seen: RefCell<Vec<(Option<String>, Json)>>,
-}
-
-impl Script {
-    fn of(replies: Vec<Result<Reply, TransportError>>) -> Self {
-        Self {
-            replies: RefCell::new(replies.into()),
-            ..Self::default()
-        }
-    }
-
-    fn requests(&self) -> usize {
-        self.seen.borrow().len()
-    }
-}
-
-impl Transport for &Script {
-    async fn post(&self, base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
-        let body = serde_json::from_str(&body).expect("a request is JSON");
-        self.seen.borrow_mut().push((base_url.map(str::to_owned), body));
-        tokio::task::yield_now().await;
-        self.replies
-            .borrow_mut()
-            .pop_front()
-            .expect("no more requests than answers")
-    }
-}
+use sealpost_testkit::{HandClock, Script};
 
 fn http(status: u16, body: impl ToString) -> Result<Reply, TransportError> {
     Ok(Reply {

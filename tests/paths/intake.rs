@@ -6,12 +6,6 @@ use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, config_with, file, notice_with_key, report};
 
-async fn state(world: &TestWorld, intents: &[Json]) -> Response {
-    world
-        .post("/v1/intents", PRODUCER, &json!({ "intents": intents }))
-        .await
-}
-
 /// Status and code of the answer, and whether it says that the first intent is a duplicate.
 fn told(answer: &Response) -> (u16, Option<&str>, Option<bool>) {
     let duplicate = answer.body["intents"][0]["duplicate"].as_bool();
@@ -25,13 +19,13 @@ async fn a_lost_answer_and_a_repetition_make_one_mail_under_one_id() {
     for (number, wire) in wires.into_iter().enumerate() {
         let fact = [notice_with_key(&format!("n{number}"))];
         world.transport.next(wire.clone());
-        let first = state(&world, &fact).await;
+        let first = world.submit(PRODUCER, &fact).await;
         assert_eq!(
             told(&first),
             (202, None, Some(false)),
             "{wire:?}: its own row is no duplicate"
         );
-        let second = state(&world, &fact).await;
+        let second = world.submit(PRODUCER, &fact).await;
         assert_eq!(told(&second), (202, None, Some(true)), "{wire:?}");
         assert_eq!(
             first.body["intents"][0]["id"], second.body["intents"][0]["id"],
@@ -51,7 +45,10 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
             "data": { "inviterName": "Grace", "programme": "Tea", "acceptUrl": "https://example.com/" } })
     };
     for (first, again) in [("A-1 ", "A-1"), ("B-1", " B-1"), ("K\u{f6}ln", "Ko\u{308}ln")] {
-        let [one, other] = [state(&world, &[with(first)]).await, state(&world, &[with(again)]).await];
+        let [one, other] = [
+            world.submit(PRODUCER, &[with(first)]).await,
+            world.submit(PRODUCER, &[with(again)]).await,
+        ];
         assert_eq!(
             (told(&one), told(&other)),
             ((202, None, Some(false)), (202, None, Some(true)))
@@ -59,14 +56,14 @@ async fn a_fact_is_one_mail_however_its_key_is_spelled() {
         assert_eq!(one.body["intents"][0]["id"], other.body["intents"][0]["id"]);
     }
     // In one request, too.
-    let both = state(&world, &[with("C-1"), with("C-1 ")]).await;
+    let both = world.submit(PRODUCER, &[with("C-1"), with("C-1 ")]).await;
     assert_eq!(both.body["intents"][0]["id"], both.body["intents"][1]["id"]);
     // Recorded by a version that knew only the caller's own spelling: the second key of the row.
-    let old = state(&world, &[with("D-1 ")]).await;
+    let old = world.submit(PRODUCER, &[with("D-1 ")]).await;
     let id = old.body["intents"][0]["id"].as_str().unwrap();
     let usual = "DELETE FROM intent_keys WHERE outbox_id = ?1 AND 'sealpost-' || key || '-0' = (SELECT idempotency_key FROM outbox WHERE id = ?1)";
     world.sql(usual, vec![id.into()]).await;
-    let again = state(&world, &[with("D-1 ")]).await;
+    let again = world.submit(PRODUCER, &[with("D-1 ")]).await;
     assert_eq!(
         (told(&again), &again.body["intents"][0]["id"]),
         ((202, None, Some(true)), &json!(id))
@@ -100,7 +97,7 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
             "subject_invalid",
         ),
     ] {
-        let answer = state(&world, &[notice_with_key("good"), with(data)]).await;
+        let answer = world.submit(PRODUCER, &[notice_with_key("good"), with(data)]).await;
         let error = &answer.body["errors"][0];
         assert_eq!(
             (answer.status, &error["path"], &error["code"]),
@@ -112,10 +109,10 @@ async fn a_mail_that_its_template_cannot_write_is_refused_with_the_place_of_the_
 
     // Its template may need more since it was recorded: that is no reason to say that there is no such mail.
     let fact = with(json!({}));
-    assert_eq!(told(&state(&world, &[fact]).await), (202, None, Some(false)));
+    assert_eq!(told(&world.submit(PRODUCER, &[fact]).await), (202, None, Some(false)));
     let less = with(json!({ "amount": null }));
     let known = (409, Some("key_known_with_other_meaning"), None);
-    assert_eq!(told(&state(&world, &[less]).await), known);
+    assert_eq!(told(&world.submit(PRODUCER, &[less]).await), known);
 }
 
 #[tokio::test]
@@ -133,7 +130,7 @@ async fn an_answer_says_whether_anything_may_have_been_written_and_a_repetition_
         ("n1", busy, "database_busy", "Nothing was written", false),
     ] {
         world.transport.always(Some(wire));
-        let answer = state(&world, &[notice_with_key(key)]).await;
+        let answer = world.submit(PRODUCER, &[notice_with_key(key)]).await;
         world.transport.always(None);
         assert_eq!(told(&answer), (503, Some(code), None));
         assert!(
@@ -143,7 +140,7 @@ async fn an_answer_says_whether_anything_may_have_been_written_and_a_repetition_
         );
         assert!(answer.headers.iter().any(|(name, _)| *name == "retry-after"));
         assert_eq!(
-            told(&state(&world, &[notice_with_key(key)]).await),
+            told(&world.submit(PRODUCER, &[notice_with_key(key)]).await),
             (202, None, Some(known))
         );
     }
@@ -173,7 +170,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
         other["content"]["text"] = json!("Bad news.");
         for (step, secrets) in order.iter().enumerate() {
             world.config = config_with(&[("KEY_SECRETS", secrets)]);
-            let answer = state(&world, std::slice::from_ref(&fact)).await;
+            let answer = world.submit(PRODUCER, std::slice::from_ref(&fact)).await;
             assert_eq!(told(&answer), (202, None, Some(step > 0)), "{order:?}, step {step}");
             // What a fact means is compared by the secret under which it was recorded.
             let recorded_by = order[0].split(',').next().expect("a secret");
@@ -182,7 +179,7 @@ async fn rotating_the_key_secret_makes_no_second_mail_in_any_order() {
             }
             let code = Some("key_known_with_other_meaning");
             assert_eq!(
-                told(&state(&world, std::slice::from_ref(&other)).await),
+                told(&world.submit(PRODUCER, std::slice::from_ref(&other)).await),
                 (409, code, None)
             );
         }
@@ -277,7 +274,7 @@ async fn every_part_of_the_meaning_counts_and_the_way_to_write_it_does_not() {
         for (what, change, expected) in cases {
             let mut other = base.clone();
             change(&mut other);
-            let answer = state(&world, &[other]).await;
+            let answer = world.submit(PRODUCER, &[other]).await;
             let (status, _, duplicate) = told(&answer);
             assert_eq!((status, duplicate), *expected, "{what}: {}", answer.body);
         }
@@ -291,7 +288,7 @@ async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact
     let mut intents: Vec<Json> = (0..100).map(|n| notice_with_key(&format!("n{n}"))).collect();
     intents[41]["content"]["text"] = json!("Bad news.");
     intents[99] = intents[41].clone();
-    let refused = state(&world, &intents).await;
+    let refused = world.submit(PRODUCER, &intents).await;
     assert_eq!(told(&refused), (409, Some("key_known_with_other_meaning"), None));
     let errors = refused.body["errors"].as_array().unwrap().iter();
     let paths: Vec<&Json> = errors.map(|error| &error["path"]).collect();
@@ -299,7 +296,7 @@ async fn a_request_is_recorded_whole_or_not_at_all_and_has_one_mail_for_one_fact
     assert_eq!(world.broker.take().len(), 1, "none of the others");
 
     let twice = [notice_with_key("n0"), notice_with_key("n1"), notice_with_key("n0")];
-    let answer = state(&world, &twice).await;
+    let answer = world.submit(PRODUCER, &twice).await;
     let shown = answer.body["intents"].as_array().unwrap();
     let duplicates: Vec<&Json> = shown.iter().map(|one| &one["duplicate"]).collect();
     assert_eq!(

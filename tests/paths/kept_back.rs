@@ -1,19 +1,10 @@
 //! What a pause keeps back goes on as soon as nothing keeps it, and ends in time where it must not be sent any more.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{Mode, ONE_BY_ONE, TestQueue, TestWorld, config_with, notice_with_key, policy_with};
-
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(86_400);
-
-fn state(status: &str, cause: &str) -> (String, String) {
-    (status.to_owned(), cause.to_owned())
-}
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, Mode, ONE_BY_ONE, SECOND, TestWorld, config_with, notice_with_key, policy_with, state,
+};
 
 #[tokio::test]
 async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_it() {
@@ -48,7 +39,7 @@ async fn the_end_of_a_pause_wakes_the_mail_that_met_the_fault_and_those_behind_i
         for id in &ids {
             assert_eq!(world.state(id).await, woken, "{kind}, {by_order}");
         }
-        TestQueue::default().run_for(&world, 5 * MINUTE, MINUTE).await;
+        world.run_queue_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.statuses(&ids).await, ["sent"; 3], "{kind}");
     }
 }
@@ -73,15 +64,14 @@ async fn a_mail_that_is_kept_back_ends_when_its_time_is_over_and_not_when_the_pa
         }
     });
     world.deliver().await;
-    let queue = TestQueue::default();
-    queue.run_for(&world, 2 * HOUR - MINUTE, 17 * MINUTE).await;
+    world.run_queue_for(2 * HOUR - MINUTE, 17 * MINUTE).await;
     // The last step went past the end by less than a step.
-    queue.run_for(&world, 10 * MINUTE, MINUTE).await;
+    world.run_queue_for(10 * MINUTE, MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, state("expired", "window_missed"));
     }
     assert_eq!(world.state(&doubtful).await, state("retry", "paused"));
-    queue.run_for(&world, 21 * HOUR, HOUR).await;
+    world.run_queue_for(21 * HOUR, HOUR).await;
     assert_eq!(world.state(&doubtful).await, state("unknown", "provider_window_closed"));
     assert_eq!(world.mailer.calls(), 1);
 }
@@ -94,10 +84,9 @@ async fn more_mails_than_one_order_wakes_are_woken_by_the_next_ticks() {
         world.record(&intents).await;
     }
     world.pause("*", 90 * DAY).await;
-    let queue = TestQueue::default();
-    queue.deliver_all(&world).await;
+    world.deliver_all_due().await;
     assert_eq!((world.mailer.calls(), world.count("retry").await), (0, 1_100));
     assert_eq!(world.lift("*").await, (1_000, 100));
-    queue.run_for(&world, 3 * MINUTE, MINUTE).await;
+    world.run_queue_for(3 * MINUTE, MINUTE).await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (1_100, 1_100));
 }

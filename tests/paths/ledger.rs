@@ -1,16 +1,12 @@
 //! One fact, one mail, whoever states it and however often: one-time codes, names of sends, replays, what another system
 //! sent, and families that are not live.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    Mode, PRODUCER, TestWorld, Wire, config_with, look, notice_with_key, order, policy_with, unknown_row, without,
+    HOUR, MINUTE, Mode, PRODUCER, TestWorld, Wire, config_with, look, notice_with_key, order, policy_with, state,
+    unknown_row, without,
 };
-
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 
 fn link(number: u32) -> String {
     format!("https://shop.example.com/cancel?t={number}")
@@ -32,9 +28,7 @@ fn renewal(revision: u32, to: &str) -> Json {
 
 /// Records one mail and returns what was said of it.
 async fn send(world: &TestWorld, intent: &Json) -> Json {
-    let answer = world
-        .post("/v1/intents", PRODUCER, &json!({ "intents": [intent] }))
-        .await;
+    let answer = world.submit(PRODUCER, std::slice::from_ref(intent)).await;
     assert_eq!(answer.status, 202, "{}", answer.body);
     answer.body["intents"][0].clone()
 }
@@ -116,9 +110,7 @@ async fn an_answer_says_whether_the_fact_or_only_the_name_of_its_send_was_known(
         intent
     });
     let ask = async || {
-        let answer = world
-            .post("/v1/intents", PRODUCER, &json!({ "intents": intents }))
-            .await;
+        let answer = world.submit(PRODUCER, &intents).await;
         [0, 1].map(|at| {
             answer.body["intents"][at]["duplicateOf"]
                 .as_str()
@@ -245,10 +237,7 @@ async fn what_an_account_may_have_taken_is_repeated_there_and_nowhere_else() {
     world.deliver().await;
     world.config = config_with(&[("PROVIDER_SCOPE", "other")]);
     world.run_for(5 * MINUTE, MINUTE).await;
-    assert_eq!(
-        world.state(&id).await,
-        ("retry".to_owned(), "provider_scope_changed".to_owned())
-    );
+    assert_eq!(world.state(&id).await, state("retry", "provider_scope_changed"));
     assert_eq!(world.mailer.calls(), 1);
     world.config = usual;
     world.run_for(5 * MINUTE, MINUTE).await;

@@ -5,10 +5,9 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MailAnswer, Millis, Response, TestWorld, config_with, look, notice_with_key, order, unknown_row, unknown_rows,
+    HOUR, MailAnswer, Millis, Response, TestWorld, config_with, look, notice_with_key, order, state, unknown_row,
+    unknown_rows,
 };
-
-const HOUR: Duration = Duration::from_secs(3_600);
 
 async fn look_up(world: &TestWorld, id: &str) -> Response {
     let answer = order(world, &format!("/v1/unknown/{id}/look-up"), &json!({})).await;
@@ -51,7 +50,7 @@ async fn a_mail_that_the_providers_list_has_is_sent_and_nothing_is_sent_for_it()
         (&json!("sent"), &first)
     );
     assert_eq!(answer.body["looked"], json!({ "pages": 1, "candidates": 1 }));
-    assert_eq!(world.state(&id).await, ("sent".to_owned(), "look_up_found".to_owned()));
+    assert_eq!(world.state(&id).await, state("sent", "look_up_found"));
     // Asked again, the program itself knows.
     let calls = looked(&world);
     assert_eq!(look_up(&world, &id).await.body["messageId"], first);
@@ -166,7 +165,7 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     *world.mailer.next_id.borrow_mut() = Some("00000000-0000-4000-8000-000000000001".to_owned());
     let id = world.record(&[notice_with_key("n1")]).await.remove(0);
     world.deliver().await;
-    let conflict = ("unknown".to_owned(), "message_id_conflict".to_owned());
+    let conflict = state("unknown", "message_id_conflict");
     assert_eq!(world.state(&id).await, conflict);
     assert_eq!(look_up(&world, &id).await.body["result"], "message_id_conflict");
     assert_eq!(world.state(&id).await, conflict);

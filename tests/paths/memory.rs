@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures_util::future::{join, join_all, join3, select};
 use sealpost::ports::memory::Budget;
-use sealpost_testkit::{Response, Sending, TestWorld, config_with, file, look, refusal, tokens_of};
+use sealpost_testkit::{SECOND, Sending, TestWorld, config_with, file, id_of, look, refusal, tokens_of};
 use serde_json::json;
 
 use crate::emails::email;
@@ -13,7 +13,6 @@ const MIB: usize = 1024 * 1024;
 /// Just enough to need a share.
 const LARGE: usize = 300_000;
 const NOW: Duration = Duration::ZERO;
-const SECOND: Duration = Duration::from_secs(1);
 const TOO_SLOW: (u16, &str) = (503, "upload_too_slow");
 
 async fn world() -> TestWorld {
@@ -55,10 +54,6 @@ fn chunked(sending: Sending) -> Sending {
     }
 }
 
-fn id(answer: &Response) -> String {
-    answer.body["id"].as_str().unwrap().to_owned()
-}
-
 #[tokio::test]
 async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it() {
     let trickling = Sending {
@@ -81,7 +76,7 @@ async fn an_upload_that_stalls_or_trickles_loses_its_share_and_operators_see_it(
     let (alone, after) = world.upload(NOW, &stalled_file()).await;
     assert_eq!((refusal(&alone), after), (TOO_SLOW, 10 * SECOND));
 
-    let files = world.files.as_ref().unwrap().keys().len();
+    let files = world.files().keys().len();
     assert_eq!((world.count("pending").await, files), (4, 3));
     let memory = json!({ "reservedBytes": 0, "waiting": 0, "stalledUploads": 5 });
     assert_eq!(look(&world, "/health").await.body["memory"], memory);
@@ -194,7 +189,7 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
         with_file("blog", LARGE),
         with_html("blog", LARGE),
     ] {
-        ids.push(id(&world.upload(NOW, &sending).await.0));
+        ids.push(id_of(&world.upload(NOW, &sending).await.0));
     }
     // As if the first had 18 MB of files: more than a claim takes beside another mail.
     let larger = "UPDATE attachments SET body = json_set(body, '$.stored.bytes', 18000000) WHERE outbox_id = ?1";
@@ -229,10 +224,10 @@ async fn mails_without_files_leave_at_once_from_a_batch_whose_files_must_wait() 
 #[tokio::test]
 async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
     let world = world().await;
-    let with_files = id(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
-    world.files.as_ref().unwrap().get_takes.set(5 * SECOND);
+    let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
+    world.files().get_takes.set(5 * SECOND);
     for _ in 0..4 {
-        let plain = id(&world.upload(NOW, &with_html("blog", 10)).await.0);
+        let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
         world.deliver_ids(&[&with_files, &plain]).await;
         world.clock.advance(60 * SECOND);
     }
@@ -242,9 +237,9 @@ async fn files_of_a_slow_store_go_out_though_every_batch_has_another_mail() {
 #[tokio::test]
 async fn a_store_that_hangs_keeps_the_other_mails_of_a_batch_for_a_second() {
     let world = world().await;
-    let with_files = id(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
-    let plain = id(&world.upload(NOW, &with_html("blog", 10)).await.0);
-    world.files.as_ref().unwrap().get_takes.set(30 * SECOND);
+    let with_files = id_of(&world.upload(NOW, &with_file("blog", LARGE)).await.0);
+    let plain = id_of(&world.upload(NOW, &with_html("blog", 10)).await.0);
+    world.files().get_takes.set(30 * SECOND);
     let began = world.clock.now();
     world.deliver_ids(&[&with_files, &plain]).await;
     assert_eq!(world.clock.now().since(began).as_secs(), 1);

@@ -1,19 +1,14 @@
 //! What an operator sees of one mail: its text without its codes, its files, and its timeline.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, TestWorld, click, file, hear, look, message_ids, notice_with_key, one_sent, order, refusal, report,
+    PRODUCER, SECOND, TestWorld, click, file, hear, look, message_ids, notice_with_key, ok, one_sent, order, refusal,
+    report,
 };
 
-const SECOND: Duration = Duration::from_secs(1);
-
 pub async fn message(world: &TestWorld, id: &str) -> Json {
-    let answer = order(world, &format!("/v1/intents/{id}/message"), &json!({})).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer.body
+    ok(order(world, &format!("/v1/intents/{id}/message"), &json!({})).await)
 }
 
 /// A mail from a template with a one-time link, which its data repeat.

@@ -58,26 +58,26 @@ async fn a_migration_that_fails_half_way_leaves_nothing_and_a_second_run_converg
     assert!(first.len() > 2, "a script is split into its statements");
     for (at, migration) in MIGRATIONS.iter().enumerate() {
         let list = statements(migration.script);
+        let (database, _, clock) = empty().await;
+        let earlier = migrate(&database, &MIGRATIONS[..at], clock.now()).await;
+        earlier.expect("what came before");
+        let before = (schema(&database).await, recorded(&database).await);
         for after in [1, list.len() / 2, list.len()] {
-            let (database, _, clock) = empty().await;
             let (done, rest) = list.split_at(after);
             let script = format!("{}SELECT broken FROM nowhere;\n{}", done.concat(), rest.concat()).leak();
             let spoilt = Migration { script, ..*migration };
-            let earlier = migrate(&database, &MIGRATIONS[..at], clock.now()).await;
-            earlier.expect("what came before");
-            let before = (schema(&database).await, recorded(&database).await);
             let result = migrate(&database, &[spoilt], clock.now()).await;
             assert!(matches!(result, Err(MigrateError::Failed { .. })), "{result:?}");
             let left = (schema(&database).await, recorded(&database).await);
             assert_eq!(left, before, "{} after {after}", migration.name);
-            let result = migrate(&database, MIGRATIONS, clock.now())
-                .await
-                .expect("the second run");
-            assert_eq!(
-                (result.applied[0], result.version as usize),
-                (migration.name, MIGRATIONS.len())
-            );
         }
+        let result = migrate(&database, MIGRATIONS, clock.now())
+            .await
+            .expect("the second run");
+        assert_eq!(
+            (result.applied[0], result.version as usize),
+            (migration.name, MIGRATIONS.len())
+        );
     }
 }
 

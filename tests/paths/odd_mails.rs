@@ -1,13 +1,9 @@
 //! One mail that is large, cannot be written down, or is told to wait for a day: what it must not do to itself and to others.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{AckOrRetry, TestWorld, notice_with_key};
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, TestWorld, notice_with_key};
 
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 /// The largest request that the database takes, with room.
 const REQUEST_BYTES: usize = 20_000_000;
 

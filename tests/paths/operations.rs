@@ -4,9 +4,8 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{TestWorld, Wire, look, notice_with_key, order, refusal, unknown_row, unreadable};
+use sealpost_testkit::{HOUR, TestWorld, Wire, look, notice_with_key, order, refusal, unknown_row, unreadable};
 
-const HOUR: Duration = Duration::from_secs(3_600);
 const PURGE: &str = "/v1/queues/main/purge";
 
 fn in_an_hour(world: &TestWorld) -> String {

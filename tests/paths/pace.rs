@@ -4,9 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{ONE_BY_ONE, TestQueue, TestWorld, calls_by_domain, config_with, notice_with_key};
-
-const SECOND: Duration = Duration::from_secs(1);
+use sealpost_testkit::{ONE_BY_ONE, SECOND, TestWorld, calls_by_domain, config_with, notice_to};
 
 async fn paced(settings: &[(&'static str, &'static str)]) -> TestWorld {
     let world = TestWorld::with(config_with(&[settings, ONE_BY_ONE].concat())).await;
@@ -15,9 +13,7 @@ async fn paced(settings: &[(&'static str, &'static str)]) -> TestWorld {
 }
 
 fn to(key: &str, domain: &str) -> Json {
-    let mut intent = notice_with_key(key);
-    intent["to"] = json!(format!("{key}@{domain}"));
-    intent
+    notice_to(key, format!("{key}@{domain}"))
 }
 
 #[tokio::test]
@@ -31,8 +27,7 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
     let mut intents: Vec<Json> = (0..90).map(|n| to(&format!("s{n}"), "slow.example")).collect();
     intents.extend((0..10).map(|n| to(&format!("f{n}"), &format!("fast{n}.example"))));
     world.record(&intents).await;
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     let mut calls = calls_by_domain(&world);
     assert_eq!(
         calls.remove("slow.example").expect("calls"),
@@ -43,7 +38,7 @@ async fn ninety_mails_to_one_slow_domain_hold_back_no_other_of_their_batch() {
     // At the provider's own pace; the slot at 2,040 is the slow domain's.
     let expected: Vec<i64> = (1..=9).chain([11]).map(|n| n * 204).collect();
     assert_eq!(fast, expected);
-    queue.run_for(&world, 400 * SECOND, 10 * SECOND).await;
+    world.run_queue_for(400 * SECOND, 10 * SECOND).await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (100, 100));
     let slow = &calls_by_domain(&world)["slow.example"];
     assert!(slow.windows(2).all(|pair| pair[1] - pair[0] >= 2_000), "{slow:?}");
@@ -57,7 +52,7 @@ async fn a_mail_with_an_end_leaves_before_it_though_its_domain_was_busy_for_long
     let mut ends = to("ends", "slow.example");
     ends["notAfter"] = json!("2026-01-01T00:20:00Z");
     let id = world.record(&[ends]).await.remove(0);
-    TestQueue::default().run_for(&world, 1_500 * SECOND, 60 * SECOND).await;
+    world.run_queue_for(1_500 * SECOND, 60 * SECOND).await;
     assert_eq!(world.status(&id).await, "sent");
 }
 
@@ -76,9 +71,8 @@ async fn a_mail_leaves_although_a_round_trip_takes_longer_than_a_call_may_wait()
             }
         }
     };
-    let queue = TestQueue::default();
     tokio::select! {
-        delivered = queue.deliver(&world) => assert_eq!(delivered, 1),
+        delivered = world.deliver_due() => assert_eq!(delivered, 1),
         () = slow_database => {}
     }
     assert_eq!(world.count("sent").await, 1);

@@ -5,23 +5,16 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use crate::access::send;
-use sealpost_testkit::{TestQueue, TestWorld, bulk, config_with, look, notice_with_key, order};
-
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
+use sealpost_testkit::{HOUR, MINUTE, SECOND, TestWorld, bulk, config_with, look, notice_with_key, ok, order};
 
 async fn pause(world: &TestWorld, reason: &str, time: Duration) {
     let until = world.clock.now().plus(time).to_string();
     let body = json!({ "scope": "notice", "until": until, "reason": reason });
-    let answer = order(world, "/v1/pauses", &body).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
+    ok(order(world, "/v1/pauses", &body).await);
 }
 
 async fn lift(world: &TestWorld) -> Json {
-    let answer = order(world, "/v1/pauses/notice/lift", &json!({})).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer.body
+    ok(order(world, "/v1/pauses/notice/lift", &json!({})).await)
 }
 
 /// Reason and state of each pause.
@@ -47,8 +40,7 @@ async fn when_a_pause_is_lifted_one_mail_tries_first_and_other_families_go_on_al
         })
         .collect();
     world.record(&reports).await;
-    let queue = TestQueue::default();
-    queue.deliver_all(&world).await;
+    world.deliver_all_due().await;
     assert_eq!(
         (world.count("sent").await, world.mailer.calls()),
         (5, 5),
@@ -71,9 +63,9 @@ async fn when_a_pause_is_lifted_one_mail_tries_first_and_other_families_go_on_al
         );
         world.mailer.let_go.set(true);
     };
-    tokio::join!(queue.deliver(&world), another_worker);
+    tokio::join!(world.deliver_due(), another_worker);
     assert_eq!(pauses(&world).await, Vec::<String>::new());
-    queue.run_for(&world, 5 * MINUTE, MINUTE).await;
+    world.run_queue_for(5 * MINUTE, MINUTE).await;
     assert_eq!((world.count("sent").await, world.mailer.calls()), (10, 10));
 }
 
@@ -130,15 +122,14 @@ async fn only_what_concerns_everybody_pauses_everybody() {
         }
         let first = world.record(&[first]).await.remove(0);
         world.mailer.rule(&rule);
-        let queue = TestQueue::default();
-        queue.deliver(&world).await;
+        world.deliver_due().await;
         world.notices(3).await;
-        queue.deliver(&world).await;
+        world.deliver_due().await;
         let wanted: Vec<String> = reason.iter().map(|reason| format!("{reason} in_force")).collect();
         assert_eq!(pauses(&world).await, wanted, "{rule}");
         let calls = if reason.is_some() { 1 } else { 4 };
         assert_eq!(world.mailer.calls(), calls, "{rule}");
-        queue.run_for(&world, 2 * HOUR, 20 * MINUTE).await;
+        world.run_queue_for(2 * HOUR, 20 * MINUTE).await;
         assert_eq!(world.status(&first).await, end, "{rule}");
         let sent = if end == "sent" { 4 } else { 3 };
         assert_eq!(
@@ -156,10 +147,9 @@ async fn a_mail_that_was_frozen_with_an_old_sender_goes_out_with_the_new_one() {
     let mut world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("unverified_domain", 2);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     world.config = config_with(&[("MAIL_FROM", "Sealpost <mail@new.example>")]);
-    queue.run_for(&world, 2 * HOUR, 10 * MINUTE).await;
+    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(world.status(&id).await, "sent");
     let model = world.mailer.model.borrow();
     let senders: Vec<&str> = model
@@ -186,11 +176,10 @@ async fn what_arrives_late_of_a_claim_that_is_over_holds_nobody_back() {
     let world = TestWorld::new().await;
     world.notices(1).await;
     world.mailer.fault("invalid_key", 1);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     let mut requests = world.transport.bodies();
     while world.count("sent").await == 0 {
-        queue.run_for(&world, MINUTE, MINUTE).await;
+        world.run_queue_for(MINUTE, MINUTE).await;
         requests.extend(world.transport.bodies());
     }
     assert_eq!(pauses(&world).await, Vec::<String>::new());
@@ -199,22 +188,21 @@ async fn what_arrives_late_of_a_claim_that_is_over_holds_nobody_back() {
         world.transport.arrives_late(request);
     }
     let second = world.record(&[notice_with_key("second")]).await.remove(0);
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     assert_eq!(world.status(&second).await, "sent");
 }
 
 /// So many mails wait for a key that has been wrong for an hour and is mended; the queue has no message of them.
-async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> (TestQueue, Vec<String>) {
+async fn after_a_wrong_key(world: &TestWorld, mails: usize) -> Vec<String> {
     let ids = world.notices(mails).await;
-    let queue = TestQueue::default();
     world.mailer.fault("invalid_key", -1);
-    queue.deliver_all(world).await;
-    queue.run_for(world, HOUR, 10 * MINUTE).await;
-    queue.run_without_ticks(world, 5 * SECOND).await;
-    assert_eq!(queue.len(), 0);
+    world.deliver_all_due().await;
+    world.run_queue_for(HOUR, 10 * MINUTE).await;
+    world.run_without_ticks(5 * SECOND).await;
+    assert_eq!(world.broker.len(), 0);
     assert_eq!(pauses(world).await, ["invalid_api_key in_force"]);
     world.mailer.clear_faults();
-    (queue, ids)
+    ids
 }
 
 /// Whether anything that an operator looks at names the key, or calls a person for a pause.
@@ -239,7 +227,7 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
         (Some("refuse"), 5, 2, 4),
     ] {
         let world = TestWorld::new().await;
-        let (queue, _) = after_a_wrong_key(&world, mails).await;
+        after_a_wrong_key(&world, mails).await;
         assert!(blames_the_key(&world).await);
         if let Some(fault) = fault {
             world.mailer.fault(fault, 1);
@@ -247,10 +235,10 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
         let began = world.clock.now();
         world.lift("*").await;
         assert!(!blames_the_key(&world).await, "lifted");
-        queue.deliver(&world).await;
+        world.deliver_due().await;
         assert!(!blames_the_key(&world).await, "{fault:?}");
         let left = (seconds * SECOND).saturating_sub(world.clock.now().since(began));
-        queue.run_without_ticks(&world, left).await;
+        world.run_without_ticks(left).await;
         assert_eq!(world.count("sent").await, sent, "{fault:?} with {mails}");
         assert_eq!(pauses(&world).await, Vec::<String>::new(), "{fault:?}");
     }
@@ -260,21 +248,21 @@ async fn after_a_lift_mails_go_within_seconds_whatever_becomes_of_the_first_prob
 #[tokio::test]
 async fn a_provider_without_keys_is_probed_again_within_seconds_too() {
     let world = TestWorld::with(config_with(&[("PROVIDER_WINDOW_MS", "0")])).await;
-    let (queue, _) = after_a_wrong_key(&world, 5).await;
+    after_a_wrong_key(&world, 5).await;
     world.mailer.fault("service_unavailable", 1);
     world.lift("*").await;
-    queue.run_without_ticks(&world, 8 * SECOND).await;
+    world.run_without_ticks(8 * SECOND).await;
     assert_eq!((world.count("sent").await, world.count("unknown").await), (4, 1));
 }
 
 #[tokio::test]
 async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_is() {
     let world = TestWorld::new().await;
-    let (queue, _) = after_a_wrong_key(&world, 30).await;
+    after_a_wrong_key(&world, 30).await;
     let before = world.mailer.calls();
     world.mailer.fault("service_unavailable", -1);
     world.lift("*").await;
-    queue.run_without_ticks(&world, MINUTE).await;
+    world.run_without_ticks(MINUTE).await;
     assert_eq!(
         world.mailer.calls() - before,
         8,
@@ -283,7 +271,7 @@ async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_
     assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);
     world.mailer.clear_faults();
     world.lift("*").await;
-    queue.run_without_ticks(&world, 2 * SECOND).await;
+    world.run_without_ticks(2 * SECOND).await;
     assert_eq!(pauses(&world).await, Vec::<String>::new());
     assert!(
         world.count("sent").await >= 22,
@@ -294,11 +282,11 @@ async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_
 #[tokio::test]
 async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
     let world = TestWorld::new().await;
-    let (queue, _) = after_a_wrong_key(&world, 3).await;
+    after_a_wrong_key(&world, 3).await;
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", -1);
     world.lift("*").await;
-    queue.run_without_ticks(&world, 30 * SECOND).await;
+    world.run_without_ticks(30 * SECOND).await;
     assert_eq!(world.mailer.calls() - before, 1);
     assert!(blames_the_key(&world).await);
 }
@@ -306,10 +294,10 @@ async fn a_key_that_is_still_wrong_after_a_lift_is_blamed_again() {
 #[tokio::test]
 async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
     let world = TestWorld::new().await;
-    let (queue, ids) = after_a_wrong_key(&world, 3).await;
+    let ids = after_a_wrong_key(&world, 3).await;
     world.lift("*").await;
     assert_eq!(world.cancel(&ids[0]).await.status, 200);
-    queue.run_without_ticks(&world, 2 * SECOND).await;
+    world.run_without_ticks(2 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
 }
 
@@ -318,25 +306,25 @@ async fn a_probe_that_is_canceled_leaves_its_turn_to_the_next_mail() {
 async fn a_probe_whose_worker_dies_holds_the_others_until_its_answer_is_overdue_or_somebody_lifts() {
     for lifts in [false, true] {
         let world = TestWorld::new().await;
-        let (queue, _) = after_a_wrong_key(&world, 4).await;
+        after_a_wrong_key(&world, 4).await;
         let before = world.mailer.calls();
         world.lift("*").await;
         world.mailer.hold_next.set(true);
         let comes_again = if lifts { HOUR } else { SECOND };
         assert!(
-            queue
-                .die_in_batch_when(&world, || world.mailer.calls() > before, comes_again)
+            world
+                .die_in_batch_when(|| world.mailer.calls() > before, comes_again)
                 .await
         );
         assert_eq!(pauses(&world).await, ["invalid_api_key probing"]);
         if lifts {
             assert_eq!(world.lift("*").await, (3, 0));
         } else {
-            queue.run_without_ticks(&world, 10 * SECOND).await;
+            world.run_without_ticks(10 * SECOND).await;
             assert_eq!(world.mailer.calls(), before + 1, "its answer may still come");
         }
         let left = if lifts { 2 } else { 6 };
-        queue.run_without_ticks(&world, left * SECOND).await;
+        world.run_without_ticks(left * SECOND).await;
         assert_eq!(world.count("sent").await, 3, "lifted: {lifts}");
     }
 }
@@ -344,7 +332,7 @@ async fn a_probe_whose_worker_dies_holds_the_others_until_its_answer_is_overdue_
 #[tokio::test]
 async fn the_answer_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
     let world = TestWorld::new().await;
-    let (queue, _) = after_a_wrong_key(&world, 4).await;
+    after_a_wrong_key(&world, 4).await;
     let before = world.mailer.calls();
     world.mailer.fault("invalid_key", 1);
     world.lift("*").await;
@@ -356,8 +344,8 @@ async fn the_answer_to_a_probe_with_the_old_key_does_not_undo_a_lift() {
         world.lift("*").await;
         world.mailer.let_go.set(true);
     };
-    tokio::join!(queue.deliver(&world), operator);
-    queue.run_without_ticks(&world, 2 * SECOND).await;
+    tokio::join!(world.deliver_due(), operator);
+    world.run_without_ticks(2 * SECOND).await;
     assert_eq!(world.count("sent").await, 4);
 }
 

@@ -1,17 +1,13 @@
 //! Personal data stands in the stored letters, the frozen requests and the parked bodies, and nowhere else, whatever goes
 //! wrong; and it leaves them after the retention, while what prevents a second mail stays.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, TestWorld, Wire, copy_rows, event, hear, look, message_ids, notice_with_key, order, post_event, refusal,
-    text,
+    DAY, MINUTE, PRODUCER, TestWorld, Wire, copy_rows, event, hear, look, message_ids, notice_with_key, order,
+    post_event, refusal, text,
 };
 
-const DAY: Duration = Duration::from_secs(86_400);
-const MINUTE: Duration = Duration::from_secs(60);
 /// Stands in the address, its international domain, the name, the subject, the text and the one-time link of the mails here.
 const NEEDLE: &str = "needle";
 /// "Needle" as the content of an attachment.
@@ -112,13 +108,7 @@ async fn no_personal_data_is_shown_or_stands_in_a_wrong_place_whatever_goes_wron
         world.mailer.rule(&rule);
         intents.push(personal(&format!("f{number}")));
     }
-    shown.push(
-        world
-            .post("/v1/intents", PRODUCER, &json!({ "intents": intents }))
-            .await
-            .body
-            .to_string(),
-    );
+    shown.push(world.submit(PRODUCER, &intents).await.body.to_string());
     let deliver = async |shown: &mut Vec<String>| {
         let bodies: Vec<String> = world.broker.take().into_iter().map(|message| message.body).collect();
         shown.extend(bodies.iter().cloned());

@@ -5,19 +5,15 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    TestWorld, Wire, hear, look, message_ids, notice_with_key, one_sent, order, refusal, report, unknown_rows,
+    DAY, TestWorld, Wire, hear, look, message_ids, notice_with_key, ok, one_sent, order, refusal, report, unknown_rows,
 };
-
-const DAY: Duration = Duration::from_secs(86_400);
 
 fn counts(of: &Json) -> [i64; 4] {
     ["sent", "delivered", "bounced", "complained"].map(|name| of[name].as_i64().unwrap())
 }
 
 async fn rates(world: &TestWorld, query: &str) -> Json {
-    let answer = look(world, &format!("/v1/rates?{query}")).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer.body
+    ok(look(world, &format!("/v1/rates?{query}")).await)
 }
 
 /// The counts of all families, which must be the same before a tick has added them and after it.

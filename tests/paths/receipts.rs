@@ -1,16 +1,11 @@
 //! What the provider's events prove, and what they say of people, however late and in whatever order they come.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    TestWorld, die_when, event, hear, look, message_ids, notice_with_key, one_sent, order, post_event, refusal,
-    unknown_row, unknown_rows,
+    HOUR, MINUTE, TestWorld, die_when, event, hear, look, message_ids, notice_to, notice_with_key, one_sent, order,
+    post_event, refusal, resolve, state, unknown_row, unknown_rows,
 };
-
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 
 /// An event that does not say whose mail it is about.
 fn nameless() -> Json {
@@ -18,15 +13,14 @@ fn nameless() -> Json {
 }
 
 async fn judge(world: &TestWorld, id: &str, verdict: Json) -> (u16, String) {
-    let answer = order(world, &format!("/v1/unknown/{id}/resolve"), &verdict).await;
+    let answer = resolve(world, id, &verdict).await;
     let (status, code) = refusal(&answer);
     (status, code.to_owned())
 }
 
 /// What becomes of another mail to the recipient of the first one.
 async fn writes_again(world: &TestWorld, key: &str) -> String {
-    let mut intent = notice_with_key(key);
-    intent["to"] = json!("n0@example.com");
+    let intent = notice_to(key, "n0@example.com");
     let id = world.record(&[intent]).await.remove(0);
     world.deliver_ids(&[&id]).await;
     world.status(&id).await
@@ -50,11 +44,7 @@ async fn an_event_proves_a_mail_whatever_was_thought_of_it_before() {
         }
         assert_ne!(world.status(&id).await, "sent");
         hear(&world, "evt_1", &message_ids(&world)[0], "email.sent", json!({})).await;
-        assert_eq!(
-            world.state(&id).await,
-            ("sent".to_owned(), "proved_by_receipt".to_owned()),
-            "{case}"
-        );
+        assert_eq!(world.state(&id).await, state("sent", "proved_by_receipt"), "{case}");
         world.deliver_ids(&[&id]).await;
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
         assert_eq!(world.mailer.accepted(), 1, "{case}");
@@ -302,10 +292,7 @@ async fn a_wrong_verdict_gives_way_to_an_event() {
     let verdict = json!({ "verdict": "sent", "messageId": second, "note": "pasted from the wrong line" });
     assert_eq!(judge(&world, &ids[0], verdict).await.0, 200);
     hear(&world, "evt_1", &second, "email.bounced", json!({})).await;
-    assert_eq!(
-        world.state(&ids[0]).await,
-        ("unknown".to_owned(), "verdict_disproved".to_owned())
-    );
+    assert_eq!(world.state(&ids[0]).await, state("unknown", "verdict_disproved"));
     assert_eq!(world.intent(&ids[1]).await["delivery"], "bounced");
     hear(&world, "evt_2", &first, "email.delivered", json!({})).await;
     assert_eq!((world.count("sent").await, world.mailer.accepted()), (2, 2));
@@ -319,10 +306,7 @@ async fn a_message_id_that_another_mail_has_proves_nothing() {
     let id = world.record(&[notice_with_key("n1")]).await.remove(0);
     world.deliver().await;
     world.run_for(HOUR, 20 * MINUTE).await;
-    assert_eq!(
-        world.state(&id).await,
-        ("unknown".to_owned(), "message_id_conflict".to_owned())
-    );
+    assert_eq!(world.state(&id).await, state("unknown", "message_id_conflict"));
     assert!(world.notes.alarms().contains(&"message_id_conflict"));
     assert_eq!((world.status(&first).await.as_str(), world.mailer.calls()), ("sent", 2));
     let verdict = json!({ "verdict": "not_sent", "note": "it is not there" });

@@ -1,17 +1,14 @@
 //! A mail with several recipients: who gets it, whom an event suppresses, and whom `forget` reaches.
 
-use std::time::Duration;
-
 use sealpost::pipeline::consume::ReceivedMessage;
 use sealpost::pipeline::receipts::consume_events;
 use sealpost::provider::cloudflare::Cloudflare;
 use sealpost_provider_model::binding::event_of;
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, hear, message_ids, notice_with_key, order, policy_with, refusal,
+    MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids, notice_with_key, order, policy_with, refusal, state,
+    with_provider,
 };
 use serde_json::{Value as Json, json};
-
-const MINUTE: Duration = Duration::from_secs(60);
 
 /// To `a` and `b`, with a copy to `c` and a blind one to `d`.
 pub fn to_four(key: &str) -> Json {
@@ -35,16 +32,6 @@ pub fn went_to(world: &TestWorld) -> Vec<String> {
     world.mailer.messages().iter().map(fields).collect()
 }
 
-async fn suppress(world: &TestWorld, address: &str) {
-    let answer = order(
-        world,
-        "/v1/suppressions",
-        &json!({ "address": address, "note": "asked" }),
-    )
-    .await;
-    assert!(answer.status < 300, "{}", answer.body);
-}
-
 async fn suppressed(world: &TestWorld) -> String {
     let mut letters = String::new();
     for address in ["a@one", "b@one", "c@two", "d@three"] {
@@ -61,14 +48,10 @@ async fn suppressed(world: &TestWorld) -> String {
     letters
 }
 
-async fn through(provider: &str) -> TestWorld {
-    TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await
-}
-
 #[tokio::test]
 async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
     for provider in ["resend", "cloudflare"] {
-        let world = through(provider).await;
+        let world = with_provider(provider).await;
         let mut intent = to_four("k");
         intent["family"] = json!("report");
         intent["from"] = json!("billing@example.com");
@@ -142,7 +125,7 @@ async fn a_template_takes_the_head_of_its_mail_or_else_of_its_family() {
 
 #[tokio::test]
 async fn what_cannot_go_out_is_refused_by_its_field() {
-    let world = through("cloudflare").await;
+    let world = with_provider("cloudflare").await;
     for (family, field, value, path, code) in [
         ("announcement", "cc", json!("c@example.com"), "/cc", "address_several"),
         (
@@ -183,9 +166,7 @@ async fn what_cannot_go_out_is_refused_by_its_field() {
     ] {
         let mut intent = notice_with_key("k");
         (intent["family"], intent[field]) = (json!(family), value);
-        let answer = world
-            .post("/v1/intents", PRODUCER, &json!({ "intents": [intent] }))
-            .await;
+        let answer = world.submit(PRODUCER, &[intent]).await;
         assert_eq!(refusal(&answer), (422, "intents_invalid"));
         let error = &answer.body["errors"][0];
         assert_eq!(
@@ -201,29 +182,23 @@ async fn a_mail_loses_nothing_when_its_family_gets_a_provider_that_cannot_carry_
     let mut intent = notice_with_key("k");
     intent["replyTo"] = json!(["a@example.com", "b@example.com"]);
     let id = world.record(&[intent]).await.remove(0);
-    world.config = through("cloudflare").await.config;
+    world.config = with_provider("cloudflare").await.config;
     world.deliver().await;
-    assert_eq!(
-        world.state(&id).await,
-        ("dead_letter".to_owned(), "not_carried".to_owned())
-    );
+    assert_eq!(world.state(&id).await, state("dead_letter", "not_carried"));
 }
 
 #[tokio::test]
 async fn suppressed_recipients_are_left_out_and_without_a_to_the_mail_is_suppressed() {
     let world = TestWorld::new().await;
-    suppress(&world, "a@one.example.com").await;
-    suppress(&world, "d@three.example.com").await;
+    world.suppress("a@one.example.com").await;
+    world.suppress("d@three.example.com").await;
     let first = world.record(&[to_four("1")]).await.remove(0);
     world.deliver().await;
     assert_eq!(world.intent(&first).await["recipientsLeftOut"], 2);
-    suppress(&world, "b@one.example.com").await;
+    world.suppress("b@one.example.com").await;
     let second = world.record(&[to_four("2")]).await.remove(0);
     world.deliver().await;
-    assert_eq!(
-        world.state(&second).await,
-        ("suppressed".to_owned(), "recipient_suppressed".to_owned())
-    );
+    assert_eq!(world.state(&second).await, state("suppressed", "recipient_suppressed"));
     assert_eq!(went_to(&world), ["b/c/"]);
 }
 
@@ -237,7 +212,7 @@ async fn a_frozen_request_never_goes_to_somebody_who_was_suppressed_since() {
         let id = world.record(&[to_four("1")]).await.remove(0);
         world.mailer.fault(fault, 1);
         world.deliver().await;
-        suppress(&world, "c@two.example.com").await;
+        world.suppress("c@two.example.com").await;
         world.run_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
         assert_eq!(went_to(&world), mails);
@@ -263,7 +238,7 @@ async fn resends_bounce_suppresses_nobody_if_a_copy_may_be_meant_and_the_mail_sa
 
 #[tokio::test]
 async fn cloudflares_bounce_suppresses_its_recipient_and_proves_a_mail_whose_answer_was_lost() {
-    let world = through("cloudflare").await;
+    let world = with_provider("cloudflare").await;
     let id = world.record(&[to_four("1")]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver().await;
@@ -328,5 +303,5 @@ async fn the_pace_of_a_domain_counts_a_copy() {
     intent["cc"] = json!("other@three.example.com");
     let id = world.record(&[intent]).await.remove(0);
     world.deliver().await;
-    assert_eq!(world.state(&id).await, ("retry".to_owned(), "paced".to_owned()));
+    assert_eq!(world.state(&id).await, state("retry", "paced"));
 }

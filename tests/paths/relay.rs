@@ -5,9 +5,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{TestQueue, TestWorld, config_with, notice_with_key, order, without};
-
-const MINUTE: Duration = Duration::from_secs(60);
+use sealpost_testkit::{MINUTE, TestWorld, config_with, notice_to, notice_with_key, order, without};
 
 /// Records mails that the queue refuses.
 async fn unpublished(world: &TestWorld, prefix: &str, count: usize) {
@@ -30,8 +28,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
         let mut world = TestWorld::new().await;
         world.broker.refuse(true);
         let stuck = |number: usize| {
-            let mut intent = notice_with_key(&format!("stuck{number}"));
-            intent["to"] = json!("stuck@example.com");
+            let mut intent = notice_to(&format!("stuck{number}"), "stuck@example.com");
             if case == "too late" {
                 intent["notAfter"] = json!("2026-01-01T00:00:20Z");
             }
@@ -56,7 +53,7 @@ async fn mails_that_cannot_go_out_keep_no_other_waiting() {
         }
         world.clock.advance(Duration::from_secs(31));
         world.tick().await;
-        TestQueue::default().deliver_all(&world).await;
+        world.deliver_all_due().await;
         assert_eq!(world.status(&good).await, "sent", "{case}");
         assert_eq!((world.count(end).await, world.mailer.calls()), (101, 1), "{case}");
         assert_eq!(

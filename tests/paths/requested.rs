@@ -4,10 +4,9 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use sealpost_testkit::inside::MIGRATIONS;
-use sealpost_testkit::{PRODUCER, TestWorld, hear, message_ids, notice_with_key, order, policy_with};
+use sealpost_testkit::{HOUR, PRODUCER, TestWorld, hear, message_ids, notice_with_key, order, policy_with};
 use serde_json::{Value as Json, json};
 
-const HOUR: Duration = Duration::from_secs(3_600);
 /// The first stands for a newsletter. The others are requested.
 const FAMILIES: [&str; 3] = ["notice", "report", "report_test"];
 

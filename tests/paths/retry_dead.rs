@@ -1,14 +1,10 @@
 //! Mails that stop: no version here can read them, or the provider declines them. People see them, they keep nobody
 //! waiting, and they go on when the reason is gone.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{AckOrRetry, TestQueue, TestWorld, look, notice_with_key, order, refusal, without};
+use sealpost_testkit::{AckOrRetry, HOUR, MINUTE, TestWorld, look, notice_with_key, order, refusal, state, without};
 
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 const RETRY: &str = "/v1/queues/main/retry-dead";
 /// Tries that the family `notice` allows.
 const TRIES: usize = 12;
@@ -39,7 +35,7 @@ async fn a_mail_of_a_family_that_this_version_does_not_know_waits_for_one_that_d
         .await;
     world.config = without("report", &newer);
     assert_eq!(world.deliver().await, [AckOrRetry::Acknowledge; 3]);
-    let stopped = ("dead_letter".to_owned(), "outbox_id_unclaimed".to_owned());
+    let stopped = state("dead_letter", "outbox_id_unclaimed");
     assert_eq!(
         (world.state(&ids[1]).await, world.count("sent").await),
         (stopped.clone(), 2)
@@ -105,18 +101,17 @@ async fn a_declined_mail_uses_up_its_own_tries_and_a_retry_gives_it_as_many_agai
     let ids = world.notices(3).await;
     let declined = json!({ "kind": "security_error", "count": 2 * TRIES, "match": { "to": "n1@" } });
     world.mailer.rule(&declined);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     assert_eq!(world.count("sent").await, 2, "nobody else is stopped");
     for round in 1..=2 {
-        queue.run_for(&world, 10 * HOUR, 20 * MINUTE).await;
+        world.run_queue_for(10 * HOUR, 20 * MINUTE).await;
         let mail = world.intent(&ids[1]).await;
         let told = ["status", "cause", "deadLetterClass"].map(|name| mail[name].as_str().unwrap_or_default());
         assert_eq!(told, ["dead_letter", "security_error", "recipient"]);
         assert_eq!(world.mailer.calls(), 2 + round * TRIES);
         assert_eq!(retry(&world, &json!({ "ids": [ids[1]] })).await, ["retried"]);
     }
-    queue.run_for(&world, 5 * MINUTE, 5 * MINUTE).await;
+    world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(
         (world.status(&ids[1]).await.as_str(), world.mailer.accepted()),
         ("sent", 3)
@@ -132,14 +127,13 @@ async fn a_declined_mail_that_may_have_been_accepted_before_is_unknown_in_the_en
     let id = world.notices(1).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.mailer.fault("security_error", -1);
-    let queue = TestQueue::default();
-    queue.run_for(&world, 22 * HOUR, 30 * MINUTE).await;
+    world.run_queue_for(22 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "retry");
     assert!(
         world.mailer.calls() > TRIES,
         "its tries do not run out while the provider knows its key"
     );
-    queue.run_for(&world, 2 * HOUR, 30 * MINUTE).await;
+    world.run_queue_for(2 * HOUR, 30 * MINUTE).await;
     assert_eq!(world.status(&id).await, "unknown");
 }
 

@@ -5,16 +5,14 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, copy_rows, hear, look, message_ids, notice_with_key, one_sent, order, refusal,
-    report, tokens_of,
+    PRODUCER, TestWorld, config_with, copy_rows, hear, look, message_ids, notice_to, notice_with_key, ok, one_sent,
+    order, refusal, report, tokens_of,
 };
 
 const SEARCH: &str = "/v1/mails/search";
 
 async fn search(world: &TestWorld, arguments: Json) -> Json {
-    let answer = order(world, SEARCH, &arguments).await;
-    assert_eq!(answer.status, 200, "{}", answer.body);
-    answer.body
+    ok(order(world, SEARCH, &arguments).await)
 }
 
 fn ids_of(page: &Json) -> Vec<&str> {
@@ -79,8 +77,7 @@ async fn filters_and_pages_hold_with_and_without_a_text() {
     world.deliver_ids(&[&ids[1]]).await;
     hear(&world, "e1", &message_ids(&world)[0], "email.delivered", json!({})).await;
     world.clock.advance(Duration::from_secs(1));
-    let mut notice = notice_with_key("c");
-    notice["to"] = json!("ada@example.com");
+    let notice = notice_to("c", "ada@example.com");
     ids.extend(world.record(&[notice]).await);
     let now = world.clock.now();
     for q in [json!(null), json!("ada@example.com")] {

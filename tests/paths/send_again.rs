@@ -7,11 +7,9 @@ use serde_json::{Value as Json, json};
 
 use crate::message::{message, send, with_link};
 use sealpost_testkit::{
-    PRODUCER, TestWorld, Wire, config_with, file, look, notice_with_key, one_sent, order, refusal, report, tokens_of,
-    unknown_row, unreadable,
+    DAY, PRODUCER, TestWorld, Wire, config_with, file, look, notice_with_key, one_sent, order, refusal, report, state,
+    tokens_of, unknown_row, unreadable,
 };
-
-const DAY: Duration = Duration::from_secs(86_400);
 
 async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
     order(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
@@ -91,7 +89,7 @@ async fn a_corrected_address_gets_it_alone_with_files_that_outlast_the_first_mai
     assert_eq!(mails[1]["attachments"], mails[0]["attachments"]);
     assert_eq!(mentions(&world, "eve@example.com"), [true, false]);
     assert_eq!(forget("ada@example.org").await.body["removed"]["letters"], 1);
-    assert_eq!(world.files.as_ref().unwrap().keys(), [""; 0]);
+    assert_eq!(world.files().keys(), [""; 0]);
 }
 
 #[tokio::test]
@@ -218,7 +216,7 @@ async fn run_to_the_end(world: &TestWorld) {
 }
 
 fn replaced() -> (String, String) {
-    ("canceled".to_owned(), "replaced_by_copy".to_owned())
+    state("canceled", "replaced_by_copy")
 }
 
 #[tokio::test]

@@ -1,14 +1,10 @@
 //! `ALLOWED_RECIPIENTS`: an environment mails nobody else, however and whenever the mail came in.
 
-use std::time::Duration;
-
 use sealpost::config::Config;
-use sealpost_testkit::{PRODUCER, TestWorld, config_with, hear, message_ids};
+use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids};
 use serde_json::json;
 
 use crate::recipients::{to_four, went_to};
-
-const MINUTE: Duration = Duration::from_secs(60);
 
 fn staging(redirect_to: &str) -> Config {
     config_with(&[
@@ -22,8 +18,7 @@ async fn by_every_way(world: &TestWorld) {
     world.record(&[to_four("1")]).await;
     let email = json!({ "to": "x@example.com", "subject": "s", "text": "t" });
     assert_eq!(world.post("/emails", PRODUCER, &email).await.status, 200);
-    let letter = "INSERT INTO letterbox (id, intent, created_at) VALUES ('letter-1', ?1, 0)";
-    world.sql(letter, vec![to_four("2").to_string().into()]).await;
+    world.put_letter("letter-1", &to_four("2").to_string()).await;
     world.run_for(MINUTE, MINUTE).await;
 }
 

@@ -1,20 +1,10 @@
 //! Whom no mail is sent to: by a person's order, by a complaint, or by the recipient's own click.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    PRODUCER, Request, TestQueue, TestWorld, Wire, config_with, hear, notice_with_key, one_sent, order,
+    MINUTE, PRODUCER, Request, TestWorld, Wire, config_with, hear, notice_to, notice_with_key, one_sent, order, state,
 };
-
-const MINUTE: Duration = Duration::from_secs(60);
-
-fn to(key: &str, to: impl Into<Json>) -> Json {
-    let mut intent = notice_with_key(key);
-    intent["to"] = to.into();
-    intent
-}
 
 fn announcement(key: &str, to: &str) -> Json {
     let mut intent = notice_with_key(key);
@@ -53,13 +43,13 @@ async fn every_spelling_of_a_suppressed_address_is_blocked_and_a_tag_makes_anoth
     world.suppress("reader@b\u{fc}cher.example").await;
     let ids = world
         .record(&[
-            to("a", "READER@EXAMPLE.COM"),
-            to("b", " reader@example.com "),
-            to("c", json!({ "email": "Reader@example.COM", "name": "R" })),
-            to("d", "R <reader@xn--bcher-kva.example>"),
-            to("e", "reader@B\u{dc}CHER.example"),
-            to("f", "reader+x@example.com"),
-            to("g", "other@example.com"),
+            notice_to("a", "READER@EXAMPLE.COM"),
+            notice_to("b", " reader@example.com "),
+            notice_to("c", json!({ "email": "Reader@example.COM", "name": "R" })),
+            notice_to("d", "R <reader@xn--bcher-kva.example>"),
+            notice_to("e", "reader@B\u{dc}CHER.example"),
+            notice_to("f", "reader+x@example.com"),
+            notice_to("g", "other@example.com"),
         ])
         .await;
     world.deliver().await;
@@ -72,19 +62,18 @@ async fn every_spelling_of_a_suppressed_address_is_blocked_and_a_tag_makes_anoth
 #[tokio::test]
 async fn whoever_is_suppressed_when_a_mail_is_due_does_not_get_it_however_long_it_waited() {
     let (world, _, message_id) = one_sent().await;
-    let [mut soon, mut later] = ["soon", "later"].map(|key| to(key, "N0@Example.COM"));
+    let [mut soon, mut later] = ["soon", "later"].map(|key| notice_to(key, "N0@Example.COM"));
     soon["notBefore"] = json!("2026-01-01T00:00:30Z");
     later["notBefore"] = json!("2026-01-01T00:30:00Z");
-    let ids = world.record(&[soon, later, to("retry", "n0@example.com")]).await;
+    let ids = world.record(&[soon, later, notice_to("retry", "n0@example.com")]).await;
     world.mailer.fault("rate_limit", 1);
-    let queue = TestQueue::default();
-    queue.deliver(&world).await;
+    world.deliver_due().await;
     assert_eq!(
         (world.status(&ids[2]).await.as_str(), world.mailer.calls()),
         ("retry", 2)
     );
     hear(&world, "evt_1", &message_id, "email.complained", json!({})).await;
-    queue.run_for(&world, 40 * MINUTE, 10 * MINUTE).await;
+    world.run_queue_for(40 * MINUTE, 10 * MINUTE).await;
     for id in &ids {
         assert_eq!(world.state(id).await, ended("recipient_suppressed"));
     }
@@ -112,10 +101,9 @@ async fn a_suppression_holds_for_its_family_until_its_end_or_until_it_is_lifted(
 #[tokio::test]
 async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else() {
     let world = TestWorld::new().await;
-    let queue = TestQueue::default();
     let send = async |key: &str| {
         let id = world.record(&[announcement(key, "a")]).await.remove(0);
-        queue.run_for(&world, MINUTE, MINUTE).await;
+        world.run_queue_for(MINUTE, MINUTE).await;
         id
     };
     let sent = send("sent").await;
@@ -125,7 +113,7 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
     let others = [
         announcement("waits", "A"),
         announcement("another person", "b"),
-        to("another family", "a@example.com"),
+        notice_to("another family", "a@example.com"),
     ];
     let ids = world.record(&others).await;
     let calls = world.mailer.calls();
@@ -133,13 +121,13 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
     for _ in 0..2 {
         click(&world, &path).await;
     }
-    let unknown = ("unknown".to_owned(), "unsubscribed".to_owned());
+    let unknown = state("unknown", "unsubscribed");
     assert_eq!(world.state(&may_have_gone_out).await, unknown);
     assert_eq!(
         (world.status(&sent).await.as_str(), world.state(&ids[0]).await),
         ("sent", ended("unsubscribed"))
     );
-    queue.run_for(&world, 10 * MINUTE, 5 * MINUTE).await;
+    world.run_queue_for(10 * MINUTE, 5 * MINUTE).await;
     assert_eq!([world.status(&ids[1]).await, world.status(&ids[2]).await], ["sent"; 2]);
     assert_eq!(world.mailer.calls(), calls + 2);
 
@@ -155,10 +143,9 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
 #[tokio::test]
 async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
     let world = TestWorld::new().await;
-    let queue = TestQueue::default();
     let send = async |key: &str| {
         let id = world.record(&[announcement(key, "a")]).await.remove(0);
-        queue.run_for(&world, MINUTE, MINUTE).await;
+        world.run_queue_for(MINUTE, MINUTE).await;
         world.status(&id).await
     };
     assert_eq!(send("first").await, "sent");
@@ -202,15 +189,14 @@ async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
 #[tokio::test]
 async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without_one() {
     let mut world = TestWorld::new().await;
-    let queue = TestQueue::default();
     world.mailer.fault("service_unavailable", 1);
     world.record(&[announcement("1", "a")]).await;
-    queue.run_for(&world, MINUTE, MINUTE).await;
+    world.run_queue_for(MINUTE, MINUTE).await;
     world.config = config_with(&[
         ("PUBLIC_URL", "https://elsewhere.example"),
         ("MESSAGE_ID_HEADER", "off"),
     ]);
-    queue.run_for(&world, 5 * MINUTE, 5 * MINUTE).await;
+    world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
     assert!(link(&world).starts_with("/v1/unsubscribe/"), "the first address");
     let seen: Vec<Vec<String>> = world.mailer.hashes_by_key().into_values().collect();
     assert!(
@@ -220,7 +206,7 @@ async fn a_mail_keeps_its_link_when_it_is_tried_again_and_never_goes_out_without
 
     let id = world.record(&[announcement("2", "a")]).await.remove(0);
     world.config.public_url = None;
-    queue.run_for(&world, 5 * MINUTE, 5 * MINUTE).await;
+    world.run_queue_for(5 * MINUTE, 5 * MINUTE).await;
     assert_eq!(world.state(&id).await.1, "public_url_missing");
     assert_eq!(world.mailer.accepted(), 1);
 }

@@ -4,21 +4,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use serde_json::{Value as Json, json};
+use serde_json::Value as Json;
 
-use sealpost_testkit::{Millis, ONE_BY_ONE, TestQueue, TestWorld, all_pages, config_with, notice_with_key};
+use sealpost_testkit::{Millis, ONE_BY_ONE, TestWorld, all_pages, config_with, most_within, notice_to};
 
 const MAILS: usize = 500;
 const PER_SECOND: usize = 5;
 const STEP: Duration = Duration::from_secs(10);
 const OUTAGE: Duration = Duration::from_secs(600);
-
-/// The most of these times that any second has.
-fn most_within_a_second(times: &mut [i64]) -> usize {
-    times.sort_unstable();
-    let within = |first: usize| times[first..].partition_point(|at| *at < times[first] + 1_000);
-    (0..times.len()).map(within).max().unwrap_or_default()
-}
 
 #[tokio::test]
 async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
@@ -26,31 +19,26 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     let settings = [&paced[..], ONE_BY_ONE].concat();
     let world = TestWorld::with(config_with(&settings)).await;
     let mails: Vec<Json> = (0..MAILS)
-        .map(|number| {
-            let mut intent = notice_with_key(&format!("s{number}"));
-            intent["to"] = json!(format!("s{number}@d{}.example", number % 50));
-            intent
-        })
+        .map(|number| notice_to(&format!("s{number}"), format!("s{number}@d{}.example", number % 50)))
         .collect();
     for part in mails.chunks(100) {
         world.record(part).await;
     }
     world.mailer.fault("service_unavailable", -1);
-    let queue = TestQueue::default();
-    queue.deliver_all(&world).await;
-    queue.run_for(&world, OUTAGE, STEP).await;
+    world.deliver_all_due().await;
+    world.run_queue_for(OUTAGE, STEP).await;
     let waiting = all_pages(&world, "/v1/mails", 100).await;
     assert_eq!(waiting.len(), MAILS, "nobody gives up");
     let due = waiting
         .iter()
         .filter_map(|mail| Millis::parse_rfc3339(mail["waitsUntil"].as_str()?).ok());
-    let crowd = most_within_a_second(&mut due.map(|at| at.get()).collect::<Vec<_>>());
+    let crowd = most_within(&mut due.map(|at| at.get()).collect::<Vec<_>>(), 1_000);
     assert!((1..MAILS / 20).contains(&crowd), "{crowd} are due within a second");
 
     world.mailer.clear_faults();
     let mended = world.clock.now();
     while world.mailer.accepted() < MAILS {
-        queue.run_for(&world, STEP, STEP).await;
+        world.run_queue_for(STEP, STEP).await;
         assert!(world.clock.now().since(mended) < 3 * OUTAGE, "it never ends");
     }
     assert_eq!(
@@ -65,7 +53,7 @@ async fn five_hundred_mails_outlast_ten_minutes_of_503_without_a_burst() {
     }
     assert_eq!(by_key.len(), MAILS, "one key each");
     let mut all: Vec<i64> = by_key.values().flatten().copied().collect();
-    let second = most_within_a_second(&mut all);
+    let second = most_within(&mut all, 1_000);
     assert!(second <= PER_SECOND, "{second} calls within a second");
     // Each wait is at least half of the one that its number asks for: 10 s, 20 s, 40 s and so on.
     for times in by_key.values() {

@@ -5,15 +5,12 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, Config, Family, Millis, TestQueue, TestWorld, config_with, envelope, notice_with_key, order,
-    policy_with, without,
+    AckOrRetry, Config, Family, HOUR, MINUTE, Millis, SECOND, TestWorld, config_with, envelope, notice_with_key, order,
+    policy_with, state, without,
 };
 
 /// From nine in the evening to seven in the morning.
 const NIGHT: (u16, u16) = (21 * 60, 7 * 60);
-const SECOND: Duration = Duration::from_secs(1);
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
 
 /// These settings in a version of the program whose notices are changed.
 fn with_notices(settings: &[(&str, &str)], change: impl Fn(&mut Family)) -> Config {
@@ -69,10 +66,6 @@ fn renewal(members: &Json) -> Json {
 async fn window(world: &TestWorld, id: &str) -> [Json; 2] {
     let intent = world.intent(id).await;
     [intent["notBefore"].clone(), intent["notAfter"].clone()]
-}
-
-fn state(state: &str, cause: &str) -> (String, String) {
-    (state.to_owned(), cause.to_owned())
 }
 
 /// Attempts, tries that were used up, and claims of a mail.
@@ -156,7 +149,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
     // What is due before the next tick waits in the queue, and no wait there is long.
     let world = TestWorld::new().await;
     let id = record(&world, "n1", json!({ "notBefore": "2026-01-01T00:00:40Z" })).await;
-    assert_eq!(world.broker.take()[0].delay_seconds, 40);
+    assert_eq!(world.broker.take()[0].due_at.since(world.clock.now()), 40 * SECOND);
     world.clock.advance(40 * SECOND);
     world
         .mailer
@@ -167,7 +160,7 @@ async fn a_mail_for_later_waits_in_the_database_and_leaves_when_it_is_due() {
         AckOrRetry::Retry { delay_seconds } => *delay_seconds <= 3_600,
     };
     assert!(decisions.iter().all(is_short), "{decisions:?}");
-    TestQueue::default().run_for(&world, 80 * HOUR, HOUR).await;
+    world.run_queue_for(80 * HOUR, HOUR).await;
     assert_eq!((world.status(&id).await.as_str(), world.mailer.accepted()), ("sent", 1));
 }
 

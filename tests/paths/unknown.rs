@@ -1,14 +1,9 @@
 //! Mails of which nobody knows whether they went out. No timer sends them again; people decide, once, and evidence outranks
 //! what they said.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{Response, TestWorld, Wire, notice_with_key, order, refusal, unknown_row};
-
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
+use sealpost_testkit::{HOUR, MINUTE, TestWorld, Wire, notice_with_key, refusal, resolve, state, unknown_row};
 
 fn not_sent() -> Json {
     json!({ "verdict": "not_sent", "note": "the provider's support says so" })
@@ -16,10 +11,6 @@ fn not_sent() -> Json {
 
 fn send_again() -> Json {
     json!({ "verdict": "send_again", "note": "the recipient has nothing" })
-}
-
-async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
-    order(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
 }
 
 /// Has the mail sent again, and returns the id of the new one.
@@ -86,11 +77,7 @@ async fn an_answer_that_comes_after_a_verdict_is_still_proof() {
             world.mailer.let_go.set(true);
         };
         tokio::join!(world.deliver(), meanwhile);
-        assert_eq!(
-            world.state(&id).await,
-            ("sent".to_owned(), "accepted".to_owned()),
-            "{verdict}"
-        );
+        assert_eq!(world.state(&id).await, state("sent", "accepted"), "{verdict}");
         // What was to be sent again is not needed any more.
         world.run_for(10 * MINUTE, 5 * MINUTE).await;
         let canceled = i64::from(verdict == send_again());

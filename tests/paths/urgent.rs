@@ -83,12 +83,12 @@ async fn after_a_death_or_a_failure_a_message_brings_the_mail() {
     world.mailer.fault("rate_limit", 1);
     let id = world.record(&[notice_with_key("refused")]).await.remove(0);
     assert_eq!(world.status(&id).await, "retry");
-    let delays: Vec<u32> = world
+    let waits = world
         .broker
         .take()
-        .iter()
-        .map(|message| message.delay_seconds)
-        .collect();
+        .into_iter()
+        .map(|message| message.due_at.since(world.clock.now()));
+    let delays: Vec<u128> = waits.map(|wait| wait.as_millis().div_ceil(1_000)).collect();
     assert!(matches!(delays[..], [0, 1..=60]), "{delays:?}");
 
     world.clock.advance(Duration::from_secs(60));

@@ -1,11 +1,9 @@
 //! What events, `GET /emails` and the operators' answers say of one mail: no secret, and of each recipient what is known.
 
-use std::time::Duration;
-
 use sealpost::mail::message::unsubscribe;
 use sealpost_testkit::{
-    PRODUCER, TestWorld, config_with, event, file, hear, hear_from_queue, look, message_ids, notice_with_key, order,
-    policy_with, post_event,
+    DAY, PRODUCER, TestWorld, config_with, event, file, hear, hear_from_queue, look, message_ids, notice_with_key,
+    order, policy_with, post_event,
 };
 use serde_json::{Value as Json, json};
 
@@ -13,7 +11,6 @@ use crate::message::{message, send, with_link};
 use crate::recipients::to_four;
 
 const HIDDEN: &str = "https://hidden.invalid/";
-const DAY: Duration = Duration::from_secs(86_400);
 
 async fn feed(world: &TestWorld) -> Vec<Json> {
     let page = world.get("/v1/events?limit=100", PRODUCER).await.body;

@@ -2,20 +2,12 @@
 
 use std::time::Duration;
 
-use serde_json::{Value as Json, json};
+use serde_json::json;
 
 use crate::pauses::{dashboard, sign_in};
-use sealpost_testkit::{TestQueue, TestWorld, config_with, hear, look, notice_with_key, one_sent, order, unknown_row};
-
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(86_400);
-
-async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
-    let answer = look(world, path).await;
-    assert_eq!(answer.status, 200, "{path}: {}", answer.body);
-    answer.body["items"].as_array().expect("a list").clone()
-}
+use sealpost_testkit::{
+    DAY, HOUR, MINUTE, TestWorld, config_with, hear, items, look, notice_with_key, one_sent, order, unknown_row,
+};
 
 async fn alarms(world: &TestWorld) -> Vec<String> {
     let items = items(world, "/v1/alarms").await;
@@ -151,12 +143,11 @@ async fn a_wrong_key_is_an_alarm_while_every_mail_waits() {
     let world = TestWorld::new().await;
     world.notices(3).await;
     world.mailer.fault("invalid_key", -1);
-    let queue = TestQueue::default();
-    queue.deliver_all(&world).await;
-    queue.run_for(&world, 2 * HOUR, 10 * MINUTE).await;
+    world.deliver_all_due().await;
+    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!(alarms(&world).await, ["sending_paused"]);
     world.mailer.clear_faults();
-    queue.run_for(&world, 2 * HOUR, 10 * MINUTE).await;
+    world.run_queue_for(2 * HOUR, 10 * MINUTE).await;
     assert_eq!((world.count("sent").await, alarms(&world).await.len()), (3, 0));
 }
 

@@ -1,16 +1,13 @@
 //! The webhook that tells the app: its endpoints, its tries, and what operators see of it.
 
-use std::time::Duration;
-
 use sealpost::config::Config;
 use sealpost::ports::webhook::PostError;
 use sealpost_provider_model::webhook::sign;
-use sealpost_testkit::{PRODUCER, Posted, TestWorld, config_with, look, order, refusal, tokens_of};
+use sealpost_testkit::{MINUTE, PRODUCER, Posted, TestWorld, config_with, items, order, refusal, tokens_of};
 use serde_json::{Value as Json, json};
 
 const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
 const OTHER: &str = "whsec_YW5vdGhlciBzZWNyZXQgb2YgdGhlIHRlc3Rz";
-const MINUTE: Duration = Duration::from_secs(60);
 
 pub fn config() -> Config {
     config_with(&[
@@ -31,10 +28,6 @@ fn mails(posted: &[Posted]) -> Vec<&str> {
         .iter()
         .map(|post| post.event["data"]["email_id"].as_str().unwrap())
         .collect()
-}
-
-async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
-    look(world, path).await.body["items"].as_array().unwrap().clone()
 }
 
 #[tokio::test]

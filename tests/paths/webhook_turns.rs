@@ -6,11 +6,10 @@ use std::time::Duration;
 use futures_util::future::join;
 use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
 use sealpost::ports::webhook::PostError;
-use sealpost_testkit::{Posted, TestWorld, config_with, integer, tokens_of};
+use sealpost_testkit::{Posted, SECOND, TestWorld, config_with, integer, tokens_of};
 use serde_json::json;
 
 const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
-const SECOND: Duration = Duration::from_secs(1);
 /// How long the healthy endpoint takes.
 const QUICK: Duration = Duration::from_millis(50);
 /// The subrequests of the free plan.

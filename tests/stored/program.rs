@@ -12,7 +12,7 @@ use sealpost_provider_model::list::Validation;
 use sealpost_provider_model::model::{Call, Next};
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{OPERATOR, PRODUCER, TestQueue, TestWorld, config_with, look};
+use sealpost_testkit::{OPERATOR, PRODUCER, TestWorld, config_with, look};
 
 /// A mail that the provider took.
 #[derive(Debug)]
@@ -33,7 +33,6 @@ pub struct Mail {
 
 pub struct Program {
     world: TestWorld,
-    queue: TestQueue,
 }
 
 pub fn unix_ms(time: &Json) -> i64 {
@@ -57,8 +56,7 @@ impl Program {
         migrate(world.database(), MIGRATIONS, world.clock.now())
             .await
             .expect("the migrations apply to what is stored");
-        let queue = TestQueue::default();
-        Self { world, queue }
+        Self { world }
     }
 
     /// The answer to a GET, with the token that the path wants.
@@ -87,7 +85,7 @@ impl Program {
 
     /// Puts a file that was stored into the file store.
     pub fn keep_file(&self, key: &str, content: &str) {
-        let mut objects = self.world.files.as_ref().expect("a file store").objects.borrow_mut();
+        let mut objects = self.world.files().objects.borrow_mut();
         objects.insert(
             key.to_owned(),
             (Bytes::from(content.as_bytes()), self.world.clock.now()),
@@ -149,7 +147,7 @@ impl Program {
 
     /// Time passes: after each step a tick of the schedule, and every message of the queue that is due.
     pub async fn run_for(&self, time: Duration, step: Duration) {
-        self.queue.run_for(&self.world, time, step).await;
+        self.world.run_queue_for(time, step).await;
     }
 
     /// Every mail that the provider has.

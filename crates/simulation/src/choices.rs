@@ -6,6 +6,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use sealpost_testkit::{Seeded, mix};
+
 /// What a decision is about. Each subject has a tape of its own, so that emptying one does not shift the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
@@ -76,7 +78,7 @@ pub const SUBJECTS: usize = 18;
 pub type Tapes = [Vec<u32>; SUBJECTS];
 
 struct Track {
-    random: SplitMix,
+    random: Seeded,
     given: Option<Vec<u32>>,
     taken: Vec<u32>,
 }
@@ -90,7 +92,7 @@ impl Choices {
     pub fn from_seed(seed: u64) -> Self {
         Self::new(|subject| {
             (
-                SplitMix(mix(seed.wrapping_mul(31).wrapping_add(subject as u64 + 1))),
+                Seeded::new(mix(seed.wrapping_mul(31).wrapping_add(subject as u64 + 1))),
                 None,
             )
         })
@@ -98,10 +100,10 @@ impl Choices {
 
     /// Decisions read from tapes; where one ends, everything is zero.
     pub fn from_tapes(tapes: &Tapes) -> Self {
-        Self::new(|subject| (SplitMix(0), Some(tapes[subject].clone())))
+        Self::new(|subject| (Seeded::new(0), Some(tapes[subject].clone())))
     }
 
-    fn new(track: impl Fn(usize) -> (SplitMix, Option<Vec<u32>>)) -> Self {
+    fn new(track: impl Fn(usize) -> (Seeded, Option<Vec<u32>>)) -> Self {
         let tracks = (0..SUBJECTS).map(|subject| {
             let (random, given) = track(subject);
             let taken = Vec::new();
@@ -115,7 +117,7 @@ impl Choices {
         let bound = bound.max(1);
         let track = &mut self.0.borrow_mut()[subject as usize];
         let drawn = match &track.given {
-            None => u32::try_from(track.random.next() >> 32).expect("32 bits"),
+            None => u32::try_from(track.random.number() >> 32).expect("32 bits"),
             Some(tape) => tape.get(track.taken.len()).copied().unwrap_or(0),
         } % bound;
         track.taken.push(drawn);
@@ -137,23 +139,4 @@ impl Choices {
         let tracks = self.0.borrow();
         std::array::from_fn(|subject| tracks[subject].taken.clone())
     }
-}
-
-/// splitmix64.
-#[derive(Clone, Copy)]
-pub struct SplitMix(pub u64);
-
-impl SplitMix {
-    pub fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        mix(self.0)
-    }
-}
-
-/// One number from another, with nothing left of their order.
-pub fn mix(state: u64) -> u64 {
-    let mut mixed = state;
-    mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    mixed ^ (mixed >> 31)
 }

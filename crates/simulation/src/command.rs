@@ -87,7 +87,7 @@ pub struct SeedWords {
     /// Prints all that happened.
     #[arg(long)]
     pub trace: bool,
-    /// Looks for the shortest trace that breaks the same promise.
+    /// Looks for the shortest trace that breaks the same promise; of many seeds, for the first of each promise.
     #[arg(long)]
     pub shrink: bool,
     /// Writes the shrunk run to crates/simulation/finds/NAME.txt.
@@ -163,9 +163,9 @@ fn understood(mut words: Vec<String>) -> Result<Result<Words, Vec<String>>, clap
     let words = Words::try_parse_from(std::iter::once("simulation".to_owned()).chain(words))?;
     if let Mode::Seeds(seeds) = &words.mode
         && seeds.seed.is_none()
-        && (seeds.trace || seeds.shrink || seeds.keep.is_some())
+        && (seeds.trace || seeds.keep.is_some())
     {
-        let what = "--trace, --shrink and --keep are about one seed: name it with --seed";
+        let what = "--trace and --keep are about one seed: name it with --seed";
         return Err(Words::command().error(ErrorKind::MissingRequiredArgument, what));
     }
     Ok(Ok(words))
@@ -261,6 +261,7 @@ pub fn check_words() {
     };
     assert_eq!((seeds("--seeds 10000").seeds, seeds("--seeds 10000").from), (10_000, 0));
     assert_eq!(seeds("--seeds=5 --from 7").from, 7);
+    assert!(seeds("--seeds 5 --shrink").shrink);
     assert!(seeds("seeds --seed 9 --trace").trace);
     assert!(matches!(words("finds"), Ok(Ok(Words { mode: Mode::Finds }))));
     for filters in ["", "some_test --nocapture", "some_test -q --test-threads=1"] {

@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use sealpost::api::{BodyReader, answer};
 use sealpost::http::Request;
 use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
 use sealpost::pipeline::receipts::consume_events;
 use sealpost::pipeline::relay::sweep;
 use sealpost::provider::cloudflare::Cloudflare;
+use sealpost_in_memory::answer_whole;
 use serde_json::Value as Json;
 
 use super::apps;
@@ -118,17 +118,10 @@ async fn handle(worker: &Worker, instance: Instance, what: &Ask, told: &RefCell<
         origin: what.origin,
         content_type: Some("application/json"),
         headers: &headers,
+        body: Some(what.body.as_bytes()),
         ..Request::default()
     };
-    let mut reader = BodyReader::new(&config, &request);
-    reader.push(what.body.as_bytes());
-    let body = reader.finish();
-    let request = Request {
-        body: body.text.as_deref(),
-        uploads: &body.uploads,
-        ..request
-    };
-    let answer = answer(worker, &config, &request).await;
+    let answer = answer_whole(worker, &config, &request).await;
     let invocation = worker.who.invocation;
     let said = answer.body["result"]
         .as_str()

@@ -42,7 +42,6 @@ mod schedule;
 mod script;
 mod seeds;
 mod setting;
-mod settings;
 mod shrink;
 mod sim;
 mod stage;
@@ -54,9 +53,6 @@ mod trace;
 mod urgent;
 mod webhooks;
 mod whole;
-
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> std::process::ExitCode {
     command::main()

@@ -1,12 +1,13 @@
 //! A queue with the platform's rules: at least once, in any order, in batches, one decision for each message, a delay
 //! for a retry, a dead-letter queue for what was retried too often, and no promise that a message is there for ever.
 
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use std::rc::Rc;
 
-use sealpost::pipeline::consume::consume;
-use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
+use sealpost::mail::time::Millis;
+use sealpost::pipeline::consume::{AckOrRetry, consume};
 use sealpost::pipeline::dead_letter::consume_dead_letters;
+use sealpost_in_memory::queue::{self, Message, received};
 
 use super::apps;
 use super::choices::Subject;
@@ -19,8 +20,6 @@ use super::sim::Sim;
 
 /// Consumers of one queue at a time.
 const CONSUMERS_MAX: u32 = 2;
-/// Messages of one batch.
-const BATCH_MAX: usize = 100;
 /// Copies that a queue makes in one run: copies of copies of a message that is retried would double without end, which
 /// no queue does.
 const COPIES_MAX: u32 = 60;
@@ -36,19 +35,13 @@ const STRANGE: [&str; 4] = [
     "null",
 ];
 
-/// A message that waits.
-#[derive(Clone, Debug)]
-pub struct Message {
-    pub body: String,
-    pub visible_at: i64,
-    pub deliveries: u32,
-}
-
 /// One queue.
 pub struct Queue {
     name: &'static str,
+    /// The role of its consumers.
+    role: Role,
     max_retries: u32,
-    messages: RefCell<Vec<Message>>,
+    messages: queue::Queue,
     consumers: Cell<u32>,
     /// Copies that it made by itself.
     copies: Cell<u32>,
@@ -59,11 +52,12 @@ pub struct Queue {
 }
 
 impl Queue {
-    pub fn new(name: &'static str, max_retries: u32) -> Self {
+    pub fn new(name: &'static str, role: Role, max_retries: u32) -> Self {
         Self {
             name,
+            role,
             max_retries,
-            messages: RefCell::default(),
+            messages: queue::Queue::default(),
             consumers: Cell::new(0),
             copies: Cell::new(0),
             held: Cell::new(false),
@@ -73,7 +67,7 @@ impl Queue {
 
     /// Messages that wait, for whom nobody works.
     pub fn len(&self) -> usize {
-        self.messages.borrow().len()
+        self.messages.0.borrow().len()
     }
 
     /// Whether nothing waits and nobody works.
@@ -84,6 +78,7 @@ impl Queue {
     /// The bodies that wait.
     pub fn bodies(&self) -> Vec<String> {
         self.messages
+            .0
             .borrow()
             .iter()
             .map(|message| message.body.clone())
@@ -92,10 +87,10 @@ impl Queue {
 
     /// Stores a message, to be seen after a delay.
     pub fn put(&self, sim: &Rc<Sim>, body: String, delay_ms: i64, deliveries: u32) {
-        let visible_at = sim.now() + delay_ms;
-        self.messages.borrow_mut().push(Message {
+        let due_at = Millis::new(sim.now() + delay_ms);
+        self.messages.0.borrow_mut().push(Message {
             body,
-            visible_at,
+            due_at,
             deliveries,
         });
         let wait = if sim.quiet.get() {
@@ -108,14 +103,10 @@ impl Queue {
 
     /// Looks for a batch after a while.
     fn look(&self, sim: &Rc<Sim>, wait_ms: i64) {
-        let (later, dead) = (Rc::clone(sim), self.is_dead_letters());
+        let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
             later.kernel.sleep(wait_ms).await;
-            if dead {
-                later.dead.deliver(&later)
-            } else {
-                later.main.deliver(&later)
-            }
+            Self::of(&later, role).deliver(&later);
         });
     }
 
@@ -125,22 +116,26 @@ impl Queue {
             return;
         }
         self.looks.set(self.looks.get() + 1);
-        let (later, dead) = (Rc::clone(sim), self.is_dead_letters());
+        let (later, role) = (Rc::clone(sim), self.role);
         sim.kernel.spawn(0, async move {
             later.kernel.sleep(500).await;
-            let queue = if dead { &later.dead } else { &later.main };
+            let queue = Self::of(&later, role);
             queue.looks.set(queue.looks.get() - 1);
             queue.deliver(&later);
         });
     }
 
-    fn is_dead_letters(&self) -> bool {
-        self.name != "main"
+    fn of(sim: &Sim, role: Role) -> &Self {
+        if role == Role::DeadLetters {
+            &sim.dead
+        } else {
+            &sim.main
+        }
     }
 
     /// Takes everything that waits, so that nobody is given it.
     pub fn take(&self) -> Vec<Message> {
-        std::mem::take(&mut *self.messages.borrow_mut())
+        self.messages.0.take()
     }
 
     /// Delivers nothing by itself, or begins to again.
@@ -170,11 +165,7 @@ impl Queue {
     pub fn hand_over(&self, sim: &Rc<Sim>, batch: Vec<Message>) -> TaskId {
         self.consumers.set(self.consumers.get() + 1);
         let (_, instance) = sim.any_instance();
-        let role = if self.is_dead_letters() {
-            Role::DeadLetters
-        } else {
-            Role::Consumer
-        };
+        let role = self.role;
         let worker = Worker::new(sim, role, instance);
         let invocation = worker.who.invocation;
         sim.note(|| {
@@ -194,11 +185,7 @@ impl Queue {
         let on_death: Box<dyn FnOnce()> = Box::new(move || {
             world.counted(OTHERS[0]);
             world.note(|| format!("#{invocation} dies with {} messages", messages.len()));
-            let queue = if role == Role::DeadLetters {
-                &world.dead
-            } else {
-                &world.main
-            };
+            let queue = Self::of(&world, role);
             queue.consumers.set(queue.consumers.get() - 1);
             if world.planted.acknowledges_first {
                 return;
@@ -214,20 +201,12 @@ impl Queue {
 
     /// Takes what is visible, in some order, and does to it what queues do.
     fn batch(&self, sim: &Rc<Sim>) -> Vec<Message> {
-        let now = sim.now();
+        let now = Millis::new(sim.now());
         let chance = |at: usize| {
             sim.mix()
                 .is_some_and(|mix| sim.choices.chance(Subject::Queue, mix.queue_permille[at]))
         };
-        let mut batch = Vec::new();
-        let mut twice = Vec::new();
-        self.messages.borrow_mut().retain(|message| {
-            let taken = message.visible_at <= now && batch.len() < BATCH_MAX;
-            if taken {
-                batch.push(message.clone());
-            }
-            !taken
-        });
+        let (mut batch, mut twice) = (self.messages.take_due(now), Vec::new());
         batch.retain(|message| {
             let vanishes = chance(3);
             if vanishes {
@@ -253,11 +232,7 @@ impl Queue {
         }
         if !batch.is_empty() && chance(5) {
             sim.counted(QUEUE[5]);
-            batch.push(Message {
-                body: sim.choices.one(Subject::Queue, &STRANGE).to_owned(),
-                visible_at: now,
-                deliveries: 0,
-            });
+            batch.push(Message::new(sim.choices.one(Subject::Queue, &STRANGE).to_owned(), now));
         }
         batch
     }
@@ -272,7 +247,7 @@ impl Queue {
             self.max_retries
         };
         if deliveries > max_retries {
-            if self.is_dead_letters() {
+            if self.role == Role::DeadLetters {
                 sim.oracle.report().event("dead-letter queue: message dropped");
             } else {
                 sim.oracle.report().event("queue: message to the dead-letter queue");
@@ -289,18 +264,7 @@ impl Queue {
 async fn handle(worker: Worker, role: Role, batch: Vec<Message>) {
     let sim = Rc::clone(&worker.sim);
     let config = worker.config();
-    let deliveries: Vec<ReceivedMessage> = batch
-        .iter()
-        .map(|message| ReceivedMessage {
-            body: Some(message.body.clone()),
-            attempts: message.deliveries + 1,
-        })
-        .collect();
-    let queue = if role == Role::DeadLetters {
-        &sim.dead
-    } else {
-        &sim.main
-    };
+    let (queue, deliveries) = (Queue::of(&sim, role), received(&batch));
     if sim.planted.acknowledges_first {
         for message in &batch {
             sim.oracle.acknowledged(worker.who, &message.body, &sim.store);

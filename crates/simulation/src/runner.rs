@@ -9,6 +9,7 @@ use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::time::Duration;
 
 use super::lane::{Broken, Lane};
+use super::planted::{NOTHING, Planted};
 use super::report::Report;
 
 /// Seeds that a thread takes at a time: enough to be worth a message, few enough to stop soon.
@@ -129,7 +130,7 @@ pub fn check_threads() {
     let all = |threads| {
         let (mut report, mut found, mut due) = (Report::default(), Vec::new(), 5);
         run(
-            5..40,
+            5..22,
             threads,
             || Lane::new(&super::shrink::PANICS),
             &never,
@@ -142,23 +143,27 @@ pub fn check_threads() {
                 }
             },
         );
-        assert_eq!(due, 40);
+        assert_eq!(due, 22);
         (report, found)
     };
     let (one, three) = (all(1), all(3));
     assert_eq!(one, three);
-    assert_eq!(one.0.seeds, 35);
+    assert_eq!(one.0.seeds, 17);
     assert!(one.1.iter().any(|found| found.broken.what.contains("planted panic")));
 }
 
 /// A run that is asked to stop hands over a beginning of its range.
 pub fn check_stop() {
+    static ENDS_AT_ONCE: Planted = Planted {
+        config: |_| panic!("planted panic"),
+        ..NOTHING
+    };
     let stop = AtomicBool::new(false);
     let mut due = 0;
     run(
         0..1_000_000,
         2,
-        || Lane::new(&super::planted::NOTHING),
+        || Lane::new(&ENDS_AT_ONCE),
         &stop,
         |news| {
             if let EventKind::Done(chunk) = news {

@@ -13,10 +13,18 @@ use super::planted::NOTHING;
 pub const CHECK_SEEDS: u64 = 3;
 
 /// One number for everything that some seeds did.
-pub fn digest(seeds: Range<u64>, mut lane: Lane) -> String {
+pub fn digest(seeds: Range<u64>, lane: Lane) -> String {
+    digest_of(traced(seeds, lane))
+}
+
+fn traced(seeds: Range<u64>, mut lane: Lane) -> impl Iterator<Item = Ran> {
+    seeds.map(move |seed| lane.seed(seed, true))
+}
+
+fn digest_of(runs: impl IntoIterator<Item = Ran>) -> String {
     let mut hash = Sha256::new();
-    for seed in seeds {
-        hash.update(format!("{:?}", lane.seed(seed, true)));
+    for ran in runs {
+        hash.update(format!("{ran:?}"));
     }
     let bytes: [u8; 32] = hash.finalize().into();
     hex::encode(bytes)
@@ -24,29 +32,28 @@ pub fn digest(seeds: Range<u64>, mut lane: Lane) -> String {
 
 /// Runs some seeds again and again; the error says where two runs of one seed part.
 pub fn compare(seeds: Range<u64>) -> Result<(), String> {
-    let run = |seeds: Range<u64>| {
-        let mut lane = Lane::new(&NOTHING);
-        seeds.map(|seed| lane.seed(seed, true)).collect::<Vec<Ran>>()
-    };
-    let all = seeds.clone();
-    let (first, second) = std::thread::scope(|scope| {
-        let other = scope.spawn(|| run(all.clone()));
-        (run(all.clone()), other.join().expect("the other thread"))
+    let run = || traced(seeds.clone(), Lane::new(&NOTHING)).collect::<Vec<Ran>>();
+    let (all, others) = std::thread::scope(|scope| {
+        let other = scope.spawn(run);
+        (run(), other.join().expect("the other thread"))
     });
     let mut used = Lane::new(&NOTHING);
-    for ((seed, first), second) in seeds.clone().zip(&first).zip(&second) {
+    for (((seed, first), second), mirror) in seeds.clone().zip(&all).zip(&others).zip(all.iter().rev()) {
         same(seed, "on another thread", first, second)?;
         // Backwards and twice: what a run leaves in its database must not matter.
-        let mirror = seeds.end - 1 - (seed - seeds.start);
-        let _ = used.seed(mirror, false);
-        same(seed, "after another run", first, &used.seed(seed, true))?;
-        same(seed, "in a new database", first, &Lane::new(&NOTHING).seed(seed, true))?;
-        same(seed, "from its tapes", first, &used.tapes(&first.tapes, true))?;
-        if used.seed(seed, false).lines != first.lines {
-            return Err(format!("seed {seed} runs otherwise where nobody keeps its trace"));
+        let other = seeds.end - 1 - (seed - seeds.start);
+        if used.seed(other, false).lines != mirror.lines {
+            return Err(format!("seed {other} runs otherwise where nobody keeps its trace"));
         }
+        same(
+            seed,
+            "from its tapes, after another run",
+            first,
+            &used.tapes(&first.tapes, true),
+        )?;
+        same(seed, "in a new database", first, &Lane::new(&NOTHING).seed(seed, true))?;
     }
-    let here = digest(seeds.clone(), Lane::new(&NOTHING));
+    let here = digest_of(all);
     let with_protocol = digest(seeds.clone(), Lane::new(&NOTHING).with_protocol());
     for (how, there) in [
         ("another process", digest_elsewhere(&seeds)?),
@@ -98,5 +105,5 @@ pub fn check_same() {
     assert!(same(0, "", &one, &one).is_ok());
     assert!(same(0, "as another seed", &one, &other).is_err_and(|error| error.contains("otherwise as another")));
     assert!(one.trace.len() > 10 && one.lines == one.trace.len());
-    assert_ne!(digest(0..1, Lane::new(&NOTHING)), digest(1..2, Lane::new(&NOTHING)));
+    assert_ne!(digest_of([one]), digest_of([other]));
 }

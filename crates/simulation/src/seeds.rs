@@ -1,5 +1,4 @@
-//! Runs seeds and says what came of them: violations as they are found, the shortest trace of each kind, the totals,
-//! and one last line.
+//! Runs seeds and says what came of them: each failing seed as it is found, the totals, and one last line.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -13,9 +12,7 @@ use super::runner::{self, EventKind, Found};
 use super::shrink::{self, Shrunk, shrink};
 use super::stop;
 
-/// Violations that are printed; all are counted.
-const LISTED_MAX: usize = 20;
-/// Kinds whose traces are shrunk at the end of a run: each takes up to a minute or two.
+/// Kinds whose traces `--shrink` shrinks at the end of a run: each takes up to a minute or two.
 const SHRUNK_MAX: usize = 3;
 /// A shorter run is no proof that something is never exercised: rare faults come once in some hundred seeds.
 const ZEROS_COUNT_FROM: u64 = 2_000;
@@ -84,12 +81,10 @@ fn range(words: &SeedWords) -> Total {
                 progress.add(chunk.report.seeds, chunk.report.violations);
                 report.add(&chunk.report);
                 for one in chunk.found {
-                    if found.len() < LISTED_MAX {
+                    let mut of_seed = found.iter().rev().take_while(|other: &&Found| other.seed == one.seed);
+                    if of_seed.all(|other| other.broken.kind != one.broken.kind) {
                         say(&one);
-                    }
-                    found.push(one);
-                    if found.len() == LISTED_MAX {
-                        println!("more violations are counted and not shown");
+                        found.push(one);
                     }
                 }
             }
@@ -116,7 +111,7 @@ fn say(found: &Found) {
     );
 }
 
-/// The totals, and of each kind of violation the first one's shortest trace.
+/// The totals, and with `--shrink`, of each kind of violation the first one's shortest trace.
 fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
     eprintln!("  {:.1} seeds a second", progress.pace());
     for line in total.report.lines() {
@@ -133,6 +128,14 @@ fn conclude(total: &Total, words: &SeedWords, progress: &Progress) {
                 "not in so few seeds:"
             }
         );
+    }
+    if !words.shrink {
+        total
+            .found
+            .iter()
+            .take(1)
+            .for_each(|found| how_to_repeat(found.seed, words));
+        return;
     }
     let mut shrunk: Vec<Kind> = Vec::new();
     for found in &total.found {
@@ -208,6 +211,10 @@ fn show(seed: u64, words: &SeedWords, ran: &Ran, shrunk: Option<&Shrunk>) {
             println!("  {line}");
         }
     }
+    how_to_repeat(seed, words);
+}
+
+fn how_to_repeat(seed: u64, words: &SeedWords) {
     let bug = words.suffix();
     println!("all that happened: npm run simulate -- --seed {seed} --trace{bug}");
     println!("the short trace:   npm run simulate -- --seed {seed} --shrink{bug}");

@@ -5,17 +5,19 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use sealpost::config::Config;
-use sealpost_provider_model::model::{Model, Settings};
+use sealpost_in_memory::files::Objects;
+use sealpost_provider_model::model::Model;
+use sealpost_testkit::{mix, provider};
 
 use super::apps::Apps;
-use super::choices::{Choices, Subject, mix};
+use super::choices::{Choices, Subject};
 use super::deploys::{CHANGED_FAMILIES, Deployment, Seen};
 use super::faults::Mix;
 use super::kernel::Kernel;
 use super::oracle::{Limits, Oracle, Role, Who};
 use super::people::People;
 use super::planted::Planted;
-use super::ports::Objects;
+use super::ports::ms;
 use super::queue::Queue;
 use super::recovery::Recovery;
 use super::scenes::Scenes;
@@ -94,7 +96,6 @@ impl Sim {
         let kernel = Kernel::starting_at(setting.start_ms);
         let config = &setting.version(Program::First).config;
         let timing = config.timing_of(config.providers.usual);
-        let ms = |duration: std::time::Duration| i64::try_from(duration.as_millis()).expect("short");
         let oracle = Oracle::new(Limits {
             windows_ms: config
                 .providers
@@ -125,8 +126,8 @@ impl Sim {
             .collect();
         Rc::new(Self {
             trace: Trace::begin(keep_trace, setting.start_ms),
-            main: Queue::new("main", setting.max_retries),
-            dead: Queue::new("dead letters", 100),
+            main: Queue::new("main", Role::Consumer, setting.max_retries),
+            dead: Queue::new("dead letters", Role::DeadLetters, 100),
             kernel,
             webhooks: Webhooks::draw(&choices),
             people: People::draw(&choices),
@@ -250,13 +251,7 @@ impl Sim {
     /// The provider behind an account.
     pub fn with_provider<T>(&self, scope: &str, work: impl FnOnce(&mut Model) -> T) -> T {
         let mut providers = self.providers.borrow_mut();
-        let model = providers.entry(scope.to_owned()).or_insert_with(|| {
-            Model::new(Settings {
-                per_second: 0,
-                example_domains_allowed: true,
-            })
-        });
-        work(model)
+        work(providers.entry(scope.to_owned()).or_insert_with(provider::model))
     }
 
     /// An operator, or the world, writes.

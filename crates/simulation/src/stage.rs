@@ -4,6 +4,8 @@
 use std::rc::Rc;
 
 use sealpost::mail::envelope::Envelope;
+use sealpost::mail::time::Millis;
+use sealpost_in_memory::queue::Message;
 
 use super::callers;
 use super::choices::{Choices, Tapes};
@@ -11,7 +13,6 @@ use super::faults::DatabaseFault;
 use super::kernel::TaskId;
 use super::people;
 use super::planted::Planted;
-use super::queue::Message;
 use super::run::{Outcome, finish, run_until, settle};
 use super::schedule;
 use super::script::{Injection, Io, Step, Taken};
@@ -92,21 +93,13 @@ impl Stage {
         self.sim.oracle.rows()[&id].clone()
     }
 
-    fn message(&self, body: String) -> Message {
-        Message {
-            body,
-            visible_at: self.sim.now(),
-            deliveries: 0,
-        }
-    }
-
     fn messages(&self, numbers: &[usize], others: &[&str]) -> Vec<Message> {
         let envelopes = numbers
             .iter()
             .map(|number| Envelope::to_row(&self.row(*number).id).to_body());
         envelopes
             .chain(others.iter().map(|body| (*body).to_owned()))
-            .map(|body| self.message(body))
+            .map(|body| Message::new(body, Millis::new(self.sim.now())))
             .collect()
     }
 
@@ -152,14 +145,26 @@ impl Stage {
     pub fn unknown(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Provider, 0), LOST_ANSWER);
-        self.consumer(numbers, &[]);
-        self.wait(CALM_MS);
-        self.sim.main.take();
+        self.consumed(numbers);
         self.are(numbers, "unknown");
+    }
+
+    /// The first fact, which cannot be rendered, is a dead letter.
+    pub fn dead_letter(&self) {
+        self.enqueued(&[0]);
+        self.consumed(&[0]);
+        self.are(&[0], "dead_letter");
     }
 
     pub fn tick(&self) -> TaskId {
         schedule::fire(&self.sim)
+    }
+
+    /// A consumer has had these rows' messages; those that were to come again are nowhere.
+    pub fn consumed(&self, numbers: &[usize]) {
+        self.consumer(numbers, &[]);
+        self.wait(CALM_MS);
+        self.sim.main.take();
     }
 
     fn doing(&self, step: Step, injection: Injection) {
@@ -193,9 +198,7 @@ impl Stage {
     pub fn called(&self, numbers: &[usize], outcome: Injection) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Provider, 0), outcome);
-        self.consumer(numbers, &[]);
-        self.wait(CALM_MS);
-        self.sim.main.take();
+        self.consumed(numbers);
         self.until_due(numbers);
     }
 
@@ -203,18 +206,14 @@ impl Stage {
     pub fn claimed(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Provider, 0), Injection::DieBefore);
-        self.consumer(numbers, &[]);
-        self.wait(CALM_MS);
-        self.sim.main.take();
+        self.consumed(numbers);
         self.are(numbers, "processing");
     }
 
     /// Claimed by a consumer whose call was accepted, and that died before it read the answer; the claim is alive.
     pub fn claimed_after_acceptance(&self, numbers: &[usize]) {
         self.doing(Step::NthOf(Io::Provider, 0), Injection::DieAfter);
-        self.consumer(numbers, &[]);
-        self.wait(CALM_MS);
-        self.sim.main.take();
+        self.consumed(numbers);
         self.are(numbers, "processing");
     }
 
@@ -222,9 +221,7 @@ impl Stage {
     pub fn only_claimed(&self, numbers: &[usize]) {
         self.enqueued(numbers);
         self.doing(Step::NthOf(Io::Database, 0), Injection::DieAfter);
-        self.consumer(numbers, &[]);
-        self.wait(CALM_MS);
-        self.sim.main.take();
+        self.consumed(numbers);
         self.are(numbers, "processing");
     }
 

@@ -10,10 +10,15 @@ use sealpost::ports::Clock;
 
 /// 2026-01-01T00:00:00Z.
 pub const START_MS: i64 = 1_767_225_600_000;
+pub const SECOND: Duration = Duration::from_secs(1);
+pub const MINUTE: Duration = Duration::from_secs(60);
+pub const HOUR: Duration = Duration::from_secs(3_600);
+pub const DAY: Duration = Duration::from_secs(86_400);
 /// Rounds for which the next sleeper of all stays in bed, so that whoever is up goes to sleep before time moves.
 const ROUNDS: u32 = 8;
 
-#[derive(Clone)]
+/// It has the milliseconds since [`START_MS`].
+#[derive(Clone, Default)]
 pub struct HandClock(Rc<Cell<i64>>, Rc<Sleepers>);
 
 /// Those who sleep, by the end of their sleep and the order in which they lay down.
@@ -35,12 +40,12 @@ impl Drop for Bed {
 
 impl HandClock {
     pub fn new() -> Self {
-        Self(Rc::new(Cell::new(START_MS)), Rc::default())
+        Self::default()
     }
 
     /// The time that every part of the world has.
     pub fn now(&self) -> Millis {
-        Millis::new(self.0.get())
+        Millis::new(START_MS + self.0.get())
     }
 
     /// Sleeping is what moves time: to the end of the sleep, unless another sleeper has moved it further already.
@@ -59,7 +64,7 @@ impl HandClock {
                 (true, false) => 0,
             };
         }
-        self.0.set(self.0.get().max(until));
+        self.0.set(self.0.get().max(until - START_MS));
     }
 
     pub fn advance(&self, by: Duration) {

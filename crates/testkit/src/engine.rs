@@ -1,13 +1,17 @@
 //! The database of the Rust tests: the embedded engine of libSQL in memory, behind the requests that the program's own
 //! client sends (`src/db/hrana/request.rs`). It answers as a real server does, as far as the client reads the answer.
 //! A request of another form stops the test.
+//!
+//! JSON is read with `parse` and written as text: `from_str` and `json!` would be compiled here, unoptimised, and take a
+//! third of the tests' time.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD_NO_PAD;
+use libsql::Value as Sql;
 use rusqlite::config::DbConfig;
 use rusqlite::limits::Limit;
 use rusqlite::types::{ToSqlOutput, ValueRef};
-use rusqlite::{Connection, ErrorCode, StatementStatus};
+use rusqlite::{Connection, ErrorCode, Statement, StatementStatus};
 use serde_json::{Value, json};
 
 /// Statements that a connection keeps compiled: more than the program has.
@@ -39,19 +43,63 @@ pub fn open() -> Connection {
     connection
 }
 
+/// Where each of so many arguments is bound: by these names, or in order.
+pub fn places(statement: &Statement<'_>, sql: &str, names: &[&str], count: usize) -> Vec<usize> {
+    assert_eq!(count, statement.parameter_count(), "every parameter has a value: {sql}");
+    let mut places: Vec<usize> = (1..=count).collect();
+    for (place, name) in places.iter_mut().zip(names) {
+        let named = statement.parameter_index(&format!(":{name}")).ok().flatten();
+        *place = named.unwrap_or_else(|| panic!("no parameter {name}: {sql}"));
+    }
+    places
+}
+
+/// Runs a statement with its arguments at their [`places`].
+pub fn rows(statement: &mut Statement<'_>, places: &[usize], args: &[Sql]) -> rusqlite::Result<Vec<Vec<Sql>>> {
+    for (place, value) in places.iter().zip(args) {
+        statement.raw_bind_parameter(*place, ToSqlOutput::Borrowed(borrowed(value)))?;
+    }
+    let (mut found, mut rows) = (statement.raw_query(), Vec::new());
+    while let Some(row) = found.next()? {
+        let columns = 0..row.as_ref().column_count();
+        rows.push(columns.map(|at| owned(row.get_ref_unwrap(at))).collect());
+    }
+    Ok(rows)
+}
+
+fn borrowed(value: &Sql) -> ValueRef<'_> {
+    match value {
+        Sql::Null => ValueRef::Null,
+        Sql::Integer(number) => ValueRef::Integer(*number),
+        Sql::Real(number) => ValueRef::Real(*number),
+        Sql::Text(text) => ValueRef::Text(text.as_bytes()),
+        Sql::Blob(bytes) => ValueRef::Blob(bytes),
+    }
+}
+
+fn owned(cell: ValueRef<'_>) -> Sql {
+    match cell {
+        ValueRef::Null => Sql::Null,
+        ValueRef::Integer(number) => Sql::Integer(number),
+        ValueRef::Real(number) => Sql::Real(number),
+        ValueRef::Text(bytes) => Sql::Text(str::from_utf8(bytes).expect("UTF-8").to_owned()),
+        ValueRef::Blob(bytes) => Sql::Blob(bytes.to_vec()),
+    }
+}
+
 /// Answers the body of one request to `/v3/pipeline`; beside it, how many rows its statements visited.
 pub fn answer(connection: &Connection, request: &str) -> (String, u64) {
-    let request: Value = serde_json::from_str(request).expect("a request is JSON");
+    let request: Value = request.parse().expect("a request is JSON");
     let [work, close] = request["requests"].as_array().expect("requests").as_slice() else {
         panic!("neither a transaction nor a script: {request}");
     };
     assert_eq!(close["type"], "close", "the last request");
     let mut cost = Cost::default();
     let done = match work["type"].as_str() {
-        Some("batch") => Ok(json!({ "type": "batch", "result": batch(connection, &work["batch"], &mut cost) })),
+        Some("batch") => Ok(batch(connection, &work["batch"], &mut cost)),
         Some("sequence") => connection
             .execute_batch(text(&work["sql"]))
-            .map(|()| json!({ "type": "sequence" })),
+            .map(|()| r#"{"type":"sequence"}"#.to_owned()),
         _ => panic!("neither a transaction nor a script: {request}"),
     };
     if !connection.is_autocommit() {
@@ -60,38 +108,38 @@ pub fn answer(connection: &Connection, request: &str) -> (String, u64) {
             .expect("an open transaction ends with its request");
     }
     let result = match done {
-        Ok(response) => json!({ "type": "ok", "response": response }),
-        Err(error) => json!({ "type": "error", "error": error_of(&error) }),
+        Ok(response) => format!(r#"{{"type":"ok","response":{response}}}"#),
+        Err(error) => json!({ "type": "error", "error": error_of(&error) }).to_string(),
     };
-    let closed = json!({ "type": "ok", "response": { "type": "close" } });
-    let answer = json!({ "baton": null, "base_url": null, "results": [result, closed] });
-    (answer.to_string(), cost.rows_read)
+    let closed = r#"{"type":"ok","response":{"type":"close"}}"#;
+    let answer = format!(r#"{{"baton":null,"base_url":null,"results":[{result},{closed}]}}"#);
+    (answer, cost.rows_read)
 }
 
 /// Runs each step whose condition holds. A step that was skipped has neither a result nor an error.
-fn batch(connection: &Connection, batch: &Value, cost: &mut Cost) -> Value {
+fn batch(connection: &Connection, batch: &Value, cost: &mut Cost) -> String {
     let (mut results, mut errors) = (Vec::new(), Vec::new());
     for step in batch["steps"].as_array().expect("steps") {
         let condition = &step["condition"];
-        let (result, error) = if !condition.is_null() && !holds(condition, &results, connection.is_autocommit()) {
-            (Value::Null, Value::Null)
-        } else {
-            match run(connection, &step["stmt"], cost) {
-                Ok(result) => (result, Value::Null),
-                Err(error) => (Value::Null, error_of(&error)),
-            }
-        };
-        results.push(result);
-        errors.push(error);
+        let runs = condition.is_null() || holds(condition, &results, connection.is_autocommit());
+        let done = runs.then(|| run(connection, &step["stmt"], cost)).transpose();
+        errors.push(done.as_ref().map_or_else(error_of, |_| Value::Null));
+        results.push(done.ok().flatten());
     }
-    json!({ "step_results": results, "step_errors": errors })
+    let results = list(results.into_iter().map(|result| result.unwrap_or("null".into())));
+    let errors = Value::Array(errors);
+    format!(r#"{{"type":"batch","result":{{"step_results":{results},"step_errors":{errors}}}}}"#)
 }
 
-fn holds(condition: &Value, results: &[Value], autocommit: bool) -> bool {
+fn list(items: impl Iterator<Item = String>) -> String {
+    format!("[{}]", items.collect::<Vec<_>>().join(","))
+}
+
+fn holds(condition: &Value, results: &[Option<String>], autocommit: bool) -> bool {
     match text(&condition["type"]) {
         "ok" => {
             let step = condition["step"].as_u64().expect("the number of a step");
-            !results[usize::try_from(step).expect("an index")].is_null()
+            results[usize::try_from(step).expect("an index")].is_some()
         }
         "not" => !holds(&condition["cond"], results, autocommit),
         "and" => {
@@ -103,85 +151,59 @@ fn holds(condition: &Value, results: &[Value], autocommit: bool) -> bool {
     }
 }
 
-fn run(connection: &Connection, statement: &Value, cost: &mut Cost) -> rusqlite::Result<Value> {
-    let (args, named) = (&statement["args"], &statement["named_args"]);
-    let sql = text(&statement["sql"]);
+fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Result<String> {
+    let sql = text(&step["sql"]);
     // The engine would pass over what follows the first; a trigger has statements inside.
     assert!(
         !sql.contains(';') || sql.starts_with("CREATE TRIGGER"),
         "a step is one statement: {sql}"
     );
     let mut statement = connection.prepare_cached(sql)?;
-    let in_order = args.as_array().into_iter().flatten().enumerate();
-    let mut places: Vec<_> = in_order.map(|(at, value)| (at + 1, value)).collect();
-    for one in named.as_array().into_iter().flatten() {
-        let name = format!(":{}", text(&one["name"]));
-        let at = statement.parameter_index(&name)?;
-        places.push((
-            at.unwrap_or_else(|| panic!("no parameter {name}: {sql}")),
-            &one["value"],
-        ));
-    }
-    assert_eq!(
-        places.len(),
-        statement.parameter_count(),
-        "every parameter has a value: {sql}"
+    let given = |name: &str| step[name].as_array().map_or(&[][..], Vec::as_slice);
+    let names: Vec<&str> = given("named_args").iter().map(|one| text(&one["name"])).collect();
+    let values = given("named_args").iter().map(|one| &one["value"]);
+    let args: Vec<Sql> = given("args").iter().chain(values).map(argument).collect();
+    let places = places(&statement, sql, &names, args.len());
+    let rows = rows(&mut statement, &places, &args)?.into_iter();
+    let rows = list(rows.map(|row| list(row.into_iter().map(|one| cell(one, cost)))));
+    assert!(
+        cost.bytes_given <= ANSWER_BYTES_MAX,
+        "a real server refuses so long an answer: {sql}"
     );
-    for (at, value) in places {
-        statement.raw_bind_parameter(at, argument(value))?;
-    }
-    let mut found = statement.raw_query();
-    let mut rows = Vec::new();
-    while let Some(row) = found.next()? {
-        let mut values = Vec::new();
-        for at in 0..row.as_ref().column_count() {
-            let value = row.get_ref_unwrap(at);
-            cost.bytes_given += value.as_bytes().map_or(0, <[u8]>::len);
-            values.push(cell(value));
-        }
-        assert!(
-            cost.bytes_given <= ANSWER_BYTES_MAX,
-            "a real server refuses so long an answer: {sql}"
-        );
-        rows.push(values);
-    }
-    drop(found);
     cost.rows_read += u64::from(statement.reset_status(StatementStatus::RowsRead).cast_unsigned());
     // Only now are they certain: where the schema has changed, the first row compiles a kept statement anew.
     let columns = statement.column_names().into_iter();
-    Ok(json!({
-        "cols": columns.map(|name| json!({ "name": name })).collect::<Value>(),
-        "rows": rows,
-        "affected_row_count": if statement.readonly() { 0 } else { connection.changes() },
-    }))
+    let columns = list(columns.map(|name| format!(r#"{{"name":{}}}"#, Value::from(name))));
+    let affected = if statement.readonly() { 0 } else { connection.changes() };
+    Ok(format!(
+        r#"{{"cols":{columns},"rows":{rows},"affected_row_count":{affected}}}"#
+    ))
 }
 
 fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_else(|| panic!("no text: {value}"))
 }
 
-fn argument(value: &Value) -> ToSqlOutput<'_> {
+fn argument(value: &Value) -> Sql {
     let inner = &value["value"];
     match text(&value["type"]) {
-        "null" => ToSqlOutput::Borrowed(ValueRef::Null),
-        "integer" => ToSqlOutput::from(text(inner).parse::<i64>().expect("an integer")),
-        "float" => ToSqlOutput::from(inner.as_f64().expect("a number")),
-        "text" => ToSqlOutput::from(text(inner)),
-        "blob" => {
-            let bytes = BASE64_STANDARD_NO_PAD.decode(text(&value["base64"]));
-            ToSqlOutput::from(bytes.expect("bytes in base64"))
-        }
+        "null" => Sql::Null,
+        "integer" => Sql::Integer(text(inner).parse().expect("an integer")),
+        "float" => Sql::Real(inner.as_f64().expect("a number")),
+        "text" => Sql::Text(text(inner).to_owned()),
+        "blob" => Sql::Blob(BASE64_STANDARD_NO_PAD.decode(text(&value["base64"])).expect("base64")),
         other => panic!("a value that the client does not send: {other}"),
     }
 }
 
-fn cell(value: ValueRef<'_>) -> Value {
+fn cell(value: Sql, cost: &mut Cost) -> String {
+    cost.bytes_given += borrowed(&value).as_bytes().map_or(0, <[u8]>::len);
     match value {
-        ValueRef::Null => json!({ "type": "null" }),
-        ValueRef::Integer(number) => json!({ "type": "integer", "value": number.to_string() }),
-        ValueRef::Real(number) => json!({ "type": "float", "value": number }),
-        ValueRef::Text(bytes) => json!({ "type": "text", "value": str::from_utf8(bytes).expect("UTF-8") }),
-        ValueRef::Blob(bytes) => json!({ "type": "blob", "base64": BASE64_STANDARD_NO_PAD.encode(bytes) }),
+        Sql::Null => r#"{"type":"null"}"#.to_owned(),
+        Sql::Integer(number) => format!(r#"{{"type":"integer","value":"{number}"}}"#),
+        Sql::Real(number) => json!({ "type": "float", "value": number }).to_string(),
+        Sql::Text(text) => format!(r#"{{"type":"text","value":{}}}"#, Value::String(text)),
+        Sql::Blob(bytes) => json!({ "type": "blob", "base64": BASE64_STANDARD_NO_PAD.encode(bytes) }).to_string(),
     }
 }
 

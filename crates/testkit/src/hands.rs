@@ -8,7 +8,7 @@ use sealpost::http::Request;
 use sealpost::mail::message::unsubscribe::token;
 use serde_json::{Value as Json, json};
 
-use super::requests::order;
+use super::requests::{ok, order};
 use super::world::{TestWorld, text};
 
 impl TestWorld {
@@ -41,8 +41,7 @@ impl TestWorld {
 
     /// An operator suppresses an address for every family.
     pub async fn suppress(&self, address: &str) {
-        let answer = order(self, "/v1/suppressions", &json!({ "address": address })).await;
-        assert_eq!(answer.status, 200, "{}", answer.body);
+        ok(order(self, "/v1/suppressions", &json!({ "address": address })).await);
     }
 
     /// An app puts a letter into the letterbox in a transaction of its own, as `docs/flows.md` says.

@@ -14,7 +14,6 @@
 )]
 
 mod app;
-mod broker;
 mod by_hand;
 mod clock;
 mod copies;
@@ -26,8 +25,8 @@ mod hands;
 pub mod inside;
 mod log;
 mod mailer;
-mod open_gate;
 mod policy;
+pub mod provider;
 mod provider_events;
 mod queue;
 mod random;
@@ -41,17 +40,18 @@ mod world;
 mod zones;
 
 pub use app::Posted;
-pub use clock::HandClock;
+pub use clock::{DAY, HOUR, HandClock, MINUTE, SECOND, START_MS};
 pub use copies::copy_rows;
 pub use death::die_when;
 pub use file_store::TestFileStore;
+pub use gate::TestGate;
 pub use hands::click;
-pub use open_gate::OpenGate;
 pub use policy::{ONE_BY_ONE, policy_with};
 pub use provider_events::{event, hear, hear_from_queue, message_ids, post_event};
-pub use queue::{TestQueue, envelope};
-pub use release::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, release};
-pub use requests::{OPERATOR, PRODUCER, all_pages, look, one_intent, order, refusal};
+pub use queue::envelope;
+pub use random::{Seeded, mix};
+pub use release::{DOMAIN_PER_MINUTE, FAMILY_PER_MINUTE, PER_SECOND, most_within, release};
+pub use requests::{OPERATOR, PRODUCER, all_pages, id_of, items, look, ok, one_intent, order, refusal, resolve};
 pub use sealpost::api::answer;
 pub use sealpost::config::Config;
 pub use sealpost::http::Request;
@@ -61,8 +61,15 @@ pub use sealpost::mail::time::Millis;
 pub use sealpost::pipeline::consume::AckOrRetry;
 pub use sealpost::ports::MailAnswer;
 pub use settings::{config_with, tokens_of};
-pub use situations::{bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, without};
-pub use transport::{EngineTransport, Wire};
+pub use situations::{
+    bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, with_provider, without,
+    without_quiet_hours,
+};
+pub use transport::{EngineTransport, Script, Wire};
 pub use uploads::Sending;
-pub use world::{TestWorld, integer, notice_with_key, text};
+pub use world::{TestWorld, integer, notice_to, notice_with_key, state, text};
 pub use zones::BundledZones;
+
+// The usual one is slower, and more so the more the database holds.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

@@ -34,6 +34,11 @@ impl Notes {
             .collect()
     }
 
+    /// The same as [`Self::text`], and forgets it.
+    pub fn take(&self) -> String {
+        self.lines.take().into_iter().map(|(_, _, line)| line + "\n").collect()
+    }
+
     /// Everything that was written, as it stands in the log of the Worker.
     pub fn text(&self) -> String {
         self.lines

@@ -5,15 +5,12 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
 use sealpost::ports::{LookUp, MailAnswer, MailRequest, Mailer};
-use sealpost_provider_model::answer::Reply;
-use sealpost_provider_model::binding::{request_of, result_of};
-use sealpost_provider_model::effect::Wire;
-use sealpost_provider_model::list::Validation;
-use sealpost_provider_model::model::{Call, Model, Next, Outcome, Settings, Ticket};
-use sealpost_provider_model::read::PageQuery;
+use sealpost_provider_model::ledger::Seen;
+use sealpost_provider_model::model::{Model, Next, Outcome, Ticket};
 use serde_json::{Value as Json, json};
 
 use super::clock::HandClock;
+use super::provider;
 
 pub struct ModelMailer {
     pub model: RefCell<Model>,
@@ -32,27 +29,20 @@ pub struct ModelMailer {
     running: Cell<usize>,
     /// The most calls that ran side by side.
     pub most_at_once: Cell<usize>,
-    /// The key that reads.
-    pub reading_key: Cell<&'static str>,
     /// Answers to the next sends, instead of the model's, which takes them all the same.
     pub answers: RefCell<VecDeque<MailAnswer>>,
     /// Answers to the next look-ups, instead of the model's.
     pub look_up_answers: RefCell<VecDeque<MailAnswer>>,
     /// The look-ups that were made, with their times.
     pub looked_up: RefCell<Vec<(i64, String)>>,
-    /// Changes what a look-up is answered with.
-    pub rewrite_look_ups: Cell<fn(String) -> String>,
-    /// Runs when a call has reached the provider and its answer has not come back yet.
-    pub on_call: RefCell<Option<Box<dyn Fn()>>>,
+    /// Every call stops the test.
+    pub is_forbidden: Cell<bool>,
 }
 
 impl ModelMailer {
     pub fn new(clock: HandClock) -> Self {
         Self {
-            model: RefCell::new(Model::new(Settings {
-                per_second: 0,
-                example_domains_allowed: true,
-            })),
+            model: RefCell::new(provider::model()),
             clock,
             ids: Cell::new(0),
             latency: Cell::new(Duration::from_millis(20)),
@@ -62,12 +52,10 @@ impl ModelMailer {
             let_go: Cell::new(false),
             running: Cell::new(0),
             most_at_once: Cell::new(0),
-            reading_key: Cell::new("Bearer re_full"),
             answers: RefCell::default(),
             look_up_answers: RefCell::default(),
             looked_up: RefCell::default(),
-            rewrite_look_ups: Cell::new(|body| body),
-            on_call: RefCell::default(),
+            is_forbidden: Cell::new(false),
         }
     }
 
@@ -122,15 +110,21 @@ impl ModelMailer {
         serde_json::from_str(&self.model.borrow().ledger().accepted_json()).expect("a list")
     }
 
-    /// Sends that were called for.
-    pub fn calls(&self) -> usize {
+    /// The sends that were called for.
+    pub fn sends(&self) -> Vec<Seen> {
         let model = self.model.borrow();
-        model
-            .ledger()
-            .requests()
-            .iter()
-            .filter(|seen| seen.method == "POST")
-            .count()
+        let seen = model.ledger().requests().iter();
+        seen.filter(|seen| seen.method == "POST").cloned().collect()
+    }
+
+    /// Their number.
+    pub fn calls(&self) -> usize {
+        self.sends().len()
+    }
+
+    /// Their paths.
+    pub fn paths(&self) -> Vec<String> {
+        self.sends().into_iter().map(|seen| seen.path).collect()
     }
 
     /// For each key the hashes of the bodies that the provider saw under it.
@@ -148,47 +142,13 @@ impl ModelMailer {
         seen
     }
 
-    async fn answer(&self, reply: Reply, wire: Wire) -> MailAnswer {
-        let retry_after = reply.header("retry-after").map(str::to_owned);
-        match wire {
-            Wire::Whole => MailAnswer::Response {
-                status: reply.status,
-                retry_after,
-                body: Some(reply.body.clone().into_bytes()),
-            },
-            Wire::Cut => MailAnswer::Disconnected,
-            Wire::Stall | Wire::AfterRelease => {
-                self.clock.sleep(self.timeout.get()).await;
-                MailAnswer::TimedOut
-            }
-            Wire::StallBody => {
-                self.clock.sleep(self.timeout.get()).await;
-                MailAnswer::Response {
-                    status: reply.status,
-                    retry_after,
-                    body: None,
-                }
-            }
-        }
-    }
-
     async fn call(&self, request: MailRequest<'_>) -> MailAnswer {
-        let is_binding = request.provider == "cloudflare";
-        let body = request.body.whole();
-        let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
-        let call = Call {
-            authorization: Some("Bearer re_test"),
-            user_agent: Some("sealpost-tests"),
-            idempotency_key: (!is_binding).then_some(request.idempotency_key),
-            body: bound.as_deref().unwrap_or(body.as_bytes()),
-            list: request.batch.then_some(Validation::Strict),
-            is_binding,
-        };
         // The request is on its way; who dies here never reaches the provider.
         tokio::task::yield_now().await;
         let held = self.hold_next.take();
-        let arrival = self.model.borrow_mut().arrive(self.clock.now(), &call);
-        let work = match arrival.next {
+        let (key, body) = (Some(request.idempotency_key), request.body.whole());
+        let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
+        let work = match next {
             Next::Answered(outcome) => Ok(outcome),
             Next::Running { ticket, .. } => Err(Working {
                 mailer: self,
@@ -198,13 +158,7 @@ impl ModelMailer {
         self.clock.sleep(self.latency.get()).await;
         let outcome = match work {
             Ok(outcome) => outcome,
-            Err(mut working) => {
-                let outcome = working.finish().expect("it is finished once");
-                if let Some(hook) = self.on_call.borrow().as_ref() {
-                    hook();
-                }
-                outcome
-            }
+            Err(mut working) => working.finish().expect("it is finished once"),
         };
         // The answer is on its way; who dies here never reads it.
         tokio::task::yield_now().await;
@@ -216,12 +170,11 @@ impl ModelMailer {
         if let Some(answer) = self.answers.borrow_mut().pop_front() {
             return answer;
         }
-        let reply = if is_binding {
-            result_of(&outcome.reply)
-        } else {
-            outcome.reply
-        };
-        self.answer(reply, outcome.wire).await
+        let (answer, stalls) = provider::answer(&request, outcome.reply, outcome.wire);
+        if stalls {
+            self.clock.sleep(self.timeout.get()).await;
+        }
+        answer
     }
 }
 
@@ -236,10 +189,10 @@ impl Working<'_> {
         let ticket = self.ticket.take()?;
         let mailer = self.mailer;
         mailer.ids.set(mailer.ids.get() + 1);
-        let id = match mailer.next_id.take() {
-            Some(id) => id,
-            None => format!("00000000-0000-4000-8000-{:012}", mailer.ids.get()),
-        };
+        let id = mailer
+            .next_id
+            .take()
+            .unwrap_or_else(|| provider::message_id(mailer.ids.get()));
         Some(mailer.model.borrow_mut().finish(mailer.clock.now(), ticket, &id))
     }
 }
@@ -271,39 +224,22 @@ impl Drop for Running<'_> {
 
 impl Mailer for ModelMailer {
     async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+        assert!(!self.is_forbidden.get(), "nothing is to be sent");
         let _running = Running::new(self);
         self.call(request).await
     }
 
     async fn look_up(&self, _provider: &'static str, query: LookUp<'_>) -> MailAnswer {
+        assert!(!self.is_forbidden.get(), "nothing is to be looked up");
         // The request is on its way.
         tokio::task::yield_now().await;
         let now = self.clock.now();
         self.looked_up.borrow_mut().push((now.get(), format!("{query:?}")));
-        let call = Call {
-            authorization: Some(self.reading_key.get()),
-            user_agent: Some("sealpost-tests"),
-            ..Call::default()
-        };
-        let reply = match query {
-            LookUp::Mail(id) => self.model.borrow_mut().get(now, &call, id),
-            LookUp::Page { after } => {
-                let query = PageQuery {
-                    limit: Some("100".to_owned()),
-                    after: after.map(str::to_owned),
-                    before: None,
-                };
-                self.model.borrow_mut().list(now, &call, &query)
-            }
-        };
+        let reply = provider::look_up(&mut self.model.borrow_mut(), now, query);
         self.clock.sleep(self.latency.get()).await;
         if let Some(answer) = self.look_up_answers.borrow_mut().pop_front() {
             return answer;
         }
-        MailAnswer::Response {
-            status: reply.status,
-            retry_after: reply.header("retry-after").map(str::to_owned),
-            body: Some((self.rewrite_look_ups.get())(reply.body.clone()).into_bytes()),
-        }
+        provider::response(&reply, Some(reply.body.clone()))
     }
 }

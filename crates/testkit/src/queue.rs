@@ -1,13 +1,14 @@
-//! The queue with its memory: what was retried comes again after its delay, with one more delivery counted.
+//! The queue of a test, which can refuse, and the ways to have its messages delivered as the platform does it.
 
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::time::Duration;
 
 use sealpost::mail::envelope::Envelope;
-use sealpost::mail::time::Millis;
-use sealpost::pipeline::consume::consume;
-use sealpost::pipeline::consume::{AckOrRetry, ReceivedMessage};
+use sealpost::pipeline::consume::{AckOrRetry, consume};
+use sealpost::ports::{Backlog, Broker, BrokerError, QueueMessage};
+use sealpost_in_memory::queue::{Message, Queue, received};
 
+use super::clock::{HandClock, SECOND};
 use super::world::TestWorld;
 
 /// The message that the queue carries for a row.
@@ -15,123 +16,113 @@ pub fn envelope(id: &str) -> String {
     Envelope::to_row(id).to_body()
 }
 
-struct Waiting {
-    body: String,
-    due: Millis,
-    attempts: u32,
+#[derive(Default)]
+pub struct TestBroker {
+    clock: HandClock,
+    queue: Queue,
+    refuses: Cell<bool>,
+    /// Batches that were handed over, refused ones included.
+    pub batches: Cell<usize>,
+    /// The Worker has no binding of the queue.
+    pub is_missing: Cell<bool>,
 }
 
-#[derive(Default)]
-pub struct TestQueue(RefCell<Vec<Waiting>>);
+impl TestBroker {
+    pub fn new(clock: HandClock) -> Self {
+        Self {
+            clock,
+            ..Self::default()
+        }
+    }
 
-impl TestQueue {
-    /// Messages that wait in the queue.
+    pub fn refuse(&self, refuses: bool) {
+        self.refuses.set(refuses);
+    }
+
+    /// All messages, due or not, which are gone then.
+    pub fn take(&self) -> Vec<Message> {
+        self.queue.0.take()
+    }
+
     pub fn len(&self) -> usize {
-        self.0.borrow().len()
+        self.queue.0.borrow().len()
+    }
+}
+
+impl Broker for TestBroker {
+    async fn backlog(&self) -> Option<Backlog> {
+        Some(Backlog {
+            messages: 0,
+            oldest_at: None,
+        })
     }
 
-    fn put(&self, body: String, due: Millis, attempts: u32) {
-        self.0.borrow_mut().push(Waiting { body, due, attempts });
-    }
-
-    /// Takes what the publisher handed over, and returns the messages that are due, at most a batch.
-    fn batch(&self, world: &TestWorld) -> Vec<ReceivedMessage> {
-        let now = world.clock.now();
-        for message in world.broker.take() {
-            let due = now.plus(Duration::from_secs(message.delay_seconds.into()));
-            self.put(message.body, due, 1);
-        }
-        let mut waiting = self.0.borrow_mut();
-        let mut batch = Vec::new();
-        let mut kept = Vec::new();
-        for message in waiting.drain(..) {
-            if message.due <= now && batch.len() < 100 {
-                batch.push(ReceivedMessage {
-                    body: Some(message.body),
-                    attempts: message.attempts,
-                });
-            } else {
-                kept.push(message);
-            }
-        }
-        *waiting = kept;
-        batch
-    }
-
-    fn put_back(&self, world: &TestWorld, delivery: &ReceivedMessage, delay: Duration) {
-        self.put(
-            delivery.body.clone().unwrap_or_default(),
-            world.clock.now().plus(delay),
-            delivery.attempts + 1,
+    async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError> {
+        self.batches.set(self.batches.get() + 1);
+        assert!((1..=100).contains(&messages.len()), "a batch of {}", messages.len());
+        let bytes: usize = messages.iter().map(|message| message.body.len() + 100).sum();
+        assert!(bytes < 256_000, "a batch of {bytes} bytes");
+        assert!(
+            messages.iter().all(|message| message.delay_seconds <= 86_400),
+            "a delay beyond the platform"
         );
-    }
-
-    /// Delivers one batch of what is due; returns how many messages it had.
-    pub async fn deliver(&self, world: &TestWorld) -> usize {
-        let batch = self.batch(world);
-        if batch.is_empty() {
-            return 0;
+        if self.is_missing.get() {
+            return Err(BrokerError::NotConfigured);
         }
-        let decisions = consume(world, &world.config, &batch).await;
-        assert_eq!(decisions.len(), batch.len(), "one decision for each message");
-        for (delivery, decision) in batch.iter().zip(decisions) {
-            match decision {
-                AckOrRetry::Acknowledge => {}
-                AckOrRetry::Retry { delay_seconds } => {
-                    assert!((1..=86_400).contains(&delay_seconds), "{delay_seconds}");
-                    self.put_back(world, delivery, Duration::from_secs(delay_seconds.into()));
-                }
+        if self.refuses.get() {
+            return Err(BrokerError::Refused);
+        }
+        self.queue.publish(messages, self.clock.now());
+        Ok(())
+    }
+}
+
+impl TestWorld {
+    /// Delivers one batch of what is due, and keeps what is to come again. Returns how many messages it had.
+    pub async fn deliver_due(&self) -> usize {
+        let (messages, decisions) = self.broker.queue.deliver(self, &self.config).await;
+        assert_eq!(decisions.len(), messages, "one decision for each message");
+        for decision in decisions {
+            if let AckOrRetry::Retry { delay_seconds } = decision {
+                assert!((1..=86_400).contains(&delay_seconds), "{delay_seconds}");
             }
         }
-        batch.len()
-    }
-
-    /// Lets a worker run one batch and die at the first await at which `marker` is true; its messages come again after
-    /// `visible_after`. Whether it died.
-    pub async fn die_in_batch_when(
-        &self,
-        world: &TestWorld,
-        marker: impl FnMut() -> bool,
-        visible_after: Duration,
-    ) -> bool {
-        let batch = self.batch(world);
-        let decisions = super::die_when(marker, consume(world, &world.config, &batch)).await;
-        let died = decisions.is_none();
-        for (position, delivery) in batch.iter().enumerate() {
-            match decisions.as_ref().map(|all| all[position]) {
-                // Its acknowledgement is as good as lost with a worker that died.
-                None => self.put_back(world, delivery, visible_after),
-                Some(AckOrRetry::Acknowledge) => {}
-                Some(AckOrRetry::Retry { delay_seconds }) => {
-                    self.put_back(world, delivery, Duration::from_secs(delay_seconds.into()));
-                }
-            }
-        }
-        died
+        messages
     }
 
     /// Delivers all that is due now.
-    pub async fn deliver_all(&self, world: &TestWorld) {
-        while self.deliver(world).await > 0 {}
+    pub async fn deliver_all_due(&self) {
+        while self.deliver_due().await > 0 {}
+    }
+
+    /// Lets a Worker run one batch and die at the first await at which `marker` is true. Its messages come again after
+    /// `delay`. Returns whether it died.
+    pub async fn die_in_batch_when(&self, marker: impl FnMut() -> bool, delay: Duration) -> bool {
+        let batch = self.broker.queue.take_due(self.clock.now());
+        let decisions = super::die_when(marker, consume(self, &self.config, &received(&batch))).await;
+        let (died, delay_seconds) = (decisions.is_none(), delay.as_secs().try_into().unwrap());
+        let decisions = decisions.unwrap_or(vec![AckOrRetry::Retry { delay_seconds }; batch.len()]);
+        self.broker.queue.put_back(batch, &decisions, self.clock.now());
+        died
     }
 
     /// Lets time run without the relay, as between two ticks: each second, all deliveries that are due.
-    pub async fn run_without_ticks(&self, world: &TestWorld, time: Duration) {
-        let end = world.clock.now().plus(time);
-        self.deliver_all(world).await;
-        while world.clock.now() < end {
-            world.clock.advance(Duration::from_secs(1));
-            self.deliver_all(world).await;
+    pub async fn run_without_ticks(&self, time: Duration) {
+        let end = self.clock.now().plus(time);
+        self.deliver_all_due().await;
+        while self.clock.now() < end {
+            self.clock.advance(SECOND);
+            self.deliver_all_due().await;
         }
     }
 
     /// Lets time run: after each step a tick of the relay, and all deliveries that are due.
-    pub async fn run_for(&self, world: &TestWorld, time: Duration, step: Duration) {
-        let end = world.clock.now().plus(time);
-        while world.clock.now() < end {
-            world.clock.advance(step);
-            world.tick().await;
-            self.deliver_all(world).await;
+    pub async fn run_queue_for(&self, time: Duration, step: Duration) {
+        let end = self.clock.now().plus(time);
+        while self.clock.now() < end {
+            self.clock.advance(step);
+            self.tick().await;
+            self.deliver_all_due().await;
         }
     }
 }

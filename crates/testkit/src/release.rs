@@ -7,7 +7,6 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use super::policy::{ONE_BY_ONE, policy_with};
-use super::queue::TestQueue;
 use super::settings::config_with;
 use super::world::{TestWorld, integer, notice_with_key};
 
@@ -95,7 +94,7 @@ impl Release {
 }
 
 /// The most calls that any window of `length` ms has, by the provider's own account.
-fn most_within(times: &mut [i64], length: i64) -> usize {
+pub fn most_within(times: &mut [i64], length: i64) -> usize {
     times.sort_unstable();
     let (mut most, mut first) = (0, 0);
     for (last, at) in times.iter().enumerate() {
@@ -149,7 +148,6 @@ pub async fn release(count: usize) -> Release {
     let began = world.clock.now();
     world.transport.take_requests();
     world.transport.take_largest();
-    let queue = TestQueue::default();
     let mut urgent = BTreeMap::new();
     let (mut ticks, mut batches, mut most_queued) = (0u64, 0, 0);
     let (mut parts, mut part, mut part_began) = (Vec::new(), Part::default(), std::time::Instant::now());
@@ -174,10 +172,10 @@ pub async fn release(count: usize) -> Release {
             );
             ticks += 1;
         }
-        most_queued = most_queued.max(queue.len() + world.broker.len());
+        most_queued = most_queued.max(world.broker.len());
         let calls = |world: &TestWorld| world.mailer.model.borrow().ledger().requests().len();
         let (before, visited_before) = (calls(&world), visited());
-        if queue.deliver(&world).await == 0 {
+        if world.deliver_due().await == 0 {
             world.clock.advance(Duration::from_secs(1));
             if before >= count + urgent.len() {
                 break;

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use sealpost::api::{BodyReader, answer};
 use sealpost::http::Request;
 use sealpost::http::Response;
 use sealpost::pipeline::after_intake::publish_and_send;
 use sealpost::pipeline::relay::sweep;
+use sealpost_in_memory::answer_whole;
 use serde_json::{Value as Json, json};
 
 use super::world::{TestWorld, notice_with_key};
@@ -19,19 +19,7 @@ pub const OPERATOR: &str = "Bearer operator";
 impl TestWorld {
     /// Answers a request, and does what follows.
     pub async fn ask(&self, request: &Request<'_>) -> Response {
-        // As in the Worker, the files are taken out of the body first.
-        let mut reader = BodyReader::new(&self.config, request);
-        let body = request.body.map(|body| {
-            reader.push(body);
-            reader.finish()
-        });
-        let body = body.unwrap_or_default();
-        let request = Request {
-            body: body.text.as_deref(),
-            uploads: &body.uploads,
-            ..request.clone()
-        };
-        let answer = answer(self, &self.config, &request).await;
+        let answer = answer_whole(self, &self.config, request).await;
         self.finish(&answer).await;
         answer
     }
@@ -92,6 +80,11 @@ impl TestWorld {
         self.ask(&request).await
     }
 
+    /// `POST /v1/intents` with these intents.
+    pub async fn submit(&self, token: &str, intents: &[Json]) -> Response {
+        self.post("/v1/intents", token, &json!({ "intents": intents })).await
+    }
+
     /// What `GET /v1/intents/{id}` answers.
     pub async fn intent(&self, id: &str) -> Json {
         let answer = self.get(&format!("/v1/intents/{id}"), PRODUCER).await;
@@ -114,8 +107,7 @@ impl TestWorld {
     pub async fn pause(&self, scope: &str, lasts: Duration) {
         let until = self.clock.now().plus(lasts).to_string();
         let pause = json!({ "scope": scope, "until": until, "reason": "maintenance" });
-        let answer = order(self, "/v1/pauses", &pause).await;
-        assert_eq!(answer.status, 200, "{}", answer.body);
+        ok(order(self, "/v1/pauses", &pause).await);
         self.transport.take_requests();
     }
 
@@ -147,6 +139,32 @@ pub async fn look(world: &TestWorld, path: &str) -> Response {
 /// What a route answers to an operator's order.
 pub async fn order(world: &TestWorld, path: &str, body: &Json) -> Response {
     world.post(path, OPERATOR, body).await
+}
+
+/// An operator judges an unknown mail.
+pub async fn resolve(world: &TestWorld, id: &str, verdict: &Json) -> Response {
+    order(world, &format!("/v1/unknown/{id}/resolve"), verdict).await
+}
+
+/// The body of an answer that must have the status 200.
+#[track_caller]
+pub fn ok(answer: Response) -> Json {
+    assert_eq!(answer.status, 200, "{}", answer.body);
+    answer.body
+}
+
+/// The first page of a list.
+pub async fn items(world: &TestWorld, path: &str) -> Vec<Json> {
+    ok(look(world, path).await)["items"].as_array().expect("a list").clone()
+}
+
+/// The id that an answer must have.
+#[track_caller]
+pub fn id_of(answer: &Response) -> String {
+    let Some(id) = answer.body["id"].as_str() else {
+        panic!("no id: {}", answer.body)
+    };
+    id.to_owned()
 }
 
 /// Status and code of a refusal.

@@ -9,7 +9,9 @@ use sealpost::config::Config;
 use sealpost::config::policy::Policy;
 use serde_json::{Value as Json, json};
 
+use super::policy::policy_with;
 use super::provider_events::message_ids;
+use super::settings::config_with;
 use super::world::{TestWorld, notice_with_key};
 
 /// A world with one mail that the provider accepted and that we know of: the world, the mail's id, its message id.
@@ -20,6 +22,18 @@ pub async fn one_sent() -> (TestWorld, String, String) {
     assert_eq!(world.status(&id).await, "sent");
     let message_id = message_ids(&world).remove(0);
     (world, id, message_id)
+}
+
+/// A world that sends through this provider, and is set up for both.
+pub async fn with_provider(provider: &str) -> TestWorld {
+    TestWorld::with(config_with(&[("PROVIDER", provider), ("EMAIL", "a binding")])).await
+}
+
+/// A world with these settings, whose families may send at any hour.
+pub async fn without_quiet_hours(settings: &[(&str, &str)]) -> TestWorld {
+    let mut world = TestWorld::with(config_with(settings)).await;
+    world.config.policy = policy_with(|family| family.quiet_hours = None);
+    world
 }
 
 /// So many mails that are `unknown`: accepted, their answers lost, and their keys forgotten by the provider since.

@@ -193,3 +193,35 @@ impl Transport for EngineTransport {
         reply
     }
 }
+
+/// A wire that answers what it was told to, and keeps what it saw.
+#[derive(Default)]
+pub struct Script {
+    replies: RefCell<VecDeque<Result<Reply, TransportError>>>,
+    pub seen: RefCell<Vec<(Option<String>, serde_json::Value)>>,
+}
+
+impl Script {
+    pub fn of(replies: Vec<Result<Reply, TransportError>>) -> Self {
+        Self {
+            replies: RefCell::new(replies.into()),
+            ..Self::default()
+        }
+    }
+
+    pub fn requests(&self) -> usize {
+        self.seen.borrow().len()
+    }
+}
+
+impl Transport for &Script {
+    async fn post(&self, base_url: Option<&str>, _path: &str, body: String) -> Result<Reply, TransportError> {
+        let body = serde_json::from_str(&body).expect("a request is JSON");
+        self.seen.borrow_mut().push((base_url.map(str::to_owned), body));
+        tokio::task::yield_now().await;
+        self.replies
+            .borrow_mut()
+            .pop_front()
+            .expect("no more requests than answers")
+    }
+}

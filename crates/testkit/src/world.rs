@@ -14,24 +14,24 @@ use sealpost::pipeline::intake::{Accepted, IntakeError, record_intents};
 use sealpost::pipeline::relay::Tick;
 use sealpost::pipeline::relay::tick;
 use sealpost::ports::World;
-use sealpost::ports::database::{Database as _, Statement, Transaction};
+use sealpost::ports::database::{Database, Statement, Transaction};
 use sealpost::ports::memory::Memory;
+use sealpost_in_memory::files::Files;
 use serde_json::json;
 
 use super::app::TestApp;
-use super::broker::TestBroker;
 use super::clock::HandClock;
 use super::file_store::TestFileStore;
 use super::gate::TestGate;
 use super::log::Notes;
 use super::mailer::ModelMailer;
-use super::queue::envelope;
+use super::queue::{TestBroker, envelope};
 use super::random::Seeded;
 use super::settings::config;
 use super::transport::EngineTransport;
 
-pub struct TestWorld {
-    database: Hrana<EngineTransport, HandClock>,
+pub struct TestWorld<D = Hrana<EngineTransport, HandClock>> {
+    database: D,
     pub transport: EngineTransport,
     pub mailer: ModelMailer,
     pub clock: HandClock,
@@ -39,16 +39,15 @@ pub struct TestWorld {
     pub notes: Notes,
     pub broker: TestBroker,
     pub config: Config,
-    pub gate: TestGate,
     pub app: TestApp,
     /// None, unless [`TestWorld::with_file_store`] gave it one.
-    pub files: Option<TestFileStore>,
+    pub files: Option<Files<TestFileStore>>,
     /// None, unless [`TestWorld::with_memory`] gave it a limit.
     pub memory: Option<Memory>,
 }
 
-impl World for TestWorld {
-    type Database = Hrana<EngineTransport, HandClock>;
+impl<D: Database> World for TestWorld<D> {
+    type Database = D;
     type Mailer = ModelMailer;
     type Clock = HandClock;
     type Random = Seeded;
@@ -75,7 +74,7 @@ impl World for TestWorld {
         &BundledZones
     }
     fn gate(&self) -> &Self::Gate {
-        &self.gate
+        &TestGate
     }
     fn file_store(&self) -> Option<&impl sealpost::ports::file_store::FileStore> {
         self.files.as_ref()
@@ -91,6 +90,35 @@ impl World for TestWorld {
     }
 }
 
+impl<D> TestWorld<D> {
+    /// The database, for a test that asks it as a part of the program does.
+    pub fn database(&self) -> &D {
+        &self.database
+    }
+
+    /// A world with the database that is made of this transport and the world's clock.
+    pub fn over(
+        transport: EngineTransport,
+        database: impl FnOnce(EngineTransport, HandClock) -> D,
+        config: Config,
+    ) -> Self {
+        let clock = HandClock::new();
+        Self {
+            database: database(transport.clone(), clock.clone()),
+            transport,
+            mailer: ModelMailer::new(clock.clone()),
+            app: TestApp::new(clock.clone()),
+            broker: TestBroker::new(clock.clone()),
+            clock,
+            random: Seeded::new(7),
+            notes: Notes::default(),
+            files: None,
+            memory: None,
+            config,
+        }
+    }
+}
+
 impl TestWorld {
     /// A migrated database, an empty queue and a provider that accepts everything.
     pub async fn new() -> Self {
@@ -98,30 +126,19 @@ impl TestWorld {
     }
 
     pub async fn with(config: Config) -> Self {
-        let clock = HandClock::new();
-        let transport = EngineTransport::migrated().await;
-        Self {
-            database: Hrana::new(transport.clone(), clock.clone()),
-            transport,
-            mailer: ModelMailer::new(clock.clone()),
-            app: TestApp::new(clock.clone()),
-            clock,
-            random: Seeded::new(7),
-            notes: Notes::default(),
-            broker: TestBroker::default(),
-            gate: TestGate,
-            files: None,
-            memory: None,
-            config,
-        }
+        Self::over(EngineTransport::migrated().await, Hrana::new, config)
     }
 
     /// The same world with an empty file store.
     pub fn with_file_store(self) -> Self {
         Self {
-            files: Some(TestFileStore::new(self.clock.clone())),
+            files: Some(Files(TestFileStore::new(self.clock.clone()))),
             ..self
         }
+    }
+
+    pub fn files(&self) -> &TestFileStore {
+        &self.files.as_ref().expect("a file store").0
     }
 
     /// Records and publishes, as a request does. Returns what the producer was told.
@@ -140,7 +157,7 @@ impl TestWorld {
         self.record(&intents).await
     }
 
-    /// Delivers everything that is in the queue as one batch (first delivery).
+    /// Delivers everything that is in the queue as one batch, due or not. What is to come again is lost.
     pub async fn deliver(&self) -> Vec<AckOrRetry> {
         let bodies: Vec<String> = self.broker.take().into_iter().map(|message| message.body).collect();
         self.deliver_bodies(&bodies).await
@@ -148,14 +165,7 @@ impl TestWorld {
 
     /// Delivers these bodies as one batch (first delivery).
     pub async fn deliver_bodies(&self, bodies: &[String]) -> Vec<AckOrRetry> {
-        let deliveries: Vec<ReceivedMessage> = bodies
-            .iter()
-            .map(|body| ReceivedMessage {
-                body: Some(body.clone()),
-                attempts: 1,
-            })
-            .collect();
-        consume(self, &self.config, &deliveries).await
+        consume(self, &self.config, &first_deliveries(bodies)).await
     }
 
     /// Delivers the envelopes of these rows as one batch.
@@ -166,14 +176,7 @@ impl TestWorld {
 
     /// Delivers bodies from the dead-letter queue.
     pub async fn deliver_dead(&self, bodies: &[String]) -> Vec<AckOrRetry> {
-        let deliveries: Vec<ReceivedMessage> = bodies
-            .iter()
-            .map(|body| ReceivedMessage {
-                body: Some(body.clone()),
-                attempts: 1,
-            })
-            .collect();
-        consume_dead_letters(self, &self.config, &deliveries).await
+        consume_dead_letters(self, &self.config, &first_deliveries(bodies)).await
     }
 
     /// One tick of the schedule.
@@ -181,7 +184,7 @@ impl TestWorld {
         tick(self, &self.broker, &self.config).await
     }
 
-    /// Lets time run in steps, with a tick and a delivery after each.
+    /// Lets time run in steps, with a tick and [`Self::deliver`] after each: only the relay brings a mail back.
     pub async fn run_for(&self, time: Duration, step: Duration) {
         let end = self.clock.now().plus(time);
         while self.clock.now() < end {
@@ -191,11 +194,6 @@ impl TestWorld {
                 self.deliver().await;
             }
         }
-    }
-
-    /// The database, for a test that asks it as a part of the program does.
-    pub fn database(&self) -> &Hrana<EngineTransport, HandClock> {
-        &self.database
     }
 
     /// Runs a statement as a test's own look into (or hand on) the database; the count of requests starts again after it.
@@ -243,6 +241,14 @@ impl TestWorld {
     }
 }
 
+fn first_deliveries(bodies: &[String]) -> Vec<ReceivedMessage> {
+    let first = |body: &String| ReceivedMessage {
+        body: Some(body.clone()),
+        attempts: 1,
+    };
+    bodies.iter().map(first).collect()
+}
+
 pub fn text(value: &Value) -> String {
     match value {
         Value::Text(text) => text.clone(),
@@ -264,4 +270,16 @@ pub fn notice_with_key(key: &str) -> serde_json::Value {
         "to": { "email": format!("{key}@example.com"), "name": "Ada" },
         "content": { "subject": format!("Subject of {key}"), "text": "Good news." },
     })
+}
+
+/// A notice with this key and recipient.
+pub fn notice_to(key: &str, to: impl Into<serde_json::Value>) -> serde_json::Value {
+    let mut intent = notice_with_key(key);
+    intent["to"] = to.into();
+    intent
+}
+
+/// A state and a cause, as [`TestWorld::state`] gives them.
+pub fn state(status: &str, cause: &str) -> (String, String) {
+    (status.to_owned(), cause.to_owned())
 }

@@ -1,12 +1,9 @@
 //! Decisions about applications: however late, at once or often somebody decides, nobody gets a decision that does not stand.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{PRODUCER, Response, TestWorld, Wire, refusal};
+use sealpost_testkit::{MINUTE, PRODUCER, Response, TestWorld, Wire, refusal};
 
-const MINUTE: Duration = Duration::from_secs(60);
 const ROUTE: &str = "/v1/flows/applications";
 
 /// A world with one application.

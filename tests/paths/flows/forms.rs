@@ -1,13 +1,8 @@
 //! Forms, invitations and renewal notices: sent twice, or with a lost answer, they are one; and notices have their time.
 
-use std::time::Duration;
-
 use serde_json::json;
 
-use sealpost_testkit::{PRODUCER, Wire};
-
-const MINUTE: Duration = Duration::from_secs(60);
-const HOUR: Duration = Duration::from_secs(3_600);
+use sealpost_testkit::{HOUR, MINUTE, PRODUCER, Wire};
 
 #[tokio::test]
 async fn what_is_sent_twice_is_recorded_and_mailed_once_even_where_the_answer_was_lost() {

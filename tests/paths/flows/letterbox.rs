@@ -1,13 +1,10 @@
 //! The letterbox: what an app writes in a transaction of its own goes out once, whatever else lies there.
 
 use std::cell::Cell;
-use std::time::Duration;
 
 use serde_json::json;
 
-use sealpost_testkit::{TestWorld, look, notice_with_key, order, without};
-
-const MINUTE: Duration = Duration::from_secs(60);
+use sealpost_testkit::{MINUTE, TestWorld, look, notice_to, notice_with_key, order, without};
 
 #[tokio::test]
 async fn letters_that_nobody_can_read_are_parked_and_keep_no_other_waiting() {
@@ -53,8 +50,7 @@ async fn letters_that_nobody_can_read_are_parked_and_keep_no_other_waiting() {
 #[tokio::test]
 async fn a_letter_with_a_wrong_address_is_mended_as_the_documents_say() {
     let world = TestWorld::new().await;
-    let mut intent = notice_with_key("k");
-    intent["to"] = json!("nobody");
+    let intent = notice_to("k", "nobody");
     world.put_letter("letter-bad", &intent.to_string()).await;
     world.tick().await;
     let document = include_str!("../../../docs/runbook.md");

@@ -1,13 +1,8 @@
 //! A corrected renewal notice replaces the one that still waits.
 
-use std::time::Duration;
-
 use serde_json::{Value as Json, json};
 
-use sealpost_testkit::{PRODUCER, TestWorld, Wire, config_with};
-
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(86_400);
+use sealpost_testkit::{DAY, HOUR, PRODUCER, TestWorld, Wire, config_with};
 
 /// A notice of one subscription, which is charged on this day of January.
 pub fn notice(revision: u32, day: u32) -> Json {

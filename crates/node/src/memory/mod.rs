@@ -1,28 +1,22 @@
 //! The Worker's core in the memory of a test, for `sealpost/testing`: the same routes, relay and consumer over other ports.
 
-mod files;
-mod queue;
 mod world;
-
-use core::time::Duration;
 
 use serde_json::{Value, json};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use sealpost::api::{Body, BodyReader, answer};
 use sealpost::config::Config;
 use sealpost::db::migrations::{MIGRATIONS, migrate};
 use sealpost::http::Request;
 use sealpost::intl::RuntimeIntl;
 use sealpost::mail::family;
 use sealpost::pipeline::after_intake::publish_and_send;
-use sealpost::pipeline::consume::{AckOrRetry, consume};
 use sealpost::pipeline::relay::sweep;
 use sealpost::ports::{Clock as _, World as _};
 use sealpost::render::template;
+use sealpost_in_memory::answer_whole;
 
-use queue::Queue;
 use world::{Host, MemoryWorld};
 
 /// Takes a project's `families` and `templates` (JSON, as `compileProject` gives them), once in a process.
@@ -52,7 +46,6 @@ pub fn toml_to_json(text: &str) -> Result<String, JsValue> {
 #[allow(unreachable_pub, missing_debug_implementations, reason = "JavaScript reaches it")]
 pub struct Memory {
     world: MemoryWorld,
-    queue: Queue,
     /// The project's settings: its provider decides what the intake refuses.
     config: Config,
     /// The same with Resend as the provider, so that all mails arrive in one form.
@@ -74,12 +67,7 @@ impl Memory {
         let world = MemoryWorld::new(&host);
         let migrated = migrate(world.database(), MIGRATIONS, world.clock().now()).await;
         migrated.map_err(|error| error.to_string())?;
-        Ok(Self {
-            world,
-            queue: Queue::new(host),
-            config,
-            sending,
-        })
+        Ok(Self { world, config, sending })
     }
 
     /// Answers a request. `headers` alternates names, in lower case, and values. Returns JSON: `status`, `headers` and `body`.
@@ -94,7 +82,7 @@ impl Memory {
         let (pairs, _) = headers.as_chunks();
         let headers: Vec<(&str, &str)> = pairs.iter().map(|[name, value]| (&**name, &**value)).collect();
         let header = |name: &str| headers.iter().find(|pair| pair.0 == name).map(|pair| pair.1);
-        let mut request = Request {
+        let request = Request {
             method: &method,
             path: &path,
             query: query.as_deref(),
@@ -102,14 +90,11 @@ impl Memory {
             content_type: header("content-type"),
             origin: header("origin"),
             headers: &headers,
+            body: Some(&body),
             ..Request::default()
         };
-        let mut reader = BodyReader::new(&self.config, &request);
-        reader.push(&body);
-        let Body { text, uploads } = reader.finish();
-        (request.body, request.uploads) = (text.as_deref(), &uploads);
-        let mut answer = answer(&self.world, &self.config, &request).await;
-        publish_and_send(&self.world, &self.queue, &self.config, &answer.to_publish).await;
+        let mut answer = answer_whole(&self.world, &self.config, &request).await;
+        publish_and_send(&self.world, &self.world, &self.config, &answer.to_publish).await;
         answer.headers.push(("content-type", answer.content_type.to_owned()));
         let body = answer.bytes();
         json!({ "status": answer.status, "headers": answer.headers, "body": String::from_utf8_lossy(&body) })
@@ -119,18 +104,10 @@ impl Memory {
     /// Runs the relay's sweep and the consumer until nothing more is due.
     pub async fn deliver(&self) {
         loop {
-            sweep(&self.world, &self.queue, &self.sending).await;
-            let batch = self.queue.take_due();
-            if batch.is_empty() {
+            sweep(&self.world, &self.world, &self.sending).await;
+            let (messages, _) = self.world.queue.deliver(&self.world, &self.sending).await;
+            if messages == 0 {
                 return;
-            }
-            let decisions = consume(&self.world, &self.sending, &batch).await;
-            for (message, decision) in batch.into_iter().zip(decisions) {
-                if let AckOrRetry::Retry { delay_seconds } = decision {
-                    // Without a delay this loop might never end.
-                    self.queue
-                        .put(message, Duration::from_secs(delay_seconds.max(1).into()));
-                }
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The ports of a Sealpost in memory. JavaScript has the database, the clock and the inbox.
 
+use core::cell::RefCell;
 use core::time::Duration;
 
 use wasm_bindgen::JsValue;
@@ -8,12 +9,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use sealpost::db::hrana::{Hrana, Reply, Transport, TransportError};
 use sealpost::mail::codes::LogCode;
 use sealpost::mail::time::Millis;
-use sealpost::ports::file_store::FileStore;
+use sealpost::ports::file_store::{FileStore, StoreError};
 use sealpost::ports::{
-    Clock, Field, Gate, Level, Log, LookUp, MailAnswer, MailRequest, Mailer, Proof, Random, World, Zones,
+    Broker, BrokerError, Clock, Field, Gate, Level, Log, LookUp, MailAnswer, MailRequest, Mailer, Proof, QueueMessage,
+    Random, World, Zones,
 };
-
-use super::files::Files;
+use sealpost_in_memory::files::{Bucket, Files, Objects, Operation};
+use sealpost_in_memory::queue::Queue;
 
 #[wasm_bindgen]
 extern "C" {
@@ -102,10 +104,23 @@ impl Gate for Host {
     }
 }
 
+struct HostBucket(Host, RefCell<Objects>);
+
+impl Bucket for HostBucket {
+    async fn request<T>(
+        &self,
+        _: Operation<'_>,
+        work: impl FnOnce(&mut Objects, Millis) -> T,
+    ) -> Result<T, StoreError> {
+        Ok(work(&mut self.1.borrow_mut(), self.0.now()))
+    }
+}
+
 pub(super) struct MemoryWorld {
     host: Host,
     database: Hrana<Host, Host>,
-    files: Option<Files>,
+    files: Option<Files<HostBucket>>,
+    pub(super) queue: Queue,
 }
 
 impl MemoryWorld {
@@ -113,8 +128,18 @@ impl MemoryWorld {
         Self {
             host: host.clone(),
             database: Hrana::new(host.clone(), host.clone()),
-            files: host.setting("FILES").map(|_| Files::default()),
+            files: host
+                .setting("FILES")
+                .map(|_| Files(HostBucket(host.clone(), RefCell::default()))),
+            queue: Queue::default(),
         }
+    }
+}
+
+impl Broker for MemoryWorld {
+    async fn send_batch(&self, messages: Vec<QueueMessage>) -> Result<(), BrokerError> {
+        self.queue.publish(messages, self.host.now());
+        Ok(())
     }
 }
 

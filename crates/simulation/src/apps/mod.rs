@@ -11,6 +11,7 @@ use std::sync::LazyLock;
 
 use sealpost::config::Config;
 use sealpost::pipeline::app_events::webhook::{Handover, deliver_events};
+use sealpost_testkit::config_with;
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -21,7 +22,6 @@ use super::people::give;
 use super::ports::Worker;
 use super::run::run_until;
 use super::schedule::TICK_MS;
-use super::settings::config_with;
 use super::sim::{Instance, Sim};
 
 pub const ABOUT: Subject = Subject::Apps;

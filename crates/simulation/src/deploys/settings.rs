@@ -7,12 +7,12 @@ use std::sync::Mutex;
 use sealpost::config::Config;
 use sealpost::config::policy::{FamilyVersion, Policy};
 use sealpost::render::template::version_of;
+use sealpost_testkit::config_with;
 use sha2::{Digest, Sha256};
 
 use super::{ABOUT, PROGRAMS};
 use crate::choices::Choices;
 use crate::setting::{MARKER, Program};
-use crate::settings::config_with;
 use crate::whole::ALLOWED;
 
 /// The site whose pages may post forms.

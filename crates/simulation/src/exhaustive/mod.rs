@@ -235,7 +235,7 @@ pub fn main(only: Option<&str>) -> i32 {
     let began = Instant::now();
     let (mut runs, mut violations, mut faults) = (0, 0, 0);
     let wanted = |path: &&Path| only.is_none_or(|text| path.name.contains(text));
-    let paths: Vec<&Path> = paths::ALL.iter().filter(wanted).collect();
+    let paths: Vec<&Path> = paths::all().filter(wanted).collect();
     let tallies = side_by_side(
         paths.len(),
         || Rc::new(Store::open(&[], &[])),
@@ -266,8 +266,8 @@ pub fn main(only: Option<&str>) -> i32 {
 
 /// One run again, with its trace: after the path's name, each step with what happens at it.
 pub fn repeat(name: &str, plan: &[&str]) -> i32 {
-    let Some(path) = paths::ALL.iter().find(|path| path.name == name) else {
-        return unknown("path", name, paths::ALL.iter().map(|path| path.name));
+    let Some(path) = paths::all().find(|path| path.name == name) else {
+        return unknown("path", name, paths::all().map(|path| path.name));
     };
     let kinds = [Io::Database, Io::Provider, Io::Queue, Io::Sleep, Io::Acknowledge];
     let all: Vec<Injection> = kinds.into_iter().flat_map(everything).collect();

@@ -66,8 +66,7 @@ pub fn main() -> usize {
 
 fn is_found(expected: &Expected) -> bool {
     let planted = expected.planted;
-    let path: &Path = paths::ALL
-        .iter()
+    let path: &Path = paths::all()
         .find(|path| path.name == expected.path)
         .expect("a path of this name");
     let store = Rc::new(Store::open(planted.schema, planted.sql));

@@ -15,6 +15,7 @@ use decider::Decider;
 use super::kernel::TaskId;
 use super::oracle::Violation;
 use super::planted::{NOTHING, Planted};
+use super::ports::ms;
 use super::runner::side_by_side;
 use super::script::{Injection, Io, Step};
 use super::setting::{Fact, Profile, Program};
@@ -130,7 +131,6 @@ fn participants(sim: &Rc<Sim>) -> Vec<TaskId> {
 
 fn standstill_ms(sim: &Sim) -> i64 {
     let timing = &sim.config(Program::First).timing;
-    let ms = |duration: std::time::Duration| i64::try_from(duration.as_millis()).expect("short");
     ms(timing.lease) + ms(timing.skew) + STANDSTILL_MARGIN_MS
 }
 

@@ -38,42 +38,37 @@ fn overdue(stage: &Stage) {
     stage.until_relay(&[0]);
 }
 
+/// Two consumers get the same invitation. Each pair says how it differs from that.
+const USUAL: Pair = Pair {
+    name: "",
+    profile: Profile::Usual,
+    facts: one,
+    prepare: |stage| stage.enqueued(&[0]),
+    go: two_consumers,
+    calls: true,
+    at_least: 100,
+};
+
 pub const ALL: &[Pair] = &[
     Pair {
         name: "two consumers, a fresh row",
-        profile: Profile::Usual,
-        facts: one,
-        prepare: |stage| stage.enqueued(&[0]),
-        go: two_consumers,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "two consumers, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
-        go: two_consumers,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "two consumers, a suspect",
         profile: Profile::Short,
-        facts: one,
         prepare: dead_worker,
-        go: two_consumers,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "two consumers, a provider without keys",
         profile: Profile::WindowZero,
-        facts: one,
-        prepare: |stage| stage.enqueued(&[0]),
-        go: two_consumers,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "two consumers, the row is over soon",
@@ -83,47 +78,35 @@ pub const ALL: &[Pair] = &[
             stage.enqueued(&[0]);
             stage.wait(100_000);
         },
-        go: two_consumers,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "consumer and relay, a row that is still pending",
-        profile: Profile::Usual,
-        facts: one,
         prepare: overdue,
         go: consumer_and_tick,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "consumer and relay, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| {
             stage.called(&[0], LOST_ANSWER);
             stage.until_relay(&[0]);
         },
         go: consumer_and_tick,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "consumer and relay, a suspect",
         profile: Profile::Short,
-        facts: one,
         prepare: |stage| {
             dead_worker(stage);
             stage.until_relay(&[0]);
         },
         go: consumer_and_tick,
-        calls: true,
-        at_least: 100,
+        ..USUAL
     },
     Pair {
         name: "consumer and relay, the recipient is suppressed",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| {
             overdue(stage);
             let fact = stage.fact(0);
@@ -132,29 +115,23 @@ pub const ALL: &[Pair] = &[
         go: consumer_and_tick,
         calls: false,
         at_least: 10,
+        ..USUAL
     },
     Pair {
         name: "consumer and dead-letter consumer, a fresh row",
-        profile: Profile::Usual,
-        facts: one,
-        prepare: |stage| stage.enqueued(&[0]),
         go: consumer_and_dead_letters,
-        calls: true,
         at_least: 40,
+        ..USUAL
     },
     Pair {
         name: "consumer and dead-letter consumer, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
         go: consumer_and_dead_letters,
-        calls: true,
         at_least: 40,
+        ..USUAL
     },
     Pair {
         name: "relay and dead-letter consumer, a row that is pending",
-        profile: Profile::Usual,
-        facts: one,
         prepare: overdue,
         go: |stage| {
             stage.tick();
@@ -162,11 +139,10 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 10,
+        ..USUAL
     },
     Pair {
         name: "two ticks, a row that is still pending",
-        profile: Profile::Usual,
-        facts: one,
         prepare: overdue,
         go: |stage| {
             stage.tick();
@@ -174,11 +150,10 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 30,
+        ..USUAL
     },
     Pair {
         name: "two intakes of one fact",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |_| {},
         go: |stage| {
             stage.state(&[0]);
@@ -186,35 +161,31 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 10,
+        ..USUAL
     },
     Pair {
         name: "consumer and an event, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.tell(0, "complained", true);
         },
-        calls: true,
         at_least: 10,
+        ..USUAL
     },
     Pair {
         name: "consumer and an event without our id, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.tell(0, "bounced", false);
         },
-        calls: true,
         at_least: 10,
+        ..USUAL
     },
     Pair {
         name: "consumer and an event, the window is over",
         profile: Profile::WindowZero,
-        facts: one,
         prepare: |stage| {
             stage.enqueued(&[0]);
             stage.claimed_after_acceptance(&[0]);
@@ -226,11 +197,10 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "relay and an event, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| {
             stage.called(&[0], LOST_ANSWER);
             stage.until_relay(&[0]);
@@ -241,11 +211,10 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "two events of one mail, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
         go: |stage| {
             stage.tell(0, "bounced", true);
@@ -253,11 +222,10 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 2,
+        ..USUAL
     },
     Pair {
         name: "intake's mark and a consumer",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |_| {},
         go: |stage| {
             stage.state(&[0]);
@@ -268,13 +236,11 @@ pub const ALL: &[Pair] = &[
             stage.sim.main.take();
             stage.consumer(&[0], &[]);
         },
-        calls: true,
         at_least: 20,
+        ..USUAL
     },
     Pair {
         name: "intake's mark and the relay",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |_| {},
         go: |stage| {
             stage.state(&[0]);
@@ -287,11 +253,11 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "two clicks on send again",
         profile: Profile::WindowZero,
-        facts: one,
         prepare: |stage| stage.unknown(&[0]),
         go: |stage| {
             stage.judge(0, SEND_AGAIN);
@@ -299,11 +265,11 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "send again and an event that proves the mail",
         profile: Profile::WindowZero,
-        facts: one,
         prepare: |stage| stage.unknown(&[0]),
         go: |stage| {
             stage.judge(0, SEND_AGAIN);
@@ -311,54 +277,50 @@ pub const ALL: &[Pair] = &[
         },
         calls: false,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "a click and a consumer, a fresh row",
-        profile: Profile::Usual,
-        facts: one,
-        prepare: |stage| stage.enqueued(&[0]),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.click(0);
         },
-        calls: true,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "a click and a consumer, a retry in doubt",
-        profile: Profile::Usual,
-        facts: one,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
         go: |stage| {
             stage.consumer(&[0], &[]);
             stage.click(0);
         },
-        calls: true,
         at_least: 6,
+        ..USUAL
     },
     Pair {
         name: "two retries of a dead letter",
-        profile: Profile::Usual,
         facts: one_unreadable,
-        prepare: dead_letter,
+        prepare: Stage::dead_letter,
         go: |stage| {
             stage.retry_dead();
             stage.retry_dead();
         },
         calls: false,
         at_least: 2,
+        ..USUAL
     },
     Pair {
         name: "relay and a retry of a dead letter",
-        profile: Profile::Usual,
         facts: one_unreadable,
-        prepare: dead_letter,
+        prepare: Stage::dead_letter,
         go: |stage| {
             stage.tick();
             stage.retry_dead();
         },
         calls: false,
         at_least: 4,
+        ..USUAL
     },
 ];
 
@@ -368,12 +330,4 @@ const SEND_AGAIN: &str = r#"{"verdict":"send_again","note":"it matters"}"#;
 /// What its template needs is not there.
 fn one_unreadable() -> Vec<Fact> {
     vec![fact_of(0, "invitation", (None, None), false)]
-}
-
-fn dead_letter(stage: &Stage) {
-    stage.enqueued(&[0]);
-    stage.consumer(&[0], &[]);
-    stage.wait(3_000);
-    stage.sim.main.take();
-    stage.are(&[0], "dead_letter");
 }

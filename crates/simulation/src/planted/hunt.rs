@@ -118,8 +118,11 @@ fn hunt(bug: &'static Planted, seeds_max: u64) -> Line {
 /// [`Store::open`] panics for a piece of the schema that is missing.
 pub fn check_pieces() {
     let statements = sealpost_testkit::inside::statements();
+    let mut usual = Store::open(&[], &[]);
     for bug in all() {
-        let store = Store::open(bug.schema, bug.sql);
+        let mut own = (!bug.schema.is_empty()).then(|| Store::open(bug.schema, &[]));
+        let store = own.as_mut().unwrap_or(&mut usual);
+        store.plant(bug.sql);
         for (file, sql) in &statements {
             if let Err(error) = store.try_rewrites(sql) {
                 panic!("{:?} breaks {file}: {error}", bug.name);

@@ -6,12 +6,10 @@ use sealpost::config::policy::Policy;
 use sealpost::mail::time::Millis;
 use sealpost::ports::{LookUp, MailAnswer, MailRequest, Mailer};
 use sealpost_provider_model::answer::Reply;
-use sealpost_provider_model::binding::{request_of, result_of};
 use sealpost_provider_model::effect::Wire;
 use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
-use sealpost_provider_model::list::Validation;
-use sealpost_provider_model::model::{Call, Next, Ticket};
-use sealpost_provider_model::read::PageQuery;
+use sealpost_provider_model::model::{Next, Ticket};
+use sealpost_testkit::provider;
 
 use crate::choices::Subject;
 use crate::faults::{OTHERS, provider_name};
@@ -46,7 +44,7 @@ impl Working {
         let ticket = self.ticket.take()?;
         let sim = &self.sim;
         sim.mails.set(sim.mails.get() + 1);
-        let id = format!("00000000-0000-4000-8000-{:012}", sim.mails.get());
+        let id = provider::message_id(sim.mails.get());
         let now = Millis::new(sim.now());
         let (outcome, taken) = sim.with_provider(&self.scope, |model| {
             let before = model.ledger().sent().len();
@@ -104,14 +102,8 @@ impl SimMailer {
         let (kind, name) = choices.one(Subject::Provider, &mix.provider);
         let mut fault = Fault::once(kind);
         if mix.short_limits || choices.chance(Subject::Provider, 300) {
-            fault.retry_after = Some(
-                choices
-                    .one(
-                        Subject::Provider,
-                        if mix.short_limits { &[1, 2, 2] } else { &[5, 90, 4_000] },
-                    )
-                    .into_retry_after(),
-            );
+            let seconds = if mix.short_limits { [1, 2, 2] } else { [5, 90, 4_000] };
+            fault.retry_after = Some(RetryAfter::Seconds(choices.one(Subject::Provider, &seconds)));
         }
         Some((fault, name))
     }
@@ -138,8 +130,6 @@ impl SimMailer {
 
     async fn exchange(&self, call: CallId, key: &str, body: &str, request: &MailRequest<'_>) -> MailAnswer {
         let sim = &self.sim;
-        let is_binding = request.provider == "cloudflare";
-        let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
         let began = sim.now();
         let scripted = sim.script.next(self.who, Io::Provider);
         let fault = scripted
@@ -167,22 +157,15 @@ impl SimMailer {
             if let Some((fault, _)) = &fault {
                 model.faults().add(vec![fault.clone()]).expect("a rule fits");
             }
-            let request = Call {
-                is_binding,
-                authorization: Some("Bearer re_test"),
-                user_agent: Some("sealpost-simulation"),
-                // A provider without a window keeps no keys: it takes whatever comes for a new mail.
-                idempotency_key: (sim.setting.profile != Profile::WindowZero && !is_binding).then_some(key),
-                body: bound.as_deref().unwrap_or(body.as_bytes()),
-                list: request.batch.then_some(Validation::Strict),
-            };
-            let arrival = model.arrive(Millis::new(sim.now()), &request);
+            // A provider without a window keeps no keys: it takes whatever comes for a new mail.
+            let key = (sim.setting.profile != Profile::WindowZero).then_some(key);
+            let arrival = provider::arrive(model, Millis::new(sim.now()), request, key, body);
             model.faults().clear();
             arrival
         });
-        let (reply, wire) = match arrival.next {
+        let (reply, wire) = match arrival {
             Next::Answered(outcome) => {
-                if !is_binding && outcome.reply.body.contains("Invalid `to` field") {
+                if !provider::is_binding(request) && outcome.reply.body.contains("Invalid `to` field") {
                     sim.oracle.found_malformed(call);
                 }
                 (outcome.reply, outcome.wire)
@@ -215,45 +198,14 @@ impl SimMailer {
             }
         };
         scripted.after(sim).await;
-        let reply = if is_binding { result_of(&reply) } else { reply };
-        let retry_after = reply.header("retry-after").map(str::to_owned);
-        match wire {
+        let (answer, stalls) = provider::answer(request, reply, wire);
+        if stalls {
+            sim.kernel.sleep_until(began + self.timeout).await;
+        } else {
             // The answer is on its way; who dies here never reads it.
-            Wire::Whole => {
-                sim.way_back(back).await;
-                MailAnswer::Response {
-                    status: reply.status,
-                    retry_after,
-                    body: Some(reply.body.into_bytes()),
-                }
-            }
-            Wire::Cut => {
-                sim.way_back(back).await;
-                MailAnswer::Disconnected
-            }
-            Wire::Stall | Wire::AfterRelease => {
-                sim.kernel.sleep_until(began + self.timeout).await;
-                MailAnswer::TimedOut
-            }
-            Wire::StallBody => {
-                sim.kernel.sleep_until(began + self.timeout).await;
-                MailAnswer::Response {
-                    status: reply.status,
-                    retry_after,
-                    body: None,
-                }
-            }
+            sim.way_back(back).await;
         }
-    }
-}
-
-trait IntoRetryAfter {
-    fn into_retry_after(self) -> RetryAfter;
-}
-
-impl IntoRetryAfter for u64 {
-    fn into_retry_after(self) -> RetryAfter {
-        RetryAfter::Seconds(self)
+        answer
     }
 }
 
@@ -283,28 +235,9 @@ impl Mailer for SimMailer {
         sim.note(|| format!("#{} looks up {query:?}", self.who.invocation));
         sim.oracle.looks_up(self.who, began, provider);
         let now = Millis::new(sim.now());
-        let call = Call {
-            authorization: Some("Bearer re_test"),
-            user_agent: Some("sealpost-simulation"),
-            ..Call::default()
-        };
-        let reply = sim.with_provider(&self.scope, |model| match query {
-            LookUp::Mail(id) => model.get(now, &call, id),
-            LookUp::Page { after } => {
-                let query = PageQuery {
-                    limit: Some("100".to_owned()),
-                    after: after.map(str::to_owned),
-                    before: None,
-                };
-                model.list(now, &call, &query)
-            }
-        });
+        let reply = sim.with_provider(&self.scope, |model| provider::look_up(model, now, query));
         // The answer is on its way; who dies here never reads it.
         sim.way_back(back).await;
-        MailAnswer::Response {
-            status: reply.status,
-            retry_after: reply.header("retry-after").map(str::to_owned),
-            body: Some(reply.body.into_bytes()),
-        }
+        provider::response(&reply, Some(reply.body.clone()))
     }
 }

@@ -7,7 +7,6 @@ mod file_store;
 mod mailer;
 mod webhook;
 
-use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -19,22 +18,20 @@ use sealpost::mail::time::Millis;
 use sealpost::ports::file_store::FileStore;
 use sealpost::ports::memory::Memory;
 use sealpost::ports::webhook::WebhookSender;
-use sealpost::ports::{Clock, Field, Level, Log, Random, World, Zones};
-use sealpost_testkit::BundledZones;
-use sealpost_testkit::OpenGate;
+use sealpost::ports::{Clock, Field, Level, Log, World, Zones};
+use sealpost_in_memory::files::Files;
+use sealpost_testkit::{BundledZones, Seeded, TestGate, config_with};
 
 pub use broker::SimBroker;
 use database::SimDatabase;
 use file_store::SimFileStore;
-pub use file_store::{Objects, take_memory};
+pub use file_store::take_memory;
 use mailer::SimMailer;
 
-use super::choices::SplitMix;
 use super::deploys::Deployment;
 use super::oracle::{Role, Who};
 use super::script::Io;
 use super::setting::Program;
-use super::settings::config_with;
 use super::sim::{Instance, Sim};
 use super::whole::ALLOWED;
 
@@ -46,9 +43,9 @@ pub struct Worker {
     deployed: Option<Deployment>,
     database: super::planted::Database<Repeating<SimDatabase, SimClock>>,
     mailer: SimMailer,
-    file_store: Option<SimFileStore>,
+    file_store: Option<Files<SimFileStore>>,
     clock: SimClock,
-    random: SimRandom,
+    random: Seeded,
     log: SimLog,
     zones: SimZones,
 }
@@ -89,13 +86,13 @@ impl Worker {
                 is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |one| one.is_restricted),
                 timeout: ms(config.timing.provider_timeout),
             },
-            file_store: has_store.then(|| SimFileStore {
-                sim: Rc::clone(sim),
-                who,
+            file_store: has_store.then(|| {
+                Files(SimFileStore {
+                    sim: Rc::clone(sim),
+                    who,
+                })
             }),
-            random: SimRandom(Cell::new(
-                sim.planted.randomness.unwrap_or_else(|| sim.fresh_randomness(who)),
-            )),
+            random: Seeded::new(sim.planted.randomness.unwrap_or_else(|| sim.fresh_randomness(who))),
             log: SimLog(Rc::clone(sim), who),
             zones: SimZones(Rc::clone(sim), who),
             clock,
@@ -133,7 +130,7 @@ fn told(sim: &Sim, program: Program, deployed: Option<&Deployment>) -> Config {
     config
 }
 
-fn ms(duration: Duration) -> i64 {
+pub fn ms(duration: Duration) -> i64 {
     i64::try_from(duration.as_millis()).unwrap_or(i64::MAX)
 }
 
@@ -141,10 +138,10 @@ impl World for Worker {
     type Database = super::planted::Database<Repeating<SimDatabase, SimClock>>;
     type Mailer = SimMailer;
     type Clock = SimClock;
-    type Random = SimRandom;
+    type Random = Seeded;
     type Log = SimLog;
     type Zones = SimZones;
-    type Gate = OpenGate;
+    type Gate = TestGate;
 
     fn database(&self) -> &Self::Database {
         &self.database
@@ -165,7 +162,7 @@ impl World for Worker {
         &self.zones
     }
     fn gate(&self) -> &Self::Gate {
-        &OpenGate
+        &TestGate
     }
     fn webhook_sender(&self) -> &impl WebhookSender {
         self
@@ -205,19 +202,6 @@ impl Zones for SimZones {
     fn offset(&self, zone: &str, at: Millis) -> Option<i32> {
         let offset = BundledZones.offset(zone, at);
         (self.0.planted.zones)(&self.0, self.1, at, offset)
-    }
-}
-
-/// Randomness of one invocation.
-pub struct SimRandom(Cell<u64>);
-
-impl Random for SimRandom {
-    fn fill(&self, buffer: &mut [u8]) {
-        let mut random = SplitMix(self.0.get());
-        for chunk in buffer.chunks_mut(8) {
-            chunk.copy_from_slice(&random.next().to_le_bytes()[..chunk.len()]);
-        }
-        self.0.set(random.0);
     }
 }
 

@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use std::collections::hash_map::Entry;
 use std::collections::{BTreeSet, HashMap};
 
-use rusqlite::types::{ToSqlOutput, ValueRef};
 use rusqlite::{Connection, ErrorCode};
 use sealpost::db::hrana::{WireError, read_answer, transaction_request};
 use sealpost::db::migrations::MIGRATIONS;
@@ -217,10 +216,12 @@ impl Store {
         text
     }
 
-    /// Applies the planted bug to a statement without running it.
-    ///
-    /// # Errors
-    /// The engine's error, if the bug changes the statement into one that does not compile.
+    /// Puts another planted bug into the statements that are compiled from now on.
+    pub fn plant(&mut self, rewrites: Rewrites) {
+        (self.rewrites, self.hits) = (rewrites, RefCell::new(vec![false; rewrites.len()]));
+    }
+
+    /// Applies the planted bug to a statement without running it; fails if it does not compile then.
     pub fn try_rewrites(&self, sql: &str) -> rusqlite::Result<()> {
         let text = self.rewritten(sql);
         if text != sql {
@@ -241,11 +242,7 @@ impl Store {
         self.targets.take();
         let statement = self.connection.prepare(&text)?;
         let columns = statement.column_names().into_iter().map(str::to_owned).collect();
-        let mut places: Vec<usize> = (1..=args.len()).collect();
-        for (place, name) in places.iter_mut().zip(*names) {
-            let named = statement.parameter_index(&format!(":{name}"))?;
-            *place = named.unwrap_or_else(|| panic!("no parameter {name}: {sql}"));
-        }
+        let places = engine::places(&statement, sql, names, args.len());
         Ok(Prepared {
             statement,
             columns,
@@ -306,59 +303,23 @@ impl Store {
             Entry::Vacant(free) => free.insert(self.prepare(asked)?),
         };
         assert_eq!(
-            known.names, *names,
+            (known.names, known.places.len()),
+            (*names, args.len()),
             "a statement has the same arguments each time: {sql}"
         );
-        let Prepared {
-            statement,
-            columns,
-            places,
-            targets,
-            ..
-        } = known;
-        assert_eq!(
-            args.len(),
-            statement.parameter_count(),
-            "every parameter has a value: {sql}"
-        );
-        for (place, value) in places.iter().zip(args) {
-            statement.raw_bind_parameter(*place, cell(value))?;
-        }
-        let mut found = statement.raw_query();
-        let mut rows = Vec::new();
-        while let Some(row) = found.next()? {
-            let values: rusqlite::Result<Vec<_>> = (0..columns.len()).map(|at| row.get_ref(at).map(value)).collect();
-            rows.push(values?);
-        }
-        drop(found);
+        let rows = engine::rows(&mut known.statement, &known.places, args)?;
         let affected = self.connection.changes();
         if affected > 0 {
-            self.cache.forget(|table| targets.contains(table));
+            self.cache.forget(|table| known.targets.contains(table));
         }
         Ok(Rows {
-            columns: if rows.is_empty() { Vec::new() } else { columns.clone() },
+            columns: if rows.is_empty() {
+                Vec::new()
+            } else {
+                known.columns.clone()
+            },
             rows,
             affected,
         })
-    }
-}
-
-fn cell(value: &libsql::Value) -> ToSqlOutput<'_> {
-    ToSqlOutput::Borrowed(match value {
-        libsql::Value::Null => ValueRef::Null,
-        libsql::Value::Integer(number) => ValueRef::Integer(*number),
-        libsql::Value::Real(number) => ValueRef::Real(*number),
-        libsql::Value::Text(text) => ValueRef::Text(text.as_bytes()),
-        libsql::Value::Blob(bytes) => ValueRef::Blob(bytes),
-    })
-}
-
-fn value(cell: ValueRef<'_>) -> libsql::Value {
-    match cell {
-        ValueRef::Null => libsql::Value::Null,
-        ValueRef::Integer(number) => libsql::Value::Integer(number),
-        ValueRef::Real(number) => libsql::Value::Real(number),
-        ValueRef::Text(bytes) => libsql::Value::Text(String::from_utf8_lossy(bytes).into_owned()),
-        ValueRef::Blob(bytes) => libsql::Value::Blob(bytes.to_vec()),
     }
 }

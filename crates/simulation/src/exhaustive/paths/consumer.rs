@@ -1,0 +1,187 @@
+//! The paths of the consumer.
+
+use super::{ALWAYS, ORPHAN, Path, STRANGE, USUAL, notices, three};
+use crate::script::Io;
+use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
+use crate::stage::{LOST_ANSWER, REFUSED};
+
+fn one_invitation() -> Vec<Fact> {
+    vec![fact_of(0, "invitation", ALWAYS, true)]
+}
+
+/// Mails that go out together.
+fn together() -> Vec<Fact> {
+    (0..3)
+        .map(|number| fact_of(number, BATCH_FAMILY, ALWAYS, true))
+        .collect()
+}
+
+fn five() -> Vec<Fact> {
+    notices(5)
+}
+
+/// Good, unreadable, soon over, and to be suppressed.
+fn mixed() -> Vec<Fact> {
+    vec![
+        fact_of(0, "notice", ALWAYS, true),
+        fact_of(1, "invitation", ALWAYS, false),
+        fact_of(2, "notice", (None, Some(START_MS + 60_000)), true),
+        fact_of(3, "notice", ALWAYS, true),
+    ]
+}
+
+pub const ALL: &[Path] = &[
+    Path {
+        name: "consumer, a fresh row",
+        facts: one_invitation,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, three fresh rows",
+        facts: three,
+        prepare: |stage| stage.enqueued(&[0, 1, 2]),
+        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, mails that go out together",
+        facts: together,
+        prepare: |stage| stage.enqueued(&[0, 1, 2]),
+        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a batch in doubt, one message of it",
+        facts: together,
+        prepare: |stage| stage.called(&[0, 1, 2], LOST_ANSWER),
+        go: |stage| _ = stage.consumer(&[1], &[]),
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a batch in doubt with somebody who is suppressed now",
+        facts: together,
+        prepare: |stage| {
+            stage.called(&[0, 1, 2], LOST_ANSWER);
+            let fact = stage.fact(2);
+            stage.sim.suppress(&fact.to);
+        },
+        go: |stage| _ = stage.consumer(&[0, 1], &[]),
+        at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a batch that was refused",
+        facts: together,
+        prepare: |stage| stage.called(&[0, 1, 2], REFUSED),
+        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        at_least: &[(Io::Database, 3), (Io::Provider, 3), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a retry in doubt",
+        facts: one_invitation,
+        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a suspect: its worker died",
+        profile: Profile::Short,
+        facts: one_invitation,
+        prepare: |stage| {
+            stage.claimed(&[0]);
+            stage.until_claims_end(&[0]);
+        },
+        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a suspect that was put aside",
+        profile: Profile::Short,
+        facts: one_invitation,
+        prepare: |stage| {
+            stage.claimed(&[0]);
+            stage.until_claims_end(&[0]);
+            stage.sim.pause("invitation", 60_000);
+            stage.consumed(&[0]);
+            stage.are(&[0], "retry");
+            stage.until_due(&[0]);
+        },
+        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, another's claim ended without a call",
+        profile: Profile::Short,
+        facts: one_invitation,
+        prepare: |stage| {
+            stage.only_claimed(&[0]);
+            stage.until_claims_end(&[0]);
+        },
+        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "consumer, another's claim is alive",
+        profile: Profile::Short,
+        prepare: |stage| stage.claimed(&[0]),
+        at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "consumer, good and unreadable, expired, suppressed",
+        facts: mixed,
+        prepare: |stage| {
+            stage.enqueued(&[0, 1, 2, 3]);
+            stage.wait(61_000);
+            let fact = stage.fact(3);
+            stage.sim.suppress(&fact.to);
+        },
+        go: |stage| _ = stage.consumer(&[0, 1, 2, 3], &[]),
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, strange messages among good ones",
+        facts: three,
+        prepare: |stage| stage.enqueued(&[0, 1]),
+        go: |stage| _ = stage.consumer(&[0, 1], &[STRANGE, ORPHAN]),
+        at_least: &[(Io::Database, 5), (Io::Provider, 2), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, waves: a provider without keys",
+        profile: Profile::WindowZero,
+        facts: five,
+        prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
+        go: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
+        at_least: &[(Io::Database, 5), (Io::Provider, 5), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, one row, a provider without keys",
+        profile: Profile::WindowZero,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, paced",
+        profile: Profile::Paced,
+        facts: five,
+        prepare: |stage| stage.enqueued(&[0, 1, 2, 3, 4]),
+        go: |stage| _ = stage.consumer(&[0, 1, 2, 3, 4], &[]),
+        at_least: &[
+            (Io::Database, 3),
+            (Io::Provider, 5),
+            (Io::Sleep, 4),
+            (Io::Acknowledge, 1),
+        ],
+        pairs: false,
+        ..USUAL
+    },
+];

@@ -1,0 +1,228 @@
+//! The paths, and the states that they find.
+
+mod consumer;
+
+use super::Path;
+use crate::oracle::Role;
+use crate::script::Io;
+use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS, fact_of};
+use crate::stage::{LOST_ANSWER, Stage};
+
+const ALWAYS: (Option<i64>, Option<i64>) = (None, None);
+/// A message that nobody understands.
+const STRANGE: &str = "hello";
+/// An envelope of a row that never was.
+const ORPHAN: &str = r#"{"kind":"sealpost-outbox","version":1,"outboxId":"ntc_00000000000000000000000000"}"#;
+
+fn notices(count: u32) -> Vec<Fact> {
+    (0..count)
+        .map(|number| fact_of(number, "notice", ALWAYS, true))
+        .collect()
+}
+
+fn one() -> Vec<Fact> {
+    notices(1)
+}
+
+/// The first one has attachments.
+fn three() -> Vec<Fact> {
+    vec![
+        fact_of(0, "report", ALWAYS, true),
+        fact_of(1, "notice", ALWAYS, true),
+        fact_of(2, "invitation", ALWAYS, true),
+    ]
+}
+
+/// One for each state that the relay finds.
+fn for_the_relay() -> Vec<Fact> {
+    let mut facts = notices(5);
+    facts.push(fact_of(5, HELD_FAMILY, ALWAYS, true));
+    facts.push(fact_of(6, "invitation", ALWAYS, true));
+    facts.push(fact_of(7, "notice", (None, Some(START_MS + 120_000)), true));
+    facts
+}
+
+fn nothing(_: &Stage) {}
+
+const DATABASE_AND_CALL: &[(Io, usize)] = &[(Io::Database, 3), (Io::Provider, 1), (Io::Acknowledge, 1)];
+
+/// A consumer gets one notice. Each path says how it differs from that.
+const USUAL: Path = Path {
+    name: "",
+    profile: Profile::Usual,
+    facts: one,
+    prepare: |stage| stage.enqueued(&[0]),
+    go: |stage| _ = stage.consumer(&[0], &[]),
+    role: Role::Consumer,
+    invocations: 1,
+    at_least: DATABASE_AND_CALL,
+    pairs: true,
+};
+
+pub fn all() -> impl Iterator<Item = &'static Path> {
+    INTAKE.iter().chain(consumer::ALL).chain(OTHERS)
+}
+
+const INTAKE: &[Path] = &[
+    Path {
+        name: "intake, one fact",
+        prepare: nothing,
+        go: |stage| stage.state(&[0]),
+        role: Role::Intake,
+        at_least: &[(Io::Database, 2), (Io::Queue, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "intake, three facts, one of them known",
+        facts: three,
+        prepare: |stage| stage.enqueued(&[1]),
+        go: |stage| stage.state(&[0, 1, 2]),
+        role: Role::Intake,
+        at_least: &[(Io::Database, 2), (Io::Queue, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "intake, a repetition races",
+        prepare: nothing,
+        go: |stage| {
+            stage.state(&[0]);
+            stage.state(&[0]);
+        },
+        role: Role::Intake,
+        invocations: 2,
+        at_least: &[(Io::Database, 3), (Io::Queue, 1)],
+        pairs: false,
+        ..USUAL
+    },
+];
+
+const OTHERS: &[Path] = &[
+    Path {
+        name: "relay, a row that is still pending",
+        prepare: |stage| {
+            stage.pending(&[0]);
+            stage.are(&[0], "pending");
+            stage.until_relay(&[0]);
+        },
+        go: |stage| _ = stage.tick(),
+        role: Role::Relay,
+        at_least: &[(Io::Database, 4), (Io::Queue, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "relay, a row in every state that it finds",
+        profile: Profile::Short,
+        facts: for_the_relay,
+        prepare: |stage| {
+            stage.called(&[1], LOST_ANSWER);
+            stage.claimed(&[3]);
+            stage.enqueued(&[2]);
+            stage.pending(&[0, 5, 6, 7]);
+            stage.only_claimed(&[4]);
+            stage.until_relay(&[0, 1, 2, 3, 4, 6, 7]);
+            stage.sim.pause("invitation", 3_600_000);
+        },
+        go: |stage| _ = stage.tick(),
+        role: Role::Relay,
+        at_least: &[(Io::Database, 4), (Io::Queue, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "relay, something to prune",
+        facts: three,
+        prepare: |stage| {
+            stage.enqueued(&[0, 2]);
+            stage.consumer(&[0, 2], &[]);
+            stage.wait(9 * 86_400_000);
+            stage.are(&[0, 2], "sent");
+            stage.enqueued(&[1]);
+            stage.until_relay(&[1]);
+        },
+        go: |stage| _ = stage.tick(),
+        role: Role::Relay,
+        at_least: &[(Io::Database, 4), (Io::Queue, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "dead letters, open, settled, claimed and strange",
+        profile: Profile::Short,
+        facts: three,
+        prepare: |stage| {
+            stage.enqueued(&[1]);
+            stage.consumer(&[1], &[]);
+            stage.wait(3_000);
+            stage.are(&[1], "sent");
+            stage.claimed(&[2]);
+            stage.enqueued(&[0]);
+        },
+        go: |stage| _ = stage.dead_letter_consumer(&[0, 1, 2], &[STRANGE, ORPHAN]),
+        role: Role::DeadLetters,
+        at_least: &[(Io::Database, 3), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "dead letters, an open row",
+        go: |stage| _ = stage.dead_letter_consumer(&[0], &[]),
+        role: Role::DeadLetters,
+        at_least: &[(Io::Database, 1), (Io::Acknowledge, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "an event, a retry in doubt",
+        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        go: |stage| stage.tell(0, "complained", true),
+        role: Role::Receipts,
+        at_least: &[(Io::Database, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "an event, its worker died after the acceptance",
+        profile: Profile::Short,
+        prepare: |stage| {
+            stage.enqueued(&[0]);
+            stage.claimed_after_acceptance(&[0]);
+        },
+        go: |stage| stage.tell(0, "bounced", true),
+        role: Role::Receipts,
+        at_least: &[(Io::Database, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "an event without our id, which waits for the answer's repetition",
+        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        go: |stage| stage.tell(0, "bounced", false),
+        role: Role::Receipts,
+        at_least: &[(Io::Database, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "send again",
+        profile: Profile::WindowZero,
+        prepare: |stage| stage.unknown(&[0]),
+        go: |stage| stage.judge(0, r#"{"verdict":"send_again","note":"it matters"}"#),
+        role: Role::People,
+        at_least: &[(Io::Database, 1), (Io::Queue, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "an unsubscription",
+        go: |stage| stage.click(0),
+        role: Role::People,
+        at_least: &[(Io::Database, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "a retry of a dead letter",
+        facts: || vec![fact_of(0, "invitation", ALWAYS, false)],
+        prepare: Stage::dead_letter,
+        go: |stage| stage.retry_dead(),
+        role: Role::People,
+        at_least: &[(Io::Database, 1)],
+        ..USUAL
+    },
+];

@@ -1,0 +1,161 @@
+//! The facts that callers state in a run.
+
+use sealpost::config::Config;
+use sealpost::mail::message::address;
+use sealpost::mail::proof::keys::recipient_hash;
+use sealpost::mail::time::Millis;
+use serde_json::{Value as Json, json};
+
+use super::{BATCH_FAMILY, HELD_FAMILY, MARKER, MINUTE, PLAIN_FAMILY, SHADOW_FAMILY};
+use crate::choices::{Choices, Subject};
+use crate::store::SOON_GONE;
+use crate::times::{self, Times};
+
+/// A zone in which most runs begin by day.
+const MORNING_ZONE: &str = "Asia/Tokyo";
+
+/// One fact, in the two meanings that a producer could give it.
+#[derive(Clone, Debug)]
+pub struct Fact {
+    pub name: String,
+    pub to: String,
+    pub family: &'static str,
+    pub intent: Json,
+    pub other: Json,
+    /// What its times mean.
+    pub times: Times,
+    /// When it is too late for it, or quiet hours begin: callers like to come just before.
+    pub last_moment: Option<i64>,
+}
+
+pub fn fact(choices: &Choices, number: u32, start: i64) -> Fact {
+    let about = Subject::Setting;
+    let family = choices.one(
+        about,
+        &[
+            "notice",
+            "notice",
+            "invitation",
+            BATCH_FAMILY,
+            BATCH_FAMILY,
+            HELD_FAMILY,
+            SHADOW_FAMILY,
+            "report",
+        ],
+    );
+    let (not_before, not_after) = match choices.below(about, 8) {
+        5 => (Some(start + 3 * MINUTE), None),
+        6 => (
+            None,
+            Some(start + choices.one(about, &[5 * MINUTE, 90 * MINUTE, 30_000, MINUTE, 2 * MINUTE])),
+        ),
+        7 => (Some(start + 2 * MINUTE), Some(start + 20 * MINUTE)),
+        _ => (None, None),
+    };
+    let complete = choices.below(about, 10) < 9;
+    fact_of(number, family, (not_before, not_after), complete)
+}
+
+/// A fact. Its window is "not before" and "not after"; without what its template needs (`complete`), an invitation
+/// cannot be sealed.
+pub fn fact_of(
+    number: u32,
+    family: &'static str,
+    (not_before, not_after): (Option<i64>, Option<i64>),
+    complete: bool,
+) -> Fact {
+    let name = format!("fact {number}");
+    let to = format!("{MARKER}.{number}@example.org");
+    let mut intent = json!({ "family": family, "to": { "email": to, "name": format!("{MARKER} Ada") } });
+    let with_times = times::letter(family, &name);
+    match family {
+        _ if with_times.is_some() => {
+            let letter = with_times.expect("it is there");
+            let members = intent.as_object_mut().expect("an object");
+            members.extend(letter.as_object().expect("an object").clone());
+        }
+        "notice" => {
+            intent["idempotencyKey"] = json!(name);
+            intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
+        }
+        PLAIN_FAMILY => {
+            intent["key"] = json!({ "reportId": "r", "testId": name });
+            intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
+        }
+        "report" => {
+            intent["key"] = json!({ "reportId": "r", "period": name, "readerId": "ada" });
+            intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "See the attachments." });
+            // "Good news." in base64, and the marker in the name.
+            intent["attachments"] = json!([
+                { "filename": format!("{MARKER} {number}.pdf"), "contentType": "application/pdf", "content": "R29vZCBuZXdzLg==" },
+                { "filename": "b.csv", "content": "QUJD" },
+            ]);
+        }
+        BATCH_FAMILY => {
+            // Most runs begin at midnight by UTC, and last for minutes; there it is morning.
+            intent["timeZone"] = json!(MORNING_ZONE);
+            intent["key"] = json!({ "campaignId": "spring", "contactId": name });
+            intent["content"] = json!({ "subject": format!("{MARKER} of {name}"), "text": "Good news." });
+        }
+        "invitation" => {
+            intent["key"] = json!({ "invitationId": name });
+            intent["data"] = json!({ "company": "Example", "inviterName": format!("{MARKER} Eve"), "programme": "it",
+                "acceptUrl": "https://example.org/accept" });
+            if !complete {
+                intent["data"]["programme"] = json!(SOON_GONE);
+            }
+        }
+        _ => {
+            intent["key"] = json!({ "submissionId": name });
+            intent["data"] = json!({ "name": format!("{MARKER} Eve"), "email": "eve@example.org", "company": "Example",
+                "submittedAt": "today", "replyWithin": "a day" });
+        }
+    }
+    if let Some(at) = not_before {
+        intent["notBefore"] = json!(Millis::new(at).to_string());
+    }
+    if let Some(at) = not_after {
+        intent["notAfter"] = json!(Millis::new(at).to_string());
+    }
+    let mut other = intent.clone();
+    other["to"]["name"] = json!(format!("{MARKER} Bob"));
+    Fact {
+        name,
+        to,
+        family,
+        intent,
+        other,
+        times: Times {
+            opens: not_before,
+            closes: not_after,
+            quiet: (family == BATCH_FAMILY).then_some((times::NIGHT.0, times::NIGHT.1, MORNING_ZONE)),
+        },
+        last_moment: not_after,
+    }
+}
+
+/// The facts of a crowd: all of a family on hold.
+pub fn crowd(count: u32) -> Vec<Fact> {
+    (0..count)
+        .map(|number| {
+            let name = format!("crowd {number}");
+            let to = format!("{MARKER}.crowd.{number}@example.org");
+            let intent = json!({ "family": HELD_FAMILY, "to": to, "key": { "submissionId": name },
+                "data": { "company": "Example", "name": "Eve", "email": "eve@example.org", "submittedAt": "today" } });
+            Fact {
+                other: intent.clone(),
+                name,
+                to,
+                family: HELD_FAMILY,
+                intent,
+                times: Times::default(),
+                last_moment: None,
+            }
+        })
+        .collect()
+}
+
+/// The hash under which a recipient is suppressed.
+pub fn hash_of(config: &Config, to: &str) -> String {
+    recipient_hash(&config.recipient_secret, &address::parse(to).expect("an address"))
+}

@@ -1,0 +1,151 @@
+//! What one run is about: the facts, the versions of the program, and how the world treats them.
+
+mod facts;
+mod versions;
+
+use facts::fact;
+pub use facts::{Fact, crowd, fact_of, hash_of};
+pub use sealpost_testkit::START_MS;
+use versions::{PROFILES, PROGRAMS, Version};
+pub use versions::{Profile, Program, version};
+
+use super::choices::{Choices, Subject};
+use super::deploys::Deploys;
+use super::faults::Mix;
+use super::ledger::Ledger;
+use super::paced::Pace;
+use super::times::Start;
+use super::urgent::Urgency;
+use super::whole::Whole;
+
+/// Stands in everything personal, so that it can be searched for.
+pub const MARKER: &str = "zq7pd";
+/// The family on hold until the last version runs.
+pub const HELD_FAMILY: &str = "demo_request_team";
+/// A family that one version sends and another one only runs in shadow.
+pub const SWITCHED_FAMILY: &str = "report";
+/// The family that only runs in shadow.
+pub const SHADOW_FAMILY: &str = "demo_request_visitor";
+
+/// A family whose mails go out together.
+pub const BATCH_FAMILY: &str = "campaign";
+/// A family that is never urgent, and whose mails share no call.
+pub const PLAIN_FAMILY: &str = "report_test";
+
+/// More than a page of the relay.
+const CROWD: u32 = 120;
+
+const MINUTE: i64 = 60_000;
+const HOUR: i64 = 60 * MINUTE;
+
+/// What one run is about.
+#[derive(Clone, Debug)]
+pub struct Setting {
+    /// When the run begins.
+    pub start_ms: i64,
+    pub profile: Profile,
+    pub facts: Vec<Fact>,
+    pub programs: Vec<Program>,
+    pub instances: usize,
+    pub skews: Vec<i64>,
+    pub mix: Mix,
+    pub max_retries: u32,
+    /// How long faults last, in ms.
+    pub active_ms: i64,
+    /// How long after the end the dead are remembered: a week and more, or not at all.
+    pub after_life: bool,
+    pub suppressions: u32,
+    pub pauses: u32,
+    /// Rows of a family on hold, more than a page of the relay has.
+    pub crowd: u32,
+    /// The versions that ran when faults stopped run on for a while.
+    pub quiet_before_the_last: bool,
+    /// A row that kills whoever touches it.
+    pub poison: Option<Poison>,
+    /// Names of sends, replays, backfills, revisions.
+    pub ledger: Ledger,
+    /// The pace that is set beside the profile's.
+    pub pace: Pace,
+    /// The file store, Resend's API and the allow list.
+    pub whole: Whole,
+    /// Urgent families, and those that share calls.
+    pub urgency: Urgency,
+    /// Other settings, and the requests that are repeated across them.
+    pub deploys: Deploys,
+}
+
+/// A row that kills whoever touches it, for as long as there is one.
+#[derive(Clone, Debug)]
+pub struct Poison {
+    /// Its address.
+    pub to: String,
+    /// It kills with the call, and not already when it is sealed.
+    pub by_call: bool,
+}
+
+impl Setting {
+    pub fn draw(choices: &Choices) -> Self {
+        let about = Subject::Setting;
+        let profile = choices.one(about, &PROFILES);
+        let count = 1 + choices.below(about, 5);
+        let start = Start::draw(choices);
+        let mut facts: Vec<Fact> = (0..count).map(|number| fact(choices, number, start.at)).collect();
+        facts.extend(start.facts(choices));
+        let instances = 1 + choices.below(about, 3) as usize;
+        let mut programs = vec![Program::First];
+        if choices.chance(about, 400) {
+            programs.push(choices.one(about, &PROGRAMS[1..5]));
+        }
+        let skewed = choices.chance(about, 400);
+        let skews = (0..instances)
+            .map(|_| {
+                if skewed {
+                    i64::from(choices.below(about, 2_000)) - 1_000
+                } else {
+                    0
+                }
+            })
+            .collect();
+        let crowd = if choices.chance(about, 10) { CROWD } else { 0 };
+        let ledger = Ledger::draw(choices);
+        ledger.add(&mut facts, start.at);
+        let poison = choices.chance(about, 60).then(|| Poison {
+            to: facts[0].to.clone(),
+            by_call: choices.chance(about, 500),
+        });
+        Self {
+            start_ms: start.at,
+            poison,
+            ledger,
+            crowd,
+            quiet_before_the_last: choices.chance(about, 150) || crowd > 0,
+            profile,
+            facts,
+            programs,
+            instances,
+            skews,
+            mix: Mix::draw(choices),
+            max_retries: choices.one(about, &[100, 3, 1]),
+            active_ms: choices.one(about, &[10 * MINUTE, 30 * MINUTE, 2 * MINUTE, 3 * HOUR]),
+            after_life: choices.chance(about, 250),
+            suppressions: if choices.chance(about, 300) {
+                1 + choices.below(about, 2)
+            } else {
+                0
+            },
+            pauses: if choices.chance(about, 200) { 1 } else { 0 },
+            pace: Pace::default(),
+            whole: Whole::default(),
+            urgency: Urgency::default(),
+            deploys: Deploys::default(),
+        }
+        .perhaps_together(choices)
+        .perhaps_paced(choices)
+        .perhaps_whole(choices)
+        .perhaps_urgent(choices)
+    }
+
+    pub fn version(&self, program: Program) -> &'static Version {
+        version(self.profile, self.pace, self.urgency, program)
+    }
+}

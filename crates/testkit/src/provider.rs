@@ -1,0 +1,85 @@
+//! The calls of the port `Mailer` as the provider model takes and answers them.
+
+use sealpost::mail::time::Millis;
+use sealpost::ports::{LookUp, MailAnswer, MailRequest};
+use sealpost_provider_model::answer::Reply;
+use sealpost_provider_model::binding::{request_of, result_of};
+use sealpost_provider_model::effect::Wire;
+use sealpost_provider_model::list::Validation;
+use sealpost_provider_model::model::{Call, Model, Next, Settings};
+use sealpost_provider_model::read::PageQuery;
+
+const USER_AGENT: Option<&str> = Some("sealpost-tests");
+
+/// A provider without a rate limit.
+pub fn model() -> Model {
+    Model::new(Settings {
+        per_second: 0,
+        example_domains_allowed: true,
+    })
+}
+
+/// The id of the n-th mail that is accepted.
+pub fn message_id(number: u64) -> String {
+    format!("00000000-0000-4000-8000-{number:012}")
+}
+
+pub fn is_binding(request: &MailRequest<'_>) -> bool {
+    request.provider == "cloudflare"
+}
+
+/// A send arrives with this key and body.
+pub fn arrive(model: &mut Model, now: Millis, request: &MailRequest<'_>, key: Option<&str>, body: &str) -> Next {
+    let is_binding = is_binding(request);
+    let bound = is_binding.then(|| request_of(body.as_bytes()).expect("the binding takes it"));
+    let call = Call {
+        authorization: Some("Bearer re_test"),
+        user_agent: USER_AGENT,
+        idempotency_key: key.filter(|_| !is_binding),
+        body: bound.as_deref().unwrap_or(body.as_bytes()),
+        list: request.batch.then_some(Validation::Strict),
+        is_binding,
+    };
+    model.arrive(now, &call).next
+}
+
+/// What the Worker gets of the reply to a send, and whether it gets that only when its time limit is over.
+pub fn answer(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (MailAnswer, bool) {
+    let mut reply = if is_binding(request) { result_of(&reply) } else { reply };
+    let body = std::mem::take(&mut reply.body);
+    match wire {
+        Wire::Whole => (response(&reply, Some(body)), false),
+        Wire::Cut => (MailAnswer::Disconnected, false),
+        Wire::Stall | Wire::AfterRelease => (MailAnswer::TimedOut, true),
+        Wire::StallBody => (response(&reply, None), true),
+    }
+}
+
+/// The head of a reply with this body.
+pub fn response(reply: &Reply, body: Option<String>) -> MailAnswer {
+    MailAnswer::Response {
+        status: reply.status,
+        retry_after: reply.header("retry-after").map(str::to_owned),
+        body: body.map(String::into_bytes),
+    }
+}
+
+/// A look-up arrives.
+pub fn look_up(model: &mut Model, now: Millis, query: LookUp<'_>) -> Reply {
+    let call = Call {
+        authorization: Some("Bearer re_full"),
+        user_agent: USER_AGENT,
+        ..Call::default()
+    };
+    match query {
+        LookUp::Mail(id) => model.get(now, &call, id),
+        LookUp::Page { after } => {
+            let query = PageQuery {
+                limit: Some("100".to_owned()),
+                after: after.map(str::to_owned),
+                before: None,
+            };
+            model.list(now, &call, &query)
+        }
+    }
+}
