@@ -212,13 +212,12 @@ pub fn end(sim: &Sim) {
         // The other states ask for a person, or have promises of their own.
         let is_lost = match row.status.as_str() {
             "canceled" => {
-                let has_copy = oracle
-                    .rows()
-                    .values()
-                    .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
-                !by_people.contains(&true)
-                    && !requests.iter().any(corrects)
-                    && !(has_copy && row.cause == "replaced_by_copy")
+                let is_replaced = row.cause == "replaced_by_copy"
+                    && oracle
+                        .rows()
+                        .values()
+                        .any(|copy| copy.copy_of.as_ref() == Some(&row.id));
+                !by_people.contains(&true) && !requests.iter().any(corrects) && !is_replaced
             }
             "shadowed" => ![SHADOW_FAMILY, SWITCHED_FAMILY].contains(&mail.family),
             _ => false,
