@@ -12,25 +12,19 @@ use super::endpoints::is_public_form;
 use super::form_pages::{RECEIVED, for_browser};
 use super::form_users::check_sender;
 use crate::config::Config;
+use crate::extras::flows::request::PageMembers;
 use crate::extras::flows::{Done, OwedMail};
 use crate::http::answers::answers;
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
 use crate::mail::codes::{LogCode, RefusalCode};
+use crate::mail::problem::Problem;
 use crate::operate::failure::database_failed;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Field, Level, Log as _, World};
 
 /// Bytes of a form: the longest message and the longest names fit several times.
 const FORM_BYTES_MAX: usize = 64 * 1024;
-/// The honeypot: a hidden field that only bots fill in.
-const HONEYPOT: &str = "leaveEmpty";
-/// The field with the URL to which a page without a script is redirected.
-const REDIRECT: &str = "redirectTo";
-/// The field in which a browser names its page's character set. `src/cloudflare/charset.rs` has used it already.
-const CHARSET: &str = "_charset_";
-/// The names of the Turnstile token in a submitted form and in JSON.
-const TOKEN_NAMES: [&str; 2] = ["cf-turnstile-response", "turnstileToken"];
 /// The query parameters that a redirect adds.
 const ANSWERS: [&str; 3] = ["submitted", "problem", "fields"];
 /// How long a browser may cache the preflight, in seconds.
@@ -115,20 +109,13 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         return Err(Response::problem(RefusalCode::BodyTooLarge, "A form holds 64 KiB."));
     };
     let data = is_json(request.content_type);
-    let mut fields = if data {
+    let fields = Value::Object(if data {
         read_json(body)?
     } else {
         read_form(request, body)?
-    };
-    let mut take = |name: &str| match fields.remove(name) {
-        Some(Value::String(text)) if !text.is_empty() => Some(text),
-        _ => None,
-    };
-    let redirect = take(REDIRECT);
-    let honeypot = take(HONEYPOT);
-    let _ = take(CHARSET);
-    let [form_token, data_token] = TOKEN_NAMES.map(take);
-    let reply = match redirect {
+    });
+    let page = PageMembers::of(&fields).ok_or_else(|| Response::refused(&Problem::new(RefusalCode::FormInvalid)))?;
+    let reply = match page.redirect_to {
         _ if data => Reply::Data { whole: trusted },
         None => Reply::Page,
         Some(url) if is_within_origins(&config.forms.origins, &url) => Reply::Redirect(url),
@@ -139,11 +126,8 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
             ));
         }
     };
-    let form = Form {
-        fields: Value::Object(fields),
-        reply,
-    };
-    let refused = match honeypot {
+    let form = Form { fields, reply };
+    let refused = match page.leave_empty {
         // The refusal is explicit, because a browser's autofill may have filled the field for a real person.
         Some(_) => Some(Response::problem(
             RefusalCode::HiddenFieldFilled,
@@ -152,7 +136,14 @@ pub(crate) async fn receive<W: World>(world: &W, config: &Config, request: &Requ
         None if trusted => None,
         None => {
             let id = form.fields.get("id").and_then(Value::as_str).unwrap_or_default();
-            check_sender(world, config, request.visitor, id, form_token.or(data_token)).await
+            check_sender(
+                world,
+                config,
+                request.visitor,
+                id,
+                page.widget_token.or(page.turnstile_token),
+            )
+            .await
         }
     };
     match refused {

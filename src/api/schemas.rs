@@ -5,11 +5,11 @@ pub use schemars;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 use serde_json::{Map, Value};
 
-use super::emails::{errors, schema as email_request, send, stored};
+use super::emails::{errors, send, stored, translate};
 use super::{events, flows, forms, letters, receipts, replays, resubscribe};
-use crate::extras::flows::schema as flow_request;
+use crate::extras::flows::{applications, demo_requests, invitations, pledges, renewals};
 use crate::http::answers::{Paged, ProblemDocument};
-use crate::mail::intent::schema as intent_request;
+use crate::mail::intent;
 use crate::operate::catalogue::{Operation, answer_schema};
 use crate::operate::health;
 
@@ -17,30 +17,30 @@ use crate::operate::health;
 #[rustfmt::skip]
 pub fn bodies(name: &str) -> Option<Bodies> {
     Some(match name {
-        "POST /v1/intents" => json::<letters::Recorded>().takes::<intent_request::IntentsRequest>(),
+        "POST /v1/intents" => json::<letters::Recorded>().takes::<intent::IntentsRequest>(),
         "GET /v1/intents" => json::<letters::Standings>(),
         "GET /v1/events" => json::<events::EventPage>(),
-        "POST /v1/replays" => json::<replays::ReplayAnswer>().also(200).takes::<intent_request::ReplayRequest>(),
+        "POST /v1/replays" => json::<replays::ReplayAnswer>().also(200).takes::<intent::replay::ReplayBody>(),
         "POST /v1/wake" => json::<letters::Standings>().takes::<letters::WakeRequest>(),
         "POST /v1/resubscribe" => json::<resubscribe::Resubscribed>().takes::<resubscribe::ResubscribeRequest>(),
 
-        "POST /emails" => json::<send::EmailId>().takes::<email_request::EmailRequest>(),
-        "POST /emails/batch" => json::<send::EmailBatch>().takes::<email_request::EmailBatchRequest>(),
+        "POST /emails" => json::<send::EmailId>().takes::<translate::EmailRequest>(),
+        "POST /emails/batch" => json::<send::EmailBatch>().takes::<translate::EmailBatchRequest>(),
         "GET /emails" => json::<stored::EmailList>(),
         "GET /emails/{id}" => json::<stored::WholeEmail>(),
-        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().takes::<email_request::EmailUpdateRequest>(),
+        "PATCH /emails/{id}" => json::<stored::ChangedEmail>().takes::<translate::EmailUpdateRequest>(),
         "POST /emails/{id}/cancel" => json::<stored::ChangedEmail>(),
 
-        "POST /v1/flows/demo-requests" => json::<forms::FormRecorded>().takes::<flow_request::DemoRequest>(),
-        "POST /v1/flows/applications" => json::<forms::FormRecorded>().takes::<flow_request::ApplicationRequest>(),
-        "POST /v1/flows/pledges" => json::<forms::FormRecorded>().takes::<flow_request::PledgeRequest>(),
+        "POST /v1/flows/demo-requests" => json::<forms::FormRecorded>().takes::<demo_requests::DemoRequest>(),
+        "POST /v1/flows/applications" => json::<forms::FormRecorded>().takes::<applications::ApplicationRequest>(),
+        "POST /v1/flows/pledges" => json::<forms::FormRecorded>().takes::<pledges::PledgeRequest>(),
         "GET /v1/flows/applications" => json::<Paged<flows::ShownApplication>>(),
         "GET /v1/flows/applications/{id}" => json::<flows::ShownApplication>(),
-        "POST /v1/flows/applications/{id}/decision" => json::<flows::Decided>().takes::<flow_request::DecisionRequest>(),
-        "POST /v1/flows/invitations" => json::<flows::Invited>().takes::<flow_request::InvitationsRequest>(),
+        "POST /v1/flows/applications/{id}/decision" => json::<flows::Decided>().takes::<applications::DecisionRequest>(),
+        "POST /v1/flows/invitations" => json::<flows::Invited>().takes::<invitations::InvitationsRequest>(),
         "GET /v1/flows/invitations" => json::<Paged<flows::ShownInvitation>>(),
         "GET /v1/flows/invitations/{id}" => json::<flows::ShownInvitation>(),
-        "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().takes::<flow_request::NoticesRequest>(),
+        "POST /v1/flows/renewal-notices" => json::<flows::NoticesRecorded>().takes::<renewals::NoticesRequest>(),
 
         "POST /v1/receipts/{provider}" => json::<receipts::Received>().takes::<Foreign>(),
         "POST /mcp" => json::<Foreign>().also(202).also(400).also(403).also(404).takes::<Foreign>(),

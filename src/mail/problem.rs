@@ -135,6 +135,12 @@ impl Problems {
         }
     }
 
+    /// Adds the errors that were collected apart.
+    pub(crate) fn append(&mut self, other: Self) {
+        self.found = self.found.saturating_add(other.found);
+        other.errors.into_iter().for_each(|error| self.mention(error));
+    }
+
     /// Returns the value, or adds its error and returns `None`.
     pub(crate) fn keep<T>(&mut self, place: &Pointer, result: Result<T, Fault>) -> Option<T> {
         match result {
@@ -162,6 +168,12 @@ impl Problems {
             return Ok(());
         }
         Err(Problem::of_fields(code, self.errors))
+    }
+
+    /// The value that was checked, or else the problem. A check that gives no value has added an error.
+    pub(crate) fn into_value<T>(self, value: Option<T>, code: RefusalCode) -> Result<T, Problem> {
+        self.into_result(code)?;
+        value.ok_or_else(|| Problem::new(code))
     }
 }
 

@@ -21,7 +21,7 @@ use crate::db::intake::record::NewIntent;
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
 use crate::mail::codes::LogCode;
-use crate::mail::intent::{Intent, IntentRequest};
+use crate::mail::intent::{Intent, parse_intent};
 use crate::mail::json;
 use crate::mail::problem::Problem;
 use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents_without_store, refusals};
@@ -154,9 +154,7 @@ fn parse_letter(letter: &Letter, families: &dyn crate::mail::intent::FamilyLooku
     {
         members.insert("idempotencyKey".to_owned(), letter.id.as_str().into());
     }
-    IntentRequest::new(&value)
-        .into_intent(families)
-        .map_err(|problem| first_code(&problem))
+    parse_intent(&value, families).map_err(|problem| first_code(&problem))
 }
 
 fn first_code(problem: &Problem) -> &'static str {

@@ -6,11 +6,9 @@
 
 pub(super) mod errors;
 mod repeated;
-#[cfg(feature = "schemas")]
-pub(super) mod schema;
 pub(super) mod send;
 pub(super) mod stored;
-mod translate;
+pub(super) mod translate;
 
 pub(super) use errors::{in_resends_shape, is_resends};
 pub(super) use send::BODY_BYTES_MAX;

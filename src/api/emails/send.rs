@@ -12,7 +12,7 @@ use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::id::request_id;
-use crate::mail::intent::{INTENTS_MAX, IntentRequest, invalid, joined, read_document, refuse_too_many_files};
+use crate::mail::intent::{Checks, INTENTS_MAX, invalid, joined, read_document, refuse_too_many_files};
 use crate::mail::message::attachment::Upload;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem};
 use crate::mail::proof::canonical::canonical;
@@ -73,10 +73,15 @@ pub(super) async fn send<W: World>(
     let (now, families) = (world.clock().now(), Families::of(world, config));
     let (mut accepted, mut problems, mut refused_today) = (Vec::new(), Vec::new(), Vec::new());
     for (index, mail) in mails.into_iter().enumerate() {
-        let translated = intent_of(mail, now).map_err(|error| invalid(vec![error]));
-        let checked = translated
-            .and_then(|intent| IntentRequest::of_emails(&intent, request.uploads, &keyed.hash).into_intent(&families));
-        let problem = match checked {
+        let problem = match intent_of(
+            &mail,
+            now,
+            Checks {
+                families: &families,
+                uploads: request.uploads,
+                emails_request: Some(&keyed.hash),
+            },
+        ) {
             Ok(mut intent) => {
                 let refusal = intent.refusal.take();
                 let list = if refusal.is_some() {

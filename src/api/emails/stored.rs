@@ -5,16 +5,13 @@
 
 use serde_json::Value;
 
-use super::translate::{in_resends_names, time_of};
+use super::translate::new_time_of;
 use crate::config::Config;
 use crate::db::emails::{self, Email};
 use crate::db::intake::origin::{Origin, origin};
 use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
-use crate::mail::intent::invalid;
-use crate::mail::message::fields;
-use crate::mail::problem::Pointer;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
@@ -97,15 +94,7 @@ pub(super) async fn update<W: World>(
     id: &str,
 ) -> Result<Response, Failure> {
     let now = world.clock().now();
-    let body: Value = request.json_body()?;
-    let at = body
-        .get("scheduled_at")
-        .ok_or(fields::REQUIRED)
-        .and_then(|at| time_of(at, now))
-        .map_err(|fault| {
-            let error = fault.at(&Pointer::default().field("scheduled_at"));
-            Response::refused(&invalid(vec![in_resends_names(error)]))
-        })?;
+    let at = new_time_of(&request.json_body()?, now).map_err(|problem| Response::refused(&problem))?;
     require_own(world, names, id).await?;
     if !emails::reschedule(world.database(), names, id, at, now).await? {
         return Ok(Response::problem(

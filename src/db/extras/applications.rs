@@ -14,6 +14,11 @@ const NOT_AS_SEEN: Guard = Guard("application_not_as_seen");
 
 /// What can be decided. The words are those of the column, and of the mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename_all = "snake_case", description = "")
+)]
 pub enum Decision {
     /// There is a place.
     Accepted,

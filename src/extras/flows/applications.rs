@@ -9,15 +9,16 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Done, OwedMail, checked, intents_of, mails_of, record_form, text};
+use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds};
+use super::{Done, OwedMail, intents_of, mails_of, record_form, text};
 use crate::config::Config;
 use crate::db::extras::applications::{Application, Decided, Decision, application, decide};
 use crate::db::extras::forms::{Fact, Submission};
 use crate::db::publish::Reservation;
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
-use crate::mail::message::fields::{self, Fields};
-use crate::mail::problem::{Fault, Pointer, Problems};
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::{Fault, Problems};
 use crate::mail::status::Status;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
 use crate::ports::database::DatabaseError;
@@ -31,23 +32,41 @@ const FAMILY: &str = "application_decision";
 /// How often a decision reads the application again after a concurrent change.
 const LOOKS_MAX: u32 = 3;
 
+flow_request! {
+    /// Somebody applies for a programme.
+    #[schemars(example = json!({ "id": "application-0001", "name": "Ada", "email": "ada@example.org", "programme": "Tea" }))]
+    struct ApplicationRequest {
+        ..form: Form,
+        programme: Name,
+        message: Option<Message>,
+    }
+
+    /// A decision about an application.
+    #[schemars(example = json!({ "decision": "accepted" }))]
+    struct DecisionRequest {
+        decision: Verdict,
+        // The decision's value would not do: the same value may have been set again since, and a repeated request would then
+        // replace a decision that it never saw.
+        /// To take a decision back: the id of its mail.
+        replaces: Option<MailId>,
+        message: Option<Message>,
+        next_step_url: Option<Link>,
+    }
+}
+
+kinds! {
+    Verdict(Decision) -> Decision = |member, problems| member.required(problems, decision);
+    MailId(String) -> String = |member, problems| member.required(problems, text::id);
+}
+
 /// Records an application. It owes no mail until it is decided.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
-    let mut problems = Problems::default();
-    let known = |name: &str| matches!(name, "id" | "email" | "name" | "programme" | "message");
-    let read = Fields::open(form, &Pointer::default(), known, &mut problems).and_then(|fields| {
-        let id = fields.required("id", &mut problems, text::id);
-        let name = fields.required("name", &mut problems, text::name);
-        let email = fields.required_address("email", &mut problems);
-        let programme = fields.required("programme", &mut problems, text::name);
-        let message = text::filled(&fields, "message", &mut problems, text::message);
-        Some((id?, name?, email?, programme?, message))
-    });
-    let (id, name, email, programme, message) = checked(read, problems)?;
+    let request = ApplicationRequest::parse(form)?;
+    let (Form { id, name, email, .. }, programme, message) = (request.form, request.programme, request.message);
     let fields = json!({
         "name": text::compared(&name),
         "email": email.email,
@@ -67,16 +86,6 @@ pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result
         message: message.as_deref(),
     };
     record_form(world, config, &submission, &fact, &[], now).await
-}
-
-/// The body of a request to decide.
-struct DecisionRequest {
-    decision: Decision,
-    /// The id of the mail of the decision to replace. The decision's value would not do: the same value may have been set again
-    /// since, and a repeated request would then replace a decision that it never saw.
-    replaces: Option<String>,
-    message: Option<String>,
-    next_step: Option<String>,
 }
 
 /// The result of a request to decide.
@@ -108,7 +117,7 @@ pub async fn decide_application<W: World>(
     id: &str,
     request: &Value,
 ) -> Result<Outcome, IntakeError> {
-    let request = read_request(request)?;
+    let request = DecisionRequest::parse(request)?;
     for _ in 0..LOOKS_MAX {
         let Some(seen) = application(world.database(), id).await.map_err(IntakeError::Database)? else {
             return Ok(Outcome::Unknown);
@@ -151,24 +160,6 @@ fn stands(decision: Decision, (id, seq, status): (String, i64, Status)) -> Outco
     }
 }
 
-fn read_request(request: &Value) -> Result<DecisionRequest, IntakeError> {
-    let mut problems = Problems::default();
-    let known = |name: &str| matches!(name, "decision" | "replaces" | "message" | "nextStepUrl");
-    let read = Fields::open(request, &Pointer::default(), known, &mut problems).and_then(|fields| {
-        let taken = fields.required("decision", &mut problems, decision);
-        let replaces = text::filled(&fields, "replaces", &mut problems, text::id);
-        let message = text::filled(&fields, "message", &mut problems, text::message);
-        let next_step = text::filled(&fields, "nextStepUrl", &mut problems, text::link);
-        Some(DecisionRequest {
-            decision: taken?,
-            replaces,
-            message,
-            next_step,
-        })
-    });
-    checked(read, problems)
-}
-
 fn decision(value: &Value) -> Result<Decision, Fault> {
     Decision::of(fields::text(value)?).ok_or(DECISION_INVALID)
 }
@@ -185,7 +176,7 @@ async fn decide_once<W: World>(
     data.insert("applicantName".to_owned(), json!(seen.name));
     data.insert("programme".to_owned(), json!(seen.programme));
     data.insert("decision".to_owned(), json!(request.decision.as_str()));
-    for (name, text) in [("message", &request.message), ("nextStepUrl", &request.next_step)] {
+    for (name, text) in [("message", &request.message), ("nextStepUrl", &request.next_step_url)] {
         if let Some(text) = text {
             data.insert(name.to_owned(), json!(text));
         }

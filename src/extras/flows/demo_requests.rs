@@ -2,18 +2,30 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Done, checked, intents_of, record_form, text};
+use super::request::{Form, Kind, Line, Message, flow_request};
+use super::{Done, intents_of, record_form, text};
 use crate::config::Config;
 use crate::db::extras::forms::{Fact, Submission};
 use crate::mail::id::request_id;
 use crate::mail::message::address::Address;
-use crate::mail::message::fields::Fields;
-use crate::mail::problem::{Pointer, Problems};
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::Problems;
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Clock as _, World};
 
 /// When the team writes back, as the mail to the form user says.
 const REPLY_WITHIN: &str = "one working day";
+
+flow_request! {
+    /// Somebody asks for a demo.
+    #[schemars(example = json!({ "id": "demo-0001", "name": "Ada", "email": "ada@example.org" }))]
+    struct DemoRequest {
+        ..form: Form,
+        organisation: Option<Line>,
+        phone: Option<Line>,
+        message: Option<Message>,
+    }
+}
 
 /// Records a demo request. The form user's mail repeats only their name, because the address may belong to somebody who never saw the form.
 ///
@@ -21,25 +33,15 @@ const REPLY_WITHIN: &str = "one working day";
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
-    let mut problems = Problems::default();
-    let known = |name: &str| matches!(name, "id" | "email" | "name" | "organisation" | "phone" | "message");
-    let read = Fields::open(form, &Pointer::default(), known, &mut problems).and_then(|fields| {
-        let id = fields.required("id", &mut problems, text::id);
-        let name = fields.required("name", &mut problems, text::name);
-        let email = fields.required_address("email", &mut problems);
-        let organisation = text::filled(&fields, "organisation", &mut problems, text::line);
-        let phone = text::filled(&fields, "phone", &mut problems, text::line);
-        let message = text::filled(&fields, "message", &mut problems, text::message);
-        Some((id?, name?, email?, organisation, phone, message))
-    });
-    let (id, name, email, organisation, phone, message) = checked(read, problems)?;
+    let request = DemoRequest::parse(form)?;
+    let Form { id, name, email, .. } = request.form;
     let values = |line: fn(&str) -> String| {
         let texts = [
             ("name", Some(line(&name))),
             ("email", Some(email.email.clone())),
-            ("organisation", organisation.as_deref().map(line)),
-            ("phone", phone.as_deref().map(line)),
-            ("message", message.clone()),
+            ("organisation", request.organisation.as_deref().map(line)),
+            ("phone", request.phone.as_deref().map(line)),
+            ("message", request.message.clone()),
         ];
         let mut values = Map::new();
         values.extend(
@@ -74,8 +76,8 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
         request: &request_id(world.random()),
     };
     let fact = Fact::Lead {
-        organisation: organisation.as_deref(),
-        phone: phone.as_deref(),
+        organisation: request.organisation.as_deref(),
+        phone: request.phone.as_deref(),
     };
     let mut intents = intents_of(world, config, &drafts)?;
     if let Some(to_team) = intents.last_mut() {

@@ -3,15 +3,17 @@
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
-use super::{checked, intents_of, mails_of, text};
+use super::request::{Id, Kind, Line, Message, flow_request, kinds};
+use super::{intents_of, mails_of, text};
 use crate::config::{Config, Owners};
 use crate::db::extras::invitations::{Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::NewIntent;
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, RefusalCode};
-use crate::mail::intent::Intent;
-use crate::mail::message::fields::Fields;
-use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
+use crate::mail::intent::{self, Intent};
+use crate::mail::message::address::Address;
+use crate::mail::message::fields::{self, Member};
+use crate::mail::problem::{Fault, FieldError, Problems};
 use crate::mail::proof::keys::invitation_id;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
@@ -33,7 +35,7 @@ const PLACE: &str = "{invitation}";
 /// A stand-in as long as an invitation's id, used while the link is checked.
 const SAMPLE_ID: &str = "00000000000000000000000000000000";
 /// How often one person may be reminded of one invitation.
-pub(super) const REVISION_MAX: u64 = 100;
+const REVISION_MAX: u32 = 100;
 
 /// What became of one colleague.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -76,15 +78,34 @@ pub struct Done {
     pub to_publish: Vec<Reservation>,
 }
 
-/// The parts of a request that all its colleagues share.
-struct InvitationRequest {
-    programme_id: String,
-    programme: String,
-    inviter: String,
-    accept_url: String,
-    note: Option<String>,
-    expires_on: Option<String>,
-    revision: u32,
+flow_request! {
+    /// Colleagues who are invited to one programme.
+    #[schemars(example = json!({
+        "programmeId": "programme-0001", "programme": "Tea", "inviterName": "Ada",
+        "acceptUrl": "https://example.org/invitations/{invitation}", "colleagues": ["bo@example.org"],
+    }))]
+    struct InvitationsRequest {
+        programme_id: Id,
+        programme: Line,
+        inviter_name: Line,
+        /// A link in which `{invitation}` becomes the id of each invitation.
+        accept_url: AcceptUrl,
+        note: Option<Message>,
+        expires_on: Option<Line>,
+        /// A higher one reminds those who were invited before.
+        revision: Option<Reminder>,
+        /// An invalid address is refused in the answer, and holds back no other.
+        colleagues: Colleagues,
+    }
+}
+
+kinds! {
+    AcceptUrl(String) -> String = |member, problems| member.required(problems, accept_url);
+    #[schemars(range(max = REVISION_MAX))]
+    Reminder(u32) -> u32 = |member, problems| member.required(problems, reminder), BLANK_IS_ABSENT = false;
+    #[schemars(length(min = 1, max = COLLEAGUES_MAX))]
+    Colleagues(Vec<Address>) -> Vec<Result<Address, FieldError>> =
+        |member, problems| Some(member.entries(COLLEAGUES_MAX, COLLEAGUES_EXPECTED, problems).map(address).collect());
 }
 
 /// A colleague who can be invited.
@@ -105,7 +126,7 @@ impl Rows {
     fn of<W: World>(
         world: &W,
         config: &Config,
-        request: &InvitationRequest,
+        request: &InvitationsRequest,
         colleagues: &[Colleague],
         now: Millis,
     ) -> Result<Self, IntakeError> {
@@ -132,15 +153,18 @@ impl Rows {
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
-    let mut problems = Problems::default();
-    let read = read(request, &mut problems);
-    let (request, list) = checked(read, problems)?;
+    let request = InvitationsRequest::parse(request)?;
     let own_id = Owners::of_caller(config).key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
     // For each entry, the colleague's position and whether it is their first mention, or the error.
-    let mut named = Vec::with_capacity(list.len());
-    for (index, entry) in list.iter().enumerate() {
-        named.push(colleague(config, &own_id, index, entry).map(|found| {
+    let mut named = Vec::with_capacity(request.colleagues.len());
+    for entry in &request.colleagues {
+        named.push(entry.clone().map(|address| {
+            let found = Colleague {
+                invitation_id: invitation_id(&config.recipient_secret, &own_id, &address),
+                email: address.email,
+                name: address.name,
+            };
             let known = colleagues
                 .iter()
                 .position(|other| other.invitation_id == found.invitation_id);
@@ -157,7 +181,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
         id: &request.programme_id,
         own_id: &own_id,
         name: &request.programme,
-        inviter: &request.inviter,
+        inviter: &request.inviter_name,
     };
     let database = world.database();
     let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
@@ -210,88 +234,37 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     Ok(Done { items, to_publish })
 }
 
-fn read<'a>(request: &'a Value, problems: &mut Problems) -> Option<(InvitationRequest, &'a [Value])> {
-    let known = |name: &str| {
-        matches!(
-            name,
-            "programmeId"
-                | "programme"
-                | "inviterName"
-                | "acceptUrl"
-                | "note"
-                | "expiresOn"
-                | "revision"
-                | "colleagues"
-        )
-    };
-    let fields = Fields::open(request, &Pointer::default(), known, problems)?;
-    let programme_id = fields.required("programmeId", problems, text::id);
-    let programme = fields.required("programme", problems, text::line);
-    let inviter = fields.required("inviterName", problems, text::line);
-    let accept_url = fields.required("acceptUrl", problems, |value| {
-        let url = crate::mail::message::fields::text(value)?;
-        if !url.contains(PLACE) {
-            return Err(PLACE_MISSING);
-        }
-        // The link is checked at the length that it will have in the mail.
-        text::link(&url.replace(PLACE, SAMPLE_ID).into()).map(|_| url.to_owned())
-    });
-    let note = text::filled(&fields, "note", problems, text::message);
-    let expires_on = text::filled(&fields, "expiresOn", problems, text::line);
-    let revision = fields.optional("revision", problems, |value| {
-        let number = value.as_u64().filter(|number| *number <= REVISION_MAX);
-        number
-            .and_then(|number| u32::try_from(number).ok())
-            .ok_or(REVISION_INVALID)
-    });
-    let list = fields.required("colleagues", problems, |value| match value.as_array() {
-        Some(list) if (1..=COLLEAGUES_MAX).contains(&list.len()) => Ok(list.as_slice()),
-        _ => Err(COLLEAGUES_EXPECTED),
-    });
-    Some((
-        InvitationRequest {
-            programme_id: programme_id?,
-            programme: programme?,
-            inviter: inviter?,
-            accept_url: accept_url?,
-            note,
-            expires_on,
-            revision: revision.unwrap_or(0),
-        },
-        list?,
-    ))
+fn accept_url(value: &Value) -> Result<String, Fault> {
+    let url = fields::text(value)?;
+    if !url.contains(PLACE) {
+        return Err(PLACE_MISSING);
+    }
+    // The link is checked at the length that it will have in the mail.
+    text::link(&url.replace(PLACE, SAMPLE_ID).into()).map(|_| url.to_owned())
+}
+
+fn reminder(value: &Value) -> Result<u32, Fault> {
+    let revision = intent::revision(value).ok();
+    revision
+        .filter(|number| *number <= REVISION_MAX)
+        .ok_or(REVISION_INVALID)
 }
 
 /// One entry of the list, or the first thing that is wrong with it.
-fn colleague(config: &Config, programme_id: &str, index: usize, entry: &Value) -> Result<Colleague, FieldError> {
-    // The entry is wrapped in an object, so that it is parsed like every other address.
-    let holder = json!({ "colleagues": entry });
+fn address(entry: Member<'_>) -> Result<Address, FieldError> {
     let mut problems = Problems::default();
-    let address = Fields::open(&holder, &Pointer::default(), |_| true, &mut problems)
-        .and_then(|fields| fields.required_address("colleagues", &mut problems));
-    let wrong = problems.into_result(RefusalCode::FormInvalid).err();
-    match (address, wrong.and_then(|problem| problem.errors.into_iter().next())) {
-        (Some(address), None) => Ok(Colleague {
-            invitation_id: invitation_id(&config.recipient_secret, programme_id, &address),
-            email: address.email,
-            name: address.name,
-        }),
-        (_, error) => {
-            let place = Pointer::default().field("colleagues").index(index);
-            Err(error.map_or_else(
-                || COLLEAGUES_EXPECTED.at(&place),
-                |error| FieldError {
-                    path: error.path.replacen("/colleagues", place.as_str(), 1),
-                    ..error
-                },
-            ))
-        }
-    }
+    let address = entry.address(&mut problems);
+    problems
+        .into_value(address, RefusalCode::FormInvalid)
+        .map_err(|problem| {
+            let first = problem.errors.into_iter().next();
+            first.unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.place))
+        })
 }
 
-fn draft(request: &InvitationRequest, colleague: &Colleague) -> Value {
+fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
     let mut data = Map::new();
-    data.insert("inviterName".to_owned(), json!(request.inviter));
+    data.insert("inviterName".to_owned(), json!(request.inviter_name));
     data.insert("programme".to_owned(), json!(request.programme));
     data.insert(
         "acceptUrl".to_owned(),
@@ -309,7 +282,7 @@ fn draft(request: &InvitationRequest, colleague: &Colleague) -> Value {
     json!({
         "family": "invitation",
         "key": { "invitationId": colleague.invitation_id },
-        "revision": request.revision,
+        "revision": request.revision.unwrap_or(0),
         "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
         "data": data,
     })

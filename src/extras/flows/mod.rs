@@ -17,8 +17,7 @@ pub mod invitations;
 mod links;
 pub mod pledges;
 pub mod renewals;
-#[cfg(feature = "schemas")]
-pub(crate) mod schema;
+pub(crate) mod request;
 mod text;
 
 use serde::Serialize;
@@ -29,8 +28,8 @@ use crate::db::extras::forms::{Fact, Submission, Submitted, is_recorded, submit}
 use crate::db::intake::record::{NewIntent, RecordedIntent};
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
-use crate::mail::intent::{Intent, IntentRequest, joined};
-use crate::mail::problem::{Problem, Problems};
+use crate::mail::intent::{Intent, joined, parse_intent};
+use crate::mail::problem::Problem;
 use crate::mail::proof::keys::business_keys;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{AcceptedIntent, Families, IntakeError, build_answer, new_intents};
@@ -65,19 +64,12 @@ fn refused(problem: Problem) -> IntakeError {
     IntakeError::Request(problem)
 }
 
-/// Returns the parsed value, or all errors.
-fn checked<T>(read: Option<T>, problems: Problems) -> Result<T, IntakeError> {
-    problems.into_result(RefusalCode::FormInvalid).map_err(refused)?;
-    // Every missing value has added an error, so `read` is set here.
-    read.ok_or_else(|| refused(Problem::new(RefusalCode::FormInvalid)))
-}
-
 /// Intents that the program itself writes; they pass the same checks as a caller's.
 fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, IntakeError> {
     let families = Families::of(world, config);
     drafts
         .iter()
-        .map(|draft| IntentRequest::new(draft).into_intent(&families).map_err(refused))
+        .map(|draft| parse_intent(draft, &families).map_err(refused))
         .collect()
 }
 

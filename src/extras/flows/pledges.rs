@@ -2,14 +2,15 @@
 
 use serde_json::{Value, json};
 
-use super::{Done, checked, intents_of, record_form, text};
+use super::request::{Form, Kind, Name, flow_request, kinds};
+use super::{Done, intents_of, record_form, text};
 use crate::config::Config;
 use crate::db::extras::forms::{Fact, Submission};
 use crate::mail::codes::FieldCode;
 use crate::mail::id::request_id;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, Member};
 use crate::mail::money;
-use crate::mail::problem::{Fault, FieldError, Pointer, Problems};
+use crate::mail::problem::{Fault, FieldError, Problems};
 use crate::pipeline::intake::IntakeError;
 use crate::ports::{Clock as _, World};
 
@@ -31,41 +32,39 @@ const CURRENCY_INVALID: Fault = Fault::new(
     "Send a currency as three capital letters, such as EUR.",
 );
 
+flow_request! {
+    /// Somebody pledges money.
+    #[schemars(example = json!({
+        "id": "pledge-0001", "name": "Ada", "email": "ada@example.org", "amount": "49.90", "currency": "EUR", "beneficiary": "The library",
+    }))]
+    struct PledgeRequest {
+        ..form: Form,
+        /// As it was typed, such as `50` or `1.250,50`.
+        amount: ClearAmount,
+        /// Three capital letters.
+        currency: Currency,
+        beneficiary: Name,
+    }
+}
+
+kinds! {
+    ClearAmount(String) -> String = clear_amount;
+    Currency(String) -> String = |member, problems| member.required(problems, currency);
+}
+
 /// Records a pledge and owes its receipt.
 ///
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
-    let mut problems = Problems::default();
-    let known = |name: &str| matches!(name, "id" | "email" | "name" | "amount" | "currency" | "beneficiary");
-    let read = Fields::open(form, &Pointer::default(), known, &mut problems).and_then(|fields| {
-        let id = fields.required("id", &mut problems, text::id);
-        let name = fields.required("name", &mut problems, text::name);
-        let email = fields.required_address("email", &mut problems);
-        let amount = fields.required("amount", &mut problems, |value| {
-            let text = fields::text(value).map_err(|_| AMOUNT_INVALID)?;
-            amount(text).ok_or(AMOUNT_INVALID)
-        });
-        let amount = amount.and_then(|amount| match amount {
-            Amount::Clear(amount) => Some(amount),
-            Amount::Ambiguous(readings) => {
-                let detail = format!(
-                    "Write {} or {}: what was sent can be read as both.",
-                    readings[0], readings[1]
-                );
-                problems.add(FieldError {
-                    detail: detail.into(),
-                    ..AMOUNT_AMBIGUOUS.at(&fields.place("amount"))
-                });
-                None
-            }
-        });
-        let currency = fields.required("currency", &mut problems, currency);
-        let beneficiary = fields.required("beneficiary", &mut problems, text::name);
-        Some((id?, name?, email?, amount?, currency?, beneficiary?))
-    });
-    let (id, name, email, amount, currency, beneficiary) = checked(read, problems)?;
+    let PledgeRequest {
+        form,
+        amount,
+        currency,
+        beneficiary,
+    } = PledgeRequest::parse(form)?;
+    let Form { id, name, email, .. } = form;
     let fields = json!({
         "name": text::compared(&name),
         "email": email.email,
@@ -102,6 +101,19 @@ pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Resul
     };
     let intents = intents_of(world, config, &[draft])?;
     record_form(world, config, &submission, &fact, &intents, now).await
+}
+
+fn clear_amount(member: &Member<'_>, problems: &mut Problems) -> Option<String> {
+    match member.required(problems, |value| value.as_str().and_then(amount).ok_or(AMOUNT_INVALID))? {
+        Amount::Clear(amount) => Some(amount),
+        Amount::Ambiguous([one, other]) => {
+            problems.add(FieldError {
+                detail: format!("Write {one} or {other}: what was sent can be read as both.").into(),
+                ..AMOUNT_AMBIGUOUS.at(&member.place)
+            });
+            None
+        }
+    }
 }
 
 /// An amount as somebody wrote it.

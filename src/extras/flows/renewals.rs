@@ -2,14 +2,16 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{checked, intents_of, text};
+use super::request::{Kind, Line, Link, Person, flow_request, kinds};
+use super::{intents_of, text};
 use crate::config::{Config, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
-use crate::mail::intent::Intent;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::intent::{Intent, revision};
+use crate::mail::message::address::Address;
+use crate::mail::message::fields::{self, Member};
 use crate::mail::message::letter::Body;
-use crate::mail::problem::{Fault, Pointer, Problem, Problems};
+use crate::mail::problem::{Fault, Problem, Problems};
 use crate::mail::proof::keys::{business_keys, facts_for};
 use crate::mail::time::{Millis, written_offset_ms};
 use crate::pipeline::intake::{Accepted, IntakeError, record_parsed};
@@ -30,7 +32,51 @@ const RENEWS_ON: &str = "renewsOn";
 const REVISIONS_BELOW_MAX: u32 = 16;
 
 const NOTICES_EXPECTED: Fault = Fault::new(FieldCode::NoticesExpected, "Send a list of 1 to 100 notices.");
-const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
+
+flow_request! {
+    /// Renewal notices that are recorded together, all or none.
+    #[schemars(example = json!({ "notices": [{
+        "subscriptionId": "sub-1", "periodStart": "2099-01-31", "email": "ada@example.org", "name": "Ada",
+        "chargeAt": "2099-01-31T09:00:00Z", "plan": "Tea", "amount": "EUR 12", "manageUrl": "https://example.org/account",
+    }] }))]
+    struct NoticesRequest {
+        notices: Notices,
+    }
+
+    /// The notice of one charge.
+    struct Notice {
+        subscription_id: Line,
+        period_start: Line,
+        /// Tells several notices of one period apart.
+        kind: Option<Line>,
+        /// A higher one corrects the notice.
+        revision: Option<Revision>,
+        email: Address,
+        name: Person,
+        charge_at: WrittenTime,
+        /// The recipient's zone, by its IANA name.
+        time_zone: Option<Line>,
+        plan: Line,
+        amount: Line,
+        manage_url: Link,
+        cancel_url: Option<Link>,
+        cancel_by: Option<Line>,
+        payment_method: Option<Line>,
+    }
+}
+
+kinds! {
+    #[schemars(length(min = 1, max = NOTICES_MAX))]
+    Notices(Vec<Notice>) -> Vec<Notice> = |member, problems| {
+        let entries = member.entries(NOTICES_MAX, NOTICES_EXPECTED, problems);
+        Some(entries.filter_map(|entry| Notice::check(&entry, problems)).collect())
+    };
+    #[schemars(range(max = u32::MAX))]
+    Revision(u32) -> u32 = |member, problems| member.required(problems, revision), BLANK_IS_ABSENT = false;
+    #[schemars(extend("format" = "date-time"))]
+    WrittenTime(String) -> (Millis, String) =
+        |member, problems| member.required(problems, |value| Ok((fields::time(value)?, fields::text(value)?.to_owned())));
+}
 
 /// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request, because a
 /// correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
@@ -38,29 +84,18 @@ const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a w
 /// # Errors
 /// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
-    let mut problems = Problems::default();
-    let mut drafts = Vec::new();
-    let root = Pointer::default();
-    if let Some(fields) = Fields::open(request, &root, |name| name == "notices", &mut problems) {
-        let list = fields.required("notices", &mut problems, |value| match value.as_array() {
-            Some(list) if (1..=NOTICES_MAX).contains(&list.len()) => Ok(list),
-            _ => Err(NOTICES_EXPECTED),
-        });
-        for (index, notice) in list.into_iter().flatten().enumerate() {
-            let place = fields.place("notices").index(index);
-            drafts.extend(draft(world.zones(), notice, &place, &mut problems));
-        }
-    }
-    let drafts = checked((!drafts.is_empty()).then_some(drafts), problems)?;
-    let mut intents = Vec::with_capacity(drafts.len());
-    for (index, (draft, day)) in drafts.iter().enumerate() {
-        let read = intents_of(world, config, core::slice::from_ref(draft));
+    let NoticesRequest { notices } = NoticesRequest::parse(request)?;
+    let mut intents = Vec::with_capacity(notices.len());
+    for (index, notice) in notices.iter().enumerate() {
+        let (at, written) = &notice.charge_at;
+        let day = text::day(on_their_clock(world.zones(), notice.time_zone.as_deref(), written, *at));
+        let read = intents_of(world, config, &[draft(notice)]);
         let read = read.map_err(|error| named(error, Some(index)))?;
         for mut intent in read {
             intent.refusal = intent
                 .refusal
                 .map(|problem| with_paths_of_notices(problem, Some(index)));
-            intents.push(on_day(intent, day));
+            intents.push(on_day(intent, &day));
         }
     }
     record_parsed(world, config, &intents, &revision_keys(config, &intents))
@@ -164,80 +199,36 @@ fn on_their_clock(zones: &impl Zones, zone: Option<&str>, written: &str, at: Mil
     ahead_ms.and_then(|ms| at.shifted(ms)).unwrap_or(at)
 }
 
-/// Builds the intent of a notice, and the local day that it names.
-fn draft(zones: &impl Zones, notice: &Value, place: &Pointer, problems: &mut Problems) -> Option<(Value, String)> {
-    let known = |name: &str| {
-        matches!(
-            name,
-            "subscriptionId"
-                | "periodStart"
-                | "kind"
-                | "revision"
-                | "email"
-                | "name"
-                | "chargeAt"
-                | "timeZone"
-                | "plan"
-                | "amount"
-                | "manageUrl"
-                | "cancelBy"
-                | "paymentMethod"
-                | "cancelUrl"
-        )
-    };
-    let fields = Fields::open(notice, place, known, problems)?;
-    let subscription = fields.required("subscriptionId", problems, text::line);
-    let period = fields.required("periodStart", problems, text::line);
-    let kind = text::filled(&fields, "kind", problems, text::line);
-    let revision = fields.optional("revision", problems, |value| {
-        let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
-        number.ok_or(REVISION_INVALID)
-    });
-    let email = fields.required_address("email", problems);
-    let name = fields.required("name", problems, text::person);
-    let charge_at = fields.required("chargeAt", problems, |value| {
-        Ok((fields::time(value)?, fields::text(value)?))
-    });
-    let zone = text::filled(&fields, "timeZone", problems, text::line);
-    let plan = fields.required("plan", problems, text::line);
-    let amount = fields.required("amount", problems, text::line);
-    let manage_url = fields.required("manageUrl", problems, text::link);
-    let cancel_url = text::filled(&fields, "cancelUrl", problems, text::link);
-    let cancel_by = text::filled(&fields, "cancelBy", problems, text::line);
-    let method = text::filled(&fields, "paymentMethod", problems, text::line);
-    let ((charge_at, written), email, name) = (charge_at?, email?, name?);
+/// Builds the intent of a notice.
+fn draft(notice: &Notice) -> Value {
+    let (charge_at, _) = notice.charge_at;
     let mut data = Map::new();
-    data.insert("customerName".to_owned(), json!(name));
-    data.insert("plan".to_owned(), json!(plan?));
-    data.insert("amount".to_owned(), json!(amount?));
+    data.insert("customerName".to_owned(), json!(notice.name));
+    data.insert("plan".to_owned(), json!(notice.plan));
+    data.insert("amount".to_owned(), json!(notice.amount));
     data.insert(RENEWS_ON.to_owned(), json!(text::day(charge_at)));
-    data.insert("manageUrl".to_owned(), json!(manage_url?));
-    for (name, text) in [("cancelBy", cancel_by), ("paymentMethod", method)] {
+    data.insert("manageUrl".to_owned(), json!(notice.manage_url));
+    for (name, text) in [
+        ("cancelBy", &notice.cancel_by),
+        ("paymentMethod", &notice.payment_method),
+    ] {
         if let Some(text) = text {
             data.insert(name.to_owned(), json!(text));
         }
     }
-    let mut draft = json!({
+    json!({
         "family": "renewal_notice",
         "key": {
-            "subscriptionId": text::compared(&subscription?),
-            "periodStart": text::compared(&period?),
-            "kind": text::compared(kind.as_deref().unwrap_or(KIND)),
+            "subscriptionId": text::compared(&notice.subscription_id),
+            "periodStart": text::compared(&notice.period_start),
+            "kind": text::compared(notice.kind.as_deref().unwrap_or(KIND)),
         },
-        "revision": revision.unwrap_or(0),
-        "to": { "email": email.email, "name": text::compared(&name) },
+        "revision": notice.revision.unwrap_or(0),
+        "to": { "email": notice.email.email, "name": text::compared(&notice.name) },
         "businessAt": charge_at.to_string(),
+        "timeZone": notice.time_zone,
         "data": data,
-    });
-    let day = text::day(on_their_clock(zones, zone.as_deref(), written, charge_at));
-    if let Value::Object(members) = &mut draft {
         // A signed link that a corrected notice must repeat.
-        if let Some(url) = cancel_url {
-            members.insert("secret".to_owned(), json!({ "cancelUrl": url }));
-        }
-        if let Some(zone) = zone {
-            members.insert("timeZone".to_owned(), json!(zone));
-        }
-    }
-    Some((draft, day))
+        "secret": notice.cancel_url.as_ref().map(|url| json!({ "cancelUrl": url })),
+    })
 }

@@ -5,9 +5,9 @@ use serde_json::Value;
 use super::links::has_link;
 use crate::mail::codes::FieldCode;
 use crate::mail::message::address::{breaks_a_header, check_name};
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields;
 use crate::mail::message::invisible::{is_direction_mark, is_invisible, is_right_to_left, without_needless};
-use crate::mail::problem::{Fault, Problems};
+use crate::mail::problem::Fault;
 use crate::mail::time::Millis;
 use crate::render::filters::link_to;
 
@@ -138,20 +138,6 @@ pub(super) fn id(value: &Value) -> Result<String, Fault> {
 /// A web address that a mail may link to.
 pub(super) fn link(value: &Value) -> Result<String, Fault> {
     link_to(fields::text(value)?).map(String::from).ok_or(LINK_INVALID)
-}
-
-/// Checks an optional field. A blank value, as forms send it, counts as absent.
-pub(super) fn filled<T>(
-    fields: &Fields<'_>,
-    name: &str,
-    problems: &mut Problems,
-    check: impl FnOnce(&Value) -> Result<T, Fault>,
-) -> Option<T> {
-    match fields.get(name) {
-        Some(Value::String(text)) if text.trim().is_empty() => None,
-        Some(Value::Null) | None => None,
-        Some(_) => fields.optional(name, problems, check),
-    }
 }
 
 /// Formats the date of an instant for a mail: `17 December 2026`.

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use super::IntentRequest;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::head::Head;
 use crate::mail::message::letter::Letter;
@@ -32,12 +33,6 @@ pub struct FamilyShape {
     pub has_unsubscribe_link: bool,
     /// Whether the caller's token may not use it.
     pub is_forbidden: bool,
-}
-
-impl FamilyShape {
-    pub(super) fn key_fields(&self) -> &[String] {
-        &self.key_fields
-    }
 }
 
 /// Finds families by name.
@@ -74,10 +69,10 @@ pub(super) struct AnySettings(FamilyShape);
 
 impl AnySettings {
     /// `None` if the intent names nothing that a family could be called.
-    pub(super) fn of(intent: &Value, families: &dyn FamilyLookup) -> Option<Self> {
-        let name = intent.get("family")?.as_str()?;
+    pub(super) fn of(intent: &IntentRequest<'_>, families: &dyn FamilyLookup) -> Option<Self> {
+        let name = intent.fact.family.get()?.as_str()?;
         let is_legal = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
-        let sent = intent.get("key").and_then(Value::as_object);
+        let sent = intent.fact.identity.key.get().and_then(Value::as_object);
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
         let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
         if let Some(family) = families.shape(name) {
@@ -87,7 +82,7 @@ impl AnySettings {
             Self(FamilyShape {
                 name: name.to_owned(),
                 key_fields,
-                has_template: intent.get("data").is_some_and(Value::is_object),
+                has_template: intent.data.get().is_some_and(Value::is_object),
                 attachments: true,
                 ..FamilyShape::default()
             })

@@ -8,25 +8,25 @@ use serde_json::Value;
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::json::{self, ReadError};
 use crate::mail::message::attachment::{self, Attachment, REQUEST_DATABASE_BYTES_MAX, Upload, total_bytes};
-use crate::mail::message::fields::Fields;
+use crate::mail::message::fields::{Member, request};
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::problem::{FIELD_ERRORS_MAX, Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::identity::Identity;
 use crate::mail::time::Millis;
 
 mod families;
-mod replay;
+pub(crate) mod replay;
 mod request;
 mod schedule;
-#[cfg(feature = "schemas")]
-pub(crate) mod schema;
 mod send;
 mod tags;
 
 pub use families::{FamilyLookup, FamilyShape};
 pub use replay::{BATCH_CHARS_MAX, Fact, REPLAY_INTENTS_MAX, ReplayMode, ReplayRequest, Replayed, parse_replay};
-pub use request::IntentRequest;
+pub(crate) use request::{Checks, FactRequest, IntentRequest, revision};
+pub(crate) use schedule::ScheduleRequest;
 pub use schedule::{DELAY_MS_MAX, Window};
+pub(crate) use send::SendRequest;
 pub use send::{SECRET_BYTES_MAX, SECRET_NAME_BYTES_MAX, SECRETS_MAX, SEND_ID_BYTES_MAX};
 
 /// Bytes of a request without its files (4 MiB): 100 usual letters fit with room to spare, and a Worker has 128 MB for everything.
@@ -37,6 +37,23 @@ pub const INTENTS_MAX: usize = 100;
 
 const JSON_INVALID: Fault = Fault::new(FieldCode::JsonInvalid, "Send one JSON document in UTF-8.");
 const LIST_EXPECTED: Fault = Fault::new(FieldCode::IntentsExpected, "Send a list of 1 to 100 intents.");
+
+request! {
+    /// Intents that are recorded together, all or none.
+    #[schemars(example = serde_json::json!({ "intents": [example()] }))]
+    struct IntentsRequest<'a> {
+        #[schemars(length(min = 1, max = INTENTS_MAX))]
+        intents: Vec<IntentRequest<'static>>,
+    }
+}
+
+#[cfg(feature = "schemas")]
+fn example() -> Value {
+    serde_json::json!({
+        "family": "notice", "idempotencyKey": "order-1042-shipped", "to": "ada@example.org",
+        "content": { "subject": "Your order is on its way", "text": "It arrives on Monday." },
+    })
+}
 
 /// The obligation to send one mail, checked and normalised. Its `Debug` shows no personal data.
 #[derive(Clone, PartialEq, Eq)]
@@ -93,13 +110,22 @@ impl fmt::Debug for Intent {
 /// # Errors
 /// [`Problem`]: 413 `body_too_large`, 403 `not_allowed`, 400 `json_invalid`, 422 `intents_invalid` with the fields.
 pub fn parse_intents(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<Vec<Intent>, Problem> {
-    let root = Pointer::default();
     let document = read_document(body, BODY_BYTES_MAX)?;
-    let mut problems = Problems::default();
-    let mut intents = check_list(&document, &root, uploads, families, &mut problems);
-    problems.into_result(RefusalCode::IntentsInvalid)?;
+    let (root, mut problems) = (Member::<()>::root(&document), Problems::default());
+    let intents = root.open(&mut problems, IntentsRequest::take).map(|request| {
+        let entries = request.intents.entries(INTENTS_MAX, LIST_EXPECTED, &mut problems);
+        each(entries, &mut problems, |entry, problems| {
+            Checks::new(families, uploads).check(entry, problems)
+        })
+    });
+    let mut intents = problems.into_value(intents, RefusalCode::IntentsInvalid)?;
     refuse_too_many_files(&mut intents, families);
     Ok(intents)
+}
+
+/// Checks one intent by itself, such as one that a flow makes; paths start at the intent. It may have a [refusal](Intent::refusal).
+pub fn parse_intent(intent: &Value, families: &dyn FamilyLookup) -> Result<Intent, Problem> {
+    Checks::new(families, &[]).alone(&Member::root(intent))
 }
 
 /// Gives its intents a refusal if a request has more files than one transaction should write, and there is no store for them.
@@ -149,34 +175,14 @@ pub(crate) fn read_document(body: &[u8], bytes_max: usize) -> Result<Value, Prob
     })
 }
 
-fn check_list(
-    document: &Value,
-    root: &Pointer,
-    uploads: &[Upload],
-    families: &dyn FamilyLookup,
+/// Checks the entries of a list until no further error would be kept.
+fn each<E, T>(
+    entries: impl Iterator<Item = E>,
     problems: &mut Problems,
-) -> Vec<Intent> {
-    let Some(fields) = Fields::open(document, root, |name| name == "intents", problems) else {
-        return Vec::new();
-    };
-    let list = fields.required("intents", problems, |value| match value.as_array() {
-        Some(list) if (1..=INTENTS_MAX).contains(&list.len()) => Ok(list),
-        _ => Err(LIST_EXPECTED),
-    });
-    let place = fields.place("intents");
-    let mut intents = Vec::new();
-    for (index, value) in list.into_iter().flatten().enumerate() {
-        if problems.is_full() {
-            break;
-        }
-        let request = IntentRequest {
-            place: place.index(index),
-            uploads,
-            ..IntentRequest::new(value)
-        };
-        intents.extend(request.check(families, problems));
-    }
-    intents
+    check: impl Fn(&E, &mut Problems) -> Option<T>,
+) -> Vec<T> {
+    let checked = entries.map_while(|entry| (!problems.is_full()).then(|| check(&entry, problems)));
+    checked.flatten().collect()
 }
 
 #[cfg(test)]

@@ -2,14 +2,13 @@
 
 use serde_json::Value;
 
-use super::request::{REVISION_INVALID, check_family, is_field};
-use super::{BODY_BYTES_MAX, FamilyLookup, FamilyShape, Intent, IntentRequest, read_document, refuse_too_many_files};
+use super::{BODY_BYTES_MAX, Checks, FamilyLookup, Intent, IntentRequest, each, read_document, refuse_too_many_files};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::message::attachment::Upload;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::recipients::{self, Recipients};
-use crate::mail::problem::{Fault, Pointer, Problem, Problems};
-use crate::mail::proof::identity::{self, Identity};
+use crate::mail::problem::{Fault, Problem, Problems};
+use crate::mail::proof::identity::Identity;
 
 /// Intents in one request of a replay. An operator drives it, and 4 MiB hold this many usual letters.
 pub const REPLAY_INTENTS_MAX: usize = 500;
@@ -28,8 +27,28 @@ const MODE_INVALID: Fault = Fault::new(
 );
 const FLAG_EXPECTED: Fault = Fault::new(FieldCode::FlagExpected, "Send true or false, or leave the field out.");
 
-/// What a replay does with facts that are new.
+request! {
+    /// A backlog that is brought once more.
+    #[schemars(rename = "ReplayRequest", example = serde_json::json!({ "batch": "january", "intents": [super::example()] }))]
+    struct ReplayBody<'a> {
+        /// The replay's name. It names nobody.
+        #[schemars(length(min = 1, max = BATCH_CHARS_MAX), pattern("^[A-Za-z0-9._-]+$"))]
+        batch: String,
+        mode: Option<ReplayMode>,
+        /// Only count what is new.
+        dry_run: Option<bool>,
+        #[schemars(length(min = 1, max = REPLAY_INTENTS_MAX))]
+        intents: Vec<IntentRequest<'static>>,
+    }
+}
+
+/// `send`, the default, owes the new mails; `backfill` records that another system sent them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[cfg_attr(
+    feature = "schemas",
+    derive(schemars::JsonSchema),
+    schemars(rename_all = "snake_case")
+)]
 pub enum ReplayMode {
     /// Records their mails for sending, as the intake does.
     Send,
@@ -87,45 +106,32 @@ pub struct ReplayRequest {
 /// # Errors
 /// As for [`super::parse_intents`].
 pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<ReplayRequest, Problem> {
-    let root = Pointer::default();
     let document = read_document(body, BODY_BYTES_MAX)?;
     let mut problems = Problems::default();
-    let request = check(&document, &root, uploads, families, &mut problems);
-    problems.into_result(RefusalCode::IntentsInvalid)?;
-    let mut request = request.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))?;
+    let request = check(&Member::root(&document), Checks::new(families, uploads), &mut problems);
+    let mut request = problems.into_value(request, RefusalCode::IntentsInvalid)?;
     if let Replayed::Intents(intents) = &mut request.replayed {
         refuse_too_many_files(intents, families);
     }
     Ok(request)
 }
 
-fn check(
-    document: &Value,
-    root: &Pointer,
-    uploads: &[Upload],
-    families: &dyn FamilyLookup,
-    problems: &mut Problems,
-) -> Option<ReplayRequest> {
-    let known = |name: &str| matches!(name, "batch" | "mode" | "dryRun" | "intents");
-    let fields = Fields::open(document, root, known, problems)?;
-    let batch = fields.required("batch", problems, batch);
-    let mode = fields.optional("mode", problems, |value| match fields::text(value)? {
+fn check(root: &Member<'_>, checks: Checks<'_>, problems: &mut Problems) -> Option<ReplayRequest> {
+    let request = root.open(problems, ReplayBody::take)?;
+    let batch = request.batch.required(problems, batch);
+    let mode = request.mode.optional(problems, |value| match fields::text(value)? {
         "send" => Ok(ReplayMode::Send),
         "backfill" => Ok(ReplayMode::Backfill),
         _ => Err(MODE_INVALID),
     });
-    let dry_run = fields.optional("dryRun", problems, |value| value.as_bool().ok_or(FLAG_EXPECTED));
-    let list = fields.required("intents", problems, |value| match value.as_array() {
-        Some(list) if (1..=REPLAY_INTENTS_MAX).contains(&list.len()) => Ok(list),
-        _ => Err(LIST_EXPECTED),
-    });
-    let place = fields.place("intents");
+    let dry_run = request
+        .dry_run
+        .optional(problems, |value| value.as_bool().ok_or(FLAG_EXPECTED));
+    let entries = request.intents.entries(REPLAY_INTENTS_MAX, LIST_EXPECTED, problems);
     let replayed = match mode.unwrap_or(ReplayMode::Send) {
-        ReplayMode::Send => Replayed::Intents(each(list?, &place, problems, |request, problems| {
-            IntentRequest { uploads, ..request }.check(families, problems)
-        })),
-        ReplayMode::Backfill => Replayed::Facts(each(list?, &place, problems, |request, problems| {
-            fact(&request, families, problems)
+        ReplayMode::Send => Replayed::Intents(each(entries, problems, |entry, problems| checks.check(entry, problems))),
+        ReplayMode::Backfill => Replayed::Facts(each(entries, problems, |entry, problems| {
+            fact(entry, checks.families, problems)
         })),
     };
     Some(ReplayRequest {
@@ -147,42 +153,17 @@ pub(crate) fn is_batch(text: &str) -> bool {
     (1..=BATCH_CHARS_MAX).contains(&text.len()) && text.bytes().all(legal)
 }
 
-fn each<'a, T>(
-    list: &'a [Value],
-    place: &Pointer,
-    problems: &mut Problems,
-    check: impl Fn(IntentRequest<'a>, &mut Problems) -> Option<T>,
-) -> Vec<T> {
-    let mut checked = Vec::with_capacity(list.len());
-    for (index, value) in list.iter().enumerate() {
-        if problems.is_full() {
-            break;
-        }
-        let request = IntentRequest {
-            place: place.index(index),
-            ..IntentRequest::new(value)
-        };
-        checked.extend(check(request, problems));
-    }
-    checked
-}
-
 /// Checks an entry of a backfill. Its content is not checked, because it is not stored.
-fn fact(request: &IntentRequest<'_>, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Fact> {
-    let fields = Fields::open(request.value, &request.place, is_field, problems)?;
-    let family = check_family(&fields, families, problems);
-    let identity = identity::check(&fields, family.map(FamilyShape::key_fields), problems);
-    let revision = fields.optional("revision", problems, |value| {
-        let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
-        number.ok_or(REVISION_INVALID)
-    });
-    let recipients = recipients::check(&fields, false, problems);
+fn fact(entry: &Member<'_, IntentRequest<'_>>, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Fact> {
+    let request = entry.open(problems, IntentRequest::take)?;
+    let (family, identity, revision) = request.fact.check(families, problems);
+    let recipients = request.recipients.check(recipients::MANY, problems);
     let family = family?;
     Some(Fact {
         family: family.name.clone(),
         prefix: family.prefix.clone(),
         identity: identity?,
-        revision: revision.unwrap_or(0),
+        revision,
         recipients: recipients?,
     })
 }

@@ -1,25 +1,30 @@
-//! Checks one intent, field by field.
+//! Declares one intent, and checks it field by field.
 
 use serde_json::Value;
 
 use super::families::{AnySettings, FamilyLookup, FamilyShape};
-use super::{Intent, invalid, schedule, send, tags};
+use super::schedule::{self, ScheduleRequest};
+use super::send::{self, SendRequest};
+use super::{Intent, invalid, tags};
 use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::message::attachment::check::{AttachmentRequest, Rules};
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::content::{self, ContentRequest};
+use crate::mail::message::fields::{self, Member, request};
+use crate::mail::message::head::HeadRequest;
 use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
 use crate::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
-use crate::mail::message::{content, head, locale, recipients};
+use crate::mail::message::locale;
+use crate::mail::message::recipients::{self, RecipientsRequest};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;
-use crate::mail::proof::identity;
+use crate::mail::proof::identity::{Identity, IdentityRequest};
 
 const FAMILY_UNKNOWN: Fault = Fault::new(
     FieldCode::FamilyUnknown,
     "Send the name of a family that is configured.",
 );
-pub(super) const REVISION_INVALID: Fault =
-    Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
+const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
 const LOCALE_INVALID: Fault = Fault::new(FieldCode::LocaleInvalid, "Send a language tag such as de or de-AT.");
 const DATA_REQUIRED: Fault = Fault::new(FieldCode::DataRequired, "Add data; this family has a template to fill.");
 const DATA_UNEXPECTED: Fault = Fault::new(FieldCode::DataUnexpected, "Send content; this family has no template.");
@@ -42,56 +47,108 @@ const SENDER_NOT_ALLOWED: Fault = Fault::new(
     "Send from a domain that PRODUCER_RULES gives this token.",
 );
 
-/// One intent as it arrived, unchecked, with its place in the request.
-#[derive(Clone)]
-pub struct IntentRequest<'a> {
-    pub(super) value: &'a Value,
-    pub(super) place: Pointer,
-    pub(super) uploads: &'a [Upload],
-    pub(super) emails_request: Option<&'a str>,
+request! {
+    struct FactRequest<'a> {
+        ..identity: IdentityRequest,
+        /// The kind of mail, as families.toml names it.
+        family: String,
+        /// A higher one is a new mail about the same thing.
+        #[schemars(range(max = u32::MAX))]
+        revision: Option<u32>,
+    }
+
+    /// One mail that is owed. It has either `key` or `idempotencyKey`, and either `data` or `content`.
+    #[schemars(rename = "Intent")]
+    struct IntentRequest<'a> {
+        ..fact: FactRequest,
+        ..recipients: RecipientsRequest,
+        ..head: HeadRequest,
+        ..schedule: ScheduleRequest,
+        ..send: SendRequest,
+        /// Replaces the subject of the family's template.
+        subject: Option<String>,
+        /// What the family's template prints.
+        data: Option<serde_json::Map<String, Value>>,
+        content: Option<ContentRequest<'static>> => ContentRequest<'a>,
+        #[schemars(extend("maxProperties" = crate::mail::message::tags::USER_TAGS_MAX))]
+        tags: Option<std::collections::BTreeMap<String, String>>,
+        #[schemars(length(min = 1, max = attachment::ATTACHMENTS_MAX))]
+        attachments: Option<Vec<AttachmentRequest<'static>>> => Vec<AttachmentRequest<'a>>,
+        /// The recipient's language, such as `de-AT`. It chooses the template's texts and formats.
+        locale: Option<String>,
+    }
 }
 
-impl<'a> IntentRequest<'a> {
-    /// Wraps an intent that the program itself makes, as a flow does. It gets the same checks as a caller's.
-    pub fn new(value: &'a Value) -> Self {
+impl FactRequest<'_> {
+    /// Checks the family, the key and the revision.
+    pub(super) fn check<'f>(
+        &self,
+        families: &'f dyn FamilyLookup,
+        problems: &mut Problems,
+    ) -> (Option<&'f FamilyShape>, Option<Identity>, u32) {
+        let family = self
+            .family
+            .required(problems, |value| match families.shape(fields::text(value)?) {
+                Some(family) if family.is_forbidden => Err(FAMILY_NOT_ALLOWED),
+                family => family.ok_or(FAMILY_UNKNOWN),
+            });
+        let identity = self.identity.check(family.map(|family| &*family.key_fields), problems);
+        (
+            family,
+            identity,
+            self.revision.optional(problems, revision).unwrap_or(0),
+        )
+    }
+}
+
+/// Checks a revision.
+pub(crate) fn revision(value: &Value) -> Result<u32, Fault> {
+    let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
+    number.ok_or(REVISION_INVALID)
+}
+
+/// What the intents of one request are checked against.
+#[derive(Clone, Copy)]
+pub(crate) struct Checks<'a> {
+    pub(crate) families: &'a dyn FamilyLookup,
+    /// The files that were taken out of the request's body.
+    pub(crate) uploads: &'a [Upload],
+    /// The hash of a request of Resend's API. As at Resend, its mails may have their own `Message-ID`, and their tags go out
+    /// unchanged.
+    pub(crate) emails_request: Option<&'a str>,
+}
+
+impl<'a> Checks<'a> {
+    /// For intents in Sealpost's own form.
+    pub(super) fn new(families: &'a dyn FamilyLookup, uploads: &'a [Upload]) -> Self {
         Self {
-            value,
-            place: Pointer::default(),
-            uploads: &[],
+            families,
+            uploads,
             emails_request: None,
         }
     }
 
-    /// Wraps an intent that was translated from a request of Resend's API with this hash. As at Resend, it may have its own
-    /// `Message-ID`, and its tags go out unchanged.
-    pub(crate) fn of_emails(value: &'a Value, uploads: &'a [Upload], request_hash: &'a str) -> Self {
-        Self {
-            uploads,
-            emails_request: Some(request_hash),
-            ..Self::new(value)
-        }
-    }
-
-    /// Checks one intent by itself; paths start at the intent. The intent may have a [refusal](Intent::refusal).
-    ///
-    /// # Errors
-    /// [`Problem`]: 422 `intents_invalid` or 403 `not_allowed`, with the fields.
-    pub fn into_intent(self, families: &dyn FamilyLookup) -> Result<Intent, Problem> {
+    /// Checks one intent by itself. It may have a [refusal](Intent::refusal).
+    pub(crate) fn alone(self, intent: &Member<'_, IntentRequest<'_>>) -> Result<Intent, Problem> {
         let mut problems = Problems::default();
-        let intent = self.check(families, &mut problems);
-        problems.into_result(RefusalCode::IntentsInvalid)?;
-        intent.ok_or_else(|| Problem::new(RefusalCode::IntentsInvalid))
+        let intent = self.check(intent, &mut problems);
+        problems.into_value(intent, RefusalCode::IntentsInvalid)
     }
 
     /// Returns `None` exactly if it added an error to `problems`. That is only where no settings would accept the intent.
-    pub(super) fn check(&self, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Intent> {
+    pub(super) fn check(self, sent: &Member<'_, IntentRequest<'_>>, problems: &mut Problems) -> Option<Intent> {
         let mut today = Problems::default();
-        let intent = self.check_under(families, &mut today);
+        let opened = sent.open(&mut today, IntentRequest::take);
+        let (request, is_well_formed) = (sent.ready.as_ref().or(opened.as_ref()), today.found() == 0);
+        let intent = request.and_then(|request| self.intent(request, &sent.place, &mut today));
         let Err(refusal) = today.into_result(RefusalCode::IntentsInvalid) else {
             return intent;
         };
-        let any = AnySettings::of(self.value, families);
-        let Some(intent) = any.and_then(|any| self.check_under(&any, &mut Problems::default())) else {
+        let intent = request.filter(|_| is_well_formed).and_then(|request| {
+            let families = &AnySettings::of(request, self.families)?;
+            Checks { families, ..self }.intent(request, &sent.place, &mut Problems::default())
+        });
+        let Some(intent) = intent else {
             refusal.errors.into_iter().for_each(|error| problems.add(error));
             return None;
         };
@@ -102,52 +159,43 @@ impl<'a> IntentRequest<'a> {
         })
     }
 
-    fn check_under(&self, families: &dyn FamilyLookup, problems: &mut Problems) -> Option<Intent> {
-        let before = problems.found();
-        let fields = Fields::open(self.value, &self.place, is_field, problems)?;
-        let family = check_family(&fields, families, problems);
-        let identity = identity::check(&fields, family.map(FamilyShape::key_fields), problems);
-        let revision = fields.optional("revision", problems, |value| {
-            let number = value.as_u64().and_then(|number| u32::try_from(number).ok());
-            number.ok_or(REVISION_INVALID)
-        });
+    /// `problems` has only errors of this intent.
+    fn intent(self, request: &IntentRequest<'_>, place: &Pointer, problems: &mut Problems) -> Option<Intent> {
+        let (families, is_via_emails) = (self.families, self.emails_request.is_some());
+        let (family, identity, revision) = request.fact.check(families, problems);
         let has_link = family.is_some_and(|family| family.has_unsubscribe_link);
-        let is_via_emails = self.emails_request.is_some();
-        let recipients = recipients::check(&fields, has_link, problems);
-        let content = content::open(&fields, problems);
-        let body = check_body(&fields, content.as_ref(), family, problems);
+        let limit = if has_link { recipients::ONE } else { recipients::MANY };
+        let recipients = request.recipients.check(limit, problems);
+        let sent_content = request.content.get();
+        let opened = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
+        let content = request.content.ready.as_ref().or(opened.as_ref());
+        let body = check_body(request, content, family, problems);
         let mut free_headers = Vec::from_iter(is_via_emails.then_some(MESSAGE_ID));
         free_headers.extend(UNSUBSCRIBE_HEADERS.into_iter().filter(|_| !has_link));
-        let head = head::check(&fields, content.as_ref(), &free_headers, problems);
-        let subject = fields.optional("subject", problems, |value| match family {
+        let inner_head = content.map(|content| &content.head);
+        let head = request.head.check(inner_head, &free_headers, problems);
+        let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(fields::FIELD_UNKNOWN),
             _ => content::subject(value),
         });
-        let tags = tags::check(&fields, is_via_emails, problems);
-        let schedule = schedule::check(&fields, family, families, problems);
-        let locale = fields.optional("locale", problems, |value| {
+        let tags = tags::check(&request.tags, is_via_emails, problems);
+        let schedule = schedule::check(&request.schedule, family, families, problems);
+        let locale = request.locale.optional(problems, |value| {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
         });
-        let send_id = send::check_id(&fields, problems);
-        let secret = send::check_secret(&fields, family, families, problems);
-        let rules = attachment::check::Rules {
+        let send_id = request.send.id.optional(problems, send::id);
+        let secret = send::check_secret(request, family, families, problems);
+        let rules = Rules {
             are_allowed: family.is_none_or(|family| family.attachments),
             has_store: families.has_file_store(),
             uploads: self.uploads,
         };
-        let attachments = attachment::check::check(&fields, rules, problems);
+        let attachments = attachment::check::check(&request.attachments, rules, problems);
 
         let family = family?;
-        // A field of the head is reported where the caller put it.
-        let place_of = |name| {
-            content
-                .as_ref()
-                .filter(|content| content.has(name))
-                .unwrap_or(&fields)
-                .place(name)
-        };
-        if problems.found() == before && !families.allows_sender(family, &head) {
-            problems.refuse(&place_of("from"), SENDER_NOT_ALLOWED);
+        if problems.found() == 0 && !families.allows_sender(family, &head) {
+            let holder = inner_head.filter(|head| head.from.is_sent()).unwrap_or(&request.head);
+            problems.refuse(&holder.from.place, SENDER_NOT_ALLOWED);
         }
         let letter = Letter {
             recipients: recipients?,
@@ -161,25 +209,26 @@ impl<'a> IntentRequest<'a> {
             secret,
             attachments: attachments.len(),
         };
-        if problems.found() > before {
+        if problems.found() > 0 {
             return None;
         }
         problems.keep(
-            &fields.place(letter.body.kind()),
-            check_size(&letter, &attachments, rules.has_store),
+            &place.field(letter.body.kind()),
+            check_size(&letter, &attachments, rules),
         )?;
-        let revision = revision.unwrap_or(0);
         let invalid_data = families
             .invalid_data(family, &letter, &attachments)
             // A later revision may reuse the secrets of an earlier one.
             .filter(|error| revision == 0 || !error.path.starts_with("/secret"))
             .map(|error| {
+                // A field of the head is reported where the caller put it.
                 let field = error.path.split('/').nth(1).unwrap_or_default();
-                let is_in_content =
-                    head::FIELDS.contains(&field) && content.as_ref().is_some_and(|content| content.has(field));
+                let is_in_content = sent_content
+                    .and_then(|content| content.get(field))
+                    .is_some_and(|value| !value.is_null());
                 let holder = if is_in_content { "/content" } else { "" };
                 FieldError {
-                    path: format!("{}{holder}{}", self.place.as_str(), error.path),
+                    path: format!("{}{holder}{}", place.as_str(), error.path),
                     ..error
                 }
             });
@@ -204,55 +253,15 @@ impl<'a> IntentRequest<'a> {
     }
 }
 
-pub(super) fn is_field(name: &str) -> bool {
-    matches!(
-        name,
-        "family"
-            | "key"
-            | "idempotencyKey"
-            | "revision"
-            | "to"
-            | "cc"
-            | "bcc"
-            | "from"
-            | "replyTo"
-            | "headers"
-            | "subject"
-            | "data"
-            | "content"
-            | "tags"
-            | "attachments"
-            | "notBefore"
-            | "notAfter"
-            | "businessAt"
-            | "delay"
-            | "timeZone"
-            | "locale"
-            | "id"
-            | "secret"
-    )
-}
-
-pub(super) fn check_family<'a>(
-    intent: &Fields<'_>,
-    families: &'a dyn FamilyLookup,
-    problems: &mut Problems,
-) -> Option<&'a FamilyShape> {
-    intent.required("family", problems, |value| match families.shape(fields::text(value)?) {
-        Some(family) if family.is_forbidden => Err(FAMILY_NOT_ALLOWED),
-        family => family.ok_or(FAMILY_UNKNOWN),
-    })
-}
-
 /// Checks that the letter, and later its frozen request, fit into the database.
-fn check_size(letter: &Letter, attachments: &[Attachment], has_store: bool) -> Result<(), Fault> {
+fn check_size(letter: &Letter, attachments: &[Attachment], rules: Rules<'_>) -> Result<(), Fault> {
     let bytes = letter.to_json().len();
     if matches!(letter.body, Body::Data(_)) && bytes > LETTER_BYTES_MAX {
         return Err(LETTER_TOO_LARGE);
     }
     let sizes = attachments.iter().map(|file| file.content.size());
     let files: usize = sizes
-        .filter(|size| !has_store || *size <= SMALL_FILE_BYTES_MAX)
+        .filter(|size| !rules.has_store || *size <= SMALL_FILE_BYTES_MAX)
         .map(base64_len)
         .sum();
     (bytes.saturating_add(files) <= STORED_BYTES_MAX)
@@ -262,33 +271,25 @@ fn check_size(letter: &Letter, attachments: &[Attachment], has_store: bool) -> R
 
 /// Requires data for a family with a template, and content for one without. Whatever was sent is checked either way.
 fn check_body(
-    intent: &Fields<'_>,
-    content: Option<&Fields<'_>>,
+    intent: &IntentRequest<'_>,
+    content: Option<&ContentRequest<'_>>,
     family: Option<&FamilyShape>,
     problems: &mut Problems,
 ) -> Option<Body> {
-    let data = intent.optional("data", problems, |value| fields::object(value).cloned());
-    let content = content.and_then(|content| content::check(intent, content, problems));
-    let has_template = family?.has_template;
-    let (wanted, missing) = if has_template {
-        ("data", DATA_REQUIRED)
-    } else {
-        ("content", CONTENT_REQUIRED)
+    let data = intent.data.optional(problems, |value| fields::object(value).cloned());
+    let content = content.and_then(|content| content.check(&intent.content.place, problems));
+    let mut refuse_if = |is_wrong, place, fault| {
+        if is_wrong {
+            problems.refuse(place, fault);
+        }
     };
-    let (unwanted, unexpected) = if has_template {
-        ("content", CONTENT_UNEXPECTED)
-    } else {
-        ("data", DATA_UNEXPECTED)
-    };
-    if !intent.has(wanted) {
-        problems.refuse(&intent.place(wanted), missing);
-    }
-    if intent.has(unwanted) {
-        problems.refuse(&intent.place(unwanted), unexpected);
-    }
-    if has_template {
+    if family?.has_template {
+        refuse_if(!intent.data.is_sent(), &intent.data.place, DATA_REQUIRED);
+        refuse_if(intent.content.is_sent(), &intent.content.place, CONTENT_UNEXPECTED);
         data.map(Body::Data)
     } else {
+        refuse_if(!intent.content.is_sent(), &intent.content.place, CONTENT_REQUIRED);
+        refuse_if(intent.data.is_sent(), &intent.data.place, DATA_UNEXPECTED);
         content.map(|content| Body::Content(Box::new(content)))
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::families::{FamilyLookup, FamilyShape};
 use crate::mail::codes::FieldCode;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, request};
 use crate::mail::problem::{Fault, Problems};
 use crate::mail::time::Millis;
 use crate::mail::time::duration::{DurationError, looks_like_duration, parse_duration};
@@ -40,6 +40,32 @@ const TIME_ZONE_UNKNOWN: Fault = Fault::new(
     "Send the IANA name of a zone, such as Europe/Kyiv.",
 );
 
+request! {
+    struct ScheduleRequest<'a> {
+        /// An RFC 3339 time, or an ISO 8601 duration from `businessAt`.
+        not_before: Option<String> => Millis,
+        /// An RFC 3339 time, or an ISO 8601 duration from `businessAt`.
+        not_after: Option<String>,
+        /// The instant that the mail is about.
+        #[schemars(extend("format" = "date-time"))]
+        business_at: Option<String>,
+        /// The least time between recording and sending, in ms.
+        #[schemars(range(max = DELAY_MS_MAX))]
+        delay: Option<u64>,
+        /// The recipient's zone, by its IANA name.
+        time_zone: Option<String>,
+    }
+}
+
+/// The instant from which durations count.
+#[derive(Clone, Copy)]
+enum BusinessAt {
+    Given(Millis),
+    /// It has its own error, and is not reported as missing too.
+    Refused,
+    Absent,
+}
+
 /// From when until when a mail may go out; either side may be open.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Window {
@@ -60,28 +86,35 @@ pub(super) struct Schedule {
     pub(super) time_zone: Option<String>,
 }
 
-/// Checks `businessAt`, `notBefore`, `notAfter`, `delay` and `timeZone`.
+/// Checks an intent's times.
 ///
 /// A window that has closed is not refused: a repeated old request must still find its row, and a new row is recorded and counted
 /// as expired.
 pub(super) fn check(
-    intent: &Fields<'_>,
+    times: &ScheduleRequest<'_>,
     family: Option<&FamilyShape>,
     families: &dyn FamilyLookup,
     problems: &mut Problems,
 ) -> Schedule {
     let hours = family.and_then(|family| family.window_hours);
     let business_at = if hours.is_some() {
-        intent.required("businessAt", problems, fields::time)
+        times.business_at.required(problems, fields::time)
     } else {
-        intent.optional("businessAt", problems, fields::time)
+        times.business_at.optional(problems, fields::time)
     };
-    // If `businessAt` was sent but is invalid, it is not reported as missing too.
-    let from = business_at.ok_or(intent.has("businessAt"));
-    let mut end = |name| intent.optional(name, problems, |value| moment(value, from)).flatten();
+    let from = match business_at {
+        Some(at) => BusinessAt::Given(at),
+        None if times.business_at.is_sent() => BusinessAt::Refused,
+        None => BusinessAt::Absent,
+    };
+    let moment = |value| moment(value, from);
     let requested = Window {
-        opens: end("notBefore"),
-        closes: end("notAfter"),
+        opens: times
+            .not_before
+            .optional(problems, moment)
+            .flatten()
+            .or(times.not_before.ready),
+        closes: times.not_after.optional(problems, moment).flatten(),
     };
     let own = match (hours, business_at) {
         (Some((opens, closes)), Some(at)) => Window {
@@ -92,9 +125,9 @@ pub(super) fn check(
     };
     let is_empty = |opens: Option<Millis>, closes: Option<Millis>| matches!((opens, closes), (Some(opens), Some(closes)) if closes <= opens);
     if is_empty(requested.opens, requested.closes) || is_empty(own.opens, requested.closes) {
-        problems.refuse(&intent.place("notAfter"), WINDOW_EMPTY);
+        problems.refuse(&times.not_after.place, WINDOW_EMPTY);
     } else if is_empty(requested.opens, own.closes) {
-        problems.refuse(&intent.place("notBefore"), WINDOW_EMPTY);
+        problems.refuse(&times.not_before.place, WINDOW_EMPTY);
     }
     Schedule {
         requested,
@@ -103,13 +136,13 @@ pub(super) fn check(
             opens: requested.opens.max(own.opens),
             closes: requested.closes.into_iter().chain(own.closes).min(),
         },
-        delay: intent.optional("delay", problems, delay),
-        time_zone: intent.optional("timeZone", problems, |value| time_zone(value, families)),
+        delay: times.delay.optional(problems, delay),
+        time_zone: times.time_zone.optional(problems, |value| time_zone(value, families)),
     }
 }
 
 /// Parses a time, or a duration from the business instant. Returns `None` if that instant was invalid.
-fn moment(value: &Value, from: Result<Millis, bool>) -> Result<Option<Millis>, Fault> {
+fn moment(value: &Value, from: BusinessAt) -> Result<Option<Millis>, Fault> {
     let text = fields::text(value)?;
     if !looks_like_duration(text) {
         return fields::time(value).map(Some);
@@ -119,9 +152,9 @@ fn moment(value: &Value, from: Result<Millis, bool>) -> Result<Option<Millis>, F
         DurationError::TooLong => DURATION_TOO_LONG,
     })?;
     match from {
-        Ok(from) => from.shifted(ms).map(Some).ok_or(fields::TIME_OUT_OF_RANGE),
-        Err(true) => Ok(None),
-        Err(false) => Err(BUSINESS_AT_REQUIRED),
+        BusinessAt::Given(from) => from.shifted(ms).map(Some).ok_or(fields::TIME_OUT_OF_RANGE),
+        BusinessAt::Refused => Ok(None),
+        BusinessAt::Absent => Err(BUSINESS_AT_REQUIRED),
     }
 }
 

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+
+use super::IntentRequest;
 use super::families::{FamilyLookup, FamilyShape};
 use crate::mail::codes::FieldCode;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, request};
 use crate::mail::message::letter::SECRET;
 use crate::mail::problem::{Fault, Problems};
 
@@ -43,39 +46,46 @@ const SECRET_IN_DATA: Fault = Fault::new(
     "Rename this member of the data; the template sees the field secret under its name.",
 );
 
+request! {
+    struct SendRequest<'a> {
+        /// The name of this send. While a mail of the family with this name waits, another intent with it records nothing.
+        #[schemars(length(min = 1, max = SEND_ID_BYTES_MAX))]
+        id: Option<String>,
+        /// One-time codes and links for the template. A repeated intent may have others.
+        #[schemars(extend("minProperties" = 1, "maxProperties" = SECRETS_MAX))]
+        secret: Option<BTreeMap<String, String>>,
+    }
+}
+
 /// Checks the caller's name of this send.
-pub(super) fn check_id(intent: &Fields<'_>, problems: &mut Problems) -> Option<String> {
-    intent.optional("id", problems, |value| {
-        let id = fields::text(value)?;
-        let legal = (1..=SEND_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-        legal.then(|| id.to_owned()).ok_or(SEND_ID_INVALID)
-    })
+pub(super) fn id(value: &Value) -> Result<String, Fault> {
+    let id = fields::text(value)?;
+    let legal = (1..=SEND_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    legal.then(|| id.to_owned()).ok_or(SEND_ID_INVALID)
 }
 
 /// Checks the secrets and returns them by name. A secret that the template never prints is refused, because the recipient would
 /// get a useless mail and nobody would notice.
 pub(super) fn check_secret(
-    intent: &Fields<'_>,
+    intent: &IntentRequest<'_>,
     family: Option<&FamilyShape>,
     families: &dyn FamilyLookup,
     problems: &mut Problems,
 ) -> BTreeMap<String, String> {
-    let mut secrets = BTreeMap::new();
-    let place = intent.place(SECRET);
-    let Some(members) = intent.optional(SECRET, problems, fields::object) else {
+    let (mut secrets, place) = (BTreeMap::new(), &intent.send.secret.place);
+    let Some(members) = intent.send.secret.optional(problems, fields::object) else {
         return secrets;
     };
     if family.is_some_and(|family| !family.has_template) {
-        problems.refuse(&place, SECRET_NEEDS_TEMPLATE);
+        problems.refuse(place, SECRET_NEEDS_TEMPLATE);
         return secrets;
     }
     if !(1..=SECRETS_MAX).contains(&members.len()) {
-        problems.refuse(&place, SECRETS_COUNT);
+        problems.refuse(place, SECRETS_COUNT);
         return secrets;
     }
-    let in_data = intent.get("data").and_then(|data| data.get(SECRET)).is_some();
-    if in_data {
-        problems.refuse(&intent.place("data").field(SECRET), SECRET_IN_DATA);
+    if intent.data.get().is_some_and(|data| data.get(SECRET).is_some()) {
+        problems.refuse(&intent.data.place.field(SECRET), SECRET_IN_DATA);
     }
     for (name, value) in members {
         let checked = fields::text(value).and_then(|text| {

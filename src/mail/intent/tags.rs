@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::mail::codes::FieldCode;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, Member};
 use crate::mail::message::tags::{self, TAG_CHARS_MAX, TagError, USER_TAGS_MAX};
 use crate::mail::problem::{Fault, Problems};
 
@@ -11,13 +11,12 @@ const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73
 const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
 
 /// Returns the valid tags. `are_plain` is as for [`tags::clean_user`].
-pub(super) fn check(intent: &Fields<'_>, are_plain: bool, problems: &mut Problems) -> BTreeMap<String, String> {
-    let place = intent.place("tags");
-    let Some(members) = intent.optional("tags", problems, fields::object) else {
+pub(super) fn check(sent: &Member<'_>, are_plain: bool, problems: &mut Problems) -> BTreeMap<String, String> {
+    let Some(members) = sent.optional(problems, fields::object) else {
         return BTreeMap::new();
     };
     if members.len() > USER_TAGS_MAX {
-        problems.refuse(&place, TAGS_TOO_MANY);
+        problems.refuse(&sent.place, TAGS_TOO_MANY);
         return BTreeMap::new();
     }
     let fits = |text: &str| (1..=TAG_CHARS_MAX).contains(&text.len());
@@ -27,13 +26,13 @@ pub(super) fn check(intent: &Fields<'_>, are_plain: bool, problems: &mut Problem
             let both_fit = fits(name) && fits(value);
             both_fit.then_some(value).ok_or(TAG_INVALID)
         });
-        if let Some(value) = problems.keep(&place.field(name), checked) {
+        if let Some(value) = problems.keep(&sent.place.field(name), checked) {
             tags.insert(name.clone(), value.to_owned());
         }
     }
     // Invalid tags are refused here, so that the provider never refuses a mail for them.
     if let Err(error) = tags::clean_user(&tags, are_plain) {
-        problems.refuse(&place, tag_fault(error));
+        problems.refuse(&sent.place, tag_fault(error));
     }
     tags
 }

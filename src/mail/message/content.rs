@@ -3,10 +3,11 @@
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use super::fields::{self, Fields};
-use super::{head, headers};
+use super::fields::{self, request};
+use super::head::HeadRequest;
+use super::headers;
 use crate::mail::codes::FieldCode;
-use crate::mail::problem::{Fault, Problems};
+use crate::mail::problem::{Fault, Pointer, Problems};
 
 /// Bytes of the HTML part, and of the plain part (2 MiB): room for images that an editor has embedded.
 pub const PART_BYTES_MAX: usize = 2 * 1024 * 1024;
@@ -18,6 +19,17 @@ const PART_TOO_LARGE: Fault = Fault::new(
     FieldCode::LetterTooLarge,
     "Send at most 2 MiB of html, and as much of text.",
 );
+
+request! {
+    /// A mail that the caller wrote, for a family without a template. It has `html`, `text` or both.
+    #[schemars(rename = "Content")]
+    struct ContentRequest<'a> {
+        ..head: HeadRequest,
+        subject: String,
+        html: Option<String>,
+        text: Option<String>,
+    }
+}
 
 /// A mail that the caller wrote itself. It is sent as it is.
 #[derive(Clone, PartialEq, Eq, Deserialize)]
@@ -48,25 +60,19 @@ impl Content {
     }
 }
 
-/// Opens the `content` of an intent, if it has one.
-pub(crate) fn open<'a>(intent: &Fields<'a>, problems: &mut Problems) -> Option<Fields<'a>> {
-    let known = |name: &str| matches!(name, "subject" | "html" | "text") || head::FIELDS.contains(&name);
-    Fields::open(intent.get("content")?, &intent.place("content"), known, problems)
-}
-
-/// Checks the subject and the parts of an opened `content`.
-pub(crate) fn check(intent: &Fields<'_>, content: &Fields<'_>, problems: &mut Problems) -> Option<Content> {
-    let subject = content.required("subject", problems, subject);
-    if !content.has("html") && !content.has("text") {
-        problems.refuse(&intent.place("content"), PART_REQUIRED);
+impl ContentRequest<'_> {
+    /// Checks the subject and the parts of the content at this place.
+    pub(crate) fn check(&self, place: &Pointer, problems: &mut Problems) -> Option<Content> {
+        let subject = self.subject.required(problems, subject);
+        if !self.html.is_sent() && !self.text.is_sent() {
+            problems.refuse(place, PART_REQUIRED);
+        }
+        Some(Content {
+            html: self.html.optional(problems, part),
+            text: self.text.optional(problems, part),
+            subject: subject?,
+        })
     }
-    let html = content.optional("html", problems, part);
-    let text = content.optional("text", problems, part);
-    Some(Content {
-        subject: subject?,
-        html,
-        text,
-    })
 }
 
 /// Checks a subject.

@@ -1,8 +1,11 @@
-//! Validates an outside object member by member, and collects the errors.
+//! Declares the objects of requests. One declaration gives the parser its members and `docs/openapi.json` its schema.
+//!
+//! JSON Schema counts characters, so a bound in bytes is the most that a text of ASCII may have.
+
+use std::borrow::Cow;
 
 use serde_json::{Map, Value};
 
-use super::address::{self, Address};
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Pointer, Problems};
 use crate::mail::time::{Millis, TimeError};
@@ -11,10 +14,6 @@ pub(crate) const REQUIRED: Fault = Fault::new(FieldCode::Required, "Add this fie
 pub(crate) const FIELD_UNKNOWN: Fault = Fault::new(FieldCode::FieldUnknown, "Remove this field or correct its name.");
 const OBJECT_EXPECTED: Fault = Fault::new(FieldCode::ObjectExpected, "Send an object, or leave the field out.");
 const STRING_EXPECTED: Fault = Fault::new(FieldCode::StringExpected, "Send a string, or leave the field out.");
-pub(crate) const ADDRESS_EXPECTED: Fault = Fault::new(
-    FieldCode::AddressExpected,
-    "Send one address, as a string or as an object with email and name.",
-);
 const TIME_INVALID: Fault = Fault::new(
     FieldCode::TimeInvalid,
     "Send an RFC 3339 time such as 2026-01-31T09:00:00Z.",
@@ -28,101 +27,201 @@ pub(crate) const TIME_OUT_OF_RANGE: Fault = Fault::new(
     "Send a time between the years 1970 and 9999.",
 );
 
-/// An object from outside whose member names are all known.
-pub(crate) struct Fields<'a> {
-    members: &'a Map<String, Value>,
-    place: Pointer,
+/// Declares structs of [`Member`]s, which `take` fills from an object. Comments, `schemars` attributes and the members' types go
+/// into the OpenAPI document. Clippy refuses a member that no check reads.
+///
+/// `..name: Type` stands for all members of another such struct, and `=> Type` is the type of [`Member::ready`]. Names are sent
+/// in camel case, unless the declarations begin with `foreign`: such objects keep their names, and may have further members.
+macro_rules! request {
+    (foreign $($structs:tt)*) => {
+        request!(@ (rename_all = "snake_case") core::convert::identity, $($structs)*);
+    };
+    (@ $rules:tt $spelt:path, $(
+        $(#[$meta:meta])*
+        struct $name:ident<$life:lifetime> {
+            $(..$group:ident: $group_type:ident,)*
+            $($(#[$member_meta:meta])* $member:ident: $type:ty $(=> $ready:ty)?,)*
+        }
+    )*) => {$(
+        pub(crate) struct $name<$life> {
+            $(pub(crate) $group: $group_type<$life>,)*
+            $(pub(crate) $member: $crate::mail::message::fields::Member<$life $(, $ready)?>,)*
+        }
+
+        impl<$life> $name<$life> {
+            pub(crate) fn take(object: &mut $crate::mail::message::fields::Object<$life>) -> Self {
+                Self {
+                    $($group: $group_type::take(object),)*
+                    $($member: object.take(&$spelt(stringify!($member))),)*
+                }
+            }
+        }
+
+        $crate::mail::message::fields::documented!(self::$name<'_> as #[schemars $rules] $(#[$meta])* struct $name {
+            $(#[schemars(flatten)] $group: $group_type<'static>,)*
+            $($(#[$member_meta])* $member: $type,)*
+        });
+    )*};
+    ($($structs:tt)*) => {
+        request!(@ (rename_all = "camelCase", deny_unknown_fields) $crate::mail::message::fields::camel_case, $($structs)*);
+    };
+}
+pub(crate) use request;
+
+/// Gives a type the schema of the struct or enum after `as`, which is not compiled into the Worker.
+macro_rules! documented {
+    ($type:ty as $(#[$meta:meta])* $keyword:ident $name:ident $($body:tt)*) => {
+        #[cfg(feature = "schemas")]
+        const _: () = {
+            #[derive(schemars::JsonSchema)]
+            #[allow(dead_code, reason = "only its schema is used")]
+            $(#[$meta])*
+            $keyword $name $($body)*
+
+            impl schemars::JsonSchema for $type {
+                fn inline_schema() -> bool {
+                    $name::inline_schema()
+                }
+                fn schema_name() -> std::borrow::Cow<'static, str> {
+                    $name::schema_name()
+                }
+                fn schema_id() -> std::borrow::Cow<'static, str> {
+                    $name::schema_id()
+                }
+                fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
+                    $name::json_schema(generator)
+                }
+            }
+        };
+    };
+}
+pub(crate) use documented;
+
+/// A value of a request that is not checked yet, whether it was sent or not.
+#[derive(Default)]
+pub(crate) struct Member<'a, T = ()> {
+    /// The path of its errors.
+    pub(crate) place: Pointer,
+    pub(crate) value: Option<Cow<'a, Value>>,
+    /// What the translation from another API has made of it already.
+    pub(crate) ready: Option<T>,
 }
 
-impl<'a> Fields<'a> {
-    /// Opens an object. Each member that is not `known` gets an error under its own path.
-    pub(crate) fn open(
-        value: &'a Value,
-        place: &Pointer,
-        known: impl Fn(&str) -> bool,
-        problems: &mut Problems,
-    ) -> Option<Self> {
-        let members = problems.keep(place, object(value))?;
-        for name in members.keys().filter(|name| !known(name)) {
-            problems.refuse(&place.field(name), FIELD_UNKNOWN);
+impl<'a, T> Member<'a, T> {
+    pub(crate) fn new(place: Pointer, value: Option<&'a Value>) -> Self {
+        let value = value.map(Cow::Borrowed);
+        Self {
+            place,
+            value,
+            ready: None,
         }
-        Some(Self {
-            members,
-            place: place.clone(),
-        })
     }
 
-    /// The member's path, whether it exists or not.
-    pub(crate) fn place(&self, name: &str) -> Pointer {
-        self.place.field(name)
+    pub(crate) fn ready(place: Pointer, ready: Option<T>) -> Self {
+        Self {
+            place,
+            value: None,
+            ready,
+        }
     }
 
-    /// Returns the member. Null counts as absent, because many programs write it for an omitted value.
-    pub(crate) fn get(&self, name: &str) -> Option<&'a Value> {
-        self.members.get(name).filter(|value| !value.is_null())
+    /// A whole document.
+    pub(crate) fn root(value: &'a Value) -> Self {
+        Self::new(Pointer::default(), Some(value))
     }
 
-    /// Whether the member is present and not null.
-    pub(crate) fn has(&self, name: &str) -> bool {
-        self.get(name).is_some()
+    /// Its value. Null counts as absent, because many programs write it for an omitted value.
+    pub(crate) fn get(&self) -> Option<&Value> {
+        self.value.as_deref().filter(|value| !value.is_null())
     }
 
-    /// A member that may be left out. `None` where it is absent or was refused.
-    pub(crate) fn optional<T>(
-        &self,
-        name: &str,
+    pub(crate) fn is_sent(&self) -> bool {
+        self.ready.is_some() || self.get().is_some()
+    }
+
+    /// Checks a member that may be left out. `None` where it is absent or was refused.
+    pub(crate) fn optional<'s, V>(
+        &'s self,
         problems: &mut Problems,
-        check: impl FnOnce(&'a Value) -> Result<T, Fault>,
-    ) -> Option<T> {
-        let value = self.get(name)?;
-        problems.keep(&self.place(name), check(value))
+        check: impl FnOnce(&'s Value) -> Result<V, Fault>,
+    ) -> Option<V> {
+        problems.keep(&self.place, check(self.get()?))
     }
 
-    /// A member that must be there.
-    pub(crate) fn required<T>(
-        &self,
-        name: &str,
+    /// Checks a member that must be there.
+    pub(crate) fn required<'s, V>(
+        &'s self,
         problems: &mut Problems,
-        check: impl FnOnce(&'a Value) -> Result<T, Fault>,
-    ) -> Option<T> {
-        let value = problems.keep(&self.place(name), self.members.get(name).ok_or(REQUIRED))?;
-        problems.keep(&self.place(name), check(value))
+        check: impl FnOnce(&'s Value) -> Result<V, Fault>,
+    ) -> Option<V> {
+        problems.keep(&self.place, self.value.as_deref().ok_or(REQUIRED).and_then(check))
     }
 
-    /// An address that may be left out.
-    pub(crate) fn optional_address(&self, name: &str, problems: &mut Problems) -> Option<Address> {
-        address(self.get(name)?, &self.place(name), problems)
-    }
-
-    /// One address or a list of at most `count_max`; none where the member is absent.
-    pub(crate) fn addresses(
-        &self,
-        name: &str,
+    /// The entries of a list that must have 1 to `count_max` of them; none if it was refused.
+    pub(crate) fn entries<'s, E>(
+        &'s self,
         count_max: usize,
-        too_many: Fault,
+        fault: Fault,
         problems: &mut Problems,
-    ) -> Vec<Address> {
-        let place = self.place(name);
-        match self.get(name) {
-            Some(Value::Array(list)) if list.len() > count_max => {
-                problems.refuse(&place, too_many);
-                Vec::new()
-            }
-            Some(Value::Array(list)) => {
-                let entries = list.iter().enumerate();
-                entries
-                    .filter_map(|(index, entry)| address(entry, &place.index(index), problems))
-                    .collect()
-            }
-            _ => Vec::from_iter(self.optional_address(name, problems)),
-        }
+    ) -> impl Iterator<Item = Member<'s, E>> + use<'s, 'a, T, E> {
+        let fits = |list: &&Vec<Value>| (1..=count_max).contains(&list.len());
+        let list = self.required(problems, |value| value.as_array().filter(fits).ok_or(fault));
+        let entries = list.into_iter().flatten().enumerate();
+        entries.map(|(index, entry)| Member::new(self.place.index(index), Some(entry)))
     }
 
-    /// An address that must be there.
-    pub(crate) fn required_address(&self, name: &str, problems: &mut Problems) -> Option<Address> {
-        let value = problems.keep(&self.place(name), self.members.get(name).ok_or(REQUIRED))?;
-        address(value, &self.place(name), problems)
+    /// Reads an object. Each member that `take` leaves gets an error under its own path.
+    pub(crate) fn open<'s, R>(&'s self, problems: &mut Problems, take: impl FnOnce(&mut Object<'s>) -> R) -> Option<R> {
+        problems.keep(&self.place, object(self.value.as_deref()?))?;
+        let mut object = self.members(|_| false);
+        let taken = take(&mut object);
+        object.refuse_others(problems);
+        Some(taken)
     }
+
+    /// Its members, without those that count as left out. What is no object has none.
+    pub(crate) fn members(&self, is_left_out: fn(&Value) -> bool) -> Object<'_> {
+        Object {
+            members: self.get().and_then(Value::as_object),
+            place: &self.place,
+            is_left_out,
+            taken: Vec::new(),
+        }
+    }
+}
+
+/// An object whose members are taken by name.
+pub(crate) struct Object<'a> {
+    members: Option<&'a Map<String, Value>>,
+    place: &'a Pointer,
+    is_left_out: fn(&Value) -> bool,
+    taken: Vec<&'a String>,
+}
+
+impl<'a> Object<'a> {
+    pub(crate) fn take<T>(&mut self, name: &str) -> Member<'a, T> {
+        let (key, value) = self.members.and_then(|members| members.get_key_value(name)).unzip();
+        self.taken.extend(key);
+        Member::new(self.place.field(name), value.filter(|value| !(self.is_left_out)(value)))
+    }
+
+    fn refuse_others(&self, problems: &mut Problems) {
+        let names = self.members.into_iter().flat_map(Map::keys);
+        for name in names.filter(|name| !self.taken.contains(name)) {
+            problems.refuse(&self.place.field(name), FIELD_UNKNOWN);
+        }
+    }
+}
+
+/// `reply_to` as `replyTo`.
+pub(crate) fn camel_case(name: &str) -> String {
+    let mut words = name.split('_');
+    let mut camel = words.next().unwrap_or_default().to_owned();
+    for mut letters in words.map(str::chars) {
+        camel.extend(letters.next().map(|first| first.to_ascii_uppercase()));
+        camel.push_str(letters.as_str());
+    }
+    camel
 }
 
 /// The members of an object.
@@ -142,26 +241,4 @@ pub(crate) fn time(value: &Value) -> Result<Millis, Fault> {
         TimeError::WithoutOffset => TIME_WITHOUT_OFFSET,
         TimeError::OutOfRange => TIME_OUT_OF_RANGE,
     })
-}
-
-/// One address: a string, or an object with `email` and perhaps `name`.
-fn address(value: &Value, place: &Pointer, problems: &mut Problems) -> Option<Address> {
-    match value {
-        Value::String(text) => problems.keep(place, address::parse(text).map_err(|error| error.fault())),
-        Value::Object(_) => {
-            let fields = Fields::open(value, place, |name| matches!(name, "email" | "name"), problems)?;
-            let email = fields.required("email", problems, text);
-            let name = fields.optional("name", problems, text);
-            let result = address::from_parts(email?, name).map_err(|error| error.fault());
-            problems.keep(place, result)
-        }
-        Value::Array(_) => {
-            problems.refuse(place, address::AddressError::Several.fault());
-            None
-        }
-        Value::Null | Value::Bool(_) | Value::Number(_) => {
-            problems.refuse(place, ADDRESS_EXPECTED);
-            None
-        }
-    }
 }

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::address::Address;
-use super::fields::{self, Fields};
+use super::fields::{self, Member, request};
 use super::headers::{self, HEADERS_MAX};
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
@@ -14,8 +14,8 @@ use crate::mail::problem::{Fault, Problems};
 /// Reply addresses of one mail.
 pub const REPLY_TO_MAX: usize = 10;
 
-/// The names of its fields, in an intent and in its `content`.
-pub(crate) const FIELDS: [&str; 3] = ["from", "replyTo", "headers"];
+/// The names of its stored members.
+const FIELDS: [&str; 3] = ["from", "replyTo", "headers"];
 
 const REPLY_TO_TOO_MANY: Fault = Fault::new(FieldCode::RecipientsTooMany, "Send at most 10 reply addresses.");
 const FIELD_TWICE: Fault = Fault::new(
@@ -27,6 +27,15 @@ const HEADER_TWICE: Fault = Fault::new(
     FieldCode::HeaderTwice,
     "Send each header once; upper and lower case are the same name.",
 );
+
+request! {
+    struct HeadRequest<'a> {
+        from: Option<Address>,
+        reply_to: Option<super::address::Addresses<REPLY_TO_MAX>>,
+        #[schemars(extend("maxProperties" = HEADERS_MAX))]
+        headers: Option<BTreeMap<String, String>>,
+    }
+}
 
 /// What is absent comes from the family, or else from the settings.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -97,36 +106,49 @@ pub(super) fn stored_addresses(value: Option<Value>) -> Option<Vec<Address>> {
     list.into_iter().map(|one| Address::deserialize(one).ok()).collect()
 }
 
-/// Checks the head of an intent. Each field may stand in the intent or in its `content`. `free` are reserved headers, in lower
-/// case, that this caller may set.
-pub(crate) fn check(intent: &Fields<'_>, content: Option<&Fields<'_>>, free: &[&str], problems: &mut Problems) -> Head {
-    let [from, reply_to, headers] = FIELDS.map(|name| {
-        let content = content.filter(|content| content.has(name));
-        if content.is_some() && intent.has(name) {
-            problems.refuse(&intent.place(name), FIELD_TWICE);
+impl<'a> HeadRequest<'a> {
+    /// Checks the head of an intent. Each field may stand in the intent or in its `content`. `free` are reserved headers, in lower
+    /// case, that this caller may set.
+    pub(crate) fn check(&self, content: Option<&Self>, free: &[&str], problems: &mut Problems) -> Head {
+        let mut members = self.members();
+        for (member, inner) in members.iter_mut().zip(content.into_iter().flat_map(Self::members)) {
+            if inner.is_sent() {
+                if member.is_sent() {
+                    problems.refuse(&member.place, FIELD_TWICE);
+                }
+                *member = inner;
+            }
         }
-        content.unwrap_or(intent)
-    });
-    Head {
-        from: from.optional_address("from", problems),
-        reply_to: reply_to.addresses("replyTo", REPLY_TO_MAX, REPLY_TO_TOO_MANY, problems),
-        headers: check_headers(headers, free, problems),
+        let [from, reply_to, headers] = members;
+        Head {
+            from: from.get().and_then(|_| from.address(problems)),
+            reply_to: reply_to.addresses(REPLY_TO_MAX, REPLY_TO_TOO_MANY, problems),
+            headers: check_headers(headers, free, problems),
+        }
+    }
+
+    fn members(&self) -> [&Member<'a>; 3] {
+        let Self {
+            from,
+            reply_to,
+            headers,
+        } = self;
+        [from, reply_to, headers]
     }
 }
 
-fn check_headers(mail: &Fields<'_>, free: &[&str], problems: &mut Problems) -> BTreeMap<String, String> {
-    let Some(members) = mail.optional("headers", problems, fields::object) else {
+fn check_headers(headers: &Member<'_>, free: &[&str], problems: &mut Problems) -> BTreeMap<String, String> {
+    let Some(members) = headers.optional(problems, fields::object) else {
         return BTreeMap::new();
     };
-    let place = mail.place("headers");
     if members.len() > HEADERS_MAX {
-        problems.refuse(&place, HEADERS_TOO_MANY);
+        problems.refuse(&headers.place, HEADERS_TOO_MANY);
         return BTreeMap::new();
     }
     let mut seen = BTreeSet::new();
     let mut kept = BTreeMap::new();
     for (name, value) in members {
-        let place = place.field(name);
+        let place = headers.place.field(name);
         problems.keep(&place, headers::check_name(name, free));
         if !seen.insert(name.to_ascii_lowercase()) {
             problems.refuse(&place, HEADER_TWICE);

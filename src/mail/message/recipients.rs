@@ -1,12 +1,19 @@
 //! The recipients of a mail: who is named in `to`, `cc` and `bcc`, and who of them gets it.
 
-use super::address::Address;
-use super::fields::{ADDRESS_EXPECTED, Fields};
+use super::address::{ADDRESS_EXPECTED, Address};
+use super::fields::request;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
 
 /// Recipients of one mail, in `to`, `cc` and `bcc` together. Both providers take as many.
 pub const RECIPIENTS_MAX: usize = 50;
+
+/// How many recipients a mail may have, and the error for more.
+#[derive(Clone, Copy)]
+pub(crate) struct Limit(usize, Fault);
+
+pub(crate) const MANY: Limit = Limit(RECIPIENTS_MAX, TOO_MANY);
+pub(crate) const ONE: Limit = Limit(1, ONE_FOR_A_LINK);
 
 const TOO_MANY: Fault = Fault::new(
     FieldCode::RecipientsTooMany,
@@ -133,28 +140,30 @@ impl AllowList {
     }
 }
 
-/// Checks `to`, `cc` and `bcc` of an intent.
-pub(crate) fn check(intent: &Fields<'_>, has_unsubscribe_link: bool, problems: &mut Problems) -> Option<Recipients> {
-    let names_somebody =
-        |value: &serde_json::Value| !value.is_null() && value.as_array().is_none_or(|list| !list.is_empty());
-    intent.required("to", problems, |value| {
-        names_somebody(value).then_some(()).ok_or(ADDRESS_EXPECTED)
-    });
-    let (count_max, fault) = if has_unsubscribe_link {
-        (1, ONE_FOR_A_LINK)
-    } else {
-        (RECIPIENTS_MAX, TOO_MANY)
-    };
-    let mut room = count_max;
-    let [to, cc, bcc] = ["to", "cc", "bcc"].map(|name| {
-        let list = intent.addresses(name, room, fault, problems);
-        if list.len() > room {
-            problems.refuse(&intent.place(name), fault);
-        }
-        room = room.saturating_sub(list.len());
-        list
-    });
-    Recipients::new(to, cc, bcc)
+request! {
+    struct RecipientsRequest<'a> {
+        to: super::address::Addresses<RECIPIENTS_MAX>,
+        cc: Option<super::address::Addresses<RECIPIENTS_MAX>>,
+        bcc: Option<super::address::Addresses<RECIPIENTS_MAX>>,
+    }
+}
+
+impl RecipientsRequest<'_> {
+    pub(crate) fn check(&self, Limit(mut room, fault): Limit, problems: &mut Problems) -> Option<Recipients> {
+        self.to.required(problems, |value| {
+            let names_somebody = !value.is_null() && value.as_array().is_none_or(|list| !list.is_empty());
+            names_somebody.then_some(()).ok_or(ADDRESS_EXPECTED)
+        });
+        let [to, cc, bcc] = [&self.to, &self.cc, &self.bcc].map(|member| {
+            let list = member.addresses(room, fault, problems);
+            if list.len() > room {
+                problems.refuse(&member.place, fault);
+            }
+            room = room.saturating_sub(list.len());
+            list
+        });
+        Recipients::new(to, cc, bcc)
+    }
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use icu_normalizer::ComposingNormalizerBorrowed;
 use serde_json::Value;
 
 use crate::mail::codes::FieldCode;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, Member, documented, request};
 use crate::mail::problem::{Fault, Problems};
 
 /// Bytes of one text in a tuple: room for a signed token or a sign-in link. Only its hash is stored.
@@ -116,38 +116,47 @@ impl fmt::Debug for KeyValue {
     }
 }
 
-/// Checks `key` or `idempotencyKey`. `key_fields` is `None` for an unknown family, whose tuple cannot be checked.
-pub(crate) fn check(intent: &Fields<'_>, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
-    match (intent.get("key"), intent.has("idempotencyKey")) {
-        (Some(_), true) | (None, false) => {
-            problems.refuse(&intent.place("key"), ONE_OF_TWO);
-            None
-        }
-        (None, true) => intent
-            .optional("idempotencyKey", problems, caller_key)
-            .map(Identity::Caller),
-        (Some(key), false) => tuple(key, intent, key_fields?, problems).map(Identity::Tuple),
+request! {
+    struct IdentityRequest<'a> {
+        /// The business key: a value for each key field of the family.
+        key: Option<std::collections::BTreeMap<String, KeyValue>>,
+        /// A key of the caller's own.
+        #[schemars(length(min = 1, max = CALLER_KEY_BYTES_MAX))]
+        idempotency_key: Option<String>,
     }
 }
 
-fn tuple(
-    key: &Value,
-    intent: &Fields<'_>,
-    key_fields: &[String],
-    problems: &mut Problems,
-) -> Option<Vec<(String, KeyValue)>> {
-    let place = intent.place("key");
+documented!(KeyValue as
+    /// One field of a business key. "7" and 7 are two values.
+    #[schemars(untagged)]
+    enum KeyPart { Text(String), Number(i64) }
+);
+
+impl IdentityRequest<'_> {
+    /// `key_fields` is `None` for an unknown family, whose tuple cannot be checked.
+    pub(crate) fn check(&self, key_fields: Option<&[String]>, problems: &mut Problems) -> Option<Identity> {
+        match (self.key.is_sent(), self.idempotency_key.is_sent()) {
+            (true, true) | (false, false) => problems.keep(&self.key.place, Err(ONE_OF_TWO)),
+            (false, true) => self
+                .idempotency_key
+                .optional(problems, caller_key)
+                .map(Identity::Caller),
+            (true, false) => tuple(&self.key, key_fields?, problems).map(Identity::Tuple),
+        }
+    }
+}
+
+fn tuple(key: &Member<'_>, key_fields: &[String], problems: &mut Problems) -> Option<Vec<(String, KeyValue)>> {
     if key_fields.is_empty() {
         // An empty tuple would make every intent of the family the same fact.
-        problems.refuse(&place, NOT_DECLARED);
-        return None;
+        return problems.keep(&key.place, Err(NOT_DECLARED));
     }
-    let declared = |name: &str| key_fields.iter().any(|field| field == name);
-    let parts = Fields::open(key, &place, declared, problems)?;
+    let parts: Vec<Member<'_>> = key.open(problems, |key| key_fields.iter().map(|field| key.take(field)).collect())?;
     // Every field is checked first, so that all errors are reported.
     let values: Vec<_> = key_fields
         .iter()
-        .map(|field| Some((field.clone(), parts.required(field, problems, key_value)?)))
+        .zip(parts)
+        .map(|(field, part)| Some((field.clone(), part.required(problems, key_value)?)))
         .collect();
     values.into_iter().collect()
 }

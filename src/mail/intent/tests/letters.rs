@@ -209,10 +209,7 @@ fn html_may_have_2_mib_whatever_it_holds() {
     let content = |content: Value| {
         let intent = with(notice(), &[("content", Some(content))]);
         let first = |problem: Problem| (problem.errors[0].path.clone(), problem.errors[0].code.as_str());
-        IntentRequest::new(&intent)
-            .into_intent(&families())
-            .map(drop)
-            .map_err(first)
+        parse_intent(&intent, &families()).map(drop).map_err(first)
     };
     let quotes = "\"".repeat(PART_BYTES_MAX);
     assert_eq!(content(json!({"subject": "s", "html": quotes})), Ok(()));

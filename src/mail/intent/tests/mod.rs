@@ -182,10 +182,10 @@ fn the_order_of_members_has_no_meaning() {
 #[test]
 fn a_program_makes_an_intent_by_the_same_rules() {
     let value = invitation();
-    let intent = IntentRequest::new(&value).into_intent(&families()).unwrap();
+    let intent = parse_intent(&value, &families()).unwrap();
     assert!(intent == parse(&[invitation()]).unwrap()[0]);
     let broken = with(invitation(), &[("to", None)]);
-    let problem = IntentRequest::new(&broken).into_intent(&families()).unwrap_err();
+    let problem = parse_intent(&broken, &families()).unwrap_err();
     assert_eq!(problem.errors[0].path, "/to");
 }
 

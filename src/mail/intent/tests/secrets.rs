@@ -28,7 +28,7 @@ fn check(intent: &Value, printed: &'static [&'static str]) -> Result<Intent, Vec
             .map(|error| (error.path, error.code.as_str()))
             .collect()
     };
-    let mut intent = IntentRequest::new(intent).into_intent(&families).map_err(told)?;
+    let mut intent = parse_intent(intent, &families).map_err(told)?;
     intent.refusal.take().map_or(Ok(intent), |problem| Err(told(problem)))
 }
 

@@ -8,9 +8,13 @@ use serde::Deserialize;
 
 mod in_text;
 mod refusal;
+mod request;
 
 use super::invisible::{has_needless, is_hidden};
 pub use refusal::AddressError;
+pub(crate) use request::ADDRESS_EXPECTED;
+#[cfg(feature = "schemas")]
+pub(crate) use request::Addresses;
 
 /// Bytes of a local part (RFC 5321, section 4.5.3.1.1).
 pub const LOCAL_BYTES_MAX: usize = 64;

@@ -7,7 +7,7 @@ use super::file_types::is_refused;
 use super::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, DATABASE_BYTES_MAX, FileContent, Upload, total_bytes};
 use crate::mail::codes::FieldCode;
 use crate::mail::message::address::breaks_a_header;
-use crate::mail::message::fields::{self, Fields};
+use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::invisible::{has_needless, is_hidden, is_right_to_left};
 use crate::mail::problem::{Fault, Problems};
 
@@ -66,6 +66,23 @@ const BASE64_INVALID: Fault = Fault::new(
 );
 const EMPTY: Fault = Fault::new(FieldCode::AttachmentEmpty, "Send a file with at least one byte.");
 
+request! {
+    /// A file, with either `content` or `path`.
+    #[schemars(rename = "Attachment")]
+    struct AttachmentRequest<'a> {
+        #[schemars(length(min = 1, max = FILE_NAME_CHARS_MAX))]
+        filename: String,
+        #[schemars(length(max = CONTENT_TYPE_BYTES_MAX))]
+        content_type: Option<String>,
+        /// The name by which `html` shows it, after `cid:`.
+        content_id: Option<String>,
+        /// Its bytes, as base64 with padding.
+        content: Option<String>,
+        /// An address from which the provider fetches it.
+        path: Option<String>,
+    }
+}
+
 /// What the check needs to know beside the intent.
 #[derive(Clone, Copy)]
 pub(crate) struct Rules<'a> {
@@ -78,31 +95,37 @@ pub(crate) struct Rules<'a> {
 }
 
 /// Returns the attachments that are valid, and adds the errors of the others to `problems`.
-pub(crate) fn check(intent: &Fields<'_>, rules: Rules<'_>, problems: &mut Problems) -> Vec<Attachment> {
-    let place = intent.place("attachments");
-    if !rules.are_allowed && intent.has("attachments") {
-        problems.refuse(&place, UNEXPECTED);
-        return Vec::new();
-    }
-    let list = intent.optional("attachments", problems, |value| match value.as_array() {
-        Some(list) if (1..=ATTACHMENTS_MAX).contains(&list.len()) => Ok(list),
-        _ => Err(LIST_EXPECTED),
-    });
+pub(crate) fn check(
+    list: &Member<'_, Vec<AttachmentRequest<'_>>>,
+    rules: Rules<'_>,
+    problems: &mut Problems,
+) -> Vec<Attachment> {
     let mut attachments = Vec::new();
-    let mut was_cut_off = false;
-    for (index, value) in list.into_iter().flatten().enumerate() {
-        let known = |name: &str| matches!(name, "filename" | "contentType" | "contentId" | "content" | "path");
-        let Some(fields) = Fields::open(value, &place.index(index), known, problems) else {
+    if !list.is_sent() {
+        return attachments;
+    }
+    if !rules.are_allowed {
+        problems.refuse(&list.place, UNEXPECTED);
+        return attachments;
+    }
+    let (mut ready, mut was_cut_off) = (list.ready.iter().flatten(), false);
+    for entry in list.entries::<()>(ATTACHMENTS_MAX, LIST_EXPECTED, problems) {
+        let opened = list
+            .ready
+            .is_none()
+            .then(|| entry.open(problems, AttachmentRequest::take))
+            .flatten();
+        let Some(file) = ready.next().or(opened.as_ref()) else {
             continue;
         };
-        let file_name = fields.required("filename", problems, file_name);
-        let content_type = fields.optional("contentType", problems, content_type);
-        let content_id = fields.optional("contentId", problems, content_id);
-        let content = match (fields.has("content"), fields.has("path")) {
-            (true, true) => fields.optional("path", problems, |_| Err(CONTENT_AND_PATH)),
-            (false, true) => fields.optional("path", problems, path),
+        let file_name = file.filename.required(problems, file_name);
+        let content_type = file.content_type.optional(problems, content_type);
+        let content_id = file.content_id.optional(problems, content_id);
+        let content = match (file.content.is_sent(), file.path.is_sent()) {
+            (true, true) => file.path.optional(problems, |_| Err(CONTENT_AND_PATH)),
+            (false, true) => file.path.optional(problems, path),
             (_, false) => {
-                let read = fields.required("content", problems, |value| content(value, rules.uploads));
+                let read = file.content.required(problems, |value| content(value, rules.uploads));
                 was_cut_off |= read == Some(None);
                 read.flatten()
             }
@@ -121,7 +144,7 @@ pub(crate) fn check(intent: &Fields<'_>, rules: Rules<'_>, problems: &mut Proble
         false => (DATABASE_BYTES_MAX, NEEDS_STORE),
     };
     if was_cut_off || total_bytes(&attachments) > bytes_max {
-        problems.refuse(&place, fault);
+        problems.refuse(&list.place, fault);
     }
     attachments
 }

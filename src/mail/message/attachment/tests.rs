@@ -4,7 +4,7 @@ use serde_json::json;
 use super::check::{Rules, check};
 use super::*;
 use crate::mail::codes::RefusalCode;
-use crate::mail::message::fields::Fields;
+use crate::mail::message::fields::Member;
 use crate::mail::problem::{Pointer, Problems};
 
 fn decoded_bytes(text: &str) -> Option<usize> {
@@ -12,11 +12,9 @@ fn decoded_bytes(text: &str) -> Option<usize> {
 }
 
 fn checked(attachments: &Value) -> Result<Vec<Attachment>, Vec<(String, &'static str)>> {
-    let intent = json!({ "attachments": attachments });
     let mut problems = Problems::default();
-    let fields = Fields::open(&intent, &Pointer::default(), |_| true, &mut problems).unwrap();
     let attachments = check(
-        &fields,
+        &Member::new(Pointer::default().field("attachments"), Some(attachments)),
         Rules {
             are_allowed: true,
             has_store: false,

@@ -34,6 +34,12 @@ pub enum Upload {
     TooLarge,
 }
 
+crate::mail::message::fields::documented!(Upload as
+    /// Base64 with padding, a list of bytes, or a Buffer of Node.js.
+    #[schemars(untagged)]
+    enum FileContent { Base64(String), Bytes(Vec<u8>), Buffer { r#type: String, data: Vec<u8> } }
+);
+
 impl Upload {
     /// The upload for which this text is the placeholder. It begins with NUL, which base64 never has.
     pub(crate) fn named_by<'a>(text: &str, uploads: &'a [Self]) -> Option<&'a Self> {

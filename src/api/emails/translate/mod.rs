@@ -1,0 +1,378 @@
+//! Declares a mail in Resend's form, translates it into an intent, and the paths of the intent's errors back.
+//!
+//! It only renames, and drops what the SDKs send for "nothing". The intent's own checks find all that is wrong.
+
+mod values;
+
+use std::borrow::Cow;
+
+use serde_json::{Map, Value, json};
+
+use self::values::{is_nothing, mailbox, mailboxes, time_of, without_nothing};
+use crate::mail::codes::FieldCode;
+use crate::mail::family::EMAILS;
+use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
+use crate::mail::message::attachment::ATTACHMENTS_MAX;
+use crate::mail::message::attachment::check::AttachmentRequest;
+use crate::mail::message::content::ContentRequest;
+use crate::mail::message::fields::{self, Member, request};
+use crate::mail::message::head::HeadRequest;
+use crate::mail::message::recipients::RecipientsRequest;
+#[cfg(feature = "schemas")]
+use crate::mail::message::{
+    address::Address, address::Addresses, head::REPLY_TO_MAX, recipients::RECIPIENTS_MAX, tags::USER_TAGS_MAX,
+};
+use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
+use crate::mail::proof::identity::IdentityRequest;
+use crate::mail::time::Millis;
+
+/// The tag that chooses a family.
+const FAMILY_TAG: &str = "sealpost_family";
+/// The tag that stands for `locale`.
+const LOCALE_TAG: &str = "sealpost_locale";
+
+/// The names in a path of an intent that Resend has otherwise.
+const NAMES: [(&str, &str); 6] = [
+    ("locale", "tags"),
+    ("replyTo", "reply_to"),
+    ("contentType", "content_type"),
+    ("contentId", "content_id"),
+    ("notBefore", "scheduled_at"),
+    ("data", "template.variables"),
+];
+
+const NO_TOPICS: Fault = Fault::new(
+    FieldCode::FieldUnknown,
+    "Remove this field: topics belong to Resend's contacts. Use a family with unsubscribe = true.",
+);
+const TAGS_INVALID: Fault = Fault::new(
+    FieldCode::TagInvalid,
+    "Send a list of objects with name and value, each name once.",
+);
+const FILE_INVALID: &str = "Send the file as base64 with padding, as a Buffer, or as a list of bytes.";
+const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or in the tag sealpost_family. Templates that are stored at Resend are not used.";
+
+request! {
+    foreign
+
+    /// A mail in Resend's form, with `template`, or with `subject` and one of `html` and `text`. Other members are ignored, and
+    /// `false`, an empty text and an empty list count as left out.
+    #[schemars(example = example())]
+    struct EmailRequest<'a> {
+        from: Option<Address>,
+        to: Addresses<RECIPIENTS_MAX>,
+        cc: Option<Addresses<RECIPIENTS_MAX>>,
+        bcc: Option<Addresses<RECIPIENTS_MAX>>,
+        reply_to: Option<Addresses<REPLY_TO_MAX>>,
+        subject: Option<String>,
+        html: Option<String>,
+        text: Option<String>,
+        template: Option<EmailTemplate<'static>>,
+        headers: Option<std::collections::BTreeMap<String, String>>,
+        /// The tag `sealpost_family` chooses a family, and `sealpost_locale` a language.
+        #[schemars(length(max = USER_TAGS_MAX))]
+        tags: Option<Vec<Tag<'static>>>,
+        #[schemars(length(max = ATTACHMENTS_MAX))]
+        attachments: Option<Vec<EmailAttachment<'static>>>,
+        /// An ISO 8601 time, or a distance such as `in 5 minutes`.
+        scheduled_at: Option<String>,
+        #[schemars(skip)]
+        topic_id: Option<String>,
+    }
+
+    /// Another time for a scheduled mail.
+    #[schemars(example = json!({ "scheduled_at": "in 2 hours" }))]
+    struct EmailUpdateRequest<'a> {
+        /// An ISO 8601 time, or a distance such as `in 5 minutes`.
+        scheduled_at: String,
+    }
+
+    /// A template of the project; those that are stored at Resend are not used.
+    struct EmailTemplate<'a> {
+        /// The name of its family.
+        id: String,
+        variables: Option<Map<String, Value>>,
+    }
+
+    #[schemars(inline)]
+    struct Tag<'a> {
+        name: String,
+        value: String,
+    }
+
+    /// A file, with either `content` or `path`.
+    struct EmailAttachment<'a> {
+        filename: Option<String>,
+        content: Option<crate::mail::message::attachment::Upload>,
+        path: Option<String>,
+        content_type: Option<String>,
+        content_id: Option<String>,
+        /// An older name of `content_id`.
+        inline_content_id: Option<String>,
+    }
+}
+
+/// The mails of a batch.
+#[cfg(feature = "schemas")]
+#[derive(schemars::JsonSchema)]
+#[schemars(example = [example()])]
+#[allow(dead_code, reason = "only its schema is used")]
+pub(crate) struct EmailBatchRequest(
+    #[schemars(length(min = 1, max = crate::mail::intent::INTENTS_MAX))] Vec<EmailRequest<'static>>,
+);
+
+#[cfg(feature = "schemas")]
+fn example() -> Value {
+    json!({ "to": "ada@example.org", "subject": "Your order is on its way", "text": "It arrives on Monday." })
+}
+
+/// The intent for one mail, with a key that the caller replaces. What has no counterpart in an intent is refused first.
+pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result<Intent, Problem> {
+    let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
+    let root = Member::<()>::root(mail);
+    fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
+    let mail = EmailRequest::take(&mut root.members(is_nothing));
+    if mail.topic_id.is_sent() {
+        return Err(refused(NO_TOPICS, &mail.topic_id.place));
+    }
+    let tags = mail.tags.get().map(|tags| tags_of(tags).ok_or(TAGS_INVALID));
+    let tags = tags.transpose().map_err(|fault| refused(fault, &mail.tags.place))?;
+    let at = mail.scheduled_at.get().map(|at| time_of(at, now)).transpose();
+    let at = at.map_err(|fault| refused(fault, &mail.scheduled_at.place))?;
+    let tag = |name| tags.as_ref()?.get(name);
+    let has_template = mail.template.is_sent();
+    let template = EmailTemplate::take(&mut mail.template.members(is_nothing));
+    let named = match template.id.get() {
+        None if has_template => return Err(refused(fields::REQUIRED, &template.id.place)),
+        id => id.or(tag(FAMILY_TAG)),
+    };
+    // Resend's aliases are written with hyphens.
+    let family = Value::from(named.map_or(EMAILS.name.to_owned(), |name| {
+        name.as_str().unwrap_or_default().replace('-', "_")
+    }));
+    // The intent's check refuses what is no such list.
+    let files = mail
+        .attachments
+        .entries(ATTACHMENTS_MAX, fields::REQUIRED, &mut Problems::default());
+    let files = Vec::from_iter(files);
+    let (no_key, no_variables) = (json!("-"), json!({}));
+    let has_content = !has_template || mail.html.is_sent() || mail.text.is_sent();
+    let no_subject = Member::new(mail.subject.place.clone(), None);
+    let (subject, content_subject) = if has_template {
+        (mail.subject, no_subject)
+    } else {
+        (no_subject, mail.subject)
+    };
+    let content = ContentRequest {
+        // All of the head stands beside the content.
+        head: HeadRequest::take(&mut root.members(|_| true)),
+        subject: content_subject,
+        html: mail.html,
+        text: mail.text,
+    };
+    let request = IntentRequest {
+        fact: FactRequest {
+            identity: IdentityRequest {
+                key: Member::default(),
+                idempotency_key: Member::root(&no_key),
+            },
+            family: Member::root(&family),
+            revision: Member::default(),
+        },
+        recipients: RecipientsRequest {
+            to: changed(mail.to, mailboxes),
+            cc: changed(mail.cc, mailboxes),
+            bcc: changed(mail.bcc, mailboxes),
+        },
+        head: HeadRequest {
+            from: changed(mail.from, mailbox),
+            reply_to: changed(mail.reply_to, mailboxes),
+            headers: changed(mail.headers, without_nothing),
+        },
+        schedule: ScheduleRequest {
+            not_before: Member::ready(mail.scheduled_at.place, at),
+            not_after: Member::default(),
+            business_at: Member::new(root.place.field("businessAt"), None),
+            delay: Member::default(),
+            time_zone: Member::default(),
+        },
+        send: SendRequest {
+            id: Member::default(),
+            secret: Member::default(),
+        },
+        subject,
+        data: Member::new(
+            root.place.field("data"),
+            has_template.then(|| template.variables.get().unwrap_or(&no_variables)),
+        ),
+        content: Member::ready(root.place.clone(), has_content.then_some(content)),
+        tags: Member::new(mail.tags.place.clone(), tags.as_ref()),
+        attachments: Member {
+            ready: mail.attachments.get().map(|_| files.iter().map(attachment).collect()),
+            ..Member::new(mail.attachments.place.clone(), mail.attachments.get())
+        },
+        locale: Member::new(mail.tags.place.clone(), tag(LOCALE_TAG)),
+    };
+    checks.alone(&Member::ready(Pointer::default(), Some(request)))
+}
+
+/// Reads the body of `PATCH /emails/{id}`.
+pub(super) fn new_time_of(body: &Value, now: Millis) -> Result<Millis, Problem> {
+    let root = Member::<()>::root(body);
+    let EmailUpdateRequest { scheduled_at } = EmailUpdateRequest::take(&mut root.members(|_| false));
+    let sent = scheduled_at.value.as_deref().ok_or(fields::REQUIRED);
+    let at = sent.and_then(|at| time_of(at, now));
+    at.map_err(|fault| invalid(vec![in_resends_names(fault.at(&scheduled_at.place))]))
+}
+
+/// The same error with Resend's name of the field, such as `attachments[0].content_type`.
+pub(super) fn in_resends_names(error: FieldError) -> FieldError {
+    let mut path = String::new();
+    for (depth, name) in error.path.split('/').skip(1).enumerate() {
+        match NAMES
+            .iter()
+            .find(|(ours, _)| *ours == name)
+            .map_or(name, |(_, theirs)| theirs)
+        {
+            "content" if depth == 0 => {}
+            index if index.parse::<usize>().is_ok() => path.extend(["[", index, "]"]),
+            name => path.extend([if path.is_empty() { "" } else { "." }, name]),
+        }
+    }
+    let details = [
+        (FieldCode::Base64Invalid, FILE_INVALID),
+        (FieldCode::FamilyUnknown, FAMILY_UNKNOWN),
+    ];
+    let detail = details
+        .into_iter()
+        .find(|(code, _)| *code == error.code)
+        .map_or(error.detail, |(_, detail)| detail.into());
+    FieldError {
+        path,
+        code: error.code,
+        detail,
+    }
+}
+
+/// The same member with another value.
+fn changed(member: Member<'_>, change: fn(Value) -> Value) -> Member<'_> {
+    let value = member.value.map(|value| Cow::Owned(change(value.into_owned())));
+    Member { value, ..member }
+}
+
+/// The tags as an object; `None` unless each has a value and a name of its own.
+fn tags_of(list: &Value) -> Option<Value> {
+    let mut tags = Map::new();
+    for entry in list.as_array()?.iter().map(Member::<()>::root) {
+        let Tag { name, value } = Tag::take(&mut entry.members(|_| false));
+        if tags
+            .insert(name.get()?.as_str()?.to_owned(), value.value?.into_owned())
+            .is_some()
+        {
+            return None;
+        }
+    }
+    Some(tags.into())
+}
+
+fn attachment<'a>(entry: &'a Member<'_>) -> AttachmentRequest<'a> {
+    let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
+    let url = file.path.get().and_then(Value::as_str);
+    let in_path = url.and_then(|url| url.split(['?', '#']).next()?.rsplit('/').next());
+    let default_name = in_path.filter(|name| !name.is_empty()).unwrap_or("attachment");
+    file.filename
+        .value
+        .get_or_insert_with(|| Cow::Owned(default_name.into()));
+    file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
+    AttachmentRequest {
+        filename: file.filename,
+        content_type: file.content_type,
+        content_id: file.content_id,
+        content: file.content,
+        path: file.path,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::mail::intent::FamilyShape;
+
+    const NOW: Millis = Millis::new(1_800_000_000_000);
+
+    #[test]
+    fn what_the_sdks_send_for_nothing_is_left_out() {
+        let mail = json!({
+            "from": "Ada (via Example) <a@b.example>", "to": ["b@b.example"], "cc": "", "bcc": [], "reply_to": null, "subject": "s",
+            "html": "h", "text": "", "tags": [], "attachments": [], "headers": { "X-A": "" }, "topic_id": null, "react": {},
+        });
+        let families = vec![FamilyShape {
+            name: EMAILS.name.to_owned(),
+            ..FamilyShape::default()
+        }];
+        let checks = Checks {
+            families: &families,
+            uploads: &[],
+            emails_request: Some(""),
+        };
+        assert_eq!(
+            intent_of(&mail, NOW, checks).unwrap().letter.to_json(),
+            r#"{"content":{"from":{"email":"a@b.example","name":"Ada (via Example)"},"html":"h","subject":"s"},"to":{"email":"b@b.example"},"v":1}"#
+        );
+    }
+
+    #[test]
+    fn a_text_with_commas_is_split_between_addresses_only() {
+        for (text, wanted) in [
+            ("a@b.example,c@d.example, ", json!(["a@b.example", "c@d.example"])),
+            ("Lovelace, Ada <a@b.example>", json!(["Lovelace, Ada <a@b.example>"])),
+            (
+                r#"L, A <a@b.example>, "x@y, z" <c@d.example>"#,
+                json!(["L, A <a@b.example>", r#""x@y, z" <c@d.example>"#]),
+            ),
+        ] {
+            assert_eq!(mailboxes(text.into()), wanted, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_time_is_iso_8601_or_a_distance() {
+        let ahead = |text: &str| time_of(&text.into(), NOW).ok().map(|at| at.get() - NOW.get());
+        assert_eq!(NOW.to_string(), "2027-01-15T08:00:00.000Z");
+        for text in [
+            "in 1 hour",
+            "In an hour",
+            "in 60 mins",
+            "2027-01-15T10:00:00+01:00",
+            "2027-01-15T09:00:00.000000",
+        ] {
+            assert_eq!(ahead(text), Some(3_600_000), "{text}");
+        }
+        for text in [
+            "tomorrow at 9am",
+            "in -1 days",
+            "in 4000000000 weeks",
+            "in 1 month",
+            "2027-01-15",
+        ] {
+            assert_eq!(ahead(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn an_error_names_the_field_as_resend_does() {
+        for (ours, theirs) in [
+            ("/content/subject", "subject"),
+            ("/replyTo/1", "reply_to[1]"),
+            ("/attachments/0/contentType", "attachments[0].content_type"),
+            ("/attachments/0/content", "attachments[0].content"),
+            ("/data/name", "template.variables.name"),
+        ] {
+            let error = FieldError {
+                path: ours.to_owned(),
+                ..fields::REQUIRED.at(&Pointer::default())
+            };
+            assert_eq!(in_resends_names(error).path, theirs);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! Addresses as requests have them: as text or in parts, alone or in a list.
+
+use serde_json::Value;
+
+use super::{Address, AddressError, from_parts, parse};
+use crate::mail::codes::FieldCode;
+use crate::mail::message::fields::{self, Member, documented, request};
+use crate::mail::problem::{Fault, Problems};
+
+pub(crate) const ADDRESS_EXPECTED: Fault = Fault::new(
+    FieldCode::AddressExpected,
+    "Send one address, as a string or as an object with email and name.",
+);
+
+request! {
+    #[schemars(inline)]
+    struct Parts<'a> {
+        email: String,
+        name: Option<String>,
+    }
+}
+
+documented!(self::Address as
+    /// One mailbox, as `ada@example.org`, as `Ada <ada@example.org>`, or in parts.
+    #[schemars(untagged)]
+    enum Address { Text(String), Parts(Parts<'static>) }
+);
+
+// The schema of what `Member::addresses` takes.
+#[cfg(feature = "schemas")]
+#[derive(schemars::JsonSchema)]
+#[schemars(untagged, inline)]
+#[allow(dead_code, reason = "only its schema is used")]
+pub(crate) enum Addresses<const MAX: usize> {
+    One(Address),
+    Several(#[schemars(length(max = MAX))] Vec<Address>),
+}
+
+impl Member<'_> {
+    /// Checks an address that must be there.
+    pub(crate) fn address(&self, problems: &mut Problems) -> Option<Address> {
+        let address = match self.required(problems, Ok)? {
+            Value::String(text) => parse(text),
+            Value::Object(_) => {
+                let Parts { email, name } = self.open(problems, Parts::take)?;
+                let email = email.required(problems, fields::text);
+                let name = name.optional(problems, fields::text);
+                from_parts(email?, name)
+            }
+            Value::Array(_) => Err(AddressError::Several),
+            Value::Null | Value::Bool(_) | Value::Number(_) => {
+                return problems.keep(&self.place, Err(ADDRESS_EXPECTED));
+            }
+        };
+        problems.keep(&self.place, address.map_err(|error| error.fault()))
+    }
+
+    /// Checks one address or a list of at most `count_max`; none where the member is absent.
+    pub(crate) fn addresses(&self, count_max: usize, too_many: Fault, problems: &mut Problems) -> Vec<Address> {
+        match self.get() {
+            Some(Value::Array(list)) if list.is_empty() => Vec::new(),
+            Some(Value::Array(_)) => {
+                let entries = self.entries(count_max, too_many, problems);
+                entries.filter_map(|entry| entry.address(problems)).collect()
+            }
+            one => Vec::from_iter(one.and_then(|_| self.address(problems))),
+        }
+    }
+}
