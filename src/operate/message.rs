@@ -10,7 +10,7 @@ use crate::db::operate::message::{FileRow, message};
 use crate::db::stored_mail::StoredMail;
 use crate::http::answers::answers;
 use crate::http::lists::note;
-use crate::pipeline::view::{MailView, Wording, mailbox};
+use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::{Clock as _, World};
 
 /// Where the text of an answer is from.
@@ -73,7 +73,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
     let view = view.as_ref();
     let wording = view.map(MailView::wording).unwrap_or_default();
     let content = TextSource::of(&mail, view, &wording);
-    let (from, reply_to) = view.map(MailView::senders).unzip();
+    let ShownHead { from, reply_to } = view.map(MailView::head).unwrap_or_default();
     let [to, cc, bcc] = view.map(MailView::mailboxes).unwrap_or_default();
     let mut course = timeline(&course, config);
     for (one, (_, address)) in course
@@ -87,12 +87,12 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
         course,
         content,
         notice: content.notice(),
-        from,
+        from: view.map(|_| from),
         to,
         cc,
         bcc,
         left_out: view.map(MailView::left_out).unwrap_or_default(),
-        reply_to: reply_to.unwrap_or_default(),
+        reply_to,
         subject: wording.subject,
         html: wording.html,
         text: wording.text,

@@ -3,18 +3,6 @@
 //!
 //! `docs/glossary.md` explains the released words that the names here use.
 //!
-//! # The way of a mail's fields
-//!
-//! A new field of a mail has to pass these places:
-//!
-//! 1. `mail::intent` parses it into the `Letter` (`mail::message::letter`), which is stored as JSON. `mail::proof::keys`
-//!    computes the fingerprint that tells a duplicate from a conflict. `api::emails` translates Resend's name for it, and
-//!    `client/src/intent.ts` has its type.
-//! 2. `consume/render.rs` copies it from the letter into a `Draft`, and `render::compose` into a `Message`.
-//! 3. Each provider's `encode` writes it into the body, or its `cannot_carry` refuses it. Nothing outside `provider` reads
-//!    that body.
-//! 4. `view` shows it to apps and operators, without the secrets in it.
-//!
 //! Outside the letter, recipients are known only by hashes (`intake/rows.rs`): the first in the mail's row, and all of them
 //! in `outbox_recipients` if there are several. These hashes decide about suppressions (`mail::facts`), the pace of
 //! domains (`consume/slots.rs`), the recipient of an event (`receipts`), and what `forget` erases.

@@ -8,12 +8,12 @@ use serde_json::Value;
 use crate::config::Config;
 use crate::db::stored_mail::StoredMail;
 use crate::mail::message::address::{Address, without_needless_quotes};
+use crate::mail::message::head::Head;
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::{AllowList, Role};
 use crate::mail::message::secrets::{Secrets, stand_in};
 use crate::mail::message::unsubscribe;
 use crate::render::Context;
-use crate::render::message::senders;
 use crate::render::template::{Rendered, fill};
 
 /// A mail whose letter can be read. It has no `Debug`, because it is personal data.
@@ -22,6 +22,13 @@ pub(crate) struct MailView<'a> {
     config: &'a Config,
     letter: Letter,
     secrets: Secrets,
+}
+
+/// What is shown of a mail beside its recipients, wording and tags.
+#[derive(Default)]
+pub(crate) struct ShownHead {
+    pub(crate) from: String,
+    pub(crate) reply_to: Vec<String>,
 }
 
 /// A mail's subject and parts.
@@ -46,15 +53,34 @@ impl<'a> MailView<'a> {
         })
     }
 
-    /// The sender and the reply addresses. Where the letter names none, they are those of today's settings.
-    pub(crate) fn senders(&self) -> (String, Vec<String>) {
-        let (from, mut reply_to) = senders(self.config.policy.family(&self.mail.family), &self.letter.head);
-        if reply_to.is_empty() {
-            reply_to.extend(self.config.sender.reply_to.clone());
-        }
+    /// Where the letter names no sender or reply addresses, they are those of today's settings.
+    pub(crate) fn head(&self) -> ShownHead {
+        let Letter {
+            head:
+                head @ Head {
+                    from: _,
+                    reply_to: _,
+                    headers: _not_shown,
+                },
+            // Other methods show these.
+            recipients: _,
+            subject: _,
+            body: _,
+            tags: _,
+            secret: _,
+            // These are not shown.
+            tag_spelling: _,
+            time_zone: _,
+            locale: _,
+            attachments: _,
+        } = &self.letter;
+        let family = self.config.policy.family(&self.mail.family);
+        let (from, reply_to) = self.config.sender.mailboxes(family, head);
         let shown = |mailbox| self.secrets.hide(&without_needless_quotes(mailbox));
-        let from = from.unwrap_or_else(|| self.config.sender.from.clone());
-        (shown(from), reply_to.into_iter().map(shown).collect())
+        ShownHead {
+            from: shown(from),
+            reply_to: reply_to.into_iter().map(shown).collect(),
+        }
     }
 
     /// Everybody whom the app named, by position.

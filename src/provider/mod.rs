@@ -23,6 +23,7 @@ use self::outline::Outline;
 use self::summary::MailSummary;
 use self::webhook::{Verified, Webhook, WebhookRefusal};
 use crate::mail::delivery::{Details, EventKind, Reading};
+use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
@@ -204,7 +205,10 @@ pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>
     let message = compose(sender, draft)?;
     // The family may have got another provider since the intake. Headers are left to it: it says which one it refuses.
     let outline = Outline {
-        headers: &Default::default(),
+        head: &Head {
+            headers: Default::default(),
+            ..draft.letter.head.clone()
+        },
         has_unsubscribe_link: draft.unsubscribe.is_some(),
         reply_addresses: message.reply_to.len(),
         parts: Some([&message.html, &message.text].map(|part| part.as_deref().unwrap_or_default())),

@@ -3,14 +3,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use serde_json::Value as Json;
-
 use crate::mail::family::Family;
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
-use crate::mail::message::content::PART_BYTES_MAX;
+use crate::mail::message::content::{Content, PART_BYTES_MAX};
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
+use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
 use crate::render::error::{RenderError, breaks_line};
@@ -38,65 +37,32 @@ pub struct Sender {
     pub company: String,
 }
 
-/// One letter with all that its request needs. Every mailbox is already rendered, quoted and checked.
+/// One letter with all else that its request needs.
 #[derive(Clone, Copy, Debug)]
 pub struct Draft<'a> {
-    /// Those who get it.
-    pub recipients: &'a Recipients,
-    /// Takes the place of [`Sender::from`].
-    pub from: Option<&'a str>,
-    /// Unless they are none, they take the place of [`Sender::reply_to`].
-    pub reply_to: &'a [String],
-    /// Extra headers; reserved names were refused at the intake.
-    pub headers: &'a BTreeMap<String, String>,
-    /// The caller's tags, not yet cleaned.
-    pub tags: &'a BTreeMap<String, String>,
-    /// As [`tags::clean_user`] takes it.
-    pub has_plain_tags: bool,
+    /// Its recipients are those who get it.
+    pub letter: &'a Letter,
+    /// The mail's family, if this version has it.
+    pub family: Option<&'a Family>,
+    /// The name of the template for a letter with data.
+    pub template: Option<&'a str>,
     /// Becomes the tag `sealpost_id`, and the `Message-ID`.
     pub outbox_id: &'a str,
     /// The unsubscribe link, if the family has one.
     pub unsubscribe: Option<&'a str>,
-    /// What the mail says.
-    pub body: DraftBody<'a>,
     /// Files that go with it.
     pub attachments: &'a [Attachment],
-}
-
-/// A mail's body: a template with data, or the caller's ready content.
-#[derive(Clone, Copy, Debug)]
-pub enum DraftBody<'a> {
-    /// A built-in template.
-    Template {
-        /// The template's name.
-        name: &'a str,
-        /// A JSON object.
-        data: &'a Json,
-        /// Takes the place of the template's subject.
-        subject: Option<&'a str>,
-        /// The language and the family. The company and the unsubscribe link come from the sender and the draft.
-        context: Context<'a>,
-    },
-    /// Ready content.
-    Content {
-        /// One line.
-        subject: &'a str,
-        /// A whole HTML document.
-        html: Option<&'a str>,
-        /// Plain text.
-        text: Option<&'a str>,
-    },
 }
 
 /// A checked message, which a provider only has to encode for its API.
 #[derive(Clone, Debug)]
 pub struct Message<'a> {
     /// One mailbox.
-    pub from: &'a str,
+    pub from: String,
     /// Those who get it.
     pub recipients: &'a Recipients,
     /// Mailboxes.
-    pub reply_to: &'a [String],
+    pub reply_to: Vec<String>,
     /// One line.
     pub subject: Cow<'a, str>,
     /// A whole HTML document. At least one of `html` and `text` is set.
@@ -122,51 +88,61 @@ pub struct Message<'a> {
 /// # Errors
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
 pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>, RenderError> {
-    let (subject, html, text) = match draft.body {
-        DraftBody::Template {
-            name,
-            data,
-            subject,
-            context,
-        } => {
+    let Letter {
+        recipients,
+        head: head @ Head {
+            headers: own_headers,
+            from: _,
+            reply_to: _,
+        },
+        subject,
+        body,
+        tags,
+        tag_spelling,
+        attachments: _,
+        // Only a template sees these.
+        time_zone: _,
+        locale: _,
+        secret: _,
+    } = draft.letter;
+    let (subject, html, text) = match body {
+        Body::Data(data) => {
             let context = Context {
-                company: Some(&sender.company),
                 unsubscribe_url: draft.unsubscribe,
-                ..context
+                ..Context::of(draft.letter, draft.family, &sender.company)
             };
-            let rendered = template::fill(name, data, &context).map_err(|invalid_data| invalid_data.error)?;
+            let name = draft.template.ok_or(RenderError::TemplateMissing)?;
+            let rendered =
+                template::fill(name, &draft.letter.template_data(data), &context).map_err(|invalid| invalid.error)?;
             // In a frozen request, a text that begins with NUL refers to a stored file.
             if rendered.html.starts_with('\0') || rendered.text.starts_with('\0') {
                 return Err(RenderError::DataInvalid);
             }
             (
-                subject.map_or(Cow::Owned(rendered.subject), Cow::Borrowed),
+                subject.as_deref().map_or(Cow::Owned(rendered.subject), Cow::Borrowed),
                 Some(rendered.html).filter(|html| !html.is_empty()).map(Cow::Owned),
                 Some(rendered.text).filter(|text| !text.is_empty()).map(Cow::Owned),
             )
         }
-        DraftBody::Content { subject, html, text } => {
-            check_content(subject, html, text)?;
-            let [html, text] = [html, text].map(|part| Some(with_link(part?, draft.unsubscribe)));
-            (Cow::Borrowed(subject), html, text)
+        Body::Content(content) => {
+            let Content { subject, html, text } = &**content;
+            check_content(subject, html.as_deref(), text.as_deref())?;
+            let [html, text] = [html, text].map(|part| Some(with_link(part.as_ref()?, draft.unsubscribe)));
+            (Cow::from(subject), html, text)
         }
     };
-    let from = draft.from.unwrap_or(&sender.from);
-    let has_own_id = draft.headers.keys().any(|name| name.eq_ignore_ascii_case(MESSAGE_ID));
+    let (from, reply_to) = sender.mailboxes(draft.family, head);
+    let has_own_id = own_headers.keys().any(|name| name.eq_ignore_ascii_case(MESSAGE_ID));
     let message = Message {
+        message_id: (sender.message_id && !has_own_id).then(|| message_id(draft.outbox_id, &sender.environment, &from)),
         from,
-        recipients: draft.recipients,
-        reply_to: if draft.reply_to.is_empty() {
-            sender.reply_to.as_slice()
-        } else {
-            draft.reply_to
-        },
+        recipients,
+        reply_to,
         subject,
         html,
         text,
-        headers: headers(draft.headers, draft.unsubscribe),
-        message_id: (sender.message_id && !has_own_id).then(|| message_id(draft.outbox_id, &sender.environment, from)),
-        tags: tags::assemble(&sender.environment, draft.outbox_id, draft.tags, draft.has_plain_tags)
+        headers: headers(own_headers, draft.unsubscribe),
+        tags: tags::assemble(&sender.environment, draft.outbox_id, tags, *tag_spelling)
             .map_err(|_| RenderError::TagsInvalid)?,
         outbox_id: draft.outbox_id,
         environment: &sender.environment,
@@ -177,20 +153,24 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
     Ok(message)
 }
 
-/// The mailboxes of a mail's sender and reply addresses: its own, or else its family's. Where neither has any, those of
-/// [`Sender`] apply.
-pub fn senders(family: Option<&Family>, head: &Head) -> (Option<String>, Vec<String>) {
-    let mailbox = |text: &str| address::parse(text).ok().map(|address| address.mailbox());
-    let from = head
-        .from
-        .as_ref()
-        .map(Address::mailbox)
-        .or_else(|| mailbox(family?.from?));
-    let reply_to = match family {
-        Some(family) if head.reply_to.is_empty() => family.reply_to.iter().copied().filter_map(mailbox).collect(),
-        _ => head.reply_to.iter().map(Address::mailbox).collect(),
-    };
-    (from, reply_to)
+impl Sender {
+    /// The mailboxes of a mail's sender and reply addresses: its own, or else its family's, or else the deployment's.
+    pub fn mailboxes(&self, family: Option<&Family>, head: &Head) -> (String, Vec<String>) {
+        let mailbox = |text: &str| address::parse(text).ok().map(|address| address.mailbox());
+        let from = head
+            .from
+            .as_ref()
+            .map(Address::mailbox)
+            .or_else(|| mailbox(family?.from?));
+        let mut reply_to: Vec<_> = match family {
+            Some(family) if head.reply_to.is_empty() => family.reply_to.iter().copied().filter_map(mailbox).collect(),
+            _ => head.reply_to.iter().map(Address::mailbox).collect(),
+        };
+        if reply_to.is_empty() {
+            reply_to.extend(self.reply_to.clone());
+        }
+        (from.unwrap_or_else(|| self.from.clone()), reply_to)
+    }
 }
 
 /// Puts the unsubscribe link into a part of ready content.
@@ -249,8 +229,8 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
         .recipients
         .iter()
         .flat_map(|(_, address)| [Some(&address.email), address.name.as_ref()]);
-    let broken = core::iter::once(message.from)
-        .chain(recipients.flatten().chain(message.reply_to).map(String::as_str))
+    let broken = core::iter::once(message.from.as_str())
+        .chain(recipients.flatten().chain(&message.reply_to).map(String::as_str))
         .chain(message.message_id.as_deref())
         .chain(named)
         .any(|line| line.contains(breaks_line));

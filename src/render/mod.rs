@@ -17,7 +17,7 @@ pub mod template;
 mod times;
 
 pub use context::Context;
-pub use message::{Draft, DraftBody, Message, Sender, compose};
+pub use message::{Draft, Message, Sender, compose};
 pub use template::RenderError;
 
 #[cfg(test)]

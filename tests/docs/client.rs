@@ -10,7 +10,7 @@ use sealpost::mail::delivery::EventKind;
 use sealpost::mail::status::{Standing, Status};
 use sealpost::provider::code::ProviderCode;
 
-use crate::text::renewed;
+use crate::text::{read, renewed};
 
 const SCHEMA: &str = "client/src/schema.ts";
 
@@ -20,6 +20,20 @@ const RENEW: &str = "SEALPOST_RENEW=1 cargo test --test docs client::";
 #[test]
 fn the_client_knows_what_the_worker_knows() {
     renewed(SCHEMA, &schema(), RENEW);
+}
+
+#[test]
+fn the_client_and_the_manual_have_every_field_of_an_intent() {
+    let document = crate::openapi::document();
+    let (client, manual) = (read("client/src/intent.ts"), read("docs/api.md"));
+    for object in ["Intent", "Content", "Attachment"] {
+        let fields = document["components"]["schemas"][object]["properties"].as_object();
+        for name in fields.unwrap().keys() {
+            let is_typed = [":", "?:"].iter().any(|end| client.contains(&format!(" {name}{end}")));
+            assert!(is_typed, "add {name} to client/src/intent.ts");
+            assert!(manual.contains(&format!("`{name}`")), "describe {name} in docs/api.md");
+        }
+    }
 }
 
 fn schema() -> String {

@@ -27,7 +27,7 @@ fn the_document_says_what_the_endpoints_are() {
     renewed(DOCUMENT, &wanted, RENEW);
 }
 
-fn document() -> Value {
+pub(crate) fn document() -> Value {
     let settings =
         SchemaSettings::draft2020_12().with(|settings| settings.definitions_path = "/components/schemas".into());
     let mut types = Types {

@@ -14,8 +14,7 @@ use sealpost::mail::proof::keys::{KeyRing, business_key, fingerprint};
 use sealpost::mail::time::quiet::is_zone_name;
 use sealpost::provider::build_request;
 use sealpost::provider::resend::Resend;
-use sealpost::render::message::senders;
-use sealpost::render::{Draft, DraftBody, Sender};
+use sealpost::render::{Draft, Sender};
 use serde_json::{Value, json};
 
 use crate::document::{changed, changes};
@@ -194,21 +193,12 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
         message_id: true,
         company: "Us".to_owned(),
     };
-    let (from, reply_to) = senders(None, &intent.letter.head);
     let draft = Draft {
-        recipients: &intent.letter.recipients,
-        from: from.as_deref(),
-        reply_to: &reply_to,
-        headers: &intent.letter.head.headers,
-        has_plain_tags: false,
-        tags: &intent.letter.tags,
+        letter: &intent.letter,
+        family: None,
+        template: None,
         outbox_id: "ntc_0123456789",
         unsubscribe: Some("https://mail.example/v1/unsubscribe/x"),
-        body: DraftBody::Content {
-            subject: &content.subject,
-            html: content.html.as_deref(),
-            text: content.text.as_deref(),
-        },
         attachments: &intent.attachments,
     };
     let body = build_request(&Resend, &sender, &draft);

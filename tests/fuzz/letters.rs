@@ -112,7 +112,7 @@ proptest! {
     #[test]
     fn tags_are_legal_and_come_back(pairs in prop::collection::btree_map(hostile::text(), hostile::text(), 0..5)) {
         let pairs: BTreeMap<String, String> = pairs;
-        match tags::clean_user(&pairs, false) {
+        match tags::clean_user(&pairs, tags::Spelling::Escaped) {
             Ok(cleaned) => {
                 prop_assert_eq!(cleaned.len(), pairs.len());
                 let restored: BTreeMap<String, String> = cleaned.iter()

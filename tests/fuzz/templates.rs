@@ -1,17 +1,16 @@
 //! Template data.
 
-use std::collections::BTreeMap;
-
 use proptest::prelude::*;
 use sealpost::mail::family::families;
 use sealpost::mail::json;
+use sealpost::mail::message::letter::{Body, Letter};
 use sealpost::provider::build_request;
 use sealpost::provider::resend::Resend;
 use sealpost::render::filters::LINK_BYTES_MAX;
 use sealpost::render::message::REQUEST_BYTES_MAX;
 use sealpost::render::template::render;
 use sealpost::render::template::{LETTER_BYTES_MAX, SUBJECT_BYTES_MAX};
-use sealpost::render::{Draft, DraftBody, RenderError, Sender};
+use sealpost::render::{Draft, RenderError, Sender};
 use serde_json::{Value, json};
 
 use crate::document::{changed, changes};
@@ -141,16 +140,15 @@ proptest! {
         tags in prop::collection::btree_map(hostile::text(), hostile::text(), 0..3),
         ready in any::<bool>(),
     ) {
-        let Ok(data) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
-        let (headers, tags): (BTreeMap<String, String>, BTreeMap<String, String>) = (headers, tags);
+        let Ok(Value::Object(data)) = json::read(&changed(&full(), &changes)) else { return Ok(()) };
         let sender = Sender { from: "Us <us@b.example>".to_owned(), reply_to: None, environment: "test".to_owned(), message_id: true, company: "Us".to_owned() };
-        let body = if ready {
-            DraftBody::Content { subject: &subject, html: None, text: Some("Hi") }
-        } else {
-            DraftBody::Template { name: template, data: &data, subject: None , context: Default::default()}
-        };
-        let recipients = sealpost::mail::message::address::Address { email: to.clone(), name: None }.into();
-        let draft = Draft { recipients: &recipients, from: None, reply_to: &[], has_plain_tags: false, headers: &headers, tags: &tags, outbox_id: "ntc_01234567", unsubscribe: None, body, attachments: &[] };
+        let stored = json!({ "v": 1, "to": { "email": to }, "content": { "subject": subject, "text": "Hi" } });
+        let mut letter = Letter::from_json(&stored.to_string()).unwrap();
+        (letter.head.headers, letter.tags) = (headers.clone(), tags);
+        if !ready {
+            letter.body = Body::Data(data);
+        }
+        let draft = Draft { letter: &letter, family: None, template: Some(template), outbox_id: "ntc_01234567", unsubscribe: None, attachments: &[] };
         match build_request(&Resend, &sender, &draft) {
             Ok(request) => {
                 prop_assert!(request.len() <= REQUEST_BYTES_MAX);

@@ -17,7 +17,7 @@ use crate::mail::time::Millis;
 use crate::operate::cancel;
 use crate::operate::handler::Failure;
 use crate::operate::story::time;
-use crate::pipeline::view::{MailView, Wording};
+use crate::pipeline::view::{MailView, ShownHead, Wording};
 use crate::ports::{Clock as _, World};
 
 /// Mails of a page where the caller does not say, as at Resend.
@@ -131,7 +131,7 @@ async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<
 fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmail<'a>> {
     let view = MailView::of(&email.mail, config)?;
     let Wording { subject, html, text } = view.wording();
-    let ((from, reply_to), [to, cc, bcc]) = (view.senders(), view.mailboxes());
+    let (ShownHead { from, reply_to }, [to, cc, bcc]) = (view.head(), view.mailboxes());
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let listed = ListedEmail {
         id: &email.mail.id,

@@ -16,6 +16,7 @@ use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
 use crate::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
 use crate::mail::message::locale;
 use crate::mail::message::recipients::{self, RecipientsRequest};
+use crate::mail::message::tags::Spelling;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem, Problems};
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::{Identity, IdentityRequest};
@@ -178,7 +179,12 @@ impl<'a> Checks<'a> {
             Some(family) if !family.has_template => Err(fields::FIELD_UNKNOWN),
             _ => content::subject(value),
         });
-        let tags = tags::check(&request.tags, is_via_emails, problems);
+        let spelling = if is_via_emails {
+            Spelling::Plain
+        } else {
+            Spelling::Escaped
+        };
+        let tags = tags::check(&request.tags, spelling, problems);
         let schedule = schedule::check(&request.schedule, family, families, problems);
         let locale = request.locale.optional(problems, |value| {
             locale::parse(fields::text(value)?).ok_or(LOCALE_INVALID)
@@ -202,7 +208,7 @@ impl<'a> Checks<'a> {
             head,
             subject,
             body: body?,
-            has_plain_tags: is_via_emails && !tags.is_empty(),
+            tag_spelling: if tags.is_empty() { Spelling::Escaped } else { spelling },
             tags,
             time_zone: schedule.time_zone,
             locale,

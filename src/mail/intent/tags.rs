@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use crate::mail::codes::FieldCode;
 use crate::mail::message::fields::{self, Member};
-use crate::mail::message::tags::{self, TAG_CHARS_MAX, TagError, USER_TAGS_MAX};
+use crate::mail::message::tags::{self, Spelling, TAG_CHARS_MAX, TagError, USER_TAGS_MAX};
 use crate::mail::problem::{Fault, Problems};
 
 const TAGS_TOO_MANY: Fault = Fault::new(FieldCode::TagsTooMany, "Send at most 73 tags.");
 const TAG_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send tag names and values of 1 to 256 bytes.");
 
-/// Returns the valid tags. `are_plain` is as for [`tags::clean_user`].
-pub(super) fn check(sent: &Member<'_>, are_plain: bool, problems: &mut Problems) -> BTreeMap<String, String> {
+/// Returns the valid tags.
+pub(super) fn check(sent: &Member<'_>, spelling: Spelling, problems: &mut Problems) -> BTreeMap<String, String> {
     let Some(members) = sent.optional(problems, fields::object) else {
         return BTreeMap::new();
     };
@@ -31,7 +31,7 @@ pub(super) fn check(sent: &Member<'_>, are_plain: bool, problems: &mut Problems)
         }
     }
     // Invalid tags are refused here, so that the provider never refuses a mail for them.
-    if let Err(error) = tags::clean_user(&tags, are_plain) {
+    if let Err(error) = tags::clean_user(&tags, spelling) {
         problems.refuse(&sent.place, tag_fault(error));
     }
     tags

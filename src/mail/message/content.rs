@@ -1,11 +1,10 @@
 //! Ready content: a mail that the caller wrote itself, without a template.
 
-use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::fields::{self, request};
 use super::head::HeadRequest;
-use super::headers;
+use super::{headers, stored};
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Pointer, Problems};
 
@@ -32,31 +31,31 @@ request! {
 }
 
 /// A mail that the caller wrote itself. It is sent as it is.
-#[derive(Clone, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Content {
     /// One line.
     pub subject: String,
     /// The HTML part. At least one of the two parts is there.
-    #[serde(default)]
     pub html: Option<String>,
     /// The plain part.
-    #[serde(default)]
     pub text: Option<String>,
 }
 
 impl Content {
     /// Its members as they are stored and fingerprinted; what is absent is left out.
     pub(crate) fn to_members(&self) -> Map<String, Value> {
-        let members = [
-            ("subject", Some(&self.subject)),
-            ("html", self.html.as_ref()),
-            ("text", self.text.as_ref()),
-        ];
-        let present = members
-            .into_iter()
-            .filter_map(|(name, text)| Some((name.to_owned(), text?.as_str().into())));
-        present.collect()
+        let Self { subject, html, text } = self;
+        stored::object([
+            ("subject", Some(subject.as_str().into())),
+            ("html", html.as_deref().map(Value::from)),
+            ("text", text.as_deref().map(Value::from)),
+        ])
+    }
+
+    /// Reads what [`Self::to_members`] wrote.
+    pub(super) fn of(object: &Value) -> Option<Self> {
+        let [subject, html, text] = ["subject", "html", "text"].map(|name| stored::read_text(object.get(name)));
+        subject.map(|subject| Self { subject, html, text })
     }
 }
 

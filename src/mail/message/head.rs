@@ -2,20 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::address::Address;
 use super::fields::{self, Member, request};
 use super::headers::{self, HEADERS_MAX};
+use super::stored;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
 
 /// Reply addresses of one mail.
 pub const REPLY_TO_MAX: usize = 10;
-
-/// The names of its stored members.
-const FIELDS: [&str; 3] = ["from", "replyTo", "headers"];
 
 const REPLY_TO_TOO_MANY: Fault = Fault::new(FieldCode::RecipientsTooMany, "Send at most 10 reply addresses.");
 const FIELD_TWICE: Fault = Fault::new(
@@ -51,59 +48,31 @@ pub struct Head {
 impl Head {
     /// Its members as they are stored and fingerprinted; what is absent is left out.
     pub(crate) fn to_members(&self) -> Map<String, Value> {
-        let reply_to = match self.reply_to.as_slice() {
+        let Self {
+            from,
+            reply_to,
+            headers,
+        } = self;
+        let reply_to = match reply_to.as_slice() {
             [] => None,
-            [one] => Some(address_value(one)),
-            several => Some(several.iter().map(address_value).collect()),
+            [one] => Some(stored::address(one)),
+            several => Some(several.iter().map(stored::address).collect()),
         };
-        let headers = (!self.headers.is_empty()).then(|| texts_value(&self.headers));
-        let members = FIELDS
-            .into_iter()
-            .zip([self.from.as_ref().map(address_value), reply_to, headers]);
-        members
-            .filter_map(|(name, value)| Some((name.to_owned(), value?)))
-            .collect()
+        stored::object([
+            ("from", from.as_ref().map(stored::address)),
+            ("replyTo", reply_to),
+            ("headers", stored::texts(headers)),
+        ])
     }
 
-    /// Takes what [`Self::to_members`] wrote out of a stored object.
-    pub(super) fn take_from(members: &mut Map<String, Value>) -> Option<Self> {
-        let [from, reply_to, headers] = FIELDS.map(|name| members.remove(name));
-        Some(Self {
-            from: from.map(Address::deserialize).transpose().ok()?,
-            reply_to: stored_addresses(reply_to)?,
-            headers: headers.map(BTreeMap::deserialize).transpose().ok()?.unwrap_or_default(),
-        })
+    /// Reads what [`Self::to_members`] wrote into this object.
+    pub(super) fn of(object: &Value) -> Self {
+        Self {
+            from: stored::read_addresses(object.get("from")).pop(),
+            reply_to: stored::read_addresses(object.get("replyTo")),
+            headers: stored::read_texts(object.get("headers")),
+        }
     }
-}
-
-/// Texts by name as they are stored.
-pub(crate) fn texts_value(texts: &BTreeMap<String, String>) -> Value {
-    let mut members = Map::new();
-    members.extend(
-        texts
-            .iter()
-            .map(|(name, text)| (name.clone(), Value::from(text.as_str()))),
-    );
-    Value::Object(members)
-}
-
-/// An address as it is stored.
-pub(crate) fn address_value(address: &Address) -> Value {
-    let mut members = Map::new();
-    members.insert("email".to_owned(), Value::from(address.email.as_str()));
-    if let Some(name) = &address.name {
-        members.insert("name".to_owned(), Value::from(name.as_str()));
-    }
-    Value::Object(members)
-}
-
-/// Reads one stored address or a list of them.
-pub(super) fn stored_addresses(value: Option<Value>) -> Option<Vec<Address>> {
-    let list = match value {
-        Some(Value::Array(list)) => list,
-        one => Vec::from_iter(one),
-    };
-    list.into_iter().map(|one| Address::deserialize(one).ok()).collect()
 }
 
 impl<'a> HeadRequest<'a> {

@@ -12,5 +12,6 @@ pub mod letter;
 pub mod locale;
 pub mod recipients;
 pub mod secrets;
+mod stored;
 pub mod tags;
 pub mod unsubscribe;

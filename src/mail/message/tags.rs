@@ -39,6 +39,15 @@ pub enum TagError {
     TooMany,
 }
 
+/// What becomes of a caller's text that is in the provider's character set already.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Spelling {
+    /// Two hyphens in a row are escaped, so that [`restore`] reads it back.
+    Escaped,
+    /// It goes out unchanged, although [`restore`] may then misread it.
+    Plain,
+}
+
 /// One tag as it goes out, name and value cleaned.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Tag {
@@ -99,16 +108,15 @@ pub fn restore(cleaned: &str) -> Option<String> {
     (clean(&text).ok()? == cleaned).then_some(text)
 }
 
-/// Checks and cleans a caller's tags, ordered by cleaned name. With `are_plain`, a text in the provider's character set stays as it
-/// is, although [`restore`] may then misread it.
+/// Checks and cleans a caller's tags, ordered by cleaned name.
 ///
 /// # Errors
 /// Any [`TagError`].
-pub fn clean_user(tags: &BTreeMap<String, String>, are_plain: bool) -> Result<Vec<Tag>, TagError> {
+pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result<Vec<Tag>, TagError> {
     let clean = |text: &str| {
         let is_legal =
             (1..=TAG_CHARS_MAX).contains(&text.len()) && text.bytes().all(|byte| is_word(byte) || byte == b'-');
-        if are_plain && is_legal {
+        if spelling == Spelling::Plain && is_legal {
             Ok(text.to_owned())
         } else {
             clean(text)
@@ -143,7 +151,7 @@ pub fn assemble(
     environment: &str,
     outbox_id: &str,
     user: &BTreeMap<String, String>,
-    are_plain: bool,
+    spelling: Spelling,
 ) -> Result<Vec<Tag>, TagError> {
     let mut tags = vec![
         Tag {
@@ -155,7 +163,7 @@ pub fn assemble(
             value: clean(outbox_id)?,
         },
     ];
-    tags.append(&mut clean_user(user, are_plain)?);
+    tags.append(&mut clean_user(user, spelling)?);
     Ok(tags)
 }
 
@@ -241,15 +249,23 @@ mod tests {
     #[test]
     fn a_caller_cannot_take_our_tags_or_all_the_room() {
         for name in ["sealpost_env", "sealpost_id", "Sealpost_ID"] {
-            assert_eq!(clean_user(&map(&[(name, "x")]), false), Err(TagError::Reserved));
+            assert_eq!(
+                clean_user(&map(&[(name, "x")]), Spelling::Escaped),
+                Err(TagError::Reserved)
+            );
         }
         let tags = |count: usize| -> BTreeMap<String, String> {
             (0..count).map(|n| (format!("t{n}"), "v".to_owned())).collect()
         };
-        assert_eq!(assemble("staging", "inv_1", &tags(73), false).unwrap().len(), TAGS_MAX);
-        assert_eq!(clean_user(&tags(74), false), Err(TagError::TooMany));
-        assert_eq!(clean_user(&map(&[("a", "")]), true), Err(TagError::Empty));
-        assert_eq!(clean_user(&map(&[("", "a")]), false), Err(TagError::Empty));
+        assert_eq!(
+            assemble("staging", "inv_1", &tags(73), Spelling::Escaped)
+                .unwrap()
+                .len(),
+            TAGS_MAX
+        );
+        assert_eq!(clean_user(&tags(74), Spelling::Escaped), Err(TagError::TooMany));
+        assert_eq!(clean_user(&map(&[("a", "")]), Spelling::Plain), Err(TagError::Empty));
+        assert_eq!(clean_user(&map(&[("", "a")]), Spelling::Escaped), Err(TagError::Empty));
     }
 
     #[test]
@@ -258,7 +274,7 @@ mod tests {
             "production",
             "inv_1",
             &map(&[("b", "2"), ("a.c", "1"), ("Z", "3")]),
-            false,
+            Spelling::Escaped,
         )
         .unwrap();
         let names: Vec<&str> = tags.iter().map(|tag| tag.name.as_str()).collect();

@@ -55,7 +55,7 @@ fn of_letter(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData 
             .replace(HIDDEN_LINK, HIDDEN_IN_SUBJECT);
     }
     EventData {
-        from: view.senders().0,
+        from: view.head().from,
         to: to.into_iter().map(|(_, address)| address.email).collect(),
         subject,
         tags: view.tags(),

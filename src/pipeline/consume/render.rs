@@ -14,8 +14,7 @@ use crate::mail::proof::frozen::freeze;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::provider::{self, build_request};
-use crate::render::message::senders;
-use crate::render::{Context, Draft, DraftBody, RenderError};
+use crate::render::{Draft, RenderError};
 
 /// Renders the requests that have no body yet. A mail that cannot be rendered becomes a dead letter, and one that
 /// `ALLOWED_RECIPIENTS` keeps from everybody in its `to` is suppressed, in `changes`.
@@ -81,7 +80,8 @@ fn render(
     config: &Config,
 ) -> Result<(String, Vec<usize>), Cause> {
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
-    let letter = Letter::from_json(&stored.letter.ok_or(Cause::LetterMissing)?).map_err(|_| Cause::LetterUnreadable)?;
+    let mut letter =
+        Letter::from_json(&stored.letter.ok_or(Cause::LetterMissing)?).map_err(|_| Cause::LetterUnreadable)?;
     let selected = letter.recipients.select(suppressed, config.allowed.as_ref());
     let (recipients, left_out) = selected.ok_or(Cause::RecipientNotAllowed)?;
     let attachments = attachments(stored.attachments, &letter)?;
@@ -89,36 +89,19 @@ fn render(
     if unsubscribe.is_some() && letter.recipients.are_several() {
         return Err(Cause::NotCarried);
     }
-    let data;
-    let body = match (&letter.body, claimed.mail.template.as_deref()) {
-        (Body::Data(map), Some(name)) => {
-            config.policy.version_of(name).ok_or(Cause::TemplateMissing)?;
-            data = letter.template_data(map);
-            DraftBody::Template {
-                name,
-                data: &data,
-                subject: letter.subject.as_deref(),
-                context: Context::of(&letter, claimed.family, &config.sender.company),
-            }
-        }
-        (Body::Content(content), None) => DraftBody::Content {
-            subject: &content.subject,
-            html: content.html.as_deref(),
-            text: content.text.as_deref(),
-        },
+    let template = claimed.mail.template.as_deref();
+    match (&letter.body, template) {
+        (Body::Data(_), Some(name)) if config.policy.version_of(name).is_none() => return Err(Cause::TemplateMissing),
         (Body::Data(_), None) | (Body::Content(_), Some(_)) => return Err(Cause::LetterUnreadable),
-    };
-    let (from, reply_to) = senders(claimed.family, &letter.head);
+        _ => {}
+    }
+    letter.recipients = recipients;
     let draft = Draft {
-        recipients: &recipients,
-        from: from.as_deref(),
-        reply_to: &reply_to,
-        headers: &letter.head.headers,
-        tags: &letter.tags,
-        has_plain_tags: letter.has_plain_tags,
+        letter: &letter,
+        family: claimed.family,
+        template,
         outbox_id: &claimed.mail.id,
         unsubscribe: unsubscribe.as_deref(),
-        body,
         attachments: &attachments,
     };
     let body = build_request(provider, &config.sender, &draft).map_err(cause_of)?;

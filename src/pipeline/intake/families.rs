@@ -11,7 +11,6 @@ use crate::pipeline::quiet_hours::is_zone;
 use crate::ports::{World, Zones};
 use crate::provider;
 use crate::provider::outline::Outline;
-use crate::render::message::senders;
 use crate::render::template::{fill, prints_secret};
 use crate::render::{Context, RenderError};
 
@@ -75,8 +74,11 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
 
     fn allows_sender(&self, family: &FamilyShape, head: &Head) -> bool {
         let Some(app) = &self.config.caller else { return true };
-        let (from, _) = senders(self.config.policy.family(&family.name), head);
-        app.may_send_from(from.as_ref().unwrap_or(&self.config.sender.from))
+        let (from, _) = self
+            .config
+            .sender
+            .mailboxes(self.config.policy.family(&family.name), head);
+        app.may_send_from(&from)
     }
 
     fn has_file_store(&self) -> bool {
@@ -84,10 +86,11 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
     }
 
     fn invalid_data(&self, family: &FamilyShape, letter: &Letter, attachments: &[Attachment]) -> Option<FieldError> {
+        let declared = self.config.policy.family(&family.name);
         let outline = Outline {
-            headers: &letter.head.headers,
+            head: &letter.head,
             has_unsubscribe_link: family.has_unsubscribe_link,
-            reply_addresses: senders(self.config.policy.family(&family.name), &letter.head).1.len(),
+            reply_addresses: self.config.sender.mailboxes(declared, &letter.head).1.len(),
             parts: match &letter.body {
                 Body::Content(content) => {
                     Some([&content.html, &content.text].map(|part| part.as_deref().unwrap_or_default()))
@@ -100,9 +103,8 @@ impl<Z: Zones> FamilyLookup for Families<'_, Z> {
         let (Body::Data(data), None) = (&letter.body, &not_carried) else {
             return not_carried;
         };
-        let family = self.config.policy.family(&family.name)?;
-        let context = Context::of(letter, Some(family), &self.config.sender.company);
-        let invalid_data = fill(family.template?, &letter.template_data(data), &context).err()?;
+        let context = Context::of(letter, declared, &self.config.sender.company);
+        let invalid_data = fill(declared?.template?, &letter.template_data(data), &context).err()?;
         let fault = fault_of(invalid_data.error)?;
         let root = Pointer::default();
         let place = match invalid_data.place.first() {

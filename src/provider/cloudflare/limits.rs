@@ -3,8 +3,6 @@
 //! Sources: <https://developers.cloudflare.com/email-service/reference/headers/> and
 //! <https://developers.cloudflare.com/email-service/platform/limits/>.
 
-use std::collections::BTreeMap;
-
 use crate::mail::codes::FieldCode;
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::headers::HEADER_NAME_BYTES_MAX;
@@ -125,7 +123,7 @@ const fn value_not_taken(detail: &'static str) -> Fault {
 /// The first field for which the service would refuse the mail.
 pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     let field = |name| Pointer::default().field(name);
-    if let Some((name, fault)) = refused_header(mail.headers, mail.has_unsubscribe_link) {
+    if let Some((name, fault)) = refused_header(mail) {
         return Some(fault.at(&field("headers").field(name)));
     }
     if mail.reply_addresses > 1 {
@@ -158,13 +156,13 @@ fn encoded_text_bytes(text: &str) -> usize {
 }
 
 /// The first header that the service would refuse, or with which all of them together pass a limit.
-pub(super) fn refused_header(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<(&str, Fault)> {
-    let (mut bytes, mut listed): (usize, usize) = if has_unsubscribe_link {
+fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
+    let (mut bytes, mut listed): (usize, usize) = if mail.has_unsubscribe_link {
         (ID_HEADER_BYTES + LINK_HEADERS_BYTES, 2)
     } else {
         (ID_HEADER_BYTES, 0)
     };
-    headers.iter().find_map(|(name, value)| {
+    mail.head.headers.iter().find_map(|(name, value)| {
         let lower = name.to_ascii_lowercase();
         bytes = [name.len(), value.len(), ": \r\n".len()]
             .into_iter()

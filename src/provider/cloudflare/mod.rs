@@ -22,6 +22,7 @@ use super::{Access, Call, Provider, Settings, resend};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
+use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
@@ -112,6 +113,24 @@ struct Attached<'a> {
     content: Option<String>,
 }
 
+impl<'a> Attached<'a> {
+    fn of(attachment: &'a Attachment) -> Self {
+        let Attachment {
+            file_name,
+            content_type,
+            content_id,
+            content,
+        } = attachment;
+        Self {
+            filename: file_name,
+            content_type: content_type.as_deref().unwrap_or_else(|| type_of(file_name)),
+            disposition: if content_id.is_some() { "inline" } else { "attachment" },
+            content_id: content_id.as_deref(),
+            content: content.base64(),
+        }
+    }
+}
+
 impl Mailbox {
     fn of(text: &str) -> Self {
         match address::parse(text) {
@@ -170,44 +189,38 @@ impl Provider for Cloudflare {
     }
 
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
-        let headers = message.headers.iter();
-        let mut headers: BTreeMap<&str, String> = headers.map(|(name, value)| (*name, value.to_string())).collect();
-        if message.message_id.is_some() {
-            let id = format!("{}.{}", message.outbox_id, message.environment);
-            headers.insert(ID_HEADER, id);
+        let Message {
+            from,
+            recipients,
+            reply_to,
+            subject,
+            html,
+            text,
+            headers,
+            message_id,
+            // As headers, the recipient could read them.
+            tags: _,
+            outbox_id,
+            environment,
+            attachments,
+        } = message;
+        let mut headers: BTreeMap<&str, String> =
+            headers.iter().map(|(name, value)| (*name, value.to_string())).collect();
+        if message_id.is_some() {
+            headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }
-        let attachments = message.attachments.iter().map(|attachment| Attached {
-            filename: &attachment.file_name,
-            content_type: attachment
-                .content_type
-                .as_deref()
-                .unwrap_or_else(|| type_of(&attachment.file_name)),
-            disposition: if attachment.content_id.is_some() {
-                "inline"
-            } else {
-                "attachment"
-            },
-            content_id: attachment.content_id.as_deref(),
-            content: attachment.content.base64(),
-        });
-        let emails = |role| {
-            message
-                .recipients
-                .of(role)
-                .map(|address| address.email.clone())
-                .collect()
-        };
+        let emails = |role| recipients.of(role).map(|address| address.email.clone()).collect();
         serde_json::to_string(&BindingMessage {
-            from: Mailbox::of(message.from),
+            from: Mailbox::of(from),
             to: emails(Role::To),
             cc: emails(Role::Cc),
             bcc: emails(Role::Bcc),
-            reply_to: message.reply_to.first().map(|mailbox| Mailbox::of(mailbox)),
-            subject: &message.subject,
-            html: message.html.as_deref(),
-            text: message.text.as_deref(),
+            reply_to: reply_to.first().map(|mailbox| Mailbox::of(mailbox)),
+            subject,
+            html: html.as_deref(),
+            text: text.as_deref(),
             headers,
-            attachments: attachments.collect(),
+            attachments: attachments.iter().map(Attached::of).collect(),
         })
     }
 

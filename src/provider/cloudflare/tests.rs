@@ -4,10 +4,12 @@ use serde_json::{Value as Json, json};
 
 use super::*;
 use crate::mail::delivery::{BounceKind, EventKind, Named};
+use crate::mail::message::head::Head;
+use crate::mail::message::letter::Letter;
 use crate::provider::answer::ThrottleKind;
 use crate::provider::code::ProviderCode as Code;
 use crate::provider::{BINDING_MISSING, build_request};
-use crate::render::{Draft, DraftBody, Sender};
+use crate::render::{Draft, Sender};
 
 #[test]
 fn a_request_has_the_fields_of_the_binding() {
@@ -18,24 +20,16 @@ fn a_request_has_the_fields_of_the_binding() {
         message_id: true,
         company: "Northwind".to_owned(),
     };
-    let (headers, tags) = (
-        BTreeMap::from([("X-Topic".to_owned(), "a".to_owned())]),
-        BTreeMap::from([("internal".to_owned(), "b".to_owned())]),
-    );
+    let stored = json!({
+        "v": 1, "to": { "name": "Ada", "email": "ada@example.net" }, "tags": { "internal": "b" },
+        "content": { "subject": "Hello", "text": "Hi", "headers": { "X-Topic": "a" } },
+    });
     let draft = Draft {
-        recipients: &address::parse("Ada <ada@example.net>").unwrap().into(),
-        from: None,
-        reply_to: &[],
-        has_plain_tags: false,
-        headers: &headers,
-        tags: &tags,
+        letter: &Letter::from_json(&stored.to_string()).unwrap(),
+        family: None,
+        template: None,
         outbox_id: "ntc_01",
         unsubscribe: None,
-        body: DraftBody::Content {
-            subject: "Hello",
-            html: None,
-            text: Some("Hi"),
-        },
         attachments: &[],
     };
     let body = build_request(&Cloudflare, &sender, &draft).unwrap();
@@ -61,6 +55,22 @@ fn a_file_without_a_type_gets_that_of_its_ending() {
     );
 }
 
+/// The path of the first header that is refused.
+fn refused(headers: &BTreeMap<String, String>, has_unsubscribe_link: bool) -> Option<String> {
+    let head = &Head {
+        headers: headers.clone(),
+        ..Head::default()
+    };
+    let mail = Outline {
+        head,
+        has_unsubscribe_link,
+        reply_addresses: 0,
+        parts: None,
+        attachments: &[],
+    };
+    Some(Cloudflare.cannot_carry(&mail)?.path)
+}
+
 #[test]
 fn only_headers_that_it_takes_are_taken() {
     for (name, value, taken) in [
@@ -75,11 +85,7 @@ fn only_headers_that_it_takes_are_taken() {
         ("Auto-Submitted", "no", false),
     ] {
         let headers = BTreeMap::from([(name.to_owned(), value.to_owned())]);
-        assert_eq!(
-            limits::refused_header(&headers, false).is_none(),
-            taken,
-            "{name}: {value}"
-        );
+        assert_eq!(refused(&headers, false).is_none(), taken, "{name}: {value}");
     }
 }
 
@@ -90,11 +96,10 @@ fn headers_leave_room_for_ours() {
         .map(|number| (format!("X-{number}"), "a".repeat(992)))
         .collect();
     headers.insert("X-26".to_owned(), "a".repeat(230));
-    let refused = |headers: &_, has_link| limits::refused_header(headers, has_link).map(|(name, _)| name.to_owned());
     assert_eq!(refused(&headers, false), None);
-    assert_eq!(refused(&headers, true).as_deref(), Some("X-25"));
+    assert_eq!(refused(&headers, true).as_deref(), Some("/headers/X-25"));
     headers.insert("X-26".to_owned(), "a".repeat(231));
-    assert_eq!(refused(&headers, false).as_deref(), Some("X-26"));
+    assert_eq!(refused(&headers, false).as_deref(), Some("/headers/X-26"));
 }
 
 fn answered(body: &Json) -> Answer {

@@ -23,6 +23,7 @@ use super::webhook::{Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider, Settings};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
+use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
@@ -70,6 +71,24 @@ struct Attached<'a> {
     path: Option<&'a str>,
 }
 
+impl<'a> Attached<'a> {
+    fn of(attachment: &'a Attachment) -> Self {
+        let Attachment {
+            file_name,
+            content_type,
+            content_id,
+            content,
+        } = attachment;
+        Self {
+            filename: file_name,
+            content_type: content_type.as_deref(),
+            content_id: content_id.as_deref(),
+            content: content.base64(),
+            path: content.url(),
+        }
+    }
+}
+
 #[derive(Serialize)]
 struct Tag<'a> {
     name: &'a str,
@@ -115,37 +134,41 @@ impl Provider for Resend {
     }
 
     fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
-        let mut headers: BTreeMap<&str, &str> = message
-            .headers
-            .iter()
-            .map(|(name, value)| (*name, value.as_ref()))
-            .collect();
+        let Message {
+            from,
+            recipients,
+            reply_to,
+            subject,
+            html,
+            text,
+            headers,
+            message_id,
+            tags,
+            // Both are among the tags.
+            outbox_id: _,
+            environment: _,
+            attachments,
+        } = message;
+        let mut headers: BTreeMap<&str, &str> = headers.iter().map(|(name, value)| (*name, value.as_ref())).collect();
         // Resend may replace the Message-ID in the mail itself, but its events still carry ours.
-        headers.extend(message.message_id.as_deref().map(|id| ("Message-ID", id)));
-        let tags = message.tags.iter().map(|tag| Tag {
+        headers.extend(message_id.as_deref().map(|id| ("Message-ID", id)));
+        let tags = tags.iter().map(|tag| Tag {
             name: &tag.name,
             value: &tag.value,
         });
-        let attachments = message.attachments.iter().map(|attachment| Attached {
-            filename: &attachment.file_name,
-            content_type: attachment.content_type.as_deref(),
-            content_id: attachment.content_id.as_deref(),
-            content: attachment.content.base64(),
-            path: attachment.content.url(),
-        });
-        let mailboxes = |role| message.recipients.of(role).map(Address::mailbox).collect();
+        let mailboxes = |role| recipients.of(role).map(Address::mailbox).collect();
         serde_json::to_string(&SendBody {
-            from: message.from,
+            from,
             to: mailboxes(Role::To),
             cc: mailboxes(Role::Cc),
             bcc: mailboxes(Role::Bcc),
-            reply_to: message.reply_to,
-            subject: &message.subject,
-            html: message.html.as_deref(),
-            text: message.text.as_deref(),
+            reply_to,
+            subject,
+            html: html.as_deref(),
+            text: text.as_deref(),
             headers,
             tags: tags.collect(),
-            attachments: attachments.collect(),
+            attachments: attachments.iter().map(Attached::of).collect(),
         })
     }
 

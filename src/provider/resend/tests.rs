@@ -4,22 +4,13 @@ use proptest::prelude::*;
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::mail::message::attachment::{Attachment, FileContent};
+use crate::mail::message::attachment::FileContent;
 use crate::mail::message::content::PART_BYTES_MAX;
-use crate::mail::message::recipients::Recipients;
-use crate::mail::message::{address, tags};
+use crate::mail::message::letter::Letter;
+use crate::mail::message::tags;
 use crate::provider::build_request;
 use crate::render::template;
-use crate::render::{Draft, DraftBody, RenderError, Sender};
-
-/// One recipient, whose address is not checked.
-fn only(email: &str) -> &'static Recipients {
-    let address = address::parse(email).unwrap_or(Address {
-        email: email.to_owned(),
-        name: None,
-    });
-    Box::leak(Box::new(address.into()))
-}
+use crate::render::{Draft, RenderError, Sender};
 
 fn sender() -> Sender {
     Sender {
@@ -31,61 +22,41 @@ fn sender() -> Sender {
     }
 }
 
-fn map(pairs: &[(&str, &str)]) -> BTreeMap<String, String> {
-    pairs
-        .iter()
-        .map(|&(name, value)| (name.to_owned(), value.to_owned()))
-        .collect()
+/// A letter with these stored members, which are not checked. It has ready content unless they have data.
+fn letter(mut members: Json) -> Letter {
+    let has_data = members.get("data").is_some();
+    let object = members.as_object_mut().unwrap();
+    object.insert("v".to_owned(), 1.into());
+    object.entry("to").or_insert(json!({ "email": "ada@example.com" }));
+    if !has_data {
+        object
+            .entry("content")
+            .or_insert(json!({ "subject": "Hi", "text": "x" }));
+    }
+    Letter::from_json(&members.to_string()).unwrap()
 }
 
-/// Builds a request with ready content and these headers and tags.
-fn build(headers: &BTreeMap<String, String>, tags: &BTreeMap<String, String>) -> Result<String, RenderError> {
-    build_request(
-        &Resend,
-        &sender(),
-        &Draft {
-            recipients: only("ada@example.com"),
-            from: None,
-            reply_to: &[],
-            has_plain_tags: false,
-            headers,
-            tags,
-            outbox_id: "ntc_01",
-            unsubscribe: None,
-            attachments: &[],
-            body: DraftBody::Content {
-                subject: "Hello",
-                html: None,
-                text: Some("Hi \"Ada\""),
-            },
-        },
-    )
-}
-
-fn content(subject: &str, html: Option<&str>, text: Option<&str>) -> Result<String, RenderError> {
-    let none = BTreeMap::new();
-    let body = DraftBody::Content { subject, html, text };
-    let draft = Draft {
-        recipients: only("a@example.com"),
-        from: None,
-        reply_to: &[],
-        has_plain_tags: false,
-        headers: &none,
-        tags: &none,
+fn draft(letter: &Letter) -> Draft<'_> {
+    Draft {
+        letter,
+        family: None,
+        template: Some("demo_request_visitor"),
         outbox_id: "ntc_01",
         unsubscribe: None,
         attachments: &[],
-        body,
-    };
-    build_request(&Resend, &sender(), &draft)
+    }
+}
+
+fn build(members: Json) -> Result<String, RenderError> {
+    build_request(&Resend, &sender(), &draft(&letter(members)))
 }
 
 #[test]
 fn the_bytes_are_exactly_these() {
-    let body = build(
-        &map(&[("X-Second", "2"), ("X-First", "1")]),
-        &map(&[("user", "ada@example.com"), ("plan", "v1.2")]),
-    );
+    let body = build(json!({
+        "content": { "subject": "Hello", "text": "Hi \"Ada\"", "headers": { "X-Second": "2", "X-First": "1" } },
+        "tags": { "user": "ada@example.com", "plan": "v1.2" },
+    }));
     assert_eq!(
         body.unwrap(),
         r#"{"from":"Northwind <post@example.com>","to":"ada@example.com","subject":"Hello","text":"Hi \"Ada\"","headers":{"Message-ID":"<ntc_01.staging@example.com>","X-First":"1","X-Second":"2"},"tags":[{"name":"sealpost_env","value":"staging"},{"name":"sealpost_id","value":"ntc_01"},{"name":"plan","value":"v1--2e2"},{"name":"user","value":"ada--40example--2ecom"}]}"#
@@ -94,64 +65,43 @@ fn the_bytes_are_exactly_these() {
 
 #[test]
 fn a_template_fills_subject_html_and_text() {
-    let none = BTreeMap::new();
     let data = json!({"company": "Northwind", "name": "Ada", "replyWithin": "one working day"});
-    let draft = Draft {
-        recipients: only("\"Lovelace, Ada\" <ada@example.com>"),
-        from: Some("Sales <sales@example.com>"),
-        reply_to: &["help@example.com".to_owned()],
-        has_plain_tags: false,
-        headers: &none,
-        tags: &none,
-        outbox_id: "drv_01",
-        unsubscribe: None,
-        attachments: &[],
-        body: DraftBody::Template {
-            name: "demo_request_visitor",
-            data: &data,
-            subject: None,
-            context: Default::default(),
-        },
-    };
-    let body = build_request(&Resend, &sender(), &draft).unwrap();
+    let members = json!({
+        "to": { "name": "Lovelace, Ada", "email": "ada@example.com" }, "from": { "name": "Sales", "email": "sales@example.com" },
+        "replyTo": { "email": "help@example.com" }, "data": data,
+    });
+    let body = build(members.clone()).unwrap();
     let json: Json = serde_json::from_str(&body).unwrap();
     let letter = template::render("demo_request_visitor", &data).unwrap();
-    assert_eq!(json["from"], "Sales <sales@example.com>");
+    assert_eq!(json["from"], "\"Sales\" <sales@example.com>");
     assert_eq!(json["to"], "\"Lovelace, Ada\" <ada@example.com>");
     assert_eq!(json["reply_to"], "help@example.com");
     assert_eq!(json["subject"], letter.subject);
     assert_eq!(json["html"], letter.html);
     assert_eq!(json["text"], letter.text);
-    assert_eq!(json["headers"], json!({ "Message-ID": "<drv_01.staging@example.com>" }));
-    assert_eq!(build_request(&Resend, &sender(), &draft).unwrap(), body);
+    assert_eq!(json["headers"], json!({ "Message-ID": "<ntc_01.staging@example.com>" }));
+    assert_eq!(build(members).unwrap(), body);
 }
 
 #[test]
 fn our_own_headers_stand_between_the_callers_by_name() {
-    let draft = |headers, unsubscribe| Draft {
-        recipients: only("a@example.com"),
-        from: Some("\"a@b <c>\" <news@news.example.net>"),
-        reply_to: &[],
-        has_plain_tags: false,
-        headers,
-        tags: headers,
+    let none = letter(
+        json!({ "content": { "subject": "Hi", "text": "x", "from": { "name": "a@b <c>", "email": "news@news.example.net" } } }),
+    );
+    let mut own = none.clone();
+    own.head.headers = [("A", "1"), ("X", "2")]
+        .map(|(name, value)| (name.to_owned(), value.to_owned()))
+        .into();
+    let draft = |letter, unsubscribe| Draft {
         outbox_id: "ann_01",
         unsubscribe,
-        attachments: &[],
-        body: DraftBody::Content {
-            subject: "Hi",
-            html: None,
-            text: Some("x"),
-        },
+        ..draft(letter)
     };
     let headers = |body: String| {
         let (_, rest) = body.split_once("\"headers\":").unwrap();
         rest.split_once(",\"tags\"").unwrap().0.to_owned()
     };
-    let (own, link) = (
-        map(&[("A", "1"), ("X", "2")]),
-        "https://mail.example.com/v1/unsubscribe/ann_01.x",
-    );
+    let link = "https://mail.example.com/v1/unsubscribe/ann_01.x";
     let body = build_request(&Resend, &sender(), &draft(&own, Some(link))).unwrap();
     assert_eq!(
         headers(body),
@@ -163,7 +113,6 @@ fn our_own_headers_stand_between_the_callers_by_name() {
     };
     let body = build_request(&Resend, &quiet, &draft(&own, None)).unwrap();
     assert_eq!(headers(body), r#"{"A":"1","X":"2"}"#);
-    let none = BTreeMap::new();
     let body = build_request(&Resend, &quiet, &draft(&none, None)).unwrap();
     assert!(!body.contains("\"headers\""), "{body}");
     assert_eq!(
@@ -182,26 +131,9 @@ fn the_senders_reply_address_is_the_default() {
         reply_to: Some("desk@example.com".to_owned()),
         ..sender()
     };
-    let none = BTreeMap::new();
-    let body = DraftBody::Content {
-        subject: "Hi",
-        html: Some("<p>Hi</p>"),
-        text: None,
-    };
-    let draft = Draft {
-        recipients: only("a@example.com"),
-        from: None,
-        reply_to: &[],
-        has_plain_tags: false,
-        headers: &none,
-        tags: &none,
-        outbox_id: "ntc_01",
-        unsubscribe: None,
-        attachments: &[],
-        body,
-    };
+    let letter = letter(json!({ "content": { "subject": "Hi", "html": "<p>Hi</p>" } }));
     assert!(
-        build_request(&Resend, &sender, &draft)
+        build_request(&Resend, &sender, &draft(&letter))
             .unwrap()
             .contains(r#""reply_to":"desk@example.com","subject":"Hi","html":"<p>Hi</p>","headers""#)
     );
@@ -209,39 +141,26 @@ fn the_senders_reply_address_is_the_default() {
 
 #[test]
 fn ready_content_obeys_the_rules_of_a_letter() {
-    assert_eq!(
-        content("a\r\nBcc: z@example.com", None, Some("x")),
-        Err(RenderError::SubjectInvalid)
-    );
-    assert_eq!(content("Hi", None, None), Err(RenderError::LetterEmpty));
-    assert_eq!(content("Hi", Some(""), Some("")), Err(RenderError::LetterEmpty));
     let long = "a".repeat(PART_BYTES_MAX + 1);
-    assert_eq!(content("Hi", Some(&long), None), Err(RenderError::LetterTooLarge));
     // Within the letter's limit, but JSON spells each of these bytes with six.
     let escaped = "\u{1}".repeat(PART_BYTES_MAX / 2);
-    assert_eq!(content("Hi", None, Some(&escaped)), Err(RenderError::LetterTooLarge));
-    let none = BTreeMap::new();
-    let draft = |to| Draft {
-        recipients: only(to),
-        from: None,
-        reply_to: &[],
-        has_plain_tags: false,
-        headers: &none,
-        tags: &none,
-        outbox_id: "ntc_01",
-        unsubscribe: None,
-        attachments: &[],
-        body: DraftBody::Content {
-            subject: "Hi",
-            html: None,
-            text: Some("x"),
-        },
-    };
+    for (content, error) in [
+        (
+            json!({ "subject": "a\r\nBcc: z@example.com", "text": "x" }),
+            RenderError::SubjectInvalid,
+        ),
+        (json!({ "subject": "Hi" }), RenderError::LetterEmpty),
+        (
+            json!({ "subject": "Hi", "html": "", "text": "" }),
+            RenderError::LetterEmpty,
+        ),
+        (json!({ "subject": "Hi", "html": long }), RenderError::LetterTooLarge),
+        (json!({ "subject": "Hi", "text": escaped }), RenderError::LetterTooLarge),
+    ] {
+        assert_eq!(build(json!({ "content": content })), Err(error));
+    }
     for to in ["", "a@example.com\r\nBcc: z@example.com"] {
-        assert_eq!(
-            build_request(&Resend, &sender(), &draft(to)),
-            Err(RenderError::HeaderInvalid)
-        );
+        assert_eq!(build(json!({ "to": { "email": to } })), Err(RenderError::HeaderInvalid));
     }
 }
 
@@ -255,7 +174,7 @@ fn a_header_cannot_start_another() {
         ("", "ok"),
     ] {
         assert_eq!(
-            build(&map(&[(name, value)]), &BTreeMap::new()),
+            build(json!({ "content": { "subject": "Hi", "text": "x", "headers": { name: value } } })),
             Err(RenderError::HeaderInvalid),
             "{name:?}"
         );
@@ -266,7 +185,7 @@ fn a_header_cannot_start_another() {
 fn a_bad_tag_is_an_error_and_not_a_changed_tag() {
     for (name, value) in [("sealpost_id", "x"), ("a", ""), ("a", &"x".repeat(257))] {
         assert_eq!(
-            build(&BTreeMap::new(), &map(&[(name, value)])),
+            build(json!({ "tags": { name: value } })),
             Err(RenderError::TagsInvalid),
             "{name}"
         );
@@ -275,46 +194,37 @@ fn a_bad_tag_is_an_error_and_not_a_changed_tag() {
 
 #[test]
 fn attachments_come_last() {
-    let none = BTreeMap::new();
+    let letter = letter(json!({}));
     let file = |file_name: &str, content_type: Option<&str>, content: &[u8]| Attachment {
         file_name: file_name.to_owned(),
         content_type: content_type.map(str::to_owned),
         content_id: None,
         content: FileContent::Bytes(content.into()),
     };
-    let build = |attachments: &[Attachment], text: &str| {
-        let draft = Draft {
-            recipients: only("a@example.com"),
-            from: None,
-            reply_to: &[],
-            has_plain_tags: false,
-            headers: &none,
-            tags: &none,
-            outbox_id: "rpt_01",
-            unsubscribe: None,
-            body: DraftBody::Content {
-                subject: "Hi",
-                html: None,
-                text: Some(text),
+    let build = |attachments: &[Attachment]| {
+        build_request(
+            &Resend,
+            &sender(),
+            &Draft {
+                attachments,
+                ..draft(&letter)
             },
-            attachments,
-        };
-        build_request(&Resend, &sender(), &draft)
+        )
     };
     let two = [
         file("a \"1\".pdf", Some("application/pdf"), b"A"),
         file("b", None, b"AB"),
     ];
-    let body = build(&two, "x").unwrap();
+    let body = build(&two).unwrap();
     let (_, end) = body.split_once("}],\"attachments\":").unwrap();
     assert_eq!(
         end,
         r#"[{"filename":"a \"1\".pdf","content_type":"application/pdf","content":"QQ=="},{"filename":"b","content":"QUI="}]}"#
     );
-    assert!(!build(&[], "x").unwrap().contains("attachments"));
+    assert!(!build(&[]).unwrap().contains("attachments"));
     for (name, content_type) in [("", None), ("a\r\nb", None), ("a", Some("a/b\r\nX: 1"))] {
         let broken = [file(name, content_type, b"A")];
-        assert_eq!(build(&broken, "x"), Err(RenderError::HeaderInvalid));
+        assert_eq!(build(&broken), Err(RenderError::HeaderInvalid));
     }
 }
 
@@ -326,19 +236,9 @@ proptest! {
         tags in prop::collection::btree_map("[a-z.-]{1,9}", "\\PC{1,20}", 0..6),
         headers in prop::collection::btree_map("X-[A-Za-z]{1,9}", "[ -~]{0,20}", 0..6),
     ) {
-        let draft = Draft {
-            recipients: only("ada@example.com"),
-            from: None,
-            reply_to: &[],
- has_plain_tags: false,
-            headers: &headers,
-            tags: &tags,
-            outbox_id: "ntc_01",
-            unsubscribe: None,
-            attachments: &[],
-            body: DraftBody::Content { subject: &subject, html: None, text: Some(&text) },
-        };
-        let body = build_request(&Resend, &sender(), &draft).unwrap();
+        let mut letter = letter(json!({ "content": { "subject": subject, "text": text } }));
+        (letter.head.headers, letter.tags) = (headers, tags.clone());
+        let body = build_request(&Resend, &sender(), &draft(&letter)).unwrap();
         let json: Json = serde_json::from_str(&body).unwrap();
         prop_assert_eq!(json["subject"].as_str(), Some(subject.as_str()));
         prop_assert_eq!(json["text"].as_str(), Some(text.as_str()));

@@ -4,7 +4,6 @@ use core::fmt;
 
 use idna::AsciiDenyList;
 use idna::uts46::{DnsLength, Hyphens, Uts46};
-use serde::Deserialize;
 
 mod in_text;
 mod refusal;
@@ -32,13 +31,11 @@ pub const NAME_BYTES_MAX: usize = 480;
 const TEXT_BYTES_MAX: usize = 2 * NAME_BYTES_MAX + EMAIL_BYTES_MAX + 8;
 
 /// One mailbox. Its `Debug` shows nothing: an address is personal data and belongs in no log.
-#[derive(Clone, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[derive(Clone, PartialEq, Eq)]
 pub struct Address {
     /// The local part as it was given, and the domain in lower-case ASCII (punycode where it is international).
     pub email: String,
     /// The display name, unescaped; never empty.
-    #[serde(default)]
     pub name: Option<String>,
 }
 

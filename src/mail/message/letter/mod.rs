@@ -3,13 +3,13 @@
 use core::fmt;
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::content::Content;
-use super::head::{Head, address_value, stored_addresses, texts_value};
-use super::locale;
+use super::head::Head;
 use super::recipients::{Recipients, Role};
+use super::tags::Spelling;
+use super::{locale, stored};
 use crate::mail::json;
 use crate::mail::proof::canonical::canonical;
 
@@ -39,8 +39,8 @@ pub struct Letter {
     pub body: Body,
     /// The caller's tags as they were sent; they are fitted to the provider's character set when frozen.
     pub tags: BTreeMap<String, String>,
-    /// Whether tags that are in the provider's character set go out unchanged, even those with two hyphens in a row.
-    pub has_plain_tags: bool,
+    /// How they are fitted.
+    pub tag_spelling: Spelling,
     /// The recipient's time zone, as the caller named it. It is not part of the fingerprint.
     pub time_zone: Option<String>,
     /// The recipient's language, in its usual spelling. It is not part of the fingerprint.
@@ -75,28 +75,30 @@ pub enum LetterError {
 impl Letter {
     /// The letter as it is stored: canonical JSON, so that equal letters are equal texts.
     pub fn to_json(&self) -> String {
+        let Self {
+            recipients,
+            head,
+            subject: _in_further_members,
+            body,
+            tags,
+            tag_spelling,
+            time_zone,
+            locale,
+            secret,
+            attachments,
+        } = self;
         let mut members = self.further_members();
-        members.insert("v".to_owned(), Value::from(LETTER_VERSION));
-        members.insert("to".to_owned(), address_value(self.recipients.first()));
-        members.insert(self.body.kind().to_owned(), self.body.to_value(&self.head));
-        if self.has_plain_tags {
-            members.insert("plainTags".to_owned(), true.into());
-        }
-        if !self.tags.is_empty() {
-            members.insert("tags".to_owned(), texts_value(&self.tags));
-        }
-        if let Some(zone) = &self.time_zone {
-            members.insert("timeZone".to_owned(), Value::from(zone.as_str()));
-        }
-        if let Some(locale) = &self.locale {
-            members.insert("locale".to_owned(), Value::from(locale.as_str()));
-        }
-        if !self.secret.is_empty() {
-            members.insert(SECRET.to_owned(), texts_value(&self.secret));
-        }
-        if self.attachments > 0 {
-            members.insert("attachments".to_owned(), Value::from(self.attachments));
-        }
+        members.extend(stored::object([
+            ("v", Some(LETTER_VERSION.into())),
+            ("to", Some(stored::address(recipients.first()))),
+            (body.kind(), Some(body.to_value(head))),
+            ("tags", stored::texts(tags)),
+            ("plainTags", (*tag_spelling == Spelling::Plain).then_some(true.into())),
+            ("timeZone", time_zone.as_deref().map(Value::from)),
+            ("locale", locale.as_deref().map(Value::from)),
+            (SECRET, stored::texts(secret)),
+            ("attachments", (*attachments > 0).then(|| (*attachments).into())),
+        ]));
         canonical(&Value::Object(members))
     }
 
@@ -112,7 +114,7 @@ impl Letter {
                 .map(|subject| ("subject".to_owned(), subject.into())),
         );
         for (name, role, skipped) in [("moreTo", Role::To, 1), ("cc", Role::Cc, 0), ("bcc", Role::Bcc, 0)] {
-            let list: Vec<Value> = self.recipients.of(role).skip(skipped).map(address_value).collect();
+            let list: Vec<Value> = self.recipients.of(role).skip(skipped).map(stored::address).collect();
             members.extend((!list.is_empty()).then(|| (name.to_owned(), list.into())));
         }
         members
@@ -129,56 +131,49 @@ impl Letter {
             return Err(LetterError::VersionUnknown);
         }
         let says = canonical(&value);
-        let letter = Self::of(value).ok_or(LetterError::Unreadable)?;
-        if letter.to_json() == says {
-            Ok(letter)
-        } else {
-            Err(LetterError::Unreadable)
-        }
+        let letter = Self::of(value).filter(|letter| letter.to_json() == says);
+        letter.ok_or(LetterError::Unreadable)
     }
 
     /// Converts a value of this version leniently. The caller checks that nothing was dropped.
-    fn of(value: Value) -> Option<Self> {
-        let Value::Object(mut members) = value else {
-            return None;
+    fn of(mut value: Value) -> Option<Self> {
+        let (head, body) = match value.get_mut("data").map(Value::take) {
+            Some(Value::Object(data)) => (Head::of(&value), Body::Data(data)),
+            _ => {
+                let content = value.get("content")?;
+                (Head::of(content), Body::Content(Box::new(Content::of(content)?)))
+            }
         };
-        // The data bypass serde, which could change them: some features of `serde_json` give certain member names a meaning.
-        let (head, body) = match (members.remove("data"), members.remove("content")) {
-            (Some(Value::Object(data)), None) => (Head::take_from(&mut members)?, Body::Data(data)),
-            (None, Some(Value::Object(mut content))) => (
-                Head::take_from(&mut content)?,
-                Body::Content(serde_json::from_value(Value::Object(content)).ok()?),
-            ),
-            _ => return None,
-        };
-        let [to, more_to, cc, bcc] = ["to", "moreTo", "cc", "bcc"].map(|name| stored_addresses(members.remove(name)));
-        let stored: Stored = serde_json::from_value(Value::Object(members)).ok()?;
+        let [to, more_to, cc, bcc] = ["to", "moreTo", "cc", "bcc"].map(|name| stored::read_addresses(value.get(name)));
         Some(Self {
-            recipients: Recipients::new([to?, more_to?].concat(), cc?, bcc?)?,
+            recipients: Recipients::new([to, more_to].concat(), cc, bcc)?,
             head,
-            subject: stored.subject,
+            subject: stored::read_text(value.get("subject")),
             body,
-            has_plain_tags: stored.has_plain_tags,
-            tags: stored.tags,
-            time_zone: stored.time_zone,
+            tags: stored::read_texts(value.get("tags")),
+            tag_spelling: value.get("plainTags").map_or(Spelling::Escaped, |_| Spelling::Plain),
+            time_zone: stored::read_text(value.get("timeZone")),
             // It goes into an attribute and a link as it is.
-            locale: stored.locale.and_then(|text| locale::parse(&text)),
-            secret: stored.secret,
-            attachments: stored.attachments,
+            locale: value.get("locale").and_then(Value::as_str).and_then(locale::parse),
+            secret: stored::read_texts(value.get(SECRET)),
+            attachments: value
+                .get("attachments")
+                .and_then(Value::as_u64)
+                .unwrap_or(0)
+                .try_into()
+                .ok()?,
         })
     }
 
     /// The secret as it stands in the stored letter; `None` where there is none.
     pub fn secret_json(&self) -> Option<String> {
-        (!self.secret.is_empty()).then(|| canonical(&texts_value(&self.secret)))
+        stored::texts(&self.secret).as_ref().map(canonical)
     }
 
     /// Returns what the template is filled with: the data and the secrets.
     pub fn template_data(&self, data: &Map<String, Value>) -> Value {
         let mut members = data.clone();
-        if !self.secret.is_empty() {
-            members.insert(SECRET.to_owned(), texts_value(&self.secret));
-        }
+        members.extend(stored::texts(&self.secret).map(|secret| (SECRET.to_owned(), secret)));
         Value::Object(members)
     }
 }
@@ -214,26 +209,6 @@ impl fmt::Debug for Body {
             Self::Content(_) => "Content(..)",
         })
     }
-}
-
-/// A stored letter of version 1, without its addresses and its body. An unknown member makes the letter unreadable, so that nothing is dropped silently.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Stored {
-    #[serde(rename = "v")]
-    _v: u32,
-    subject: Option<String>,
-    #[serde(default, rename = "plainTags")]
-    has_plain_tags: bool,
-    #[serde(default)]
-    tags: BTreeMap<String, String>,
-    #[serde(rename = "timeZone")]
-    time_zone: Option<String>,
-    locale: Option<String>,
-    #[serde(default)]
-    secret: BTreeMap<String, String>,
-    #[serde(default)]
-    attachments: usize,
 }
 
 #[cfg(test)]

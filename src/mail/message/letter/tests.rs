@@ -4,37 +4,25 @@ use super::*;
 use crate::mail::message::address::parse;
 
 fn with_data(data: Value) -> Letter {
+    let stored = r#"{"v":1,"to":{"email":"ada@b.example","name":"Ada"},"data":{},"tags":{"plan":"pro"}}"#;
     Letter {
-        recipients: parse("Ada <ada@b.example>").unwrap().into(),
-        head: Head::default(),
-        subject: None,
-        has_plain_tags: false,
         body: Body::Data(data.as_object().unwrap().clone()),
-        tags: [("plan".to_owned(), "pro".to_owned())].into(),
-        time_zone: None,
-        locale: None,
-        secret: BTreeMap::new(),
-        attachments: 0,
+        ..Letter::from_json(stored).unwrap()
     }
 }
 
 fn with_content() -> Letter {
-    let content = json!({ "subject": "Hi", "text": "t" });
     Letter {
         recipients: parse("ada@b.example").unwrap().into(),
         head: Head {
-            from: None,
             reply_to: vec![parse("r@b.example").unwrap()],
             headers: [("X-A".to_owned(), "1".to_owned())].into(),
+            ..Head::default()
         },
-        subject: None,
-        has_plain_tags: false,
-        body: Body::Content(serde_json::from_value(content).unwrap()),
+        body: Body::Content(Content::of(&json!({ "subject": "Hi", "text": "t" })).unwrap().into()),
         tags: BTreeMap::new(),
-        time_zone: None,
-        locale: None,
-        secret: BTreeMap::new(),
         attachments: 2,
+        ..with_data(json!({}))
     }
 }
 

@@ -17,7 +17,8 @@ pub use secrets::{KeyRing, SECRET_BYTES_MAX, SECRET_BYTES_MIN, SECRET_ID_BYTES_M
 
 use crate::mail::intent::Intent;
 use crate::mail::message::address::Address;
-use crate::mail::message::attachment::{DATABASE_BYTES_MAX, FileContent};
+use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
+use crate::mail::message::letter::Letter;
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::{Identity, KeyValue};
 use crate::mail::time::Millis;
@@ -62,19 +63,31 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     if let Some(request) = &intent.emails_request {
         return emails_fingerprint(secret, request);
     }
-    let letter = &intent.letter;
+    let Letter {
+        recipients,
+        head,
+        subject: _in_further,
+        body,
+        tags,
+        attachments: _,
+        // A repetition may differ in these.
+        tag_spelling: _,
+        time_zone: _,
+        locale: _,
+        secret: _,
+    } = &intent.letter;
     let mut parts = Parts::new(secret, FINGERPRINT_LABEL);
-    let first = letter.recipients.first();
+    let first = recipients.first();
     parts.text(&first.hash_input());
     match &first.name {
         Some(name) => parts.text(name),
         None => parts.absent(),
     }
-    let body = intent.meant.as_ref().unwrap_or(&letter.body);
+    let body = intent.meant.as_ref().unwrap_or(body);
     parts.text(body.kind());
-    parts.text(&canonical(&body.to_value(&letter.head)));
-    parts.count(letter.tags.len());
-    for (name, value) in &letter.tags {
+    parts.text(&canonical(&body.to_value(head)));
+    parts.count(tags.len());
+    for (name, value) in tags {
         parts.text(name);
         parts.text(value);
     }
@@ -84,13 +97,19 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
     if !intent.attachments.is_empty() {
         parts.text("attachments");
         parts.count(intent.attachments.len());
-        for attachment in &intent.attachments {
-            parts.text(&attachment.file_name);
-            match &attachment.content_type {
+        for Attachment {
+            file_name,
+            content_type,
+            content_id,
+            content,
+        } in &intent.attachments
+        {
+            parts.text(file_name);
+            match content_type {
                 Some(content_type) => parts.text(content_type),
                 None => parts.absent(),
             }
-            match &attachment.content {
+            match content {
                 FileContent::Bytes(bytes) if bytes.len() > DATABASE_BYTES_MAX => {
                     parts.text(&format!("sha256 {}", bytes.sha256_hex()))
                 }
@@ -99,7 +118,7 @@ pub fn fingerprint(secret: &Secret, intent: &Intent) -> String {
                     parts.text(&content.base64().unwrap_or_default())
                 }
             }
-            if let Some(id) = &attachment.content_id {
+            if let Some(id) = content_id {
                 parts.count(1);
                 parts.text(id);
             }

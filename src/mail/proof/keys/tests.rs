@@ -46,15 +46,8 @@ fn intent() -> Intent {
         revision: 2,
         letter: Letter {
             recipients: to.into(),
-            head: Default::default(),
-            subject: None,
-            has_plain_tags: false,
             body: Body::Data(data.as_object().unwrap().clone()),
-            tags: [("plan".to_owned(), "pro".to_owned())].into(),
-            time_zone: None,
-            locale: None,
-            secret: std::collections::BTreeMap::new(),
-            attachments: 0,
+            ..Letter::from_json(r#"{"v":1,"to":{"email":""},"data":{},"tags":{"plan":"pro"}}"#).unwrap()
         },
         meant: None,
         attachments: Vec::new(),
