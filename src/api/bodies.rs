@@ -7,7 +7,9 @@ use crate::config::Config;
 use crate::http::auth;
 use crate::http::message::Request;
 use crate::mail::intent::BODY_BYTES_MAX;
-use crate::mail::message::attachment::{Extractor, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, Upload};
+use crate::mail::message::attachment::{
+    Extractor, FileForms, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, Upload,
+};
 use crate::ports::file_store::FileStore;
 
 /// The limit for a form, an operation or a provider's event (256 KiB), far more than any of them needs.
@@ -59,9 +61,9 @@ impl BodyReader {
             .as_ref()
             .map_or(0, |endpoint| text_bytes_max(config, request, endpoint));
         let extractor = match endpoint.filter(|_| text_bytes_max > 0) {
-            Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, true)),
-            Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, true)),
-            Some(Endpoint::RecordIntents | Endpoint::RecordReplay) => Some(Extractor::new(3, false)),
+            Some(Endpoint::Emails(Emails::Send)) => Some(Extractor::new(1, FileForms::Lenient)),
+            Some(Endpoint::Emails(Emails::SendBatch)) => Some(Extractor::new(2, FileForms::Lenient)),
+            Some(Endpoint::RecordIntents | Endpoint::RecordReplay) => Some(Extractor::new(3, FileForms::Strict)),
             _ => None,
         };
         Self {

@@ -25,7 +25,7 @@ pub(super) fn blame(notes: &Notes, error: &Error, again: Option<&Error>) -> Inva
     // The engine writes "`offer.name` is undefined".
     let missing = error.detail().filter(|detail| detail.contains("` is undefined"));
     let missing = missing.and_then(|detail| detail.split('`').nth(1));
-    let code = refusal.map_or_else(|| code_of(error.kind(), missing.is_some()), |refusal| refusal.error);
+    let code = refusal.map_or_else(|| code_of(error.kind(), missing), |refusal| refusal.error);
     let site = refusal.map_or("", |refusal| &refusal.site);
     let expression = expression_of(error).unwrap_or_default();
     let place = match refusal.map(|refusal| &refusal.value) {
@@ -191,11 +191,11 @@ fn holder_of(places: impl Iterator<Item = Place>) -> Option<Place> {
     })
 }
 
-fn code_of(kind: ErrorKind, is_about_missing_value: bool) -> RenderError {
+fn code_of(kind: ErrorKind, missing_value: Option<&str>) -> RenderError {
     use ErrorKind::{CannotUnpack, InvalidOperation, OutOfFuel, UndefinedError, UnknownMethod, WriteFailure};
     if matches!(kind, OutOfFuel | WriteFailure) {
         RenderError::LetterTooLarge
-    } else if kind == UndefinedError || is_about_missing_value {
+    } else if kind == UndefinedError || missing_value.is_some() {
         RenderError::DataIncomplete
     } else if matches!(
         kind,

@@ -143,7 +143,7 @@ pub(super) fn render(
         room,
     };
     engine.get_template(file)?.render_captured_to(data, &mut bounded)?;
-    let text = marks::resolve(String::from_utf8(bounded.bytes).unwrap_or_default(), part == Part::Html);
+    let text = marks::resolve(String::from_utf8(bounded.bytes).unwrap_or_default(), part);
     if text.len() > room {
         return Err(minijinja::ErrorKind::WriteFailure.into());
     }

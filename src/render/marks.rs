@@ -5,6 +5,8 @@ use std::borrow::Cow;
 
 use crate::mail::message::invisible::is_right_to_left;
 
+use super::engine::Part;
+
 /// A line break, unless the line is empty so far.
 const SOFT_BREAK: char = '\u{fdd0}';
 /// Keeps the `{#` of CSS from opening a comment.
@@ -30,7 +32,7 @@ pub(super) fn without_marks(text: &str) -> Cow<'_, str> {
 }
 
 /// Replaces the marks of a rendered part.
-pub(super) fn resolve(part: String, is_html: bool) -> String {
+pub(super) fn resolve(part: String, kind: Part) -> String {
     if !has_marks(&part) {
         return part;
     }
@@ -40,7 +42,7 @@ pub(super) fn resolve(part: String, is_html: bool) -> String {
         match rest.get(before.len()..).and_then(|marked| marked.chars().next()) {
             Some(SOFT_BREAK) if !text.is_empty() && !text.ends_with('\n') => text.push('\n'),
             // Some mail programs do not know Unicode's isolates, and more of them know `dir` than `<bdi>`.
-            Some(OPEN) if is_html && takes_elements(&text) => {
+            Some(OPEN) if kind == Part::Html && takes_elements(&text) => {
                 text.push_str("<span dir=\"auto\">");
                 closing = "</span>";
             }

@@ -28,7 +28,10 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    rows_of(world, config, intents, now, world.file_store().is_some())
+    let large_files = world
+        .file_store()
+        .map_or(LargeFiles::InDatabase, |_| LargeFiles::InStore);
+    rows_of(world, config, intents, now, large_files)
 }
 
 /// The same, but all files stay in the database.
@@ -38,10 +41,22 @@ pub(crate) fn new_intents_without_store<W: World>(
     intents: &[Intent],
     now: Millis,
 ) -> Vec<NewIntent> {
-    rows_of(world, config, intents, now, false)
+    rows_of(world, config, intents, now, LargeFiles::InDatabase)
 }
 
-fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis, has_store: bool) -> Vec<NewIntent> {
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LargeFiles {
+    InStore,
+    InDatabase,
+}
+
+fn rows_of<W: World>(
+    world: &W,
+    config: &Config,
+    intents: &[Intent],
+    now: Millis,
+    large_files: LargeFiles,
+) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
     let mut database_room = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
@@ -50,7 +65,7 @@ fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis
         let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
         let attachments = files.enumerate().map(|(position, attachment)| {
             let size = attachment.content.size();
-            let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_room);
+            let stays = large_files == LargeFiles::InDatabase || size <= SMALL_FILE_BYTES_MAX.min(database_room);
             database_room = database_room.saturating_sub(if stays { size } else { 0 });
             new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
         });

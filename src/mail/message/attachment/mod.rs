@@ -12,7 +12,7 @@ mod file_types;
 
 pub use bytes::{Bytes, base64_len};
 pub use check::{CONTENT_TYPE_BYTES_MAX, FILE_NAME_CHARS_MAX};
-pub use extract::{Extractor, Upload};
+pub use extract::{Extractor, FileForms, Upload};
 
 use crate::mail::json;
 use crate::mail::proof::canonical::canonical;

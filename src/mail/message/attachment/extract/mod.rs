@@ -47,13 +47,22 @@ impl Upload {
     }
 }
 
+/// The forms in which a file is taken.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum FileForms {
+    /// Base64 without line breaks.
+    #[default]
+    Strict,
+    /// Also what Resend's SDKs send: lists of bytes, and base64 with line breaks.
+    Lenient,
+}
+
 /// Reads a body in parts of any size.
 #[derive(Debug, Default)]
 pub struct Extractor {
     /// How many objects and lists are open directly inside a mail's own object: 1 where the body is the mail.
     mail_depth: usize,
-    /// Whether it also takes what Resend's SDKs send: lists of bytes, and base64 with line breaks.
-    is_lenient: bool,
+    forms: FileForms,
     depth: usize,
     string: JsonString,
     /// The start of the last string: the name of a member, once a colon follows.
@@ -89,10 +98,10 @@ impl JsonString {
 
 impl Extractor {
     /// An extractor for bodies whose mails are this deep.
-    pub fn new(mail_depth: usize, is_lenient: bool) -> Self {
+    pub fn new(mail_depth: usize, forms: FileForms) -> Self {
         Self {
             mail_depth,
-            is_lenient,
+            forms,
             ..Self::default()
         }
     }
@@ -136,9 +145,9 @@ impl Extractor {
         for (at, &byte) in part.iter().enumerate() {
             let before = self.string;
             if before == JsonString::Outside && !byte.is_ascii_whitespace() {
-                let is_file = byte == b'"' || (self.is_lenient && matches!(byte, b'{' | b'['));
+                let is_file = byte == b'"' || (self.forms == FileForms::Lenient && matches!(byte, b'{' | b'['));
                 if core::mem::take(&mut self.expects_file) && is_file && self.uploads.len() < UPLOADS_MAX {
-                    self.file = Some(File::beginning_with(byte, self.is_lenient));
+                    self.file = Some(File::beginning_with(byte, self.forms));
                     return at;
                 }
                 self.follow(byte);
@@ -197,12 +206,12 @@ enum Form {
 }
 
 impl File {
-    fn beginning_with(byte: u8, is_lenient: bool) -> Self {
+    fn beginning_with(byte: u8, forms: FileForms) -> Self {
         let form = match byte {
             b'"' => Form::Base64 {
                 decoder: Base64Decoder::default(),
                 escape: Vec::new(),
-                takes_line_breaks: is_lenient,
+                takes_line_breaks: forms == FileForms::Lenient,
             },
             _ => Form::List {
                 depth: 0,
@@ -232,7 +241,8 @@ impl File {
             }
         });
         if let Upload::Read(bytes) = &mut self.upload {
-            if !is_valid || self.form.decode(&found, end.is_some(), bytes).is_none() {
+            is_valid = is_valid && self.form.decode(&found, bytes).is_some();
+            if !is_valid || (end.is_some() && self.form.finish(bytes).is_none()) {
                 self.upload = Upload::Invalid;
             } else if bytes.len() > bytes_max {
                 self.upload = Upload::TooLarge;
@@ -298,16 +308,19 @@ impl Form {
     }
 
     /// Appends what was found to the file; `None` if the value is in no form that is taken.
-    fn decode(&mut self, found: &[u8], has_ended: bool, bytes: &mut Bytes) -> Option<()> {
+    fn decode(&mut self, found: &[u8], bytes: &mut Bytes) -> Option<()> {
         match self {
-            Self::Base64 { decoder, .. } => {
-                decoder.push(found, bytes)?;
-                if has_ended { decoder.finish(bytes) } else { Some(()) }
-            }
-            Self::List { around, .. } => {
-                bytes.push(found);
-                (!has_ended || LIST_FORMS.contains(&around.as_slice())).then_some(())
-            }
+            Self::Base64 { decoder, .. } => decoder.push(found, bytes)?,
+            Self::List { .. } => bytes.push(found),
+        }
+        Some(())
+    }
+
+    /// The same at the end of the value.
+    fn finish(&mut self, bytes: &mut Bytes) -> Option<()> {
+        match self {
+            Self::Base64 { decoder, .. } => decoder.finish(bytes),
+            Self::List { around, .. } => LIST_FORMS.contains(&around.as_slice()).then_some(()),
         }
     }
 }

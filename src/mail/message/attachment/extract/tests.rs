@@ -3,18 +3,19 @@ use base64::engine::general_purpose::STANDARD;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
+use super::FileForms::{Lenient, Strict};
 use super::*;
 
-fn extract(body: &[u8], part_bytes: usize, is_lenient: bool) -> (Vec<u8>, Vec<Upload>) {
-    let (mut extractor, mut text) = (Extractor::new(1, is_lenient), Vec::new());
+fn extract(body: &[u8], part_bytes: usize, forms: FileForms) -> (Vec<u8>, Vec<Upload>) {
+    let (mut extractor, mut text) = (Extractor::new(1, forms), Vec::new());
     body.chunks(part_bytes).for_each(|part| extractor.push(part, &mut text));
     (text, extractor.finish())
 }
 
 /// What becomes of this content. The text around it must come through whole.
-fn upload_of(content: &str, is_lenient: bool) -> Upload {
+fn upload_of(content: &str, forms: FileForms) -> Upload {
     let body = format!(r#"{{"attachments":[{{"content": {content},"filename":"a"}}],"to":"b"}}"#);
-    let (text, mut uploads) = extract(body.as_bytes(), 1, is_lenient);
+    let (text, mut uploads) = extract(body.as_bytes(), 1, forms);
     assert_eq!(
         text, br#"{"attachments":[{"content": "\u00000","filename":"a"}],"to":"b"}"#,
         "{content}"
@@ -34,7 +35,7 @@ fn every_spelling_of_the_same_bytes_is_read() {
         r#"{ "data": [251, 255], "type": "Buffer" }"#,
     ] {
         assert_eq!(
-            upload_of(content, true),
+            upload_of(content, Lenient),
             Upload::Read([251, 255][..].into()),
             "{content}"
         );
@@ -61,9 +62,9 @@ fn what_is_not_certainly_a_file_is_invalid() {
         "[[1]]",
         r#"["1"]"#,
     ] {
-        assert_eq!(upload_of(content, true), Upload::Invalid, "{content}");
+        assert_eq!(upload_of(content, Lenient), Upload::Invalid, "{content}");
     }
-    assert_eq!(upload_of(r#""aG\nk=""#, false), Upload::Invalid);
+    assert_eq!(upload_of(r#""aG\nk=""#, Strict), Upload::Invalid);
 }
 
 #[test]
@@ -77,14 +78,14 @@ fn only_the_attachments_of_the_mail_itself_are_taken_out() {
         "attachments": [{ "content": { "content": "aGk=" }, "contents": "aGk=" }],
     });
     let body = body.to_string().into_bytes();
-    assert_eq!(extract(&body, 7, false), (body, vec![]));
+    assert_eq!(extract(&body, 7, Strict), (body, vec![]));
 }
 
 #[test]
 fn files_beyond_the_limit_of_a_request_are_not_kept() {
     let file = |bytes: usize| json!({ "content": STANDARD.encode(vec![7; bytes]) });
     let body = json!({ "attachments": [file(ATTACHMENT_BYTES_MAX - 1), file(2), file(1)] }).to_string();
-    let (_, uploads) = extract(body.as_bytes(), 65_536, false);
+    let (_, uploads) = extract(body.as_bytes(), 65_536, Strict);
     assert!(matches!(
         uploads.as_slice(),
         [Upload::Read(_), Upload::TooLarge, Upload::Read(_)]
@@ -110,7 +111,7 @@ proptest! {
             1 => json!(bytes),
             _ => json!({ "type": "Buffer", "data": bytes }),
         });
-        let (text, uploads) = extract(format!("{sent:#}").as_bytes(), part_bytes, true);
+        let (text, uploads) = extract(format!("{sent:#}").as_bytes(), part_bytes, Lenient);
         prop_assert_eq!(serde_json::from_slice::<Value>(&text).unwrap(), mail(&|at, _, _| json!(format!("\0{at}"))));
         let wanted: Vec<Upload> = files.iter().map(|(bytes, _)| Upload::Read(bytes[..].into())).collect();
         prop_assert_eq!(uploads, wanted);
@@ -119,6 +120,6 @@ proptest! {
     #[test]
     fn the_size_of_the_parts_changes_nothing(tail in r#"[\\"{}\[\]:,0-9aGk=u ]{0,40}"#, part_bytes in 1usize..9) {
         let body = format!(r#"{{"attachments":[{{"content":{tail}"#);
-        prop_assert_eq!(extract(body.as_bytes(), part_bytes, true), extract(body.as_bytes(), 1_000, true));
+        prop_assert_eq!(extract(body.as_bytes(), part_bytes, Lenient), extract(body.as_bytes(), 1_000, Lenient));
     }
 }
