@@ -18,7 +18,7 @@ const DAYS = 14;
 const FOLDER = join(nativeTargetDir, 'mutants');
 
 /** What the pure modules and their tests read. */
-const INPUTS = ['src', 'crates/templates', 'build.rs', 'families.toml', 'templates', 'migrations', 'docs', 'wrangler.toml', 'Cargo.lock'];
+const INPUTS = ['src', 'crates/languages', 'crates/templates', 'build.rs', 'families.toml', 'templates', 'migrations', 'docs', 'wrangler.toml', 'Cargo.lock'];
 
 const MODULES = `#![allow(dead_code, unused_imports, missing_docs)]
 pub mod config;

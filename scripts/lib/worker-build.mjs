@@ -16,7 +16,7 @@ import { compileProject, writeProject } from '../../npm/lib/project.mjs';
 export const SIZE_GZIPPED_BYTES_MAX = 1_500_000;
 
 /** Everything that the compiled Worker depends on. */
-const INPUTS = ['src', 'crates/command', 'crates/in-memory', 'crates/node', 'crates/provider-model', 'crates/templates', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'scripts/lib/worker-build.mjs', 'package-lock.json'];
+const INPUTS = ['src', 'crates/command', 'crates/in-memory', 'crates/languages', 'crates/node', 'crates/provider-model', 'crates/templates', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'scripts/lib/worker-build.mjs', 'package-lock.json'];
 
 /** What is deployed, of the build folder. */
 const OUTPUTS = ['index.js', 'project.js', 'worker.js', 'index_bg.wasm'];

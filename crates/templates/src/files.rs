@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use minijinja::machinery::{ast::Stmt, parse};
 use minijinja::syntax::SyntaxConfig;
 
-use crate::fallbacks::keys;
+use sealpost_languages::{IsOwn, keys};
+
 use crate::{Folder, encoding, mistake, rewrite};
 
 /// Syntax errors that are reported for one file.
@@ -88,7 +89,9 @@ impl Files {
 
     /// The translation of a file that is nearest to a language; with no language, the file itself. `is_own` is that of [`keys`].
     pub(crate) fn in_language(&self, name: &str, language: &str, is_own: bool) -> Option<&str> {
-        keys(language, is_own).iter().find_map(|key| self.exactly(name, key))
+        keys(language, IsOwn(is_own))
+            .iter()
+            .find_map(|key| self.exactly(name, key))
     }
 
     /// The file in just this language.

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use sealpost_languages::{IsOwn, is_same_language, keys};
+
 use crate::Compiled;
-use crate::fallbacks::{is_same_language, keys};
 use crate::families::FILE;
 use crate::template::Template;
 
@@ -50,7 +51,7 @@ pub(crate) fn check(
     warnings: &mut BTreeSet<String>,
 ) -> Vec<Demand> {
     let mut demands = Vec::new();
-    let default = keys(own, true)
+    let default = keys(own, IsOwn(true))
         .into_iter()
         .find(|key| template.wordings.contains_key(key));
     for (key, parts @ [subject, bodies @ ..]) in &template.wordings {

@@ -2,8 +2,6 @@
 //! deployment. The build script and the Node.js tools use this crate; the Worker does not contain it.
 
 mod encoding;
-#[path = "../../../src/mail/message/fallbacks.rs"]
-mod fallbacks;
 pub mod families;
 mod files;
 mod languages;

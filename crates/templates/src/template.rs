@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use sealpost_languages::{IsOwn, is_same_language, keys};
 use serde_json::{Value as Json, json};
 use sha2::{Digest, Sha256};
 
-use crate::fallbacks::{is_same_language, keys};
 use crate::families::FileFamily;
 use crate::files::Files;
 use crate::languages::Wording;
@@ -70,7 +70,7 @@ impl<'a> Template<'a> {
             let is_own = locales.iter().any(|locale| is_same_language(locale, &language));
             let [subject, html, text] = &own;
             // Both bodies come from one language: a missing text part is made from the HTML, not taken from another language.
-            let mut bodies = keys(&language, is_own)
+            let mut bodies = keys(&language, IsOwn(is_own))
                 .into_iter()
                 .map(|key| [html, text].map(|body| files.exactly(body, &key)));
             let bodies = bodies.find(|bodies| bodies.iter().any(Option::is_some));
@@ -116,7 +116,10 @@ impl<'a> Template<'a> {
         let mut lacks: Vec<String> = empty
             .map(|file| format!("templates/{file}: this file is empty. Write its text, or remove it."))
             .collect();
-        if !keys(language, true).iter().any(|key| self.languages.contains_key(key)) {
+        if !keys(language, IsOwn(true))
+            .iter()
+            .any(|key| self.languages.contains_key(key))
+        {
             let has_subject = files
                 .in_language(&format!("{name}/subject.txt"), language, true)
                 .is_some();

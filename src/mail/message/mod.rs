@@ -3,7 +3,6 @@
 pub mod address;
 pub mod attachment;
 pub mod content;
-pub(crate) mod fallbacks;
 pub(crate) mod fields;
 pub mod head;
 pub mod headers;

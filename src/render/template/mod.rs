@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use minijinja::{Environment, Value};
+use sealpost_languages::{IsOwn, is_same_language, keys};
 use serde::Deserialize;
 use serde_json::Value as Json;
 
-use crate::mail::message::fallbacks::{is_same_language, keys};
 use crate::mail::message::locale;
 use crate::ports::intl::Intl;
 use crate::render::Context;
@@ -200,8 +200,10 @@ impl Templates {
         let (pages, own) = (&self.compiled.unsubscribe_page, own.unwrap_or(DEFAULT_LOCALE));
         let found = wanted.iter().map(String::as_str).chain([own]).find_map(|tag| {
             let is_own = is_same_language(tag, own);
-            translation(tag, is_own && self.compiled.has_own_page, |key| pages.contains_key(key))
-                .or_else(|| is_own.then(|| (String::new(), tag.to_owned())))
+            translation(tag, IsOwn(is_own && self.compiled.has_own_page), |key| {
+                pages.contains_key(key)
+            })
+            .or_else(|| is_own.then(|| (String::new(), tag.to_owned())))
         });
         let (key, lang) = found.unwrap_or_default();
         (pages.get(&key), lang)
@@ -228,21 +230,21 @@ impl Template {
         let has = |key: &String| self.languages.contains_key(key);
         let default = own.unwrap_or(DEFAULT_LOCALE);
         let is_own = wanted.is_some_and(|wanted| is_same_language(wanted, default));
-        if let Some(found) = wanted.and_then(|wanted| translation(wanted, is_own && has(&String::new()), has)) {
+        if let Some(found) = wanted.and_then(|wanted| translation(wanted, IsOwn(is_own && has(&String::new())), has)) {
             return found;
         }
         // Where nothing says what language the texts are in, the app knows best.
         let is_unknown = own.is_none() && self.languages.keys().all(String::is_empty);
         let lang = wanted.filter(|_| is_unknown || is_own).unwrap_or(default);
         (
-            keys(default, true).into_iter().find(has).unwrap_or_default(),
+            keys(default, IsOwn(true)).into_iter().find(has).unwrap_or_default(),
             lang.to_owned(),
         )
     }
 }
 
 /// The key of the best translation for a reader, and the language of its texts: the reader's own, unless they are a neighbour's.
-fn translation(wanted: &str, is_own: bool, has: impl Fn(&String) -> bool) -> Option<(String, String)> {
+fn translation(wanted: &str, is_own: IsOwn, has: impl Fn(&String) -> bool) -> Option<(String, String)> {
     let key = keys(wanted, is_own)
         .into_iter()
         .take_while(|key| !key.is_empty())

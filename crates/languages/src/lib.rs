@@ -1,4 +1,4 @@
-//! Which texts serve the reader of a language. `crates/templates` compiles this file too, so it uses nothing else of the Worker.
+//! Which texts serve the reader of a language. The Worker and the compiler of templates must agree on it.
 //!
 //! Texts are kept under keys: language tags in lower case, and the empty key for the files without a language.
 
@@ -27,10 +27,14 @@ const NEIGHBOURS: [(&str, &[&str]); 5] = [
     ("nb", &["nn", "nn-no"]),
 ];
 
-/// The keys to look for, the best first. `is_own` says that the files without a language are in this one.
+/// Whether the files without a language are in the reader's.
+#[derive(Clone, Copy, Debug)]
+pub struct IsOwn(pub bool);
+
+/// The keys to look for, the best first.
 ///
 /// The empty key is always among them. What follows it serves only where there are no such files.
-pub(crate) fn keys(tag: &str, is_own: bool) -> Vec<String> {
+pub fn keys(tag: &str, IsOwn(is_own): IsOwn) -> Vec<String> {
     let mut keys = spellings(tag);
     let row = NEIGHBOURS.iter().find(|(of, _)| keys.iter().any(|key| key == of));
     let neighbours = row.into_iter().flat_map(|(_, neighbours)| *neighbours);
@@ -43,7 +47,7 @@ pub(crate) fn keys(tag: &str, is_own: bool) -> Vec<String> {
 }
 
 /// Whether two tags name the same language, in whatever region. Simplified and traditional Chinese count as two.
-pub(crate) fn is_same_language(one: &str, other: &str) -> bool {
+pub fn is_same_language(one: &str, other: &str) -> bool {
     let others = spellings(other);
     spellings(one).iter().any(|key| others.contains(key))
 }
