@@ -161,9 +161,6 @@ pub enum Answered {
 }
 
 /// Answers one request of a replay, with its name and its mode.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn replay<W: World>(
     world: &W,
     config: &Config,
@@ -174,7 +171,7 @@ pub async fn replay<W: World>(
         batch,
         dry_run,
         replayed,
-    } = parse_replay(body, uploads, &Families::of(world, config)).map_err(IntakeError::Request)?;
+    } = parse_replay(body, uploads, &Families::of(world, config))?;
     let now = world.clock().now();
     let (mode, new) = match &replayed {
         Replayed::Intents(intents) => {
@@ -186,9 +183,7 @@ pub async fn replay<W: World>(
     };
     let work = Work::of(new, now);
     let answered = if dry_run {
-        let foreseen = foresee(world.database(), &work.unique, now)
-            .await
-            .map_err(IntakeError::Database)?;
+        let foreseen = foresee(world.database(), &work.unique, now).await?;
         Answered::Forecast(Box::new(work.forecast(mode, &foreseen)))
     } else {
         Answered::Done(record(world, config, &work, &batch, mode).await?)
@@ -204,10 +199,8 @@ async fn record<W: World>(
     mode: ReplayMode,
 ) -> Result<Done, IntakeError> {
     let replay = Replay { batch, mode };
-    files::write(world, &work.unique).await.map_err(IntakeError::Request)?;
-    let recorded = record_replay(world.database(), &work.unique, work.now, &replay)
-        .await
-        .map_err(IntakeError::Database)?;
+    files::write(world, &work.unique).await?;
+    let recorded = record_replay(world.database(), &work.unique, work.now, &replay).await?;
     files::delete_duplicates(world, &work.unique, &recorded).await;
     let done = work
         .done(config, &recorded)

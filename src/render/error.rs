@@ -81,9 +81,6 @@ impl From<RenderError> for InvalidData {
 }
 
 /// Checks that a subject is one line and not blank. It runs after rendering, so that no value can add a second line.
-///
-/// # Errors
-/// [`RenderError::SubjectInvalid`].
 pub fn check_subject(subject: &str) -> Result<(), RenderError> {
     let fits = subject.len() <= SUBJECT_BYTES_MAX && !subject.trim().is_empty();
     if fits && !subject.contains(breaks_line) {

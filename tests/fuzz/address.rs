@@ -2,6 +2,7 @@
 
 use proptest::prelude::*;
 use sealpost::mail::message::address::{self, Address, EMAIL_BYTES_MAX, LOCAL_BYTES_MAX, NAME_BYTES_MAX};
+use sealpost::mail::message::letter::Letter;
 
 use crate::hostile::{self, MARK};
 
@@ -120,8 +121,9 @@ proptest! {
         match address::from_parts(&email, name.as_deref()) {
             Ok(address) => {
                 sound(&address)?;
-                let stored = serde_json::json!({ "email": address.email, "name": address.name });
-                prop_assert!(serde_json::from_value::<Address>(stored).unwrap() == address);
+                let mut letter = Letter::from_json(r#"{"v":1,"to":{"email":""},"data":{}}"#).unwrap();
+                letter.recipients = address.into();
+                prop_assert!(Letter::from_json(&letter.to_json()) == Ok(letter));
             }
             Err(error) => prop_assert!(hostile::is_quiet(&error)),
         }

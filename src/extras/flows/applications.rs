@@ -7,10 +7,10 @@
 //!    after a lost answer. The caller gets an error and repeats the request, which changes nothing if it was written.
 //! 3. *Answer*; then *publish*.
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Link, Message, Name, flow_request, kinds};
-use super::{Done, OwedMail, intents_of, mails_of, record_form, text};
+use super::{Done, OwedMail, intents_of, mails_of, present, record_form, text};
 use crate::config::Config;
 use crate::db::extras::applications::{Application, Decided, Decision, application, decide};
 use crate::db::extras::forms::{Fact, Submission};
@@ -60,9 +60,6 @@ kinds! {
 }
 
 /// Records an application. It owes no mail until it is decided.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn apply<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let request = ApplicationRequest::parse(form)?;
@@ -119,7 +116,7 @@ pub async fn decide_application<W: World>(
 ) -> Result<Outcome, IntakeError> {
     let request = DecisionRequest::parse(request)?;
     for _ in 0..LOOKS_MAX {
-        let Some(seen) = application(world.database(), id).await.map_err(IntakeError::Database)? else {
+        let Some(seen) = application(world.database(), id).await? else {
             return Ok(Outcome::Unknown);
         };
         match (seen.decision, seen.mail()) {
@@ -172,22 +169,19 @@ async fn decide_once<W: World>(
     request: &DecisionRequest,
 ) -> Result<Option<Outcome>, IntakeError> {
     let now = world.clock().now();
-    let mut data = Map::new();
-    data.insert("applicantName".to_owned(), json!(seen.name));
-    data.insert("programme".to_owned(), json!(seen.programme));
-    data.insert("decision".to_owned(), json!(request.decision.as_str()));
-    for (name, text) in [("message", &request.message), ("nextStepUrl", &request.next_step_url)] {
-        if let Some(text) = text {
-            data.insert(name.to_owned(), json!(text));
-        }
-    }
     let draft = json!({
         "family": FAMILY,
         "key": { "applicationId": seen.id, "decision": request.decision.as_str() },
         // A decision that is made again after another one needs a new mail.
         "revision": seen.round,
         "to": { "email": seen.email, "name": seen.name },
-        "data": data,
+        "data": present(json!({
+            "applicantName": seen.name,
+            "programme": seen.programme,
+            "decision": request.decision.as_str(),
+            "message": request.message,
+            "nextStepUrl": request.next_step_url,
+        })),
     });
     let intents = intents_of(world, config, &[draft])?;
     let new = new_intents(world, config, &intents, now);
@@ -195,10 +189,7 @@ async fn decide_once<W: World>(
     let Some(intent) = new.first() else {
         return Err(IntakeError::Database(DatabaseError::Shape));
     };
-    match decide(world.database(), seen, request.decision, intent, now)
-        .await
-        .map_err(IntakeError::Database)?
-    {
+    match decide(world.database(), seen, request.decision, intent, now).await? {
         Decided::Changed => Ok(None),
         Decided::Committed(recorded) => {
             let (mails, to_publish) = mails_of(&new, &[recorded], config, now)?;

@@ -1,9 +1,9 @@
 //! A demo request: the lead, the form, and a mail each to the form user and to the team.
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::request::{Form, Kind, Line, Message, flow_request};
-use super::{Done, intents_of, record_form, text};
+use super::{Done, intents_of, present, record_form, text};
 use crate::config::Config;
 use crate::db::extras::forms::{Fact, Submission};
 use crate::mail::id::request_id;
@@ -28,32 +28,21 @@ flow_request! {
 }
 
 /// Records a demo request. The form user's mail repeats only their name, because the address may belong to somebody who never saw the form.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let request = DemoRequest::parse(form)?;
     let Form { id, name, email, .. } = request.form;
-    let values = |line: fn(&str) -> String| {
-        let texts = [
-            ("name", Some(line(&name))),
-            ("email", Some(email.email.clone())),
-            ("organisation", request.organisation.as_deref().map(line)),
-            ("phone", request.phone.as_deref().map(line)),
-            ("message", request.message.clone()),
-        ];
-        let mut values = Map::new();
-        values.extend(
-            texts
-                .into_iter()
-                .filter_map(|(field, text)| Some((field.to_owned(), json!(text?)))),
-        );
-        values
+    let values = |line: fn(&str) -> String, submitted_at: Option<String>| {
+        present(json!({
+            "name": line(&name),
+            "email": email.email,
+            "organisation": request.organisation.as_deref().map(line),
+            "phone": request.phone.as_deref().map(line),
+            "message": request.message,
+            "submittedAt": submitted_at,
+        }))
     };
-    let fields = Value::Object(values(text::compared)).to_string();
-    let mut for_team = values(str::to_owned);
-    for_team.insert("submittedAt".to_owned(), json!(submitted_at(now)));
+    let fields = values(text::compared, None).to_string();
     let drafts = [
         json!({
             "family": "demo_request_visitor",
@@ -65,7 +54,7 @@ pub async fn request_demo<W: World>(world: &W, config: &Config, form: &Value) ->
             "family": "demo_request_team",
             "key": { "submissionId": id },
             "to": config.forms.team,
-            "data": for_team,
+            "data": values(str::to_owned, Some(submitted_at(now))),
         }),
     ];
     let submission = Submission {

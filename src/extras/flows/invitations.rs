@@ -1,10 +1,10 @@
 //! Invitations: a manager invites up to a hundred colleagues at once, and gets a result for each.
 
 use serde::Serialize;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::request::{Id, Kind, Line, Message, flow_request, kinds};
-use super::{intents_of, mails_of, text};
+use super::{intents_of, mails_of, present, text};
 use crate::config::{Config, Owners};
 use crate::db::extras::invitations::{Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::NewIntent;
@@ -13,7 +13,7 @@ use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::intent::{self, Intent};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
-use crate::mail::problem::{Fault, FieldError, Problems};
+use crate::mail::problem::{Fault, FieldError, Problem, Problems};
 use crate::mail::proof::keys::invitation_id;
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
@@ -148,9 +148,6 @@ impl Rows {
 }
 
 /// Invites colleagues. An invalid address does not hold back the others.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let request = InvitationsRequest::parse(request)?;
@@ -187,24 +184,18 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     let mut rows = Rows::of(world, config, &request, &colleagues, now)?;
     let mut recorded = rows.new.is_empty().then(Vec::new);
     if recorded.is_none() && rows.intents.iter().all(|intent| intent.refusal.is_none()) {
-        recorded = invite(database, programme, &rows.invited, &rows.new, now)
-            .await
-            .map_err(IntakeError::Database)?;
+        recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
     }
     if recorded.is_none() {
         // A colleague keeps the id of an earlier invitation, which is in their link and in the key of their mail.
-        let ids = ids_in_use(database, programme, &rows.invited, &rows.new)
-            .await
-            .map_err(IntakeError::Database)?;
+        let ids = ids_in_use(database, programme, &rows.invited, &rows.new).await?;
         colleagues
             .iter_mut()
             .zip(ids)
             .for_each(|(colleague, id)| colleague.invitation_id = id);
         rows = Rows::of(world, config, &request, &colleagues, now)?;
         refuse_unless_known(world, &rows.intents, &rows.new).await?;
-        recorded = invite(database, programme, &rows.invited, &rows.new, now)
-            .await
-            .map_err(IntakeError::Database)?;
+        recorded = invite(database, programme, &rows.invited, &rows.new, now).await?;
     }
     let recorded = recorded.ok_or(IntakeError::Database(DatabaseError::Busy))?;
     let (mails, to_publish) = mails_of(&rows.new, &recorded, config, now)?;
@@ -254,36 +245,24 @@ fn reminder(value: &Value) -> Result<u32, Fault> {
 fn address(entry: Member<'_>) -> Result<Address, FieldError> {
     let mut problems = Problems::default();
     let address = entry.address(&mut problems);
-    problems
-        .into_value(address, RefusalCode::FormInvalid)
-        .map_err(|problem| {
-            let first = problem.errors.into_iter().next();
-            first.unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.place))
-        })
+    let address = problems.into_value(address, RefusalCode::FormInvalid);
+    let first = |problem: Problem| problem.errors.into_iter().next();
+    address.map_err(|problem| first(problem).unwrap_or_else(|| COLLEAGUES_EXPECTED.at(&entry.place)))
 }
 
 fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
-    let mut data = Map::new();
-    data.insert("inviterName".to_owned(), json!(request.inviter_name));
-    data.insert("programme".to_owned(), json!(request.programme));
-    data.insert(
-        "acceptUrl".to_owned(),
-        json!(request.accept_url.replace(PLACE, &colleague.invitation_id)),
-    );
-    for (name, text) in [
-        ("recipientName", &colleague.name),
-        ("note", &request.note),
-        ("expiresOn", &request.expires_on),
-    ] {
-        if let Some(text) = text {
-            data.insert(name.to_owned(), json!(text));
-        }
-    }
     json!({
         "family": "invitation",
         "key": { "invitationId": colleague.invitation_id },
         "revision": request.revision.unwrap_or(0),
         "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
-        "data": data,
+        "data": present(json!({
+            "inviterName": request.inviter_name,
+            "programme": request.programme,
+            "acceptUrl": request.accept_url.replace(PLACE, &colleague.invitation_id),
+            "recipientName": colleague.name,
+            "note": request.note,
+            "expiresOn": request.expires_on,
+        })),
     })
 }

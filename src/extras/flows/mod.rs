@@ -60,17 +60,18 @@ pub struct Done {
     pub to_publish: Vec<Reservation>,
 }
 
-fn refused(problem: Problem) -> IntakeError {
-    IntakeError::Request(problem)
+/// An object without the members that are null.
+fn present(mut object: Value) -> Value {
+    if let Value::Object(members) = &mut object {
+        members.retain(|_, value| !value.is_null());
+    }
+    object
 }
 
 /// Intents that the program itself writes; they pass the same checks as a caller's.
-fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, IntakeError> {
+fn intents_of<W: World>(world: &W, config: &Config, drafts: &[Value]) -> Result<Vec<Intent>, Problem> {
     let families = Families::of(world, config);
-    drafts
-        .iter()
-        .map(|draft| parse_intent(draft, &families).map_err(refused))
-        .collect()
+    drafts.iter().map(|draft| parse_intent(draft, &families)).collect()
 }
 
 /// Builds the receipts of recorded intents, none of which repeats another.
@@ -81,8 +82,7 @@ fn mails_of(
     now: Millis,
 ) -> Result<(Vec<OwedMail>, Vec<Reservation>), IntakeError> {
     let first_of: Vec<usize> = (0..new.len()).collect();
-    let accepted =
-        build_answer(new, new, &first_of, recorded, config, now).ok_or(IntakeError::Database(DatabaseError::Shape))?;
+    let accepted = build_answer(new, new, &first_of, recorded, config, now).ok_or(DatabaseError::Shape)?;
     let families = new.iter().map(|intent| intent.family.clone());
     let mails = families
         .zip(accepted.receipts)
@@ -113,17 +113,13 @@ async fn record_form<W: World>(
     now: Millis,
 ) -> Result<Done, IntakeError> {
     if let Some(problem) = joined(intents.iter().filter_map(|intent| intent.refusal.as_ref()))
-        && !is_recorded(world.database(), submission.id)
-            .await
-            .map_err(IntakeError::Database)?
+        && !is_recorded(world.database(), submission.id).await?
     {
-        return Err(refused(problem));
+        return Err(problem.into());
     }
     let new = new_intents(world, config, intents, now);
     let anybodys: Vec<_> = intents.iter().map(|intent| anybodys_keys(config, intent)).collect();
-    let submitted = submit(world.database(), submission, fact, &new, &anybodys, now)
-        .await
-        .map_err(IntakeError::Database)?;
+    let submitted = submit(world.database(), submission, fact, &new, &anybodys, now).await?;
     match submitted {
         Submitted::Committed { duplicate, mails } => {
             let (mails, to_publish) = mails_of(&new, &mails, config, now)?;
@@ -134,7 +130,7 @@ async fn record_form<W: World>(
                 to_publish,
             })
         }
-        Submitted::TooMany => Err(refused(Problem::new(RefusalCode::TooManyForAddress))),
-        Submitted::OtherMeaning => Err(refused(Problem::new(RefusalCode::FormKnownWithOtherWords))),
+        Submitted::TooMany => Err(Problem::new(RefusalCode::TooManyForAddress).into()),
+        Submitted::OtherMeaning => Err(Problem::new(RefusalCode::FormKnownWithOtherWords).into()),
     }
 }

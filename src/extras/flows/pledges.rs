@@ -53,9 +53,6 @@ kinds! {
 }
 
 /// Records a pledge and owes its receipt.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn pledge<W: World>(world: &W, config: &Config, form: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let PledgeRequest {

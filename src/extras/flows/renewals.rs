@@ -1,9 +1,9 @@
 //! Renewal notices, which are sent ahead of the charge, within the family's window.
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::request::{Kind, Line, Link, Person, flow_request, kinds};
-use super::{intents_of, text};
+use super::{intents_of, present, text};
 use crate::config::{Config, Owners};
 use crate::db::intake::revisions::RevisionKey;
 use crate::mail::codes::FieldCode;
@@ -80,9 +80,6 @@ kinds! {
 
 /// Records renewal notices. A duplicate changes nothing. A known notice with other content refuses the whole request, because a
 /// correction needs a higher revision. Lower revisions of a notice that still wait are canceled.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) -> Result<Accepted, IntakeError> {
     let NoticesRequest { notices } = NoticesRequest::parse(request)?;
     let mut intents = Vec::with_capacity(notices.len());
@@ -90,7 +87,7 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) 
         let (at, written) = &notice.charge_at;
         let day = text::day(on_their_clock(world.zones(), notice.time_zone.as_deref(), written, *at));
         let read = intents_of(world, config, &[draft(notice)]);
-        let read = read.map_err(|error| named(error, Some(index)))?;
+        let read = read.map_err(|problem| with_paths_of_notices(problem, Some(index)))?;
         for mut intent in read {
             intent.refusal = intent
                 .refusal
@@ -98,9 +95,10 @@ pub async fn owe_notices<W: World>(world: &W, config: &Config, request: &Value) 
             intents.push(on_day(intent, &day));
         }
     }
-    record_parsed(world, config, &intents, &revision_keys(config, &intents))
-        .await
-        .map_err(|error| named(error, None))
+    match record_parsed(world, config, &intents, &revision_keys(config, &intents)).await {
+        Err(IntakeError::Request(problem)) => Err(with_paths_of_notices(problem, None).into()),
+        recorded => recorded,
+    }
 }
 
 /// The keys under which revisions of these notices may be recorded, in each key space that the app has had.
@@ -151,13 +149,6 @@ fn revision_keys(config: &Config, intents: &[Intent]) -> Vec<RevisionKey> {
     keys
 }
 
-fn named(error: IntakeError, index: Option<usize>) -> IntakeError {
-    match error {
-        IntakeError::Request(problem) => IntakeError::Request(with_paths_of_notices(problem, index)),
-        IntakeError::Database(_) => error,
-    }
-}
-
 /// Rewrites the paths of errors from intents to notices; the last name is the same in both. Without `index`, the path already has
 /// the position in the list.
 fn with_paths_of_notices(mut problem: Problem, index: Option<usize>) -> Problem {
@@ -202,20 +193,6 @@ fn on_their_clock(zones: &impl Zones, zone: Option<&str>, written: &str, at: Mil
 /// Builds the intent of a notice.
 fn draft(notice: &Notice) -> Value {
     let (charge_at, _) = notice.charge_at;
-    let mut data = Map::new();
-    data.insert("customerName".to_owned(), json!(notice.name));
-    data.insert("plan".to_owned(), json!(notice.plan));
-    data.insert("amount".to_owned(), json!(notice.amount));
-    data.insert(RENEWS_ON.to_owned(), json!(text::day(charge_at)));
-    data.insert("manageUrl".to_owned(), json!(notice.manage_url));
-    for (name, text) in [
-        ("cancelBy", &notice.cancel_by),
-        ("paymentMethod", &notice.payment_method),
-    ] {
-        if let Some(text) = text {
-            data.insert(name.to_owned(), json!(text));
-        }
-    }
     json!({
         "family": "renewal_notice",
         "key": {
@@ -227,7 +204,15 @@ fn draft(notice: &Notice) -> Value {
         "to": { "email": notice.email.email, "name": text::compared(&notice.name) },
         "businessAt": charge_at.to_string(),
         "timeZone": notice.time_zone,
-        "data": data,
+        "data": present(json!({
+            "customerName": notice.name,
+            "plan": notice.plan,
+            "amount": notice.amount,
+            RENEWS_ON: text::day(charge_at),
+            "manageUrl": notice.manage_url,
+            "cancelBy": notice.cancel_by,
+            "paymentMethod": notice.payment_method,
+        })),
         // A signed link that a corrected notice must repeat.
         "secret": notice.cancel_url.as_ref().map(|url| json!({ "cancelUrl": url })),
     })

@@ -6,8 +6,7 @@ use super::text;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
-use crate::mail::problem::Problems;
-use crate::pipeline::intake::IntakeError;
+use crate::mail::problem::{Problem, Problems};
 
 /// What a member of a request may be.
 pub(crate) trait Kind {
@@ -19,12 +18,10 @@ pub(crate) trait Kind {
     fn check(member: &Member<'_>, problems: &mut Problems) -> Option<Self::Checked>;
 
     /// Checks a whole request, and returns it or all its errors.
-    fn parse(request: &Value) -> Result<Self::Checked, IntakeError> {
+    fn parse(request: &Value) -> Result<Self::Checked, Problem> {
         let mut problems = Problems::default();
         let checked = Self::check(&Member::root(request), &mut problems);
-        problems
-            .into_value(checked, RefusalCode::FormInvalid)
-            .map_err(IntakeError::Request)
+        problems.into_value(checked, RefusalCode::FormInvalid)
     }
 }
 
@@ -158,9 +155,7 @@ flow_request! {
 impl PageMembers {
     /// Reads the members by which `api::forms` admits and answers a form. None of them is ever refused.
     pub(crate) fn of(form: &Value) -> Option<Self> {
-        Self::take(
-            &mut Member::<()>::root(form).members(|_| false),
-            &mut Problems::default(),
-        )
+        let form = Member::<()>::root(form);
+        Self::take(&mut form.members(|_| false), &mut Problems::default())
     }
 }

@@ -102,9 +102,6 @@ pub struct ReplayRequest {
 }
 
 /// Reads `{"batch": ..., "mode": ..., "dryRun": ..., "intents": [...]}`: the request, or everything that is wrong with it.
-///
-/// # Errors
-/// As for [`super::parse_intents`].
 pub fn parse_replay(body: &[u8], uploads: &[Upload], families: &dyn FamilyLookup) -> Result<ReplayRequest, Problem> {
     let document = read_document(body, BODY_BYTES_MAX)?;
     let mut problems = Problems::default();

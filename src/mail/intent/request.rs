@@ -94,11 +94,8 @@ impl FactRequest<'_> {
                 family => family.ok_or(FAMILY_UNKNOWN),
             });
         let identity = self.identity.check(family.map(|family| &*family.key_fields), problems);
-        (
-            family,
-            identity,
-            self.revision.optional(problems, revision).unwrap_or(0),
-        )
+        let revision = self.revision.optional(problems, revision);
+        (family, identity, revision.unwrap_or(0))
     }
 }
 
@@ -229,10 +226,8 @@ impl<'a> Checks<'a> {
             .map(|error| {
                 // A field of the head is reported where the caller put it.
                 let field = error.path.split('/').nth(1).unwrap_or_default();
-                let is_in_content = sent_content
-                    .and_then(|content| content.get(field))
-                    .is_some_and(|value| !value.is_null());
-                let holder = if is_in_content { "/content" } else { "" };
+                let inner = sent_content.and_then(|content| content.get(field));
+                let holder = inner.filter(|value| !value.is_null()).map_or("", |_| "/content");
                 FieldError {
                     path: format!("{}{holder}{}", place.as_str(), error.path),
                     ..error

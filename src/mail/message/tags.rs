@@ -109,9 +109,6 @@ pub fn restore(cleaned: &str) -> Option<String> {
 }
 
 /// Checks and cleans a caller's tags, ordered by cleaned name.
-///
-/// # Errors
-/// Any [`TagError`].
 pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result<Vec<Tag>, TagError> {
     let clean = |text: &str| {
         let is_legal =

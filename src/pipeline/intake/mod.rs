@@ -70,18 +70,16 @@ pub struct Accepted {
 }
 
 /// Why an intake failed.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, thiserror::Error)]
+#[error(transparent)]
 pub enum IntakeError {
     /// The request is refused, and nothing was recorded.
-    Request(Problem),
-    /// The database failed. After `Ambiguous` the mails may be recorded, and repeating the request finds out.
-    Database(DatabaseError),
+    Request(#[from] Problem),
+    /// The database failed. Only after `Ambiguous` the mails may be recorded, and repeating the request finds out.
+    Database(#[from] DatabaseError),
 }
 
 /// Records the intents in `body`. `uploads` are the files that were taken out of it.
-///
-/// # Errors
-/// [`IntakeError`]; except for an ambiguous database error nothing was written.
 pub async fn record_intents<W: World>(
     world: &W,
     config: &Config,
@@ -89,7 +87,7 @@ pub async fn record_intents<W: World>(
     uploads: &[Upload],
 ) -> Result<Accepted, IntakeError> {
     let families = Families::of(world, config);
-    let intents = parse_intents(body, uploads, &families).map_err(IntakeError::Request)?;
+    let intents = parse_intents(body, uploads, &families)?;
     record_parsed(world, config, &intents, &[]).await
 }
 
@@ -104,14 +102,11 @@ pub(crate) async fn record_parsed<W: World>(
     let now = world.clock().now();
     let new = new_intents(world, config, intents, now);
     refuse_unless_known(world, intents, &new).await?;
-    refuse_two_meanings(&new).map_err(IntakeError::Request)?;
+    refuse_two_meanings(&new)?;
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
-    files::write(world, &unique).await.map_err(IntakeError::Request)?;
-    let recorded = match record(world.database(), &unique, revisions, now)
-        .await
-        .map_err(IntakeError::Database)?
-    {
+    files::write(world, &unique).await?;
+    let recorded = match record(world.database(), &unique, revisions, now).await? {
         Recorded::Committed(recorded) => recorded,
 
         Recorded::MeaningConflict => return Err(explain_conflict(world, &unique, &new).await),
@@ -154,7 +149,7 @@ pub(crate) async fn refuse_unless_known<W: World>(
     intents: &[Intent],
     new: &[NewIntent],
 ) -> Result<(), IntakeError> {
-    let refusals = refusals(world, intents, new).await.map_err(IntakeError::Database)?;
+    let refusals = refusals(world, intents, new).await?;
     joined(refusals.into_iter().flatten()).map_or(Ok(()), |problem| Err(IntakeError::Request(problem)))
 }
 

@@ -28,10 +28,7 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    let large_files = world
-        .file_store()
-        .map_or(LargeFiles::InDatabase, |_| LargeFiles::InStore);
-    rows_of(world, config, intents, now, large_files)
+    rows_of(world, config, intents, now, LargeFiles::ToStore)
 }
 
 /// The same, but all files stay in the database.
@@ -46,18 +43,14 @@ pub(crate) fn new_intents_without_store<W: World>(
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum LargeFiles {
-    InStore,
+    /// If there is one.
+    ToStore,
     InDatabase,
 }
 
-fn rows_of<W: World>(
-    world: &W,
-    config: &Config,
-    intents: &[Intent],
-    now: Millis,
-    large_files: LargeFiles,
-) -> Vec<NewIntent> {
+fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis, large: LargeFiles) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
+    let has_store = large == LargeFiles::ToStore && world.file_store().is_some();
     let mut database_room = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
     for intent in intents {
@@ -65,7 +58,7 @@ fn rows_of<W: World>(
         let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
         let attachments = files.enumerate().map(|(position, attachment)| {
             let size = attachment.content.size();
-            let stays = large_files == LargeFiles::InDatabase || size <= SMALL_FILE_BYTES_MAX.min(database_room);
+            let stays = !has_store || size <= SMALL_FILE_BYTES_MAX.min(database_room);
             database_room = database_room.saturating_sub(if stays { size } else { 0 });
             new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
         });

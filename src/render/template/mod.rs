@@ -292,9 +292,6 @@ pub fn prints_secret(template: &str, name: &str) -> bool {
 }
 
 /// Renders an installed template.
-///
-/// # Errors
-/// As [`Templates::fill`].
 pub fn fill(template: &str, data: &Json, context: &Context<'_>) -> Result<Rendered, InvalidData> {
     templates().fill(template, data, context)
 }

@@ -262,17 +262,12 @@ fn changed(member: Member<'_>, change: fn(Value) -> Value) -> Member<'_> {
 
 /// The tags as an object; `None` unless each has a value and a name of its own.
 fn tags_of(list: &Value) -> Option<Value> {
-    let mut tags = Map::new();
-    for entry in list.as_array()?.iter().map(Member::<()>::root) {
+    let (list, mut tags) = (list.as_array()?, Map::new());
+    for entry in list.iter().map(Member::<()>::root) {
         let Tag { name, value } = Tag::take(&mut entry.members(|_| false));
-        if tags
-            .insert(name.get()?.as_str()?.to_owned(), value.value?.into_owned())
-            .is_some()
-        {
-            return None;
-        }
+        tags.insert(name.get()?.as_str()?.to_owned(), value.value?.into_owned());
     }
-    Some(tags.into())
+    (tags.len() == list.len()).then(|| tags.into())
 }
 
 fn attachment<'a>(entry: &'a Member<'_>) -> AttachmentRequest<'a> {

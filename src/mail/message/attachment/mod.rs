@@ -3,7 +3,7 @@
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 mod bytes;
 pub(crate) mod check;
@@ -142,13 +142,12 @@ impl Attachment {
             FileContent::Stored(file) => ("stored", json!(file)),
             FileContent::Url(url) => ("path", json!(url)),
         };
-        let mut members = Map::new();
-        members.insert("filename".to_owned(), Value::from(self.file_name.as_str()));
-        members.insert(name.to_owned(), content);
-        for (name, text) in [("contentType", &self.content_type), ("contentId", &self.content_id)] {
-            members.extend(text.as_deref().map(|text| (name.to_owned(), Value::from(text))));
-        }
-        canonical(&Value::Object(members))
+        canonical(&Value::Object(super::stored::object([
+            ("filename", Some(self.file_name.as_str().into())),
+            ("contentType", self.content_type.as_deref().map(Value::from)),
+            ("contentId", self.content_id.as_deref().map(Value::from)),
+            (name, Some(content)),
+        ])))
     }
 
     /// Reads a JSON list of what [`Attachment::to_json`] wrote.

@@ -29,7 +29,6 @@ fn with_content() -> Letter {
 fn with_zone() -> Letter {
     Letter {
         time_zone: Some("Europe/Kiev".to_owned()),
-        locale: None,
         ..with_data(json!({}))
     }
 }

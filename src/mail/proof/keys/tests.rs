@@ -159,8 +159,8 @@ fn every_part_of_the_meaning_changes_the_fingerprint() {
         |intent| intent.letter.recipients = parse("Ada@b\u{fc}cher.example").unwrap().into(),
         |intent| intent.letter.body = Body::Data(json!({"z": [1, 1.5]}).as_object().unwrap().clone()),
         |intent| {
-            let content = json!({"subject": "s", "text": "t"});
-            intent.letter.body = Body::Content(serde_json::from_value(content).unwrap());
+            let stored = r#"{"v":1,"to":{"email":""},"content":{"subject":"s","text":"t"}}"#;
+            intent.letter.body = Letter::from_json(stored).unwrap().body;
         },
         |intent| intent.letter.tags.clear(),
         |intent| intent.letter.tags = [("planp".to_owned(), "ro".to_owned())].into(),
