@@ -3,8 +3,6 @@
 //! Unlike all other answers to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
 //! recorded as an intent, whose codes and links no answer may show.
 
-use serde_json::Value;
-
 use super::translate::new_time_of;
 use crate::config::Config;
 use crate::db::emails::{self, Email};
