@@ -7,6 +7,7 @@ use serde_json::json;
 use crate::config::timing::interval_ms;
 pub use crate::mail::family::FamilyVersion;
 use crate::mail::family::{Family, Mode, families};
+use crate::mail::order::Gather;
 use crate::render::template;
 
 /// What this version of the program can send. It is constant within an instance, but two versions that run at once may differ.
@@ -57,7 +58,7 @@ impl Policy {
                     json!(u8::from(kind.family.mode != Mode::Live)),
                 )
             })
-            .collect();
+            .gather();
         Self {
             known_templates: json!(known).to_string(),
             held_families: serde_json::Value::Object(held).to_string(),

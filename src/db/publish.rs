@@ -7,6 +7,7 @@ use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::waits::doubling_waits;
 use crate::mail::facts::Pause;
+use crate::mail::order::Order;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 
@@ -196,7 +197,7 @@ pub async fn reserve_page(database: &impl Database, request: &PageRequest<'_>) -
     let pauses = transaction.fetch(query!("pauses"));
     let results = transaction.run(database).await?;
     let mut reserved = results.all(&reserved)?;
-    reserved.sort_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
+    reserved.order_by_key(|mail| (mail.due_at.max(now.get()), mail.priority, mail.seq));
     let reserved = reserved.into_iter().map(|mail| Reservation {
         id: mail.id,
         publish_count: mail.publish_count,

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::time::Millis;
 use crate::mail::message::address::Address;
+use crate::mail::order::Gather;
 
 /// What an event says about a mail. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -186,7 +187,7 @@ pub fn details_in(body: &[u8], pointers: &[(&str, &str)]) -> Details {
         let text = event.pointer(pointer)?.as_str()?;
         Some(((*name).to_owned(), text.chars().take(DETAIL_CHARS_MAX).collect()))
     });
-    found.collect()
+    found.gather()
 }
 
 /// What an event's body turned out to be.

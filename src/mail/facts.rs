@@ -9,6 +9,7 @@ use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
 use super::status::{Standing, Status};
 use super::time::Millis;
+use crate::mail::order::Gather;
 
 /// A mail as the database has it. The fields are the columns of its row, with times in Unix ms.
 #[derive(Clone, Debug)]
@@ -174,7 +175,7 @@ impl Mail {
     /// The hashes of its recipients' domains, each once.
     pub fn domain_hashes(&self) -> BTreeSet<&str> {
         let others = self.recipients.iter().map(|recipient| recipient.domain_hash.as_str());
-        others.chain(self.domain_hash.as_deref()).collect()
+        others.chain(self.domain_hash.as_deref()).gather()
     }
 
     /// Not to be sent before (Unix ms).

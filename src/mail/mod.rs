@@ -16,6 +16,7 @@ pub mod json;
 pub mod message;
 pub(crate) mod money;
 pub mod next_step;
+pub(crate) mod order;
 pub mod problem;
 pub mod proof;
 pub mod providers;

@@ -9,6 +9,7 @@ use crate::db::watch::causes::{Kept, causes};
 use crate::http::answers::{Items, Time, answers};
 use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
 use crate::mail::explain::{INVALID_DATA_CAUSES, May};
+use crate::mail::order::Order;
 use crate::mail::providers::Providers;
 use crate::ports::{Clock as _, World};
 use crate::provider;
@@ -61,7 +62,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Items<Ho
     let providers = &context.config.providers;
     let mut items: Vec<_> = kept.iter().map(|kept| shown(&meaning(kept, providers), kept)).collect();
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
-    items.sort_by_key(|holdup| (holdup.class, holdup.title));
+    items.order_by_key(|holdup| (holdup.class, holdup.title));
     if context.config.alarm_url.is_some() {
         let raised = alarms::raised(world.database()).await?;
         items.extend(raised.iter().find(|alarm| alarm.reached_nobody()).map(|alarm| Holdup {

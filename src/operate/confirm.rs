@@ -15,6 +15,7 @@ use crate::config::Config;
 use crate::db::operate::once;
 use crate::http::auth::Operator;
 use crate::http::message::Response;
+use crate::mail::order::Gather;
 use crate::mail::proof::confirmation::{ConfirmedRequest, GOOD_FOR, confirmation, is_confirmed};
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -112,11 +113,13 @@ pub fn confirmed_part(answer: &Value) -> Value {
 /// Removes from an answer what differs between equal runs: the times from `began` to `ended`, and the volatile figures.
 fn stable_part(value: &Value, began: Millis, ended: Millis) -> Value {
     match value {
-        Value::Object(members) => members
-            .iter()
-            .filter(|(name, _)| !VOLATILE.contains(&name.as_str()))
-            .map(|(name, value)| (name.clone(), stable_part(value, began, ended)))
-            .collect(),
+        Value::Object(members) => Value::Object(
+            members
+                .iter()
+                .filter(|(name, _)| !VOLATILE.contains(&name.as_str()))
+                .map(|(name, value)| (name.clone(), stable_part(value, began, ended)))
+                .gather(),
+        ),
         Value::Array(items) => items.iter().map(|item| stable_part(item, began, ended)).collect(),
         Value::String(text) => match Millis::parse_rfc3339(text) {
             Ok(at) if began <= at && at <= ended => Value::Null,

@@ -7,6 +7,7 @@ use crate::db::operate::queues::{Retried, retry_dead};
 use crate::mail::codes::Cause;
 use crate::mail::facts::{Mail, Surroundings};
 use crate::mail::next_step::{NextStep, next_step};
+use crate::mail::order::Order;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::World;
@@ -47,7 +48,7 @@ pub(crate) async fn retry<W: World>(
             break;
         }
     }
-    retried.sort_by_key(|one| one.seq);
+    retried.order_by_key(|one| one.seq);
     Ok(retried)
 }
 

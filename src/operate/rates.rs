@@ -7,6 +7,7 @@ use crate::db::watch::rates::of_days;
 use crate::http::answers::answers;
 use crate::http::lists::refuse_unknown_family;
 use crate::mail::codes::RefusalCode;
+use crate::mail::order::Gather;
 use crate::mail::rates::{BOUNCES, COMPLAINTS, Counts, DAY_MS, first_day};
 use crate::mail::time::Millis;
 use crate::ports::{Clock as _, World};
@@ -35,8 +36,8 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Rates, F
     rows.retain(|row| is_meant(&row.family));
     refuse_unknown_family(config, family.as_deref(), rows.len())?;
     let known = config.policy.families().filter(|known| is_meant(known.name));
-    let mut families: BTreeMap<&str, ByDay> = known.map(|known| (known.name, ByDay::new())).collect();
-    let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).collect();
+    let mut families: BTreeMap<&str, ByDay> = known.map(|known| (known.name, ByDay::new())).gather();
+    let mut total: ByDay = (first..=today).map(|day| (day, Counts::default())).gather();
     for row in &rows {
         for by_day in [families.entry(&row.family).or_default(), &mut total] {
             by_day.entry(row.day).or_default().add(&row.counts);

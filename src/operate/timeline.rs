@@ -9,6 +9,7 @@ use crate::http::answers::{Time, answers};
 use crate::mail::app_event::AppEventType;
 use crate::mail::attempt::Outcome;
 use crate::mail::delivery::EventKind;
+use crate::mail::order::Order;
 use crate::mail::reach::Reach;
 use crate::mail::status::{Standing, Status};
 use crate::ports::World;
@@ -57,7 +58,7 @@ pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
     let pruned = "Its retention ended: the text, the addresses and the details of its way were removed.";
     steps.extend(row.pruned_at.map(|at| step(at, "pruned", pruned, None)));
     // The clocks of two Workers may differ.
-    steps.sort_by_key(|(at, _)| *at.max(&row.created_at));
+    steps.order_by_key(|(at, _)| *at.max(&row.created_at));
     let mut timeline: Vec<_> = steps.into_iter().map(|(_, step)| step).collect();
     timeline.dedup_by(|later, earlier| later.step == "waiting" && later.text == earlier.text);
     Timeline {

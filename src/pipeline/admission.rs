@@ -7,6 +7,7 @@ use crate::config::{Config, Timing};
 use crate::db::publish::Haste;
 use crate::db::publish::{Page, Reservation, Waiting};
 use crate::mail::family::Mode;
+use crate::mail::order::Order;
 use crate::mail::time::pace::{Buckets, Takes};
 use crate::mail::time::{Millis, whole_ms};
 
@@ -117,7 +118,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         .zip(waiting)
         .collect();
     next.retain(|(wait, _)| *wait < admission_horizon_ms(timing));
-    next.sort_by_key(|(wait, _)| *wait);
+    next.order_by_key(|(wait, _)| *wait);
     let unsettled: i64 = page.admitted.iter().map(|mails| mails.mails).sum();
     let room = ADMITTED_MAX.saturating_sub(unsettled).saturating_as::<usize>();
     let waits_for_room = next.len() > room;

@@ -13,6 +13,7 @@ use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::{AllowList, Role};
 use crate::mail::message::secrets::{Secrets, stand_in};
 use crate::mail::message::unsubscribe;
+use crate::mail::order::Gather;
 use crate::render::Context;
 use crate::render::template::{Rendered, fill};
 
@@ -126,7 +127,7 @@ impl<'a> MailView<'a> {
     /// The app's own tags.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.letter.tags.iter();
-        tags.map(|(name, value)| (self.hide(name), self.hide(value))).collect()
+        tags.map(|(name, value)| (self.hide(name), self.hide(value))).gather()
     }
 
     /// The names of the secrets that are hidden.

@@ -12,6 +12,7 @@ use minijinja::value::{Enumerator, Object, ObjectRepr};
 use minijinja::{Environment, Error, ErrorKind, Value};
 use serde_json::Value as Json;
 
+use crate::mail::order::Gather;
 use crate::render::engine::SETTING;
 use crate::render::error::RenderError;
 use crate::render::filters::CHECKS;
@@ -42,7 +43,7 @@ pub(super) fn value_of(json: &Json, trail: Option<&Trail>, path: &[String]) -> V
             let members = members
                 .iter()
                 .map(|(name, member)| (without_marks(name).into_owned(), below(name, member)));
-            Value::from_object(members.collect::<BTreeMap<_, _>>())
+            Value::from_object(members.gather::<BTreeMap<_, _>>())
         }
     };
     trail.map_or(value.clone(), |trail| trail.watch(value, path))

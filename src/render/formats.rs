@@ -5,6 +5,7 @@ use minijinja::{Environment, Error, ErrorKind, State, Value};
 use serde_json::{Map, Value as Json, json};
 
 use crate::mail::money::fraction_digits;
+use crate::mail::order::Gather;
 use crate::ports::intl::Formatter;
 use crate::render::data::refuse;
 use crate::render::engine::Setting;
@@ -108,7 +109,8 @@ pub(super) fn options_of(named: &Kwargs) -> Result<Map<String, Json>, Error> {
             .or(value.as_i64().filter(|_| value.is_number()).map(Json::from));
         Ok((name.to_owned(), json.unwrap_or(Json::Bool(value.is_true()))))
     };
-    named.args().map(option).collect()
+    let options: Result<Vec<_>, Error> = named.args().map(option).collect();
+    Ok(options?.into_iter().gather())
 }
 
 /// Calls the platform, in the mail's language. If it refuses, an option is at fault.

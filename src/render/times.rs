@@ -77,7 +77,8 @@ fn time(
 fn spell_out_styles(state: &State<'_, '_>, options: &mut Map<String, Json>) -> Result<(), Error> {
     for name in STYLES {
         let Some(style) = options.remove(name) else { continue };
-        let mut plain = Map::from_iter([
+        let mut plain = Map::new();
+        plain.extend([
             (name.to_owned(), style.clone()),
             ("timeZone".to_owned(), json!("UTC")),
             ("calendar".to_owned(), json!("gregory")),

@@ -9,6 +9,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
+use crate::mail::order::Gather;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::{Database, DatabaseError};
@@ -158,7 +159,7 @@ pub async fn claim<'a>(
         surroundings,
         letters: results.all(&letters)?,
         requests: results.all(&requests)?,
-        free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).collect(),
+        free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).gather(),
         standings: results.all(&standings)?,
     })
 }

@@ -13,6 +13,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::delivery::{BounceKind, Details, EventKind};
+use crate::mail::order::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
@@ -203,9 +204,9 @@ fn ranks() -> Value {
         let ranks = EventKind::ALL.iter().map(|kind| {
             let worse = if kind.is_worse() { kind.rank() } else { 0 };
             let rank = serde_json::json!({ "word": kind.delivery(), "rank": kind.rank(), "worse": worse });
-            (kind.as_str(), rank)
+            (kind.as_str().to_owned(), rank)
         });
-        ranks.collect::<serde_json::Value>().to_string()
+        serde_json::Value::Object(ranks.gather()).to_string()
     });
     Value::Text(text.clone())
 }

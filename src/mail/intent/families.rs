@@ -6,6 +6,7 @@ use super::IntentRequest;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::head::Head;
 use crate::mail::message::letter::Letter;
+use crate::mail::order::Order;
 use crate::mail::problem::FieldError;
 
 /// Bytes of a family's name.
@@ -76,7 +77,7 @@ impl AnySettings {
         let names = sent.into_iter().flat_map(|key| key.keys().cloned());
         let mut key_fields: Vec<String> = names.take(KEY_FIELDS_MAX).collect();
         if let Some(family) = families.shape(name) {
-            key_fields.sort_by_key(|field| family.key_fields.iter().position(|declared| declared == field));
+            key_fields.order_by_key(|field| family.key_fields.iter().position(|declared| declared == field));
         }
         (name.len() <= NAME_BYTES_MAX && name.bytes().all(is_legal)).then(|| {
             Self(FamilyShape {

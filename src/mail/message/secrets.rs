@@ -8,6 +8,8 @@ use std::collections::BTreeSet;
 
 use url::Url;
 
+use crate::mail::order::{Gather, Order};
+
 /// Stands for a secret link. It is a link itself, so that a template takes it.
 pub const HIDDEN_LINK: &str = "https://hidden.invalid/";
 /// Stands for every other secret.
@@ -43,8 +45,8 @@ impl Secrets {
 
     /// Adds what a template made of the secrets: the words and tokens of the `real` mail that the `harmless` one lacks.
     pub fn add_difference(&mut self, real: &str, harmless: &str) {
-        let known: BTreeSet<&str> = words(harmless).collect();
-        let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).collect();
+        let known: BTreeSet<&str> = words(harmless).gather();
+        let new: BTreeSet<&str> = words(real).filter(|word| !known.contains(word)).gather();
         for word in new.into_iter().filter(|word| word.contains(char::is_alphanumeric)) {
             self.0.push(word.to_owned());
             if let Ok(url) = Url::parse(word) {
@@ -59,7 +61,7 @@ impl Secrets {
     pub fn add_other_links(&mut self, text: &str, harmless: &str) {
         let is_link = |word: &&str| word.contains("://");
         let spelling = |word| bytes_of(&letters(word));
-        let known: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).collect();
+        let known: BTreeSet<Vec<u8>> = words(harmless).filter(is_link).map(spelling).gather();
         let other = words(text).filter(|word| is_link(word) && !known.contains(&spelling(word)));
         self.0.extend(other.map(str::to_owned));
     }
@@ -84,7 +86,7 @@ impl Secrets {
             found.extend(places(secret, text, &letters).map(|place| (place, stand_in(secret))));
         }
         // A link may hold a code, so the longer one goes first.
-        found.sort_by_key(|(place, _)| (place.start, core::cmp::Reverse(place.end)));
+        found.order_by_key(|(place, _)| (place.start, core::cmp::Reverse(place.end)));
         let (mut hidden, mut done) = (String::new(), 0);
         for (place, stand_in) in found {
             if place.start >= done {

@@ -8,6 +8,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::mail::order::Order;
+
 /// Longest tag name or value, in characters (Resend's limit).
 pub const TAG_CHARS_MAX: usize = 256;
 /// Most tags on one mail, ours included (Resend's limit).
@@ -136,7 +138,7 @@ pub fn clean_user(tags: &BTreeMap<String, String>, spelling: Spelling) -> Result
             value: clean(value)?,
         });
     }
-    cleaned.sort();
+    cleaned.order_by(Ord::cmp);
     Ok(cleaned)
 }
 

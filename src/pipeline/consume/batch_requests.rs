@@ -3,6 +3,7 @@
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
 use crate::mail::id::batch_id;
+use crate::mail::order::Order;
 use crate::mail::proof::frozen::freeze;
 use crate::mail::time::Millis;
 use crate::ports::World;
@@ -54,7 +55,7 @@ pub(super) fn merge_into_batches(
             (group_key, request)
         })
         .collect();
-    batchable.sort_by(|(one, _), (other, _)| one.cmp(other));
+    batchable.order_by(|(one, _), (other, _)| one.cmp(other));
     let mut group: Vec<ProviderRequest> = Vec::new();
     let (mut bytes, mut current_key) = (0usize, None);
     for (group_key, request) in batchable {
@@ -72,7 +73,7 @@ pub(super) fn merge_into_batches(
         group.push(request);
     }
     requests.extend(merge(group, world));
-    requests.sort_by_key(|request| order.iter().position(|first| *first == first_mail(request)));
+    requests.order_by_key(|request| order.iter().position(|first| *first == first_mail(request)));
     requests
 }
 

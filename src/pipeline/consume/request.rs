@@ -11,6 +11,7 @@ use crate::mail::facts::Mail;
 use crate::mail::family::Family;
 use crate::mail::id::{Random, attempt_id};
 use crate::mail::message::attachment::{Bytes, StoredFile};
+use crate::mail::order::{Gather, Order};
 use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
@@ -92,11 +93,9 @@ pub(super) fn group_by_request(
     random: &impl Random,
 ) -> Vec<ProviderRequest> {
     let mut letters: BTreeMap<String, StoredLetter> =
-        letters.into_iter().map(|letter| (letter.id.clone(), letter)).collect();
-    let mut frozen: BTreeMap<String, FrozenRequest> = frozen
-        .into_iter()
-        .map(|request| (request.id.clone(), request))
-        .collect();
+        letters.into_iter().map(|letter| (letter.id.clone(), letter)).gather();
+    let mut frozen: BTreeMap<String, FrozenRequest> =
+        frozen.into_iter().map(|request| (request.id.clone(), request)).gather();
     let mut requests: Vec<ProviderRequest> = Vec::new();
     let mut places: BTreeMap<String, usize> = BTreeMap::new();
     for mail in mails {
@@ -169,7 +168,7 @@ pub(super) fn group_by_request(
         });
     }
     for request in &mut requests {
-        request.mails.sort_by_key(|claimed| claimed.position);
+        request.mails.order_by_key(|claimed| claimed.position);
     }
     requests
 }

@@ -2,6 +2,7 @@
 
 use super::request::ProviderRequest;
 use super::run::Run;
+use crate::mail::order::Order;
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 
@@ -41,7 +42,7 @@ pub(super) fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis
         let size = timing.connections().min(requests_left.saturating_sub(own_request));
         let mut round: Vec<ProviderRequest> = risky.by_ref().take(size).collect();
         // Where a turn ends within a round, the urgent requests of the next turn still go first.
-        round.sort_by_key(|request| !request.is_urgent());
+        round.order_by_key(|request| !request.is_urgent());
         if round.is_empty() {
             break;
         }
@@ -61,6 +62,6 @@ fn in_turns(requests: Vec<ProviderRequest>, size: usize) -> impl Iterator<Item =
         .enumerate()
         .chain(others.into_iter().enumerate())
         .collect();
-    all.sort_by_key(|(place, _)| place.checked_div(size));
+    all.order_by_key(|(place, _)| place.checked_div(size));
     all.into_iter().map(|(_, request)| request)
 }

@@ -16,6 +16,7 @@ use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, Take, open};
 use crate::mail::codes::LogCode;
+use crate::mail::order::Order;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::DatabaseError;
@@ -200,7 +201,7 @@ impl<W: World> Dispatch<'_, '_, W> {
             }
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
-        calls.sort_by_key(|(_, planned_at, _)| *planned_at);
+        calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
         self.run.subrequests.take(calls.len());
         let results = call_all(world, config, self.claim.ends, self.probed_pauses, calls).await;

@@ -7,6 +7,7 @@ use super::next_state::{MailContext, SHORT_WAIT, retry};
 use crate::config::Timing;
 use crate::db::consume::change::{Change, GivesUp};
 use crate::mail::codes::Cause;
+use crate::mail::order::Gather;
 use crate::mail::status::Status;
 use crate::provider::Provider;
 use crate::provider::code::ProviderCode;
@@ -27,7 +28,7 @@ pub(super) fn spare_other_recipients(
     }
     // The body counts, because `REDIRECT_TO` can add an address to it.
     let named = provider.summarize(body).into_iter().flat_map(|mail| mail.recipients);
-    let named: BTreeSet<String> = named.map(|address| address.to_ascii_lowercase()).collect();
+    let named: BTreeSet<String> = named.map(|address| address.to_ascii_lowercase()).gather();
     if named.len() < 2 {
         return change;
     }

@@ -39,6 +39,7 @@ use crate::db::relay::tick::{TickRecord, record_tick};
 use crate::db::watch::alarms::Watch;
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::LogCode;
+use crate::mail::order::Order;
 use crate::mail::time::{Millis, whole_ms};
 use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
@@ -147,7 +148,7 @@ async fn publish_pages<W: World>(
                 let room = mails_max.saturating_sub(page.reserved.len());
                 let admitted = admit(&page, config, now, room);
                 page.reserved.extend(admitted.mails);
-                page.reserved.sort_by_key(|mail| mail.due_at.max(now.get()));
+                page.reserved.order_by_key(|mail| mail.due_at.max(now.get()));
                 (page, admitted.waits_for_room)
             }
             Err(error) => {

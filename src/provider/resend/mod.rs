@@ -25,6 +25,7 @@ use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
+use crate::mail::order::Gather;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
 use crate::provider::webhook_secrets::WebhookSecrets;
@@ -149,7 +150,7 @@ impl Provider for Resend {
             environment: _,
             attachments,
         } = message;
-        let mut headers: BTreeMap<&str, &str> = headers.iter().map(|(name, value)| (*name, value.as_ref())).collect();
+        let mut headers: BTreeMap<&str, &str> = headers.iter().map(|(name, value)| (*name, value.as_ref())).gather();
         // Resend may replace the Message-ID in the mail itself, but its events still carry ours.
         headers.extend(message_id.as_deref().map(|id| ("Message-ID", id)));
         let tags = tags.iter().map(|tag| Tag {

@@ -11,6 +11,7 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 
 use crate::mail::message::locale;
+use crate::mail::order::Gather;
 use crate::ports::intl::Intl;
 use crate::render::Context;
 use crate::render::blame::blame;
@@ -97,7 +98,7 @@ impl Templates {
             )
         });
         Self {
-            engines: engines.collect(),
+            engines: engines.gather(),
             compiled,
             intl,
         }
@@ -140,8 +141,8 @@ impl Templates {
         let defaults = defaults
             .into_iter()
             .chain(language.map(|(name, text)| (name, has_language.then_some(text))));
-        let mut root =
-            BTreeMap::from_iter(defaults.filter_map(|(name, text)| Some((name.to_owned(), Value::from(text?)))));
+        let defaults = defaults.filter_map(|(name, text)| Some((name.to_owned(), Value::from(text?))));
+        let mut root: BTreeMap<_, _> = defaults.gather();
         let zone = context.time_zone.or(context.family.map(|family| family.time_zone));
         let setting = Value::from_object(Setting {
             lang: lang.clone(),
@@ -158,7 +159,7 @@ impl Templates {
                 .filter(|(name, _)| *name != SETTING);
             let members =
                 members.map(|(name, json)| (name.clone(), value_of(json, trail, core::slice::from_ref(name))));
-            Value::from_object(root.clone().into_iter().chain(members).collect::<BTreeMap<_, _>>())
+            Value::from_object(root.clone().into_iter().chain(members).gather::<BTreeMap<_, _>>())
         };
         let (values, mut room) = (with_data(None), LETTER_BYTES_MAX);
         let mut parts = [String::new(), String::new(), String::new()];

@@ -11,6 +11,7 @@ use super::recipients::{Recipients, Role};
 use super::tags::Spelling;
 use super::{locale, stored};
 use crate::mail::json;
+use crate::mail::order::Gather;
 use crate::mail::proof::canonical::canonical;
 
 /// Bytes of a letter with template data as it is stored (256 KiB). The intake renders each of them once.
@@ -191,7 +192,7 @@ impl Body {
     pub(crate) fn to_value(&self, head: &Head) -> Value {
         match self {
             Self::Data(data) => Value::Object(data.clone()),
-            Self::Content(content) => content.to_members().into_iter().chain(head.to_members()).collect(),
+            Self::Content(content) => content.to_members().into_iter().chain(head.to_members()).gather(),
         }
     }
 }
