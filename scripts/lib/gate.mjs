@@ -12,16 +12,17 @@ const SHOWN_CHARS = 12_000;
 const LOGS = join(nativeTargetDir, 'gate');
 
 /**
- * Runs stages `{ name, lane?, needs?, run }`: those of one lane one after the other, the lanes side by side. A stage also waits
- * for those that it needs, which stand before it in the list. `run` returns nothing (one check, passed), `{ passed, failed }`, or
- * `{ skipped: reason }`; it throws where it fails. Returns the exit code.
+ * Runs stages `{ name, lane?, needs?, after?, run }`: those of one lane one after the other, the lanes side by side. A stage
+ * also waits for those that it needs and for the one that it comes `after`, which stand before it in the list. `run`
+ * returns nothing (one check, passed), `{ passed, failed }`, or `{ skipped: reason }`; it throws where it fails. Returns
+ * the exit code.
  */
 export async function runGate(stages, print = say) {
   const started = Date.now();
   const ends = new Map();
   const lanes = new Map();
   for (const stage of stages) {
-    const end = runAfter(lanes.get(stage.lane), stage, ends, print);
+    const end = runAfter([lanes.get(stage.lane), ends.get(stage.after)], stage, ends, print);
     ends.set(stage.name, end);
     lanes.set(stage.lane, end);
   }
@@ -37,9 +38,9 @@ export function withNeeds(stages, names) {
   return stages.filter(({ name }) => wanted.has(name));
 }
 
-/** Runs a stage once the one before it has ended, and those that it needs; says how it ended. */
+/** Runs a stage once those before it have ended, and those that it needs; says how it ended. */
 async function runAfter(before, stage, ends, print) {
-  await before;
+  await Promise.all(before);
   const needs = (stage.needs ?? []).filter((name) => ends.has(name));
   const found = await Promise.all(needs.map((name) => ends.get(name)));
   const result = await runStage(stage, needs.find((_, at) => found[at].error));

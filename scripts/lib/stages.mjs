@@ -20,33 +20,35 @@ import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 const FAST_TESTS = ['paths', 'docs', 'layout'];
 
 /**
- * The gate. The tests on Node wait for much, so the longest have a lane each and start as soon as the Worker is built. The Rust stages
- * share the lane without a name, since they share cargo's lock. `fast: true` marks what `npm run check` runs.
+ * The gate. The tests on Node wait for much, so the longest have a lane each and start once everything is compiled: beside a compiler
+ * they would wait too long. The Rust stages share the lane without a name, since they share cargo's lock. `fast: true` marks what
+ * `npm run check` runs.
  */
 export const stages = [
   { name: 'tools', fast: true, run: tools },
   ...[
-    { name: 'format', fast: true, run: () => cargo('format', ['fmt', '--all', '--check']) },
-    { name: 'native', fast: true, run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
+    { name: 'compile', run: () => cargo('compile', ['test', '--locked', '--no-run']) },
     { name: 'lints', fast: true, run: () => lints('lints', '--lib') },
     { name: 'lints-more', run: () => lints('lints-more', '--all-targets') },
     { name: 'docs', run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
     { name: 'licences', run: checkLicences },
+    { name: 'format', fast: true, run: () => cargo('format', ['fmt', '--all', '--check']) },
+    { name: 'native', fast: true, run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
     { name: 'native-more', run: async () => nativeTests('native-more', asTargets(await otherTests())) },
     { name: 'simulation', run: simulationStage },
 
     { name: 'build', lane: 'package', run: build },
-    { name: 'pack', lane: 'package', needs: ['build'], run: pack },
-    { name: 'package', lane: 'package', needs: ['pack'], run: () => nodeTests('package', ONE_PROCESS) },
     { name: 'lints-wasm', lane: 'package', run: lintWasm },
+    { name: 'pack', lane: 'package', needs: ['build'], run: pack },
+    { name: 'package', lane: 'package', needs: ['pack'], after: 'docs', run: () => nodeTests('package', ONE_PROCESS) },
 
-    { name: 'browser', lane: 'browser', needs: ['pack'], run: browser },
+    { name: 'browser', lane: 'browser', needs: ['pack'], after: 'docs', run: browser },
 
     { name: 'types', lane: 'stacks', fast: true, run: types },
     { name: 'biome', lane: 'stacks', fast: true, run: biome },
     { name: 'scripts', lane: 'stacks', fast: true, run: () => nodeTests('scripts') },
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
-    { name: 'contract', lane: 'stacks', needs: ['build'], run: contract },
+    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'docs', run: contract },
     { name: 'e2e', lane: 'stacks', needs: ['build'], run: () => nodeTests('e2e') },
     { name: 'clients', lane: 'stacks', needs: ['build'], run: () => nodeTests('clients') },
     { name: 'deploy', lane: 'stacks', needs: ['build'], run: deployDryRun },
