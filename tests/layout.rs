@@ -75,6 +75,7 @@ fn a_file_has_one_job() {
         "src",
         "crates/command/src",
         "crates/in-memory/src",
+        "crates/languages/src",
         "crates/node/src",
         "crates/provider-model/src",
         "crates/simulation/src",

@@ -224,23 +224,33 @@ fn message_id(outbox_id: &str, environment: &str, from: &str) -> String {
 
 /// Checks the headers a last time before the request is frozen. The intake has refused the same errors with the field's path.
 fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
-    let named = message.headers.iter().flat_map(|(name, value)| [*name, value.as_ref()]);
-    let recipients = message
-        .recipients
+    // The subject and the files' names have checks of their own, and the rest is in no header.
+    let Message {
+        from,
+        recipients,
+        reply_to,
+        headers,
+        message_id,
+        subject: _,
+        attachments: _,
+        html: _,
+        text: _,
+        tags: _,
+        outbox_id: _,
+        environment: _,
+    } = message;
+    let named = headers.iter().flat_map(|(name, value)| [*name, value.as_ref()]);
+    let addresses = recipients
         .iter()
         .flat_map(|(_, address)| [Some(&address.email), address.name.as_ref()]);
-    let broken = core::iter::once(message.from.as_str())
-        .chain(recipients.flatten().chain(&message.reply_to).map(String::as_str))
-        .chain(message.message_id.as_deref())
+    let broken = core::iter::once(from.as_str())
+        .chain(addresses.flatten().chain(reply_to).map(String::as_str))
+        .chain(message_id.as_deref())
         .chain(named)
         .any(|line| line.contains(breaks_line));
     // A header's name ends at its colon: one inside would make the rest of the name its value.
     let is_name = |name: &&str| !name.is_empty() && !name.contains(':');
-    if broken
-        || message.from.is_empty()
-        || message.recipients.first().email.is_empty()
-        || !message.headers.keys().all(is_name)
-    {
+    if broken || from.is_empty() || recipients.first().email.is_empty() || !headers.keys().all(is_name) {
         return Err(RenderError::HeaderInvalid);
     }
     Ok(())

@@ -5,6 +5,7 @@
 
 use crate::mail::codes::FieldCode;
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
+use crate::mail::message::head::Head;
 use crate::mail::message::headers::HEADER_NAME_BYTES_MAX;
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::provider::outline::Outline;
@@ -162,7 +163,13 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
     } else {
         (ID_HEADER_BYTES, 0)
     };
-    mail.head.headers.iter().find_map(|(name, value)| {
+    // The service takes any sender and reply addresses as members of its own.
+    let Head {
+        from: _,
+        reply_to: _,
+        headers,
+    } = mail.head;
+    headers.iter().find_map(|(name, value)| {
         let lower = name.to_ascii_lowercase();
         bytes = [name.len(), value.len(), ": \r\n".len()]
             .into_iter()

@@ -24,6 +24,7 @@ use crate::mail::id::is_message_id;
 use crate::mail::message::address;
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
+use crate::mail::order::Gather;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
@@ -205,7 +206,7 @@ impl Provider for Cloudflare {
             attachments,
         } = message;
         let mut headers: BTreeMap<&str, String> =
-            headers.iter().map(|(name, value)| (*name, value.to_string())).collect();
+            headers.iter().map(|(name, value)| (*name, value.to_string())).gather();
         if message_id.is_some() {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }
