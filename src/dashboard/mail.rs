@@ -211,7 +211,7 @@ fn render(
                         (link(&url("mails", &[("q", &explained.recipient_hash)]), "All mails to this recipient"))
                     } }),
                     ("Not after", when(story.not_after, visit.now)),
-                    ("Revision", html! { @if story.revision > 1 { (story.revision) } }),
+                    ("Revision", html! { @if story.revision > 0 { (story.revision) } }),
                 ])) }
             }
         }
