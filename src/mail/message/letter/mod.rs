@@ -192,7 +192,7 @@ impl Body {
     pub(crate) fn to_value(&self, head: &Head) -> Value {
         match self {
             Self::Data(data) => Value::Object(data.clone()),
-            Self::Content(content) => content.to_members().into_iter().chain(head.to_members()).gather(),
+            Self::Content(content) => Value::Object(content.to_members().into_iter().chain(head.to_members()).gather()),
         }
     }
 }
