@@ -31,12 +31,16 @@ fn silent<D>(world: TestWorld<D>) -> TestWorld<D> {
     world
 }
 
+/// How often a future may give way to others.
+const POLLS_MAX: usize = 1_000_000;
+
 /// What a future gives that waits for nothing outside the process.
 pub fn now<T>(future: impl Future<Output = T>) -> T {
     let mut future = pin!(future);
-    loop {
+    for _ in 0..POLLS_MAX {
         if let Poll::Ready(output) = future.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
             return output;
         }
     }
+    panic!("the future waits for something outside the process")
 }
