@@ -351,13 +351,14 @@ async fn the_copy_of_a_dead_resend_ends_when_the_first_mail_proves_to_be_sent() 
 }
 
 #[tokio::test]
-async fn a_dead_letter_stays_sent_when_a_further_copy_fails() {
+async fn a_dead_letter_stays_sent_when_further_copies_fail_or_wait() {
     let mut world = TestWorld::new().await;
     let id = unreadable(&mut world, 1).await.remove(0);
     sent_again(&world, &id, json!({})).await;
     world.mailer.fault("refuse", 1);
     let further = sent_again(&world, &id, json!({ "to": "eve@example.com" })).await;
     assert_eq!(world.status(&further).await, "failed");
+    assert_eq!(again(&world, &id, json!({ "to": "bob@example.com" })).await.status, 202);
     let told = world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body;
     assert_eq!(told["intents"][0]["status"], "sent");
 }
