@@ -190,6 +190,14 @@ fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a O
             let entries: Vec<_> = one.modes.iter().map(|totals| (&one.batch, totals)).collect();
             (logs::replays(listed, &entries), &None)
         }
-        Some(_) => (html! {}, &None),
+        // These have no list.
+        #[rustfmt::skip]
+        Some(Answer::Alarms(_) | Answer::Causes(_) | Answer::Stats(_) | Answer::Search(_) | Answer::RevealMails(_)
+             | Answer::RetryDead(_) | Answer::TryNow(_) | Answer::Purge(_) | Answer::Explain(_) | Answer::Intent(_)
+             | Answer::Cancel(_) | Answer::Reveal(_) | Answer::Timeline(_) | Answer::Message(_) | Answer::SendAgain(_)
+             | Answer::Resolve(_) | Answer::LookUp(_) | Answer::Suppress(_) | Answer::LiftSuppression(_)
+             | Answer::Recipient(_) | Answer::Forget(_) | Answer::ReplayParked(_) | Answer::DiscardParked(_)
+             | Answer::DiscardMany(_) | Answer::Pause(_) | Answer::LiftPause(_) | Answer::RetryEvents(_)
+             | Answer::AcceptMissing(_)) => (html! {}, &None),
     }
 }

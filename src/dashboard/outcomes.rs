@@ -182,7 +182,14 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
             }
             Answer::RetryEvents(done) => (some(done.retried.saturating_as(), "event", "queued for another try")),
             Answer::AcceptMissing(done) => { "The loss of " (counted(done.accepted, "mail")) " " (be) " accepted." }
-            _ => {}
+            // These change nothing.
+            Answer::Alarms(_) | Answer::Causes(_) | Answer::Queues(_) | Answer::Stats(_) | Answer::Mails(_)
+            | Answer::Search(_) | Answer::RevealMails(_) | Answer::Rates(_) | Answer::DeadLetters(_)
+            | Answer::Explain(_) | Answer::Intent(_) | Answer::Reveal(_) | Answer::Timeline(_) | Answer::Message(_)
+            | Answer::Unknown(_) | Answer::Suppressions(_) | Answer::Recipient(_) | Answer::Parking(_)
+            | Answer::Parked(_) | Answer::Pauses(_) | Answer::Undelivered(_) | Answer::UndeliveredEvents(_)
+            | Answer::Reconciliation(_) | Answer::Differences(_) | Answer::Audit(_) | Answer::Replays(_)
+            | Answer::Replay(_) => {}
         }
     }
 }
