@@ -19,6 +19,7 @@ use crate::db::consume::change::Change;
 use crate::db::consume::settle::NewPause;
 use crate::mail::codes::{Cause, LogCode};
 use crate::mail::message::address;
+use crate::mail::order::Gather;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::status::Status;
 use crate::mail::time::pace::Lane;
@@ -119,7 +120,7 @@ pub(super) async fn call_all<W: World>(
     CallResults {
         changes,
         pause: shared.pause.into_inner(),
-        stopped: shared.cooldowns.into_inner().into_iter().filter_map(paused).collect(),
+        stopped: shared.cooldowns.into_inner().into_iter().filter_map(paused).gather(),
     }
 }
 
