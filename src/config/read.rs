@@ -55,6 +55,11 @@ pub enum TimingError {
         /// What would be enough.
         needed_ms: u64,
     },
+    /// Such a batch is longer than any `LEASE_MS`.
+    #[error(
+        "PROVIDER_TIMEOUT_MS or SUBREQUEST_BUDGET must be lower, or CALLS_AT_ONCE higher: the calls of one batch, the pace's wait and two database requests must fit into 14 minutes"
+    )]
+    BatchTooLong,
     /// A mail that may have been accepted could be repeated when the provider has forgotten it.
     #[error(
         "PROVIDER_WINDOW_MARGIN_MS must be at least PROVIDER_TIMEOUT_MS + PACE_WAIT_MS + CLOCK_SKEW_MS = {needed_ms}"

@@ -117,10 +117,22 @@ fn a_lease_that_is_not_set_grows_with_what_a_batch_needs() {
     let lease = |changes| read(changes).unwrap().timing.lease;
     assert_eq!(lease(&[]), Duration::from_secs(300));
     assert_eq!(lease(&[("CALLS_AT_ONCE", "1")]), Duration::from_secs(473));
-    // The platform would end the consumer before such a batch is done.
-    assert!(
-        refused(&[("CALLS_AT_ONCE", "1"), ("PROVIDER_TIMEOUT_MS", "60000")]).starts_with("LEASE_MS must be at least")
-    );
+}
+
+#[test]
+fn a_batch_longer_than_any_lease_is_refused_with_the_settings_that_help() {
+    let slow = [("CALLS_AT_ONCE", "1"), ("PROVIDER_TIMEOUT_MS", "60000")];
+    let error = refused(&slow);
+    assert!(!error.contains("LEASE_MS"), "{error}");
+    for help in [
+        ("PROVIDER_TIMEOUT_MS", "18000"),
+        ("SUBREQUEST_BUDGET", "21"),
+        ("CALLS_AT_ONCE", "4"),
+    ] {
+        let mut changes = vec![help];
+        changes.extend(slow.iter().filter(|(name, _)| *name != help.0));
+        assert!(error.contains(help.0) && read(&changes).is_ok(), "{help:?}: {error}");
+    }
 }
 
 #[test]

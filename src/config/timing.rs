@@ -134,6 +134,9 @@ impl Timing {
     /// The rules between the numbers.
     pub fn check(&self) -> Result<(), TimingError> {
         let needed_ms = self.lease_needed_ms();
+        if needed_ms > LEASE_MS_MAX {
+            return Err(TimingError::BatchTooLong);
+        }
         if whole_ms(self.lease) < needed_ms {
             return Err(TimingError::LeaseTooShort { needed_ms });
         }
