@@ -19,6 +19,9 @@ import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 /** The Rust tests that `npm run check` runs beside the unit tests. */
 const FAST_TESTS = ['paths', 'docs', 'layout'];
 
+/** The longest file of tests/package/. */
+const DEPLOYMENTS = 'deploy.test.mjs';
+
 /**
  * The gate. The tests on Node wait for much, so the longest have a lane each and start once everything is compiled: beside a compiler
  * they would wait too long. The Rust stages share the lane without a name, since they share cargo's lock. `fast: true` marks what
@@ -27,20 +30,22 @@ const FAST_TESTS = ['paths', 'docs', 'layout'];
 export const stages = [
   { name: 'tools', fast: true, run: tools },
   ...[
+    { name: 'build', lane: 'deployments', run: build },
+    { name: 'pack', lane: 'deployments', needs: ['build'], run: pack },
+
     { name: 'compile', run: () => cargo('compile', ['test', '--locked', '--no-run']) },
     { name: 'lints', fast: true, run: () => lints('lints', '--lib') },
     { name: 'lints-more', run: () => lints('lints-more', '--all-targets') },
+    { name: 'lints-wasm', after: 'pack', run: lintWasm },
     { name: 'docs', run: () => cargo('docs', ['doc', '--locked', '--no-deps', '--lib'], { RUSTDOCFLAGS: '-D warnings' }) },
     { name: 'licences', run: checkLicences },
     { name: 'format', fast: true, run: () => cargo('format', ['fmt', '--all', '--check']) },
     { name: 'native', fast: true, run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
     { name: 'native-more', run: async () => nativeTests('native-more', asTargets(await otherTests())) },
     { name: 'simulation', run: simulationStage },
+    { name: 'package', needs: ['pack'], run: () => nodeTests('package', ONE_PROCESS, (name) => name !== DEPLOYMENTS) },
 
-    { name: 'build', lane: 'package', run: build },
-    { name: 'lints-wasm', lane: 'package', run: lintWasm },
-    { name: 'pack', lane: 'package', needs: ['build'], run: pack },
-    { name: 'package', lane: 'package', needs: ['pack'], after: 'docs', run: () => nodeTests('package', ONE_PROCESS) },
+    { name: 'deployments', lane: 'deployments', needs: ['pack'], after: 'docs', run: () => nodeTests('deployments', ONE_PROCESS, (name) => name === DEPLOYMENTS, 'package') },
 
     { name: 'browser', lane: 'browser', needs: ['pack'], after: 'docs', run: browser },
 
@@ -114,11 +119,18 @@ async function pack() {
 /** Files that share one process, and with it one running stack. */
 const ONE_PROCESS = ['--experimental-test-isolation=none'];
 
-async function nodeTests(folder, options = [], belongs = (name) => name.endsWith('.test.mjs')) {
-  const files = readdirSync(join(root, 'tests', folder)).filter(belongs).sort();
+/** The tests start sixty Workers. V8 would spend a third of their time on Wasm that never runs, or runs only for a moment. */
+const NODE_TESTS_ENV = {
+  MINIFLARE_WORKERD_V8_FLAGS: '--wasm-lazy-validation --wasm-tiering-budget=1000000000',
+  NODE_COMPILE_CACHE: join(nativeTargetDir, 'node-cache'),
+};
+
+/** Runs the test files of a folder that `belongs` chooses. */
+async function nodeTests(stage, options = [], belongs = () => true, folder = stage) {
+  const files = readdirSync(join(root, 'tests', folder)).filter((name) => name.endsWith('.test.mjs') && belongs(name)).sort();
   // One file at a time: they bring servers of their own, and two cores are all there may be.
   const args = ['--test', '--test-concurrency=1', '--test-reporter=tap', ...options, ...files.map((name) => join('tests', folder, name))];
-  const { output } = await piece(folder, pinnedNode, args, { count: countNode, env: { NODE_COMPILE_CACHE: join(nativeTargetDir, 'node-cache') } });
+  const { output } = await piece(stage, pinnedNode, args, { count: countNode, env: NODE_TESTS_ENV });
   const counts = countNode(output);
   if (counts.passed === 0) throw new Failure(`tests/${folder}: no test ran`);
   const skipped = skippedNode(output);

@@ -35,6 +35,8 @@ if (program.endsWith('bin/wrangler.js')) {
   const { runMain } = Module;
   Module.runMain = () => answerInsteadOfWrangler().then(() => runMain());
 } else if (!program.endsWith('wrangler-dist/cli.js')) {
+  // The command ends before V8 has optimised its Wasm.
+  require('node:v8').setFlagsFromString('--liftoff-only');
   // The command loads wrangler only to read wrangler.toml. The test's own wrangler has done that, unless the command changes the file.
   const path = require.resolve('wrangler', { paths: [process.cwd()] });
   const wrangler = () => delete require.cache[path] && require(path);
