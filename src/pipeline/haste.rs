@@ -6,7 +6,7 @@ use crate::config::Config;
 use crate::db::intake::record::NewIntent;
 use crate::db::publish::Haste;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{CONSUMER, INTAKE};
+use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
 
 /// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after an answer has little time.
 const BYTES_MAX: usize = 1024 * 1024;
@@ -23,7 +23,7 @@ pub(super) fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Mill
     let is_single = intent.via_emails && mails == 1;
     let is_due = intent.not_before.is_none_or(|at| at <= now.get());
     let has_time = timing.provider_timeout.saturating_add(timing.skew) <= CLAIM_TIME_MAX.saturating_sub(SPARE_TIME_MIN);
-    let has_a_call = timing.subrequests().has(INTAKE + CONSUMER + 1);
+    let has_a_call = timing.subrequests().has(INTAKE + CONSUMER + REQUEST);
     if !(is_urgent || is_single) || !is_due || intent.letter_bytes > BYTES_MAX {
         Haste::None
     } else if !has_time || !has_a_call {

@@ -4,6 +4,8 @@
 //! be left to a later invocation begins only if the counter has what it needs. The constants say what that is. Repetitions by the
 //! database's client are not seen here, so the larger steps keep some for them. The file store has a far wider limit of its own.
 
+/// One transaction, call or post.
+pub(crate) const REQUEST: usize = 1;
 /// A transaction and its repetition.
 pub(crate) const REPEATED: usize = 2;
 /// An intake, its two publications, and the start of the webhook.
@@ -21,7 +23,7 @@ pub(crate) const ADOPTION: usize = 4;
 /// The read and the write that reconcile a day.
 pub(crate) const RECONCILIATION: usize = 2;
 /// The end of a tick: the queue's backlog, the tick's record, alarms, and a reconciliation or else the operator log.
-pub(crate) const TICK_END: usize = 1 + REPEATED + ALARMS + RECONCILIATION;
+pub(crate) const TICK_END: usize = REQUEST + REPEATED + ALARMS + RECONCILIATION;
 /// A sweep of the file store: read the position, ask which objects no row names.
 pub(crate) const FILE_SWEEP: usize = 2;
 /// A look-up beside its calls: which mails are due, begin, finish, and one repetition.
@@ -29,7 +31,7 @@ pub(crate) const LOOK_UP: usize = 4;
 /// An event of a provider: match, record, park.
 pub(crate) const EVENT: usize = 3;
 /// The end of a run of the webhook: a settle, the start of the next run, and a settle of the posts that were open.
-pub(crate) const WEBHOOK_END: usize = REPEATED + 1 + REPEATED;
+pub(crate) const WEBHOOK_END: usize = REPEATED + REQUEST + REPEATED;
 
 /// The counter of one invocation.
 #[derive(Debug)]

@@ -12,7 +12,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::id::claim_token;
 use crate::mail::status;
 use crate::mail::time::Millis;
-use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, Subrequests};
+use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The most bytes of letters, attachments and frozen requests that one claim reads: the answer must fit into a Worker's
@@ -134,7 +134,7 @@ impl<'a, W: World> Run<'a, W> {
             room_by,
             batch_families: &self.config.batch_families(),
         };
-        self.subrequests.take(1);
+        self.subrequests.take(REQUEST);
         match claim(self.world.database(), &request, self.config.program()).await {
             Ok(claimed) => {
                 lease.took = self.world.clock().now().since(now).min(ROUND_TRIP_LEAD_MAX);

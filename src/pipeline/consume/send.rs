@@ -21,6 +21,7 @@ use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::DatabaseError;
 use crate::ports::memory::holding;
+use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Log as _, World, random_number};
 
 impl<W: World> Run<'_, W> {
@@ -118,7 +119,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         }
         let now = self.run.world.clock().now();
         let planned = self.plan_slots(&round, now);
-        self.run.subrequests.take(1);
+        self.run.subrequests.take(REQUEST);
         let opened = self.open_attempts(&planned, now).await?;
         self.run.report_changes(&opened.changed, &self.unwritten.changes, now);
         self.run.report_lost_claims(&opened.standings);

@@ -14,6 +14,7 @@ use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
+use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::code::ends_by_itself;
 
@@ -35,7 +36,7 @@ impl<W: World> Run<'_, W> {
         while let Some((changes, pause, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
-            self.subrequests.take(1);
+            self.subrequests.take(REQUEST);
             let database = self.world.database();
             match settle(database, &claim.token, now, &changes, pause.as_ref(), probed_pauses).await {
                 Ok(settled) => {
@@ -46,7 +47,7 @@ impl<W: World> Run<'_, W> {
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
                     let mut changes = changes;
-                    let helps = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(1);
+                    let helps = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST);
                     if helps && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
                         stack.push((rest, None, halvings.saturating_add(1)));

@@ -7,7 +7,7 @@ use crate::db::relay::prune::prune;
 use crate::mail::codes::LogCode;
 use crate::mail::time::Millis;
 use crate::pipeline::look_up::{self, LookUpRequest};
-use crate::ports::subrequests::{LOOK_UP, Subrequests};
+use crate::ports::subrequests::{LOOK_UP, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Log as _, World};
 
 /// The most calls of a tick's look-up. Each minute it takes that many slots from sending, a tenth of them at one call a
@@ -51,7 +51,7 @@ pub(super) async fn look_up_unknown_mail<W: World>(
 
 /// Prunes until nothing is past its retention.
 pub(super) async fn prune_rest<W: World>(world: &W, config: &Config, subrequests: &mut Subrequests, ends_at: Millis) {
-    while subrequests.try_take(1) {
+    while subrequests.try_take(REQUEST) {
         let now = world.clock().now();
         if now >= ends_at {
             return;

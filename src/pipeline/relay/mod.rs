@@ -45,7 +45,7 @@ use crate::pipeline::admission::{admit, bulk_page_size};
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::publish::publish_page;
 use crate::pipeline::{alarms, files};
-use crate::ports::subrequests::{ADOPTION, PAGE, RECONCILIATION, Subrequests, TICK_END};
+use crate::ports::subrequests::{ADOPTION, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
 /// The most pages of one tick: 100 × 100 mails is more than any known pace sends in two ticks. What remains is
@@ -162,7 +162,7 @@ async fn publish_pages<W: World>(
         if letters {
             // It may have to ask whether a refused letter is known. That is rare, and must not keep a small budget from
             // adopting at all: the end of the tick has a request to spare.
-            subrequests.take(1);
+            subrequests.take(REQUEST);
             // A failed adoption does not stop the pages, and the next tick tries the letters again.
             adopts = adopt_and_publish(world, broker, config, &mut tick).await;
             letters_left = !adopts;
@@ -252,7 +252,7 @@ async fn finish_tick<W: World>(
         }
     };
     // The backlog and the record have used two.
-    subrequests.give_back(TICK_END - 2);
+    subrequests.give_back(TICK_END - 2 * REQUEST);
     tick.remaining = Some(seen.remaining);
     alarms::log(world, &seen.alarms);
     for alarm in &seen.over {

@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::db::app_events::deliveries::{Delivery, Leased};
 use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
-use crate::ports::subrequests::{REPEATED, Subrequests, WEBHOOK_END};
+use crate::ports::subrequests::{REPEATED, REQUEST, Subrequests, WEBHOOK_END};
 use crate::ports::webhook::PostError;
 use crate::ports::{Clock as _, World, random_number};
 
@@ -133,7 +133,7 @@ impl<'a, W: World> Run<'a, W> {
 
     /// Whether it is too late for another post, or the subrequests do not suffice for one and its lease.
     fn is_spent(&self) -> bool {
-        let needed = 1 + usize::from(self.lines.iter().any(Line::needs_lease));
+        let needed = REQUEST + usize::from(self.lines.iter().any(Line::needs_lease));
         !self.subrequests.has(needed) || self.world.clock().now() >= self.ends_at
     }
 
@@ -170,7 +170,7 @@ impl<'a, W: World> Run<'a, W> {
         let at = connections::next_to_post(&self.lines, connections, now)?;
         let endpoint = self.config.app_endpoints.get(at)?;
         let delivery = self.lines.get_mut(at)?.begin(now)?;
-        self.subrequests.take(1);
+        self.subrequests.take(REQUEST);
         self.posts.push(OpenPost {
             endpoint: at,
             began: now,
@@ -189,7 +189,8 @@ impl<'a, W: World> Run<'a, W> {
             .map(|(at, _)| at)
             .collect();
         let is_idle = self.has_quick_results && connections::fastest(&self.lines, now) > Some(Speed::Quick);
-        let settles = (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests.has(REPEATED + 2);
+        let settles =
+            (is_idle || self.results.len() >= LEASE_EVENTS_MAX) && self.subrequests.has(REPEATED + 2 * REQUEST);
         if self.database.is_some() || (asked.is_empty() && !settles) {
             return false;
         }
