@@ -3,7 +3,7 @@
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    MINUTE, TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable,
+    MINUTE, PRODUCER, TestWorld, hear, look, message_ids, notice_with_key, order, refusal, unknown_row, unreadable,
 };
 
 #[tokio::test]
@@ -21,6 +21,10 @@ async fn a_cancel_says_what_became_of_the_mail_and_nobody_sends_it_any_more() {
         world.deliver().await;
     }
     ids.extend(world.record(&[notice_with_key("waits")]).await);
+    let (path, before) = (format!("/v1/intents/{}/cancel", ids[4]), world.status(&ids[4]).await);
+    let tried = world.post(&path, PRODUCER, &json!({ "dryRun": true })).await;
+    assert_eq!((tried.status, &tried.body["dryRun"]), (200, &json!(true)));
+    assert_eq!(world.status(&ids[4]).await, before);
     for _ in 0..2 {
         for (id, canceled, status) in [
             (&ids[0], true, "canceled"),
