@@ -124,10 +124,11 @@ impl<'a> MailView<'a> {
         addresses.map(|(_, address)| mailbox(address)).collect()
     }
 
-    /// The app's own tags.
+    /// The app's own tags. Names that only look like a secret stay, because they would collide.
     pub(crate) fn tags(&self) -> BTreeMap<String, String> {
         let tags = self.letter.tags.iter();
-        tags.map(|(name, value)| (self.hide(name), self.hide(value))).gather()
+        tags.map(|(name, value)| (self.secrets.hide(name), self.hide(value)))
+            .gather()
     }
 
     /// The names of the secrets that are hidden.

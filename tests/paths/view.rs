@@ -152,6 +152,16 @@ async fn a_revisions_own_link_is_hidden_in_its_tags_and_data_too() {
 }
 
 #[tokio::test]
+async fn a_revision_keeps_the_names_of_its_tags() {
+    let world = TestWorld::new().await;
+    let mut intent = with_code(1, "other22");
+    intent["tags"] = json!({ "order": "1042330", "order11": "a", "order22": "b", "other22": "c" });
+    send(&world, intent).await;
+    let shown = json!({ "order": "******", "order11": "a", "order22": "b", "******": "c" });
+    assert_eq!(feed(&world).await[0]["tags"], shown);
+}
+
+#[tokio::test]
 async fn what_may_be_a_secret_is_hidden_when_nobody_can_tell() {
     let world = TestWorld::new().await;
     send(&world, with_code(0, "first11")).await;
