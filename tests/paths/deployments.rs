@@ -11,12 +11,12 @@ use crate::emails::email;
 use crate::flows::PAGE;
 use crate::flows::renewals::notice;
 
-const SHOP: &str = "Bearer shop";
-const BLOG: &str = "Bearer blog";
+pub const SHOP: &str = "Bearer shop";
+pub const BLOG: &str = "Bearer blog";
 const PERMISSIVE: [(&str, &str); 2] = [("idempotency-key", "k"), ("x-batch-validation", "permissive")];
 
 /// The name that the shop's token has, or none, and its rules. The blog has its own name and no rules.
-fn deployed(name: Option<&str>, rules: &str) -> Config {
+pub fn deployed(name: Option<&str>, rules: &str) -> Config {
     let hash = tokens_of(&["shop"]).replace("shop:", "").replace(',', "");
     let token = name.map_or(hash.clone(), |name| format!("{name}:{hash}"));
     let rules = format!("{}: {rules}", name.unwrap_or(&hash[..8]));
@@ -27,7 +27,7 @@ fn deployed(name: Option<&str>, rules: &str) -> Config {
     ])
 }
 
-fn pledge() -> Json {
+pub fn pledge() -> Json {
     json!({ "id": "form-0001-0001", "name": "Ada", "email": "ada@example.com", "amount": "5", "currency": "EUR", "beneficiary": "Zoo" })
 }
 
@@ -77,7 +77,7 @@ fn ids(body: &Json) -> Vec<String> {
     }
 }
 
-async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
+pub async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<String> {
     let answer = world
         .call("POST", path, token, &[("idempotency-key", path)], body)
         .await;
@@ -85,7 +85,7 @@ async fn ask(world: &TestWorld, token: &str, path: &str, body: &Json) -> Vec<Str
     ids(&answer.body)
 }
 
-async fn ask_all(world: &TestWorld) -> Vec<Vec<String>> {
+pub async fn ask_all(world: &TestWorld) -> Vec<Vec<String>> {
     let mut answers = Vec::new();
     for (path, body) in requests() {
         answers.push(ask(world, SHOP, path, &body).await);
@@ -99,7 +99,7 @@ async fn record(world: &TestWorld, token: &str, intent: &Json) -> String {
         .remove(0)
 }
 
-async fn mails(world: &TestWorld) -> usize {
+pub async fn mails(world: &TestWorld) -> usize {
     world.sql("SELECT id FROM outbox", Vec::new()).await.len()
 }
 

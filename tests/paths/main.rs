@@ -31,6 +31,7 @@ mod emails;
 mod feed;
 mod file_store;
 mod flows;
+mod forgotten;
 mod freeze;
 mod happy;
 mod health;

@@ -2,6 +2,7 @@
 
 use libsql::Value;
 
+use crate::db::intake::former::owners;
 use crate::db::intake::record::{NewIntent, Options, RecordedIntent, Recording};
 use crate::db::query::json;
 use crate::db::transaction::read_first;
@@ -74,7 +75,8 @@ pub enum Submitted {
 }
 
 /// Records a form with its business rows and mails. A known form changes nothing. `anybodys_keys` has, for each
-/// intent, the keys under which another sender of the form would have recorded it.
+/// intent, the keys under which another sender of the form would have recorded it. The first intent is the mail to
+/// the address in the form.
 ///
 /// Repeatable: business rows are written only where the submission is not there yet, intents where their key is not.
 pub async fn submit(
@@ -117,12 +119,18 @@ pub async fn submit(
         ),
     );
     let mails = intents.iter().zip(anybodys_keys).map(|(intent, anybodys)| {
-        serde_json::json!({ "key": intent.key(), "secret_id": intent.fingerprint_secret_id, "anybodys": anybodys })
+        serde_json::json!({
+            "key": intent.key(),
+            "secret_id": intent.fingerprint_secret_id,
+            "recipient_hash": intent.recipient_hash,
+            "anybodys": anybodys,
+        })
     });
     transaction.add(query!(
         "extras/claim_form_keys",
         id = id,
-        mails = json(&mails.collect::<Vec<_>>())
+        mails = json(&mails.collect::<Vec<_>>()),
+        owners = owners(intents)
     ));
     recording.insert(&mut transaction);
     // The lead comes before the submission, because its statement asks whether the submission is new.

@@ -25,6 +25,17 @@ pub struct Invited {
     pub name: Option<String>,
     /// The business key of the mail.
     pub key: String,
+    /// What the invitation would be in each former key space of the caller.
+    pub former: Vec<FormerInvitation>,
+}
+
+/// The hashes that an invitation has if its app had another name or rule when it was made.
+#[derive(Clone, Debug, Serialize)]
+pub struct FormerInvitation {
+    /// See [`Invited::id`].
+    pub id: String,
+    /// The business keys of its mails.
+    pub keys: Vec<String>,
 }
 
 /// The programme, and who invites to it.

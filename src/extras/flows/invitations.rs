@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::request::{Id, Kind, Line, Message, flow_request, kinds};
 use super::{intents_of, mails_of, present, text};
 use crate::config::{Config, Owners};
-use crate::db::extras::invitations::{Invited, Programme, ids_in_use, invite};
+use crate::db::extras::invitations::{FormerInvitation, Invited, Programme, ids_in_use, invite};
 use crate::db::intake::record::NewIntent;
 use crate::db::publish::Reservation;
 use crate::mail::codes::{FieldCode, RefusalCode};
@@ -14,7 +14,8 @@ use crate::mail::intent::{self, Intent};
 use crate::mail::message::address::Address;
 use crate::mail::message::fields::{self, Member};
 use crate::mail::problem::{Fault, FieldError, Problem, Problems};
-use crate::mail::proof::keys::invitation_id;
+use crate::mail::proof::identity::{Identity, KeyValue};
+use crate::mail::proof::keys::{business_keys, invitation_id};
 use crate::mail::time::Millis;
 use crate::pipeline::intake::{AcceptedIntent, IntakeError, new_intents, refuse_unless_known};
 use crate::ports::database::DatabaseError;
@@ -30,6 +31,10 @@ const PLACE_MISSING: Fault = Fault::new(
 );
 const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 100.");
 
+/// The kind of mail that invites.
+const FAMILY: &str = "invitation";
+/// The only field of its key.
+const KEY_FIELD: &str = "invitationId";
 /// Where the id of an invitation goes in its link.
 const PLACE: &str = "{invitation}";
 /// A stand-in as long as an invitation's id, used while the link is checked.
@@ -113,6 +118,7 @@ struct Colleague {
     invitation_id: String,
     email: String,
     name: Option<String>,
+    former: Vec<FormerInvitation>,
 }
 
 /// What is recorded for the colleagues, each list in their order.
@@ -138,6 +144,7 @@ impl Rows {
             email: colleague.email.to_ascii_lowercase(),
             name: colleague.name.clone(),
             key: intent.key().to_owned(),
+            former: colleague.former.clone(),
         });
         Ok(Self {
             invited: invited.collect(),
@@ -151,7 +158,8 @@ impl Rows {
 pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &Value) -> Result<Done, IntakeError> {
     let now = world.clock().now();
     let request = InvitationsRequest::parse(request)?;
-    let own_id = Owners::of_caller(config).key_spaces(&request.programme_id).current;
+    let owners = Owners::of_caller(config);
+    let own_id = owners.key_spaces(&request.programme_id).current;
     let mut colleagues: Vec<Colleague> = Vec::new();
     // For each entry, the colleague's position and whether it is their first mention, or the error.
     let mut named = Vec::with_capacity(request.colleagues.len());
@@ -159,6 +167,7 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
         named.push(entry.clone().map(|address| {
             let found = Colleague {
                 invitation_id: invitation_id(&config.recipient_secret, &own_id, &address),
+                former: former_invitations(config, &owners, &request, &address),
                 email: address.email,
                 name: address.name,
             };
@@ -225,6 +234,27 @@ pub async fn invite_colleagues<W: World>(world: &W, config: &Config, request: &V
     Ok(Done { items, to_publish })
 }
 
+/// The id of a colleague's invitation in each former key space, with the keys of its first mail and of the requested one.
+fn former_invitations(
+    config: &Config,
+    owners: &Owners,
+    request: &InvitationsRequest,
+    address: &Address,
+) -> Vec<FormerInvitation> {
+    let (programmes, families) = (owners.key_spaces(&request.programme_id), owners.key_spaces(FAMILY));
+    let in_spaces = |(programme, family)| {
+        let id = invitation_id(&config.recipient_secret, programme, address);
+        let identity = Identity::Tuple(vec![(KEY_FIELD.to_owned(), KeyValue::Text(id.clone()))]);
+        let mut keys = Vec::new();
+        for revision in request.revision.filter(|number| *number > 0).into_iter().chain([0]) {
+            let secrets = config.keys.accepted();
+            keys.extend(secrets.flat_map(|secret| business_keys(secret, family, &identity, revision)));
+        }
+        FormerInvitation { id, keys }
+    };
+    programmes.former().zip(families.former()).map(in_spaces).collect()
+}
+
 fn accept_url(value: &Value) -> Result<String, Fault> {
     let url = fields::text(value)?;
     if !url.contains(PLACE) {
@@ -252,8 +282,8 @@ fn address(entry: Member<'_>) -> Result<Address, FieldError> {
 
 fn draft(request: &InvitationsRequest, colleague: &Colleague) -> Value {
     json!({
-        "family": "invitation",
-        "key": { "invitationId": colleague.invitation_id },
+        "family": FAMILY,
+        "key": { KEY_FIELD: colleague.invitation_id },
         "revision": request.revision.unwrap_or(0),
         "to": { "email": colleague.email, "name": colleague.name.as_deref().unwrap_or_default() },
         "data": present(json!({

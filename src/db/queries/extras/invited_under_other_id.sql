@@ -2,5 +2,5 @@
 INSERT INTO guards (broken)
 SELECT 'invitation'
 FROM json_each(:invited) j
-WHERE NOT EXISTS (SELECT 1 FROM invitations WHERE id = j.value ->> 'id') AND {earlier_invitation} IS NOT NULL
+WHERE NOT EXISTS (SELECT 1 FROM invitations WHERE id = j.value ->> 'id') AND {earlier_invitation} <> j.value ->> 'id'
 LIMIT 1

@@ -1,0 +1,108 @@
+//! `forget` deletes the rows of the flows. A repeated request is still the same mail, whatever rule its app has.
+
+use sealpost_testkit::{DAY, Request, TestWorld, order};
+use serde_json::{Value as Json, json};
+
+use crate::deployments::{BLOG, SHOP, ask, ask_all, deployed, invitation, mails, pledge};
+use crate::flows::PAGE;
+
+const INVITATIONS: &str = "/v1/flows/invitations";
+const DEMO_REQUESTS: &str = "/v1/flows/demo-requests";
+const PLEDGES: &str = "/v1/flows/pledges";
+const OWN: &str = "mails=own";
+
+async fn forget_ada(world: &TestWorld) {
+    world.run_for(DAY / 24, DAY / 48).await;
+    let answer = order(world, "/v1/recipients/forget", &json!({ "address": "ada@example.com" })).await;
+    assert_eq!(answer.status, 200, "{}", answer.body);
+}
+
+fn demo_request(email: &str) -> Json {
+    json!({ "id": "form-0002-0002", "name": "Ada", "email": email })
+}
+
+/// Posts a form with a token, or from a page.
+async fn post(world: &TestWorld, authorization: Option<&str>, path: &str, form: &Json) {
+    let body = form.to_string();
+    let request = Request {
+        method: "POST",
+        path,
+        authorization,
+        origin: Some(PAGE),
+        content_type: Some("application/json"),
+        body: Some(body.as_bytes()),
+        ..Request::default()
+    };
+    let answer = world.ask(&request).await;
+    assert!(answer.status < 300, "{path}: {}", answer.body);
+}
+
+#[tokio::test]
+async fn a_repetition_gets_the_first_ids_when_the_rule_comes_or_goes() {
+    let shop = Some("shop");
+    for change in [
+        [(shop, ""), (shop, OWN)],
+        [(shop, OWN), (shop, "")],
+        [(None, ""), (shop, OWN)],
+        [(None, OWN), (shop, OWN)],
+        [(shop, ""), (Some("store"), OWN)],
+    ] {
+        let [before, after] = change.map(|(name, rules)| deployed(name, rules));
+        let mut world = TestWorld::with(before).await;
+        let first = ask_all(&world).await;
+        forget_ada(&world).await;
+        world.config = after;
+        assert_eq!(ask_all(&world).await, first, "{change:?}");
+        assert_eq!(mails(&world).await, 12, "{change:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_reminder_under_the_rule_leads_to_no_second_invitation() {
+    for (first, then) in [(0, 1), (1, 1)] {
+        let mut world = TestWorld::with(deployed(Some("shop"), "")).await;
+        let ids = ask(&world, SHOP, INVITATIONS, &invitation(first)).await;
+        forget_ada(&world).await;
+        world.config = deployed(Some("shop"), OWN);
+        ask(&world, SHOP, INVITATIONS, &invitation(then)).await;
+        assert_eq!(ask(&world, SHOP, INVITATIONS, &invitation(first)).await, ids);
+    }
+}
+
+#[tokio::test]
+async fn a_form_is_one_form_for_a_page_and_an_app() {
+    for (path, form, owed) in [
+        (PLEDGES, pledge(), 1),
+        (DEMO_REQUESTS, demo_request("ada@example.com"), 2),
+    ] {
+        for [first, second] in [[None, Some(SHOP)], [Some(SHOP), None]] {
+            let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
+            post(&world, first, path, &form).await;
+            forget_ada(&world).await;
+            post(&world, second, path, &form).await;
+            assert_eq!(mails(&world).await, owed, "{path}, first {first:?}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn the_team_hears_of_another_persons_form_under_a_forgotten_id() {
+    let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
+    post(&world, None, DEMO_REQUESTS, &demo_request("ada@example.com")).await;
+    forget_ada(&world).await;
+    post(&world, Some(SHOP), DEMO_REQUESTS, &demo_request("bo@example.com")).await;
+    assert_eq!(mails(&world).await, 4);
+}
+
+#[tokio::test]
+async fn an_app_that_is_kept_apart_shares_no_forgotten_mail_with_another() {
+    for tokens in [[BLOG, SHOP], [SHOP, BLOG]] {
+        let world = TestWorld::with(deployed(Some("shop"), OWN)).await;
+        for token in tokens {
+            ask(&world, token, INVITATIONS, &invitation(0)).await;
+            ask(&world, token, PLEDGES, &pledge()).await;
+            forget_ada(&world).await;
+        }
+        assert_eq!(mails(&world).await, 6, "{tokens:?}");
+    }
+}
