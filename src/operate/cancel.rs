@@ -61,7 +61,7 @@ pub(crate) async fn cancel<W: World>(
         ),
         Standing::Open | Standing::Settled | Standing::AsksForAPerson => ProblemDocument::new(
             RefusalCode::TooLate,
-            "The mail has come to its end, or is frozen in one request with others; see its status. Nothing was written.",
+            "The mail has come to its end, or is frozen in one request with others; see its status.",
         ),
     };
     Err(problem.of_mail(newest.status, &newest.cause).into())
