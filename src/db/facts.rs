@@ -40,7 +40,7 @@ row!(Mail {
     provider,
     provider_scope,
     earlier_was_sent,
-    has_live_copy,
+    copied_recipients,
 });
 row!(Pause {
     scope,

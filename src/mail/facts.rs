@@ -64,9 +64,9 @@ pub struct Mail {
     pub provider_scope: Option<String>,
     /// Whether it is an operator's resend of an unknown mail, and that mail or an earlier one proved to be sent.
     pub earlier_was_sent: bool,
-    /// Whether an operator has sent it again to one of its recipients, as a mail that went out or still may. Earlier
+    /// To how many of its recipients an operator has sent it again, as a mail that went out or still may. Earlier
     /// versions did not end a dead letter then.
-    pub has_live_copy: bool,
+    pub copied_recipients: usize,
 }
 
 /// One recipient of a mail that has several, by hashes.

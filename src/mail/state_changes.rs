@@ -167,7 +167,7 @@ pub const ALL: &[StateChange] = &[
         "This version cannot send it",
         &[Processing],
         DeadLetter,
-        Causes::Unreadable(&[Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
+        Causes::Unreadable(&[Cause::PartlySentAgain, Cause::ClaimsExhausted, Cause::OutboxIdUnclaimed]),
     ),
     change(
         "It must not be repeated, and may have been accepted",

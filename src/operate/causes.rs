@@ -300,6 +300,10 @@ fn unsendable(cause: &str) -> Meaning {
             "Since they were recorded, their family has got a provider that cannot carry them, or an unsubscribe link although they have several recipients. Undo that, and retry them.",
             &[May::RetryDead],
         ),
+        "partly_sent_again" => (
+            "Some of their recipients have got a copy, so a retry would mail those twice. Send them again to each of the others.",
+            &[],
+        ),
         "claims_exhausted" => (
             "Each ended the worker that ran it, several times. Look for its last lines in the log before you retry it.",
             &[May::RetryDead],

@@ -1,4 +1,6 @@
--- Query: the copies of the mail `o`, and the copies of those, that went out or still may.
+-- Query: the copies of the mail `o`, and the copies of those, that went out or still may, with a row for each recipient.
 WITH RECURSIVE later (id, status, recipient_hash) AS (SELECT id, status, recipient_hash FROM outbox WHERE copy_of = o.id
     UNION ALL SELECT c.id, c.status, c.recipient_hash FROM later JOIN outbox c ON c.copy_of = later.id)
-  SELECT id, recipient_hash FROM later WHERE status NOT IN ('failed', 'suppressed', 'expired', 'canceled', 'shadowed')
+  SELECT later.id, coalesce(named.recipient_hash, later.recipient_hash) AS recipient_hash
+  FROM later LEFT JOIN outbox_recipients named ON named.outbox_id = later.id
+  WHERE later.status NOT IN ('failed', 'suppressed', 'expired', 'canceled', 'shadowed')

@@ -16,8 +16,9 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
         CROSS JOIN outbox e ON e.id = earlier.id WHERE NOT is_copied OR e.cause = 'replaced_by_copy')
     SELECT 1 FROM earlier CROSS JOIN outbox e ON e.id = earlier.id
     WHERE NOT is_copied AND e.status = 'sent') AS earlier_was_sent,
-  EXISTS (SELECT 1 FROM ({live_copies}) AS live WHERE live.recipient_hash = o.recipient_hash
-    OR live.recipient_hash IN (SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = o.id)) AS has_live_copy
+  (SELECT count(DISTINCT coalesce(own.position, 0))
+    FROM ({live_copies}) AS live LEFT JOIN outbox_recipients own ON own.outbox_id = o.id
+    WHERE live.recipient_hash = coalesce(own.recipient_hash, o.recipient_hash)) AS copied_recipients
 FROM outbox o
 WHERE o.id IN (SELECT value FROM json_each(:ids)) OR o.claim_token = :token
 ORDER BY o.priority, o.seq

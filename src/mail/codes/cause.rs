@@ -64,6 +64,8 @@ codes! {
         CauseGroup::General => FirstWasSent = "first_was_sent";
         /// It was a dead letter, and an operator [sent it again](support.md#can-you-send-it-again) as a new mail, which takes its place.
         CauseGroup::General => ReplacedByCopy = "replaced_by_copy";
+        /// Release 0.3.0 sent this dead letter again to only some of its recipients, so a retry would mail those twice. [Send it again](support.md#can-you-send-it-again) to each of the others.
+        CauseGroup::General => PartlySentAgain = "partly_sent_again";
         /// Another system sends it, or has sent it.
         CauseGroup::General => ShadowMode = "shadow_mode", Backfilled = "backfilled";
         /// The provider may have accepted it, and may have forgotten its idempotency key by now. Another call could send it twice.

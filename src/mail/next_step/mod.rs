@@ -61,6 +61,8 @@ pub enum StopCause {
     FirstWasSent,
     /// It was a dead letter, and an operator has sent it again as a new mail.
     ReplacedByCopy,
+    /// It was a dead letter, and only some of its recipients have a copy. They would get it twice.
+    PartlySentAgain,
     /// Its producer called it off while a worker held it.
     CanceledByProducer,
     /// Its recipient must not be written to.
@@ -80,6 +82,7 @@ impl StopCause {
             Self::ProviderWindowClosed => Cause::ProviderWindowClosed,
             Self::FirstWasSent => Cause::FirstWasSent,
             Self::ReplacedByCopy => Cause::ReplacedByCopy,
+            Self::PartlySentAgain => Cause::PartlySentAgain,
             Self::CanceledByProducer => Cause::CanceledByProducer,
             Self::RecipientSuppressed => Cause::RecipientSuppressed,
             Self::WindowMissed => Cause::WindowMissed,
@@ -100,7 +103,7 @@ impl StopCause {
             Self::FirstWasSent | Self::ReplacedByCopy | Self::CanceledByProducer => Status::Canceled,
             Self::RecipientSuppressed => Status::Suppressed,
             Self::WindowMissed => Status::Expired,
-            Self::ClaimsExhausted | Self::OutboxIdUnclaimed => Status::DeadLetter,
+            Self::PartlySentAgain | Self::ClaimsExhausted | Self::OutboxIdUnclaimed => Status::DeadLetter,
         }
     }
 }
@@ -153,12 +156,13 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
     let needs_a_request = mail.request_sha256.is_none() || (is_due && !keeps_its_request(mail, program));
 
     let can_be_kept_back = !mail.must_be_repeated_for_others();
+    let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
     if program.repeated_until(mail).is_some_and(|end| end <= now) {
         Some(StopCause::ProviderWindowClosed)
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         Some(StopCause::FirstWasSent)
-    } else if mail.has_live_copy && !mail.may_have_been_accepted() {
+    } else if is_copied && mail.copied_recipients >= mail.recipients.len() {
         Some(StopCause::ReplacedByCopy)
     } else if can_be_kept_back && mail.called_off_at.is_some() {
         Some(StopCause::CanceledByProducer)
@@ -166,6 +170,8 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
         Some(StopCause::RecipientSuppressed)
     } else if mail.not_after.is_some_and(|end| end <= now.get()) {
         Some(StopCause::WindowMissed)
+    } else if is_copied {
+        Some(StopCause::PartlySentAgain)
     } else if mail.isolated_crashes >= program.isolated_crashes_max {
         Some(StopCause::ClaimsExhausted)
     } else if needs_a_request && !program.can_write(mail) {

@@ -123,7 +123,7 @@ pub(crate) fn mail() -> Mail {
         provider: None,
         provider_scope: None,
         earlier_was_sent: false,
-        has_live_copy: false,
+        copied_recipients: 0,
     }
 }
 

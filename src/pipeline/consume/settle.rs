@@ -23,7 +23,11 @@ const HALVINGS_MAX: u32 = 7;
 /// The most settle transactions of one claim. The remaining mails wait for the claim to run out.
 const SETTLES_MAX: u32 = 16;
 /// The causes of dead letters whose stored data could be read.
-const READABLE_DEAD_LETTER_CAUSES: [&str; 2] = [Cause::ClaimsExhausted.as_str(), Cause::OutboxIdUnclaimed.as_str()];
+const READABLE_DEAD_LETTER_CAUSES: [&str; 3] = [
+    Cause::PartlySentAgain.as_str(),
+    Cause::ClaimsExhausted.as_str(),
+    Cause::OutboxIdUnclaimed.as_str(),
+];
 
 impl<W: World> Run<'_, W> {
     /// Step 4. If the database refuses the changes, they are halved until the bad row is isolated. Changes that still

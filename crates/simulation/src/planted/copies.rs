@@ -11,7 +11,7 @@ pub static ALL: [Planted; 2] = [
         I2,
         &[
             ("WHERE id = :id AND status = 'dead_letter'", "WHERE id = :id AND false"),
-            (" AS has_live_copy", " AND false AS has_live_copy"),
+            (" AS copied_recipients", " * 0 AS copied_recipients"),
         ],
     ),
     in_sql(

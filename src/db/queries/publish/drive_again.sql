@@ -6,7 +6,7 @@ UPDATE outbox SET
 WHERE seq IN (SELECT o.seq FROM json_each(:known_templates) k
   CROSS JOIN outbox o ON o.status = 'dead_letter' AND o.dead_class = 'pipeline'
     AND o.family = k.value ->> 'family' AND o.template IS k.value ->> 'template'
-    AND o.request_sha256 IS NULL AND o.cause <> 'claims_exhausted'
+    AND o.request_sha256 IS NULL AND o.cause NOT IN ('claims_exhausted', 'partly_sent_again')
     AND (o.template_version IS NULL OR o.template_version <> k.value ->> 'version')
     AND (o.template IS NOT NULL OR o.cause = 'outbox_id_unclaimed')
     AND o.updated_at <= :dead_since
