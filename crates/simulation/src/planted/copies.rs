@@ -17,6 +17,6 @@ pub static ALL: [Planted; 2] = [
     in_sql(
         "copies: a dead letter gets a second one",
         I2,
-        &[("WHERE live.id <> :new_id AND", "WHERE false AND")],
+        &[("WHERE live.id NOT IN (SELECT id FROM unsent) AND", "WHERE false AND")],
     ),
 ];

@@ -1,8 +1,13 @@
--- Guard: refuses the new copy of a dead letter if one of its recipients has got an earlier copy, or still may.
+-- Guard: refuses the new copy of a dead letter if one of its recipients has got an earlier copy, or still may. The copy
+-- of a copy that did not go out is one of that dead letter too. That of a mail that went out is meant as a second mail.
 INSERT INTO guards (broken)
-SELECT 'copied' FROM outbox o
-WHERE o.id = :id AND o.cause = 'replaced_by_copy' AND EXISTS (SELECT 1
+WITH RECURSIVE unsent (id, copy_of) AS (SELECT :new_id, :id
+  UNION ALL SELECT first.id, first.copy_of FROM unsent CROSS JOIN outbox first ON first.id = unsent.copy_of
+  WHERE first.status NOT IN ('sent', 'external'))
+SELECT 'copied' FROM unsent CROSS JOIN outbox o ON o.id = unsent.id
+WHERE (o.cause = 'replaced_by_copy' OR o.status = 'dead_letter') AND EXISTS (SELECT 1
   FROM ({live_copies}) AS live
-  WHERE live.id <> :new_id AND live.recipient_hash IN (
+  WHERE live.id NOT IN (SELECT id FROM unsent) AND live.recipient_hash IN (
     SELECT recipient_hash FROM outbox WHERE id = :new_id
     UNION ALL SELECT recipient_hash FROM outbox_recipients WHERE outbox_id = :new_id))
+LIMIT 1
