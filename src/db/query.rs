@@ -39,6 +39,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "found_mail",
     "high_rates",
     "in_its_place",
+    "is_beside_live_copy",
     "is_callers",
     "is_for_app",
     "is_in_stored_request",
