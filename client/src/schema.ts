@@ -137,6 +137,7 @@ export type Cause =
   | 'outbox_id_unclaimed'
   | 'outside_hours'
   | 'paced'
+  | 'partly_sent_again'
   | 'pause_lifted'
   | 'pause_ran_out'
   | 'paused'
