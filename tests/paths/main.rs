@@ -20,6 +20,7 @@ mod cancel;
 mod causes;
 mod claim;
 mod cloudflare;
+mod copies;
 mod dashboard;
 mod days;
 mod dead_letters;

@@ -11,12 +11,12 @@ use sealpost_testkit::{
     tokens_of, unknown_row, unreadable,
 };
 
-async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
+pub async fn again(world: &TestWorld, id: &str, arguments: Json) -> Response {
     order(world, &format!("/v1/intents/{id}/send-again"), &arguments).await
 }
 
 /// Sends a mail again, lets the new one go its way, and returns its id.
-async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
+pub async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
     let answer = again(world, id, arguments).await;
     assert_eq!(answer.status, 202, "{}", answer.body);
     world.deliver().await;
@@ -24,7 +24,7 @@ async fn sent_again(world: &TestWorld, id: &str, arguments: Json) -> String {
 }
 
 /// For each mail that went out, whether its addresses or headers have this text.
-fn mentions(world: &TestWorld, text: &str) -> Vec<bool> {
+pub fn mentions(world: &TestWorld, text: &str) -> Vec<bool> {
     let mails = world.mailer.messages();
     mails.iter().map(|mail| mail.to_string().contains(text)).collect()
 }
@@ -203,13 +203,13 @@ async fn the_new_mail_does_not_repeat_a_message_id_that_a_mailbox_would_drop() {
     assert_eq!(mentions(&world, "order-7"), [true, true]);
 }
 
-async fn retry(world: &TestWorld, id: &str) -> Json {
+pub async fn retry(world: &TestWorld, id: &str) -> Json {
     let answer = order(world, "/v1/queues/main/retry-dead", &json!({ "ids": [id] })).await;
     answer.body["items"][0]["result"].clone()
 }
 
 /// Long enough for the relay to retry dead letters that this version can read.
-async fn run_to_the_end(world: &TestWorld) {
+pub async fn run_to_the_end(world: &TestWorld) {
     world
         .run_for(Duration::from_secs(1_800), Duration::from_secs(600))
         .await;

@@ -118,3 +118,15 @@ async fn a_notice_that_a_dead_worker_held_is_not_sent_after_its_correction() {
     assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
     assert_eq!(world.status(id).await, "canceled");
 }
+
+#[tokio::test]
+async fn a_correction_replaces_the_copy_that_an_earlier_version_made_of_a_dead_letter() {
+    let world = super::world().await;
+    let first = owe(&world, &[notice(0, 6)]).await;
+    crate::copies::as_released(&world).await;
+    let copy = crate::send_again::again(&world, first["id"].as_str().unwrap(), json!({})).await;
+    assert_eq!(copy.status, 202, "{}", copy.body);
+    crate::copies::as_released(&world).await;
+    owe(&world, &[notice(1, 10)]).await;
+    assert_eq!(subjects(&world).await, ["Box renews on 10 January 2026"]);
+}

@@ -1,0 +1,170 @@
+//! Dead letters with several copies, and those that release 0.3.0 sent again without ending them.
+
+use std::time::Duration;
+
+use serde_json::{Value as Json, json};
+
+use crate::send_again::{again, mentions, retry, run_to_the_end, sent_again};
+use sealpost_testkit::{PRODUCER, TestWorld, notice_with_key, order, refusal, unreadable, without};
+
+fn to(name: &str) -> Json {
+    json!({ "to": format!("{name}@example.com") })
+}
+
+async fn dead_letter() -> (TestWorld, String) {
+    let mut world = TestWorld::new().await;
+    let id = unreadable(&mut world, 1).await.remove(0);
+    (world, id)
+}
+
+/// Makes dead letters of the notices that wait.
+async fn let_die(world: &mut TestWorld) {
+    let known = world.config.clone();
+    world.config = without("notice", &known);
+    world.deliver().await;
+    world.config = known;
+}
+
+async fn dead_copy(world: &mut TestWorld, id: &str, arguments: Json) -> String {
+    let copy = again(world, id, arguments).await.body["id"].take();
+    let_die(world).await;
+    let copy = copy.as_str().unwrap();
+    assert_eq!(world.status(copy).await, "dead_letter");
+    copy.to_owned()
+}
+
+async fn failed_copy(world: &TestWorld, id: &str, arguments: Json) -> String {
+    world.mailer.fault("refuse", 1);
+    let copy = sent_again(world, id, arguments).await;
+    assert_eq!(world.status(&copy).await, "failed");
+    copy
+}
+
+/// Leaves the dead letter as release 0.3.0 did when it made a copy.
+pub async fn as_released(world: &TestWorld) {
+    let undo = "UPDATE outbox SET status = 'dead_letter', cause = 'outbox_id_unclaimed', dead_class = 'pipeline',
+      settled_at = NULL, relay_at = NULL, next_attempt_at = NULL WHERE copy_of IS NULL";
+    world.sql(undo, vec![]).await;
+    world.clock.advance(Duration::from_secs(1));
+}
+
+async fn told(world: &TestWorld, id: &str) -> Json {
+    world.get(&format!("/v1/intents?ids={id}"), PRODUCER).await.body["intents"][0]["status"].take()
+}
+
+/// The types of the app's events after the first, which is that of the dead letter.
+async fn heard(world: &TestWorld) -> Vec<Json> {
+    let events = world.get("/v1/events", PRODUCER).await.body["items"].take();
+    let later = events.as_array().unwrap().iter().skip(1);
+    later.map(|event| event["type"].clone()).collect()
+}
+
+#[tokio::test]
+async fn the_app_stops_the_waiting_copy_that_an_earlier_version_made() {
+    for is_tidied_up in [false, true] {
+        let (world, id) = dead_letter().await;
+        let copy = again(&world, &id, json!({})).await.body["id"].take();
+        as_released(&world).await;
+        if is_tidied_up {
+            order(&world, &format!("/v1/intents/{id}/cancel"), &json!({})).await;
+        }
+        assert_eq!(world.cancel(&id).await.body["canceled"], true);
+        run_to_the_end(&world).await;
+        assert_eq!(world.status(copy.as_str().unwrap()).await, "canceled");
+        assert_eq!(world.mailer.accepted(), 0);
+    }
+}
+
+#[tokio::test]
+async fn a_cancel_tells_of_the_sent_copy_that_an_earlier_version_made() {
+    let (world, id) = dead_letter().await;
+    sent_again(&world, &id, json!({})).await;
+    as_released(&world).await;
+    for _ in ["at first", "repeated"] {
+        let answer = world.cancel(&id).await.body;
+        assert_eq!(answer, json!({ "id": id, "canceled": false, "status": "sent" }));
+        assert_eq!(told(&world, &id).await, "sent");
+    }
+}
+
+#[tokio::test]
+async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_for_a_person() {
+    for covers_all in [false, true] {
+        let mut world = TestWorld::new().await;
+        let mut intent = notice_with_key("n0");
+        intent["to"] = json!(["ada@example.com", "bo@example.com"]);
+        let id = world.record(&[intent]).await.remove(0);
+        let_die(&mut world).await;
+        sent_again(&world, &id, if covers_all { json!({}) } else { to("ada") }).await;
+        as_released(&world).await;
+        if covers_all {
+            assert_eq!(retry(&world, &id).await, "canceled");
+            continue;
+        }
+        assert_eq!(retry(&world, &id).await, "still_unreadable");
+        run_to_the_end(&world).await;
+        let events = world.intent(&id).await["events"].take();
+        run_to_the_end(&world).await;
+        assert_eq!(world.intent(&id).await["events"], events, "it is left alone");
+        assert_eq!(told(&world, &id).await, "dead_letter");
+        assert_eq!(world.state(&id).await.1, "partly_sent_again");
+        sent_again(&world, &id, to("bo")).await;
+        assert_eq!(mentions(&world, "ada@example.com"), [true, false]);
+        assert_eq!(mentions(&world, "bo@example.com"), [false, true]);
+    }
+}
+
+#[tokio::test]
+async fn the_app_hears_of_no_failure_beside_a_copy_that_was_sent() {
+    let (mut world, id) = dead_letter().await;
+    sent_again(&world, &id, json!({})).await;
+    failed_copy(&world, &id, to("eve")).await;
+    let dead = dead_copy(&mut world, &id, to("typo")).await;
+    failed_copy(&world, &dead, to("bob")).await;
+    assert_eq!(heard(&world).await, ["email.sent"]);
+}
+
+#[tokio::test]
+async fn the_app_hears_of_a_failure_once_no_copy_is_left_and_the_feed_keeps_it() {
+    let (mut world, id) = dead_letter().await;
+    let dead = dead_copy(&mut world, &id, json!({})).await;
+    failed_copy(&world, &id, to("eve")).await;
+    assert_eq!(heard(&world).await, ["sealpost.dead_letter"]);
+    failed_copy(&world, &dead, json!({})).await;
+    assert_eq!(heard(&world).await, ["sealpost.dead_letter", "email.failed"]);
+    sent_again(&world, &id, json!({})).await;
+    assert_eq!(
+        heard(&world).await,
+        ["sealpost.dead_letter", "email.failed", "email.sent"]
+    );
+}
+
+#[tokio::test]
+async fn a_cancel_that_ends_one_copy_says_so_beside_a_later_one_that_failed() {
+    let (mut world, id) = dead_letter().await;
+    let first = dead_copy(&mut world, &id, json!({})).await;
+    failed_copy(&world, &id, to("eve")).await;
+    for _ in ["at first", "repeated"] {
+        assert_eq!(world.cancel(&id).await.body["canceled"], true);
+        world.clock.advance(Duration::from_secs(1));
+    }
+    assert_eq!(world.status(&first).await, "canceled");
+}
+
+#[tokio::test]
+async fn a_copy_that_did_not_go_out_is_not_sent_to_somebody_who_has_another() {
+    for is_dead in [true, false] {
+        let (mut world, id) = dead_letter().await;
+        let mistyped = match is_dead {
+            true => dead_copy(&mut world, &id, to("typo")).await,
+            false => failed_copy(&world, &id, to("typo")).await,
+        };
+        let sent = sent_again(&world, &id, json!({})).await;
+        let second = again(&world, &mistyped, to("n0")).await;
+        assert_eq!(refusal(&second), (409, "already_sent_again"));
+        // Whoever needs one more gets it from the copy that was sent.
+        let more = dead_copy(&mut world, &sent, json!({})).await;
+        sent_again(&world, &more, json!({})).await;
+        assert_eq!(mentions(&world, "n0@example.com"), [true, true]);
+    }
+}
