@@ -23,7 +23,8 @@ export async function buildSimulation({ optimised = false } = {}) {
   const first = !existsSync(libraries) || !readdirSync(libraries).some((name) => name.startsWith('librusqlite'));
   if (first) sayPart('build', 'compiling the simulation (about 4 min, most of it the embedded database engine)');
   const args = ['test', '--locked', '--bin', 'simulation', '--no-run', '--message-format=json-render-diagnostics'];
-  if (optimised) args.push('--profile', 'long');
+  // Without a test of the main crate, cargo builds that crate another way, and it and the other tests undo each other's build.
+  args.push(...(optimised ? ['--profile', 'long'] : ['--test', 'layout']));
   const { stdout, stderr, ms } = await mustRun('cargo test --no-run', 'cargo', args, {
     label: 'cargo build',
     about: first ? '4 min' : optimised ? '3 min' : '30 s',

@@ -119,9 +119,9 @@ async function pack() {
 /** Files that share one process, and with it one running stack. */
 const ONE_PROCESS = ['--experimental-test-isolation=none'];
 
-/** The tests start sixty Workers. V8 would spend a third of their time on Wasm that never runs, or runs only for a moment. */
+/** The tests start sixty Workers. V8 would spend a third of their time on optimising Wasm that runs only for a moment. */
 const NODE_TESTS_ENV = {
-  MINIFLARE_WORKERD_V8_FLAGS: '--wasm-lazy-validation --wasm-tiering-budget=1000000000',
+  MINIFLARE_WORKERD_V8_FLAGS: '--wasm-tiering-budget=1000000000',
   NODE_COMPILE_CACHE: join(nativeTargetDir, 'node-cache'),
 };
 
