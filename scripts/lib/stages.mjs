@@ -43,7 +43,10 @@ export const stages = [
     { name: 'native', fast: true, run: () => nativeTests('native', ['--lib', ...asTargets(FAST_TESTS)]) },
     { name: 'native-more', run: async () => nativeTests('native-more', asTargets(await otherTests())) },
     { name: 'simulation', run: simulationStage },
-    { name: 'package', needs: ['pack'], run: () => nodeTests('package', ONE_PROCESS, (name) => name !== DEPLOYMENTS) },
+
+    { name: 'package', lane: 'package', needs: ['pack'], after: 'docs', run: () => nodeTests('package', ONE_PROCESS, (name) => name !== DEPLOYMENTS) },
+    { name: 'clients', lane: 'package', needs: ['build'], run: () => nodeTests('clients') },
+    { name: 'deploy', lane: 'package', needs: ['build'], run: deployDryRun },
 
     { name: 'deployments', lane: 'deployments', needs: ['pack'], after: 'docs', run: () => nodeTests('deployments', ONE_PROCESS, (name) => name === DEPLOYMENTS, 'package') },
 
@@ -55,8 +58,6 @@ export const stages = [
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
     { name: 'contract', lane: 'stacks', needs: ['build'], after: 'docs', run: contract },
     { name: 'e2e', lane: 'stacks', needs: ['build'], run: () => nodeTests('e2e') },
-    { name: 'clients', lane: 'stacks', needs: ['build'], run: () => nodeTests('clients') },
-    { name: 'deploy', lane: 'stacks', needs: ['build'], run: deployDryRun },
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
 
