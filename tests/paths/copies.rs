@@ -17,6 +17,15 @@ async fn dead_letter() -> (TestWorld, String) {
     (world, id)
 }
 
+async fn dead_letter_for_two() -> (TestWorld, String) {
+    let mut world = TestWorld::new().await;
+    let mut intent = notice_with_key("n0");
+    intent["to"] = json!(["ada@example.com", "bo@example.com"]);
+    let id = world.record(&[intent]).await.remove(0);
+    let_die(&mut world).await;
+    (world, id)
+}
+
 /// Makes dead letters of the notices that wait.
 async fn let_die(world: &mut TestWorld) {
     let known = world.config.clone();
@@ -88,13 +97,49 @@ async fn a_cancel_tells_of_the_sent_copy_that_an_earlier_version_made() {
 }
 
 #[tokio::test]
+async fn the_failure_of_a_copy_that_an_earlier_version_made_stays_in_the_feed() {
+    for is_canceled in [false, true] {
+        let (world, id) = dead_letter().await;
+        failed_copy(&world, &id, json!({})).await;
+        as_released(&world).await;
+        if is_canceled {
+            assert_eq!(world.cancel(&id).await.body["canceled"], true);
+            assert_eq!(told(&world, &id).await, "canceled");
+        } else {
+            sent_again(&world, &id, json!({})).await;
+        }
+        assert!(heard(&world).await.contains(&json!("email.failed")));
+    }
+}
+
+#[tokio::test]
+async fn of_two_copies_that_an_earlier_version_made_for_one_person_one_goes_out() {
+    let (mut world, id) = dead_letter().await;
+    let first = dead_copy(&mut world, &id, json!({})).await;
+    // That version did not look for the first copy.
+    let link = "UPDATE outbox SET copy_of = nullif(?2, '') WHERE id = ?1";
+    world.sql(link, vec![first.clone().into(), "".into()]).await;
+    sent_again(&world, &id, json!({})).await;
+    world.sql(link, vec![first.clone().into(), id.clone().into()]).await;
+    as_released(&world).await;
+    assert_eq!(retry(&world, &first).await, "canceled");
+    run_to_the_end(&world).await;
+    assert_eq!(world.mailer.accepted(), 1);
+}
+
+#[tokio::test]
+async fn the_app_hears_of_the_one_recipient_whose_copy_failed() {
+    let (world, id) = dead_letter_for_two().await;
+    sent_again(&world, &id, to("ada")).await;
+    failed_copy(&world, &id, to("bo")).await;
+    failed_copy(&world, &id, to("eve")).await;
+    assert_eq!(heard(&world).await, ["email.sent", "email.failed"]);
+}
+
+#[tokio::test]
 async fn a_dead_letter_that_an_earlier_version_copied_for_some_recipients_waits_for_a_person() {
     for covers_all in [false, true] {
-        let mut world = TestWorld::new().await;
-        let mut intent = notice_with_key("n0");
-        intent["to"] = json!(["ada@example.com", "bo@example.com"]);
-        let id = world.record(&[intent]).await.remove(0);
-        let_die(&mut world).await;
+        let (world, id) = dead_letter_for_two().await;
         sent_again(&world, &id, if covers_all { json!({}) } else { to("ada") }).await;
         as_released(&world).await;
         if covers_all {
