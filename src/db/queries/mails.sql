@@ -18,12 +18,13 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
     WHERE NOT is_copied AND e.status = 'sent') AS earlier_was_sent,
   (SELECT count(DISTINCT coalesce(own.position, 0))
     FROM (SELECT recipient_hash FROM ({live_copies})
-      -- Earlier versions made several copies of a dead letter for one person. One that was sent counts, or else the newest.
+      -- Earlier versions made several copies of a dead letter for one person. Such a sibling counts once it went to
+      -- all its recipients: before that it may still fail.
       UNION ALL SELECT coalesce(named.recipient_hash, again.recipient_hash)
       FROM outbox mail CROSS JOIN outbox again ON again.copy_of = mail.id
         LEFT JOIN outbox_recipients named ON named.outbox_id = again.id
-      WHERE mail.id = o.copy_of AND again.id <> o.id AND {takes_place_of_mail} AND (again.status = 'sent'
-        OR (again.seq > o.seq AND again.status NOT IN ('failed', 'suppressed', 'expired', 'canceled', 'shadowed')))) AS live
+      WHERE mail.id = o.copy_of AND again.id <> o.id AND {takes_place_of_mail}
+        AND again.status = 'sent' AND again.left_out IS NULL) AS live
       LEFT JOIN outbox_recipients own ON own.outbox_id = o.id
     WHERE live.recipient_hash = coalesce(own.recipient_hash, o.recipient_hash)) AS copied_recipients
 FROM outbox o
