@@ -1,8 +1,8 @@
 // The example app beside the stack: as its developer runs it, and built, as the browser tests see it.
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildClient } from './client-build.mjs';
+import { hashOf } from './inputs.mjs';
 import { ensureAppModules } from './npm.mjs';
 import { Part, ensureFreePort } from '../../npm/lib/part.mjs';
 import { exampleApp, pinnedNode } from '../../npm/lib/paths.mjs';
@@ -19,7 +19,7 @@ export const WEBHOOK_PATH = 'webhooks/sealpost';
 
 const reactRouter = join(exampleApp, 'node_modules', '@react-router', 'dev', 'bin.cjs');
 
-/** What the build depends on. A path that does not exist counts as empty. */
+/** What the build depends on. */
 const SOURCES = ['../../client/src', 'app', 'workers', 'public', 'package-lock.json', 'react-router.config.ts', 'tsconfig.json', 'vite.config.ts', 'wrangler.jsonc'];
 
 /**
@@ -68,15 +68,4 @@ export async function buildApp() {
   const { ms } = await mustRun('The build of the app', pinnedNode, [reactRouter, 'build', exampleApp], { cwd: exampleApp, label: 'app', about: '10 s' });
   writeFileSync(stamp, sources);
   sayPart('app', `built in ${Math.round(ms / 1000)} s`);
-}
-
-function hashOf(paths) {
-  const hash = createHash('sha256');
-  const add = (path) => {
-    if (!existsSync(path)) return;
-    if (statSync(path).isDirectory()) return readdirSync(path).sort().forEach((name) => add(join(path, name)));
-    hash.update(`${path}\n`).update(readFileSync(path));
-  };
-  paths.forEach(add);
-  return hash.digest('hex');
 }

@@ -5,6 +5,7 @@ import { buildApp } from './app.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { buildClient } from './client-build.mjs';
 import { countCargo, countNode, piece, skippedNode } from './gate.mjs';
+import { unlessPassedWith } from './inputs.mjs';
 import { checkLicences } from './licences.mjs';
 import { ensureAppModules, ensureModulesOf, ensureNodeModules } from './npm.mjs';
 import { exampleApp, nativeTargetDir, nodeModule, pinnedNode, root, wasmTargetDir } from '../../npm/lib/paths.mjs';
@@ -19,8 +20,17 @@ import { wranglerEnv, wranglerProgram } from '../../npm/lib/wrangler.mjs';
 /** The Rust tests that `npm run check` runs beside the unit tests. */
 const FAST_TESTS = ['paths', 'docs', 'layout'];
 
-/** The longest file of tests/package/. */
-const DEPLOYMENTS = 'deploy.test.mjs';
+/** The files of tests/package/ and tests/browser/ that are stages of their own. */
+const DEPLOYMENT = ['deploy.test.mjs'];
+const MORE_DEPLOYMENTS = ['deploy-more.test.mjs', 'placement.test.mjs'];
+const GUIDE = 'guide.test.mjs';
+
+/** The tools around the Worker, and the parts of the Worker that they depend on. */
+const TOOLS = [
+  ...['npm', 'crates/command', 'crates/node', 'crates/templates', 'scripts/prepare.mjs', 'package.json', 'package-lock.json'],
+  ...['wrangler.toml', 'migrations', 'src/cloudflare', 'src/config', 'tests/package', 'tests/e2e'],
+];
+const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'examples/react-router/package-lock.json', 'tests/browser'];
 
 /**
  * The gate. The tests on Node wait for much, so the longest have a lane each and start once everything is compiled: beside a compiler
@@ -30,8 +40,8 @@ const DEPLOYMENTS = 'deploy.test.mjs';
 export const stages = [
   { name: 'tools', fast: true, run: tools },
   ...[
-    { name: 'build', lane: 'deployments', run: build },
-    { name: 'pack', lane: 'deployments', needs: ['build'], run: pack },
+    { name: 'build', lane: 'worker', run: build },
+    { name: 'pack', lane: 'worker', needs: ['build'], run: pack },
 
     { name: 'compile', run: () => cargo('compile', ['test', '--locked', '--no-run']) },
     { name: 'lints', fast: true, run: () => lints('lints', '--lib') },
@@ -44,22 +54,30 @@ export const stages = [
     { name: 'native-more', run: async () => nativeTests('native-more', asTargets(await otherTests())) },
     { name: 'simulation', run: simulationStage },
 
-    { name: 'package', lane: 'package', needs: ['pack'], after: 'docs', run: () => nodeTests('package', ONE_PROCESS, (name) => name !== DEPLOYMENTS) },
+    { name: 'package', lane: 'package', needs: ['pack'], after: 'lints-wasm', run: packageTests },
     { name: 'clients', lane: 'package', needs: ['build'], run: () => nodeTests('clients') },
     { name: 'deploy', lane: 'package', needs: ['build'], run: deployDryRun },
 
-    { name: 'deployments', lane: 'deployments', needs: ['pack'], after: 'docs', run: () => nodeTests('deployments', ONE_PROCESS, (name) => name === DEPLOYMENTS, 'package') },
+    { name: 'browser', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: browser },
+    ifChanged(GUIDE_INPUTS, { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide }),
 
-    { name: 'browser', lane: 'browser', needs: ['pack'], after: 'docs', run: browser },
+    { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
+    ifChanged(TOOLS, { name: 'deployments', lane: 'worker', needs: ['pack'], run: () => deployments('deployments', MORE_DEPLOYMENTS) }),
 
     { name: 'types', lane: 'stacks', fast: true, run: types },
     { name: 'biome', lane: 'stacks', fast: true, run: biome },
     { name: 'scripts', lane: 'stacks', fast: true, run: () => nodeTests('scripts') },
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
-    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'docs', run: contract },
-    { name: 'e2e', lane: 'stacks', needs: ['build'], run: () => nodeTests('e2e') },
+    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'lints-wasm', run: contract },
+    { name: 'deployment', lane: 'stacks', needs: ['pack'], run: () => deployments('deployment', DEPLOYMENT) },
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
+
+/** A slow stage about the tools. A fresh clone runs it, and so does whoever asks for it by name or has changed one of its inputs. */
+function ifChanged(inputs, stage) {
+  const [stamp, paths] = [join(nativeTargetDir, 'gate', `${stage.name}.passed`), inputs.map((path) => join(root, path))];
+  return process.argv.includes('--only') ? stage : { ...stage, run: () => unlessPassedWith(stamp, paths, stage.run) };
+}
 
 async function tools() {
   await ensureRust();
@@ -161,8 +179,22 @@ async function browser() {
   await piece('browser-types', pinnedNode, [join(exampleApp, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '--project', exampleApp]);
   await buildApp();
   const missing = await ensureChromium();
-  if (!missing) return nodeTests('browser', ONE_PROCESS);
+  if (!missing) return nodeTests('browser', ONE_PROCESS, (name) => name !== GUIDE);
   return { ...(await nodeTests('browser', ONE_PROCESS, (name) => name === NEEDS_NO_BROWSER)), skipped: missing };
+}
+
+async function guide() {
+  await ensureAppModules();
+  const missing = await ensureChromium();
+  return missing ? { skipped: missing } : nodeTests('guide', ONE_PROCESS, (name) => name === GUIDE, 'browser');
+}
+
+function packageTests() {
+  return nodeTests('package', ONE_PROCESS, (name) => ![...DEPLOYMENT, ...MORE_DEPLOYMENTS].includes(name));
+}
+
+function deployments(stage, files) {
+  return nodeTests(stage, ONE_PROCESS, (name) => files.includes(name), 'package');
 }
 
 /** The checkout's own build command and bundle. The package's deployments cover the bindings of both environments. */

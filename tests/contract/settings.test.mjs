@@ -105,7 +105,7 @@ const NOT_SEEN = {
   PROVIDER: 'cloudflare.test.mjs',
   EMAIL: 'cloudflare.test.mjs',
   EVENTS_QUEUE_NAME: 'cloudflare.test.mjs',
-  ALLOWED_RECIPIENTS: 'tests/package/deploy.test.mjs',
+  ALLOWED_RECIPIENTS: 'tests/package/deploy-more.test.mjs',
   APP_WEBHOOK_URL: 'tests/e2e/events.test.mjs',
   APP_WEBHOOK: 'tests/e2e/events.test.mjs',
   APP_WEBHOOK_SECRETS: 'tests/e2e/events.test.mjs',

@@ -1,4 +1,4 @@
-// The project that `init` wrote at 1770e08, with today's package. deploy.test.mjs deploys it.
+// The project that `init` wrote at 1770e08, with today's package. deploy-more.test.mjs deploys it.
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

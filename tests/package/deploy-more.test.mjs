@@ -1,0 +1,190 @@
+// Further deployments, made as in deploy.test.mjs: on the free plan, with mistakes, and after an interruption.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite, test } from 'node:test';
+import { Webhook } from 'svix';
+import { startProvider } from '../../npm/lib/stack.mjs';
+import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
+import { bodyOf, serve } from '../../npm/local/serve.ts';
+import { until } from '../e2e/harness.mjs';
+import { addReports, BROUGHT, batchSizes, FILE, FOLLOWED, MAIL_FROM, retentions, STAGING, sendFile } from './deployed.mjs';
+import { startNewEngine } from './new-engine.mjs';
+import { newProject, printed } from './project.mjs';
+
+const bucketOf = ({ metadata }) => metadata.bindings.find(({ name }) => name === 'FILES')?.bucket_name;
+
+suite('a deployment', { concurrency: 2 }, () => {
+  test("through Cloudflare's own binding on the free plan, and without R2: production, then staging", async (context) => {
+    const project = await newProject(context, { init: '--provider cloudflare', isFree: true });
+    const { account, says } = project;
+    addReports(project);
+    // As an editor on Windows saves it.
+    writeFileSync(join(project.home, 'wrangler.toml'), `\ufeff${project.config().replaceAll('\n', '\r\n')}`);
+    for (const [name, table, worker, file, r2, lack] of [
+      ['', 'vars', 'sealpost', 'deployed', { mayUseR2: false }, /^bucket +none, since your Cloudflare token .* 2 MiB .*"Workers R2 Storage: Edit"/m],
+      ['staging', STAGING, 'sealpost-staging', 'deployed-staging', { mayUseR2: true, hasR2: false }, /^bucket +none, since .* no R2.* turn it on/m],
+    ]) {
+      Object.assign(account, r2);
+      const edge = await project.edge(worker);
+      project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: edge.url, MAIL_FROM }, table);
+      const said = await says(`DATABASE_TOKEN=database-token npx sealpost deploy ${name}`, 0, /^plan +free/m, /email sending enable acme\.example/, lack);
+      assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([10])]);
+      assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
+      assert.deepEqual([bucketOf(account.workers[worker]), readdirSync(project.home).filter((each) => each.startsWith('.wrangler-'))], [undefined, []]);
+      account.subscriptions.length = 0;
+      await says(printed(said, 'subscription create').replace('ZONE_ID', '0'.repeat(32)), 0);
+
+      if (name === 'staging') {
+        assert.match(said, /^recipients staging mails nobody yet\. .*ALLOWED_RECIPIENTS under \[env\.staging\.vars\]/m);
+        await says(printed(said, 'sealpost check'), 1, /mails nobody yet/, /stopped at "sent".*does not name its recipient.*REDIRECT_TO/);
+        project.set({ ALLOWED_RECIPIENTS: 'ada@example.org, @acme.example' }, STAGING);
+        account.hasR2 = true;
+        const later = await says('npx sealpost deploy staging', 0, /staging mails only ada@example\.org, @acme\.example; everybody else is left out/);
+        assert.doesNotMatch(later, /Left to do|^queue .*was made/m);
+        assert.deepEqual([account.buckets, bucketOf(account.workers[worker])], [['sealpost-staging-files'], 'sealpost-staging-files']);
+      }
+
+      await sendFile(edge.url, project.kept(file));
+      const sentFile = () =>
+        join(
+          edge.sentFolder,
+          readdirSync(edge.sentFolder, { recursive: true }).find((each) => each.endsWith('.pdf')),
+        );
+      // Miniflare writes the file after it has answered.
+      await until(() => readFileSync(sentFile()).equals(FILE), { what: 'the file has its own bytes' });
+
+      let told;
+      const checked = await project.sh(printed(said, 'sealpost check'), (soFar) => {
+        const [, messageId] = /took it as (.*)\n/.exec(soFar) ?? [];
+        if (messageId) told ??= edge.tellDelivered(messageId, 'mail@acme.example');
+      });
+      await told;
+      assert.match(checked.said, FOLLOWED);
+      assert.equal(checked.code, 0);
+    }
+    assert.equal(Object.keys(account.queues).length, 6);
+    assert.deepEqual(new Set(batchSizes(account)), new Set([10]), 'a later deployment still fits');
+  });
+
+  test('names each mistake, and uploads nothing', async (context) => {
+    const project = await newProject(context, { init: '' });
+    const { account, says } = project;
+    const refuses = (line, ...patterns) => says(line, 1, ...patterns);
+    await refuses('npx sealpost deploy', /DATABASE_URL: /, /PUBLIC_URL: /, /MAIL_FROM: /);
+    await refuses('npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
+    await refuses('npx sealpost check', /npx sealpost deploy` first/);
+
+    const database = await project.ending(
+      startGuardedDatabase({ listen: '127.0.0.1:0', file: join(project.home, 'guarded.db'), latencyMs: 0, token: 'right' }).then((server) => ({
+        ...server,
+        stop: server.close,
+      })),
+    );
+    // Two environments may share a bucket, as long as their keys differ.
+    project.edit('sealpost-staging-files', 'sealpost-files');
+    const right = {
+      ENVIRONMENT: 'production',
+      DATABASE_URL: database.url,
+      PUBLIC_URL: (await project.edge('sealpost')).url,
+      MAIL_FROM,
+      QUEUE_NAME: 'sealpost-outbox',
+    };
+    for (const [wrong, pattern] of [
+      [{ MAIL_FROM: 'Acme Ltd' }, /MAIL_FROM must be one mailbox/],
+      [{ ENVIRONMENT: 'staging' }, /staging has the same bucket and the same ENVIRONMENT/],
+      [{ QUEUE_NAME: 'outbox' }, /QUEUE_NAME names a queue that no \[\[queues\.consumers\]\] reads/],
+      [{ PUBLIC_URL: 'https://mail.acme.workers.dev' }, /PUBLIC_URL is the address of another Worker/],
+    ]) {
+      project.set({ ...right, ...wrong });
+      await refuses('CLOUDFLARE_API_TOKEN= npx sealpost deploy', pattern);
+    }
+    project.set(right);
+
+    await refuses('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
+    await refuses('CLOUDFLARE_API_TOKEN=expired npx sealpost deploy', /Cloudflare refuses your token/);
+    account.accounts = 2;
+    await refuses('npx sealpost deploy', /several Cloudflare accounts.*account_id/);
+    account.accounts = 1;
+    await refuses('npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
+    project.edit('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
+    await refuses(`${BROUGHT} npx sealpost deploy`, /PRODUCER_RULES names an app that has no token/);
+    project.set({ PRODUCER_RULES: 'app: mails=own' });
+    project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "app.invalid/hook"');
+    await refuses('npx sealpost deploy', /APP_WEBHOOK_URL must be/);
+    project.set({ APP_WEBHOOK_URL: 'http://127.0.0.1:9/hook' });
+    await refuses(`${BROUGHT} APP_WEBHOOK_SECRETS=secret npx sealpost deploy`, /APP_WEBHOOK_SECRETS must have/);
+    await refuses(`${BROUGHT} RESEND_API_KEY=producer_a npx sealpost deploy`, /RESEND_API_KEY is an app's token/);
+    await refuses(`${BROUGHT} WEBHOOK_SECRETS=secret npx sealpost deploy`, /WEBHOOK_SECRETS must be/);
+    await refuses(`${BROUGHT} npx sealpost deploy`, /the database refuses the token/, /DATABASE_TOKEN=… npx sealpost deploy/);
+    project.set({ DATABASE_URL: (await project.ending(startNewEngine())).url });
+    await refuses(`${BROUGHT} npx sealpost deploy`, /Turso's new engine/);
+    assert.deepEqual(account.writes, []);
+  });
+
+  test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {
+    const project = await newProject(context, { released: 'released-1770e08', failsUploads: true });
+    const { account, says } = project;
+    const resend = await project.ending(startProvider({ home: project.home }));
+    const [edge, nothing] = [await project.edge('sealpost', resend.url), await project.edge('nobody')];
+    addReports(project);
+    project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: nothing.url, MAIL_FROM });
+    const calls = [];
+    const app = await serve('127.0.0.1:0', async (call, answer) => {
+      calls.push({ body: await bodyOf(call), headers: call.headers });
+      answer.end();
+    });
+    context.after(() => app.close());
+    project.edit('\n[vars]', `\n[vars]\nAPP_WEBHOOK_URL = "${app.url}/hook"`);
+    await says(`${BROUGHT} npx sealpost deploy`, 1, /The upload failed/, /goes on from here/);
+    const { keySecrets, recipientSecret, APP_WEBHOOK_SECRETS: appSecret } = project.kept();
+
+    account.failsUploads = false;
+    assert.doesNotMatch(await says('npx sealpost deploy --wait 0', 1, /was uploaded, but .*answers 404.*PUBLIC_URL/), /was made/);
+    await says('npx sealpost check', 1, /stopped at "worker".*answers 404/);
+    assert.equal(account.workers.sealpost.secrets.KEY_SECRETS, keySecrets);
+    const large = randomBytes(3 * 2 ** 20);
+    await sendFile(edge.url, project.kept(), large);
+    assert.ok(Buffer.from(edge.toResend[0].attachments[0].content, 'base64').equals(large));
+
+    const call = await until(() => calls[0], { what: 'the app hears of the mail' });
+    new Webhook(appSecret).verify(call.body, call.headers);
+
+    // A further endpoint gets a secret of its own, and the first keeps its secret.
+    project.set({ PUBLIC_URL: edge.url, APP_WEBHOOK_URL: `${app.url}/hook, app:${app.url}/own` });
+    const said = await says('npx sealpost deploy', 0, /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/);
+    const [common, own] = account.workers.sealpost.uploaded.APP_WEBHOOK_SECRETS.split(',app:');
+    assert.deepEqual([common, own === common, said.includes(own), project.kept().APP_WEBHOOK_SECRETS], [appSecret, false, false, `${common},app:${own}`]);
+
+    const withFiles = account.workers.sealpost;
+    for (const [right, wrong, pattern] of [
+      ['"FILES"', '"OTHER"', /have files in R2, and wrangler\.toml has no \[\[r2_buckets\]\]/],
+      ['"sealpost-files"', '"other-files"', /have files in sealpost-files\/production\/, and the Worker would look for them in other-files/],
+    ]) {
+      project.edit(right, wrong);
+      await says('npx sealpost deploy', 1, pattern);
+      project.edit(wrong, right);
+    }
+    account.hasR2 = false;
+    await says('npx sealpost deploy', 1, /have files in the bucket sealpost-files, but your Cloudflare account has no R2/);
+    assert.equal(account.workers.sealpost, withFiles, 'nothing was uploaded');
+
+    // Somebody else deployed it: this machine knows no secrets, and its token may not use R2.
+    Object.assign(account, { hasR2: true, mayUseR2: false });
+    const keptPath = join(project.home, '.sealpost', 'deployed.json');
+    rmSync(keptPath);
+    await says('DATABASE_TOKEN=database-token npx sealpost deploy', 0, /operators are with whoever deployed it first/, /verifies them is with whoever/);
+    assert.deepEqual(account.workers.sealpost.uploaded, { DATABASE_TOKEN: 'database-token' });
+    assert.equal(bucketOf(account.workers.sealpost), 'sealpost-files');
+
+    // The Worker was deleted, and its mails are still in the database.
+    account.workers = {};
+    await says(`${BROUGHT} npx sealpost deploy`, 1, /has mails already.*keySecrets, recipientSecret/);
+    assert.deepEqual(account.workers, {});
+    writeFileSync(keptPath, JSON.stringify({ keySecrets, recipientSecret }));
+    await says(`${BROUGHT} npx sealpost deploy`, 0);
+    const { KEY_SECRETS, RECIPIENT_SECRET } = account.workers.sealpost.secrets;
+    assert.deepEqual([KEY_SECRETS, RECIPIENT_SECRET], [keySecrets, recipientSecret]);
+  });
+});

@@ -1,0 +1,35 @@
+// What the tests of deployments share.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { request } from '../e2e/control.mjs';
+import { until } from '../e2e/harness.mjs';
+
+export const BROUGHT = 'DATABASE_TOKEN=database-token RESEND_API_KEY=re_key';
+export const MAIL_FROM = 'Acme <mail@acme.example>';
+export const STAGING = 'env.staging.vars';
+export const FILE = Buffer.concat([Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)), randomBytes(50_000)]);
+export const FOLLOWED = /^worker .*\ndatabase .*\n(recipients .*\n)?recorded .*\nqueued .*\nconsumed .*\nsent .*\ndelivered .*\nrelay .*\n$/;
+
+export const addReports = ({ home }) =>
+  appendFileSync(join(home, 'families.toml'), '\n[family.report]\nprefix = "rpt"\nkey = ["id"]\nretry_limit = 3\npriority = 5\nattachments = true\n');
+export const batchSizes = ({ queues }) => Object.values(queues).map(({ consumers }) => consumers[0].settings.batch_size);
+export const retentions = ({ queues }) => Object.values(queues).map(({ settings }) => settings.message_retention_period);
+
+/** Sends a mail with a binary file as an app does, and waits until it is sent. */
+export async function sendFile(url, { producerToken }, file = FILE) {
+  const headers = { authorization: `Bearer ${producerToken}` };
+  const intent = {
+    family: 'report',
+    key: { id: 1 },
+    to: 'ada@example.org',
+    content: { subject: 'Report', text: 'Attached.' },
+    attachments: [{ filename: 'report.pdf', content: file.toString('base64') }],
+  };
+  const { status, body } = await request(`${url}/v1/intents`, { method: 'POST', headers, body: { intents: [intent] } });
+  assert.equal(status, 202, JSON.stringify(body));
+  const story = async () => (await request(`${url}/v1/intents/${body.intents[0].id}`, { headers })).body;
+  await until(async () => (await story()).status === 'sent', { what: 'the mail is sent' });
+  return story();
+}
