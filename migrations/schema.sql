@@ -891,3 +891,14 @@ CREATE TABLE outbox_rates_position (
   -- outbox_rates has counted the rows of `events` up to this seq. Each tick adds the new ones, so a mail writes no row for it.
   counted INTEGER NOT NULL
 ) STRICT;
+
+CREATE TABLE outbox_refusals (
+  app TEXT NOT NULL,
+  -- The code of the first wrong field, or else of the refusal. Never a text from outside.
+  code TEXT NOT NULL,
+  -- Mails, or requests that were not passed on.
+  count INTEGER NOT NULL,
+  first_at INTEGER NOT NULL,
+  last_at INTEGER NOT NULL,
+  PRIMARY KEY (app, code)
+) STRICT, WITHOUT ROWID;

@@ -1,16 +1,20 @@
 // What became of a mail, as the webhook and the feed tell it: docs/events.md.
 import type { FamilyName } from './intent.js';
 
-/** What the `data` of every event has. `from`, `to`, `subject` and `tags` are empty once the mail's personal data is gone. */
+/** What the `data` of every event has. Its addresses, texts, tags and headers are empty once the mail's personal data is gone. */
 export interface EventData {
   /** The id that Sealpost answered when it recorded the mail. */
   email_id: string;
+  /** The `Message-ID` that the provider was given, or an empty text. Sealpost sends it from 0.4.0 on. */
+  message_id?: string;
   /** When the mail was recorded. */
   created_at: string;
   from: string;
   to: string[];
   subject: string;
   tags: Record<string, string>;
+  /** The mail's own headers. Sealpost sends them from 0.4.0 on. */
+  headers?: { name: string; value: string }[];
   /** `cause` is that of the mail's new state, or the word of the provider's event. */
   sealpost: { family: FamilyName; cause: string };
 }
@@ -24,7 +28,7 @@ export interface EventDetails {
   'email.complained': unknown;
   'email.failed': { failed: { reason: string } };
   'email.suppressed': { suppressed: { type: string; message: string } };
-  'email.opened': unknown;
+  'email.opened': { open?: { timestamp: string; ipAddress: string; userAgent: string } };
   'email.clicked': { click: { link: string; timestamp: string; ipAddress: string; userAgent: string } };
   'sealpost.unknown': unknown;
   'sealpost.dead_letter': unknown;
@@ -39,6 +43,14 @@ export type EventType = keyof EventDetails;
 export type MailEvent<Type extends EventType = EventType> = {
   [Each in Type]: { id: string; type: Each; created_at: string; data: EventData & EventDetails[Each] };
 }[Type];
+
+/** An event of Resend about other mail or a contact, which `APP_WEBHOOK_FORWARD` passes on unchanged. */
+export interface ForwardedEvent {
+  id: string;
+  type: string;
+  created_at: string;
+  data: { sealpost?: undefined; [member: string]: unknown };
+}
 
 /** One answer of the feed. */
 export interface FeedPage {

@@ -3,7 +3,7 @@ export { createClient } from './client.js';
 export type { Client, Part, Settings } from './client.js';
 export { SealpostError } from './error.js';
 export type { FieldError, Problem } from './error.js';
-export type { EventData, EventDetails, EventType, Feed, MailEvent } from './events.js';
+export type { EventData, EventDetails, EventType, Feed, ForwardedEvent, MailEvent } from './events.js';
 export type { Fetcher, Limits, Options } from './exchange.js';
 export { newFormId } from './forms.js';
 export type { ApplicationForm, Decision, DecisionOrder, DemoRequestForm, Fields, InvitationOrder, PledgeForm, RenewalNotice } from './forms.js';

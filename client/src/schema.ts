@@ -223,6 +223,7 @@ export type AnswerCode =
   | 'decided_otherwise'
   | 'door_closed'
   | 'entry_closed'
+  | 'event_not_forwarded'
   | 'family_unknown'
   | 'files_unavailable'
   | 'form_expected'
@@ -269,6 +270,12 @@ export type AnswerCode =
   | 'recipient_required'
   | 'recipient_suppressed'
   | 'redirect_not_allowed'
+  | 'resend_closed'
+  | 'resend_key_missing'
+  | 'resend_pace_full'
+  | 'resend_rule_missing'
+  | 'resend_unreachable'
+  | 'resend_would_send'
   | 'schema_mismatch'
   | 'secret_for_other_recipient'
   | 'selection_invalid'
@@ -406,4 +413,4 @@ export type FieldCode =
   | 'window_empty';
 
 /** Failures of the service after which it is known that nothing was written. */
-export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'files_unavailable', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];
+export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'event_not_forwarded', 'files_unavailable', 'resend_unreachable', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];

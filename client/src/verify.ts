@@ -1,6 +1,6 @@
 // The signature of a webhook's request, as Svix makes it: HMAC-SHA256 of "id.timestamp.body".
 import { toBase64 } from './bytes.js';
-import type { MailEvent } from './events.js';
+import type { ForwardedEvent, MailEvent } from './events.js';
 
 /** How far a request's timestamp may be from this clock, either way. */
 const TOLERANCE_MS = 5 * 60_000;
@@ -9,7 +9,8 @@ const REASONS = {
   headers_missing: 'The request lacks svix-id, svix-timestamp or svix-signature: it is not from Sealpost, or a proxy removed them.',
   signature_invalid: "No signature fits. Use this endpoint's secret from APP_WEBHOOK_SECRETS, and pass the request with its body unchanged.",
   timestamp_invalid: "The request was signed more than 5 minutes from now: it is a replay, or this machine's clock is wrong.",
-  body_invalid: 'The request is signed, but its body is no event. Use this secret for Sealpost alone.',
+  body_invalid:
+    'The request is signed, but its body is no event. Use this secret for Sealpost alone, and pass { forwarded: true } if APP_WEBHOOK_FORWARD is on.',
 };
 
 /** Why a request is no event from Sealpost. Answer it with 400. */
@@ -27,7 +28,10 @@ export class EventError extends Error {
  * Reads a webhook's request and returns its event, or throws an `EventError`. While a secret is rotated, give both: as a list, or
  * separated by a comma. A secret that is missing or malformed is the app's mistake, and a `TypeError`.
  */
-export async function verifyEvent(request: Request, secret: string | readonly string[]): Promise<MailEvent> {
+export function verifyEvent(request: Request, secret: string | readonly string[]): Promise<MailEvent>;
+/** The same for an endpoint that also gets Resend's own events. Those have no `data.sealpost`. */
+export function verifyEvent(request: Request, secret: string | readonly string[], options: { forwarded: true }): Promise<MailEvent | ForwardedEvent>;
+export async function verifyEvent(request: Request, secret: string | readonly string[], options?: { forwarded: true }): Promise<MailEvent | ForwardedEvent> {
   const keys = await Promise.all(String(secret).split(',').map(keyOf));
   const [id, timestamp, signatures] = ['id', 'timestamp', 'signature'].map((name) => request.headers.get(`svix-${name}`));
   if (!id || !timestamp || !signatures) throw new EventError('headers_missing');
@@ -38,8 +42,9 @@ export async function verifyEvent(request: Request, secret: string | readonly st
   if (!signatures.split(' ').some((given) => expected.some((each) => isSame(given, each)))) throw new EventError('signature_invalid');
   if (!(Math.abs(Date.now() - Number(timestamp) * 1_000) <= TOLERANCE_MS)) throw new EventError('timestamp_invalid');
   const event = (await new Response(body).json().catch(() => null)) as Partial<MailEvent> | null;
-  if (typeof event?.type !== 'string' || typeof event.data?.email_id !== 'string') throw new EventError('body_invalid');
-  return event as MailEvent;
+  if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string')) throw new EventError('body_invalid');
+  // The body of a mail with a UUID has no id, as Resend's have none.
+  return { id, ...event } as MailEvent;
 }
 
 async function keyOf(secret: string) {

@@ -29,6 +29,9 @@ const SECRET_BYTES = 32;
 /** The secrets of the apps' endpoints, as one list. */
 const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
+/** The key with which requests are passed on to Resend. */
+const ACCOUNT_KEY = 'RESEND_ACCOUNT_KEY';
+
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
@@ -66,7 +69,7 @@ export class Secrets {
     this.kept = readKept(environment);
     this.#environment = environment;
     this.#deployed = deployed;
-    this.#brought = ['DATABASE_TOKEN', ...(usesResend ? ['RESEND_API_KEY'] : []), 'WEBHOOK_SECRETS'];
+    this.#brought = ['DATABASE_TOKEN', ...(usesResend ? ['RESEND_API_KEY'] : []), ACCOUNT_KEY, 'WEBHOOK_SECRETS'];
   }
 
   /** Whether the Worker has this secret after the upload. */
@@ -90,6 +93,9 @@ export class Secrets {
     this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
     if (this.#brought.includes('RESEND_API_KEY') && !this.has('RESEND_API_KEY')) {
       this.kept.RESEND_API_KEY = await this.#ask('RESEND_API_KEY', 'a key that may send, from https://resend.com/api-keys');
+    }
+    if (/\bresend=/.test(this.#environment.variable('PRODUCER_RULES') ?? '') && !this.has(ACCOUNT_KEY)) {
+      this.kept[ACCOUNT_KEY] = await this.#ask(ACCOUNT_KEY, 'the rule resend= needs a key with full access, from https://resend.com/api-keys');
     }
   }
 

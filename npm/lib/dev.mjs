@@ -52,7 +52,8 @@ export async function runStack({ build, example }) {
     const config = readConfig('');
     const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
     const endpoints = localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl);
-    const variables = { ...projectVariables(settings, secrets, config.vars), ...webhookVariables(endpoints, secrets.appWebhookSecret), ENQUEUED_PATIENCE_MS };
+    const webhook = webhookVariables(endpoints, secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS);
+    const variables = { ...projectVariables(settings, secrets, config.vars), ...webhook, ENQUEUED_PATIENCE_MS };
     const home = stackHome;
     await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
     sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);

@@ -49,9 +49,11 @@ export function localEndpoints(config, appPort, given) {
  * The Worker's settings for endpoints that share one secret. An empty value counts as not set.
  * @param {Endpoint[]} endpoints
  * @param {string} secret
+ * @param {unknown} [types] The project's `APP_WEBHOOK_EVENTS`, which may name further endpoints.
  */
-export function webhookVariables(endpoints, secret) {
+export function webhookVariables(endpoints, secret, types) {
   return {
+    APP_WEBHOOK_EVENTS: listOf(entriesOf(types).filter(([name]) => endpoints.some((endpoint) => endpoint.name === name))),
     APP_WEBHOOK_URL: listOf(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
     APP_WEBHOOK_SECRETS: listOf(endpoints.map(({ name }) => [name, secret])),
   };

@@ -92,7 +92,7 @@ export async function createTestClient(settings: TestSettings = {}): Promise<Tes
   }
 
   const client = createClient({ token, fetcher: { fetch } });
-  const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, event, secret, Date.now());
+  const sign = (event: MailEvent): Request => signed(WEBHOOK_URL, event.id, asPosted(event), secret, Date.now());
 
   async function report({ id }: { id: string }, type: ReportType, details?: unknown): Promise<Request> {
     const mail = host.accepted.find((each) => idOf(each) === id);
@@ -137,11 +137,19 @@ function testMail(mail: Accepted, family: FamilyName): TestMail {
   return { id: idOf(mail), family, from, to: [to].flat(), cc, bcc, replyTo: [replyTo].flat(), subject, html, text, headers, attachments, links };
 }
 
+/** The webhook's body for an event. That of a mail with a UUID has no `id`. */
+function asPosted({ id, ...rest }: MailEvent): object {
+  return /^[\da-f-]{36}$/.test(rest.data.email_id) ? rest : { id, ...rest };
+}
+
 /** A request as Svix signs it. */
 function signed(url: string, id: string, event: object, secret: string, nowMs: number): Request {
   const [timestamp, body] = [String(Math.floor(nowMs / 1_000)), JSON.stringify(event)];
   const key = Buffer.from(secret.replace(/^whsec_/, ''), 'base64');
   const signature = createHmac('sha256', key).update(`${id}.${timestamp}.${body}`).digest('base64');
-  const headers = { 'content-type': 'application/json', 'svix-id': id, 'svix-timestamp': timestamp, 'svix-signature': `v1,${signature}` };
+  const headers = new Headers({ 'content-type': 'application/json' });
+  for (const [name, value] of Object.entries({ id, timestamp, signature: `v1,${signature}` })) {
+    for (const scheme of ['svix', 'webhook']) headers.set(`${scheme}-${name}`, value);
+  }
   return new Request(url, { method: 'POST', headers, body });
 }

@@ -1,11 +1,11 @@
 // Builds the Worker for release, strips it, measures it, and does nothing where nothing changed. What a family or a template says is
 // no part of it: that is compiled apart, in milliseconds.
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { delimiter, join, relative } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { mustRun, looksOffline } from '../../npm/lib/run.mjs';
 import { Failure, kilobytes, sayPart, seconds } from '../../npm/lib/say.mjs';
+import { hashOf } from './inputs.mjs';
 import { ensureRust } from './rust.mjs';
 import { WORKER_BUILD_VERSION, ensureWorkerTools } from './tools.mjs';
 import { WASM_TARGET, ensureWasmTarget } from './wasm-target.mjs';
@@ -38,7 +38,7 @@ const STAMP = join(buildDir, '.inputs');
  * With `small` false the Worker may be as large as the compiler leaves it: for a stack on this machine, which is up sooner then.
  */
 export async function buildWorker({ small = true } = {}) {
-  const inputs = hashInputs();
+  const inputs = hashOf(INPUTS.map((input) => join(root, input)));
   const compiled = [join(buildDir, 'worker.js'), join(buildDir, 'index_bg.wasm'), join(programDir, 'index.js')].every((path) => existsSync(path));
   const [known, shrunk] = existsSync(STAMP) ? readFileSync(STAMP, 'utf8').split(' ') : [];
   const current = compiled && known === inputs;
@@ -64,7 +64,7 @@ async function compile() {
   await ensureRust();
   const compiler = await ensureWasmTarget();
   const { workerBuild, wasmBindgen } = await ensureWorkerTools();
-  const about = existsSync(wasmTargetDir) ? '1 min' : '3 min';
+  const about = existsSync(wasmTargetDir) ? '3 min' : '5 min';
   sayPart('build', `compiling the Worker in release mode (about ${about})`);
   const env = { ...compiler, CARGO_TARGET_DIR: wasmTargetDir };
   const explain = (said) =>
@@ -112,7 +112,7 @@ async function shrink() {
   const flags = ['-Oz', inline, '--reorder-functions-by-name', '--strip-debug', '--strip-producers', ...features.map((feature) => `--enable-${feature}`)];
   await mustRun('wasm-opt', process.execPath, [nodeModule('binaryen', 'bin', 'wasm-opt'), ...flags, wasm, '-o', wasm], {
     label: 'wasm-opt',
-    about: '30 s',
+    about: '1 min',
     env: { PATH: `${nodeModule('.bin')}${delimiter}${process.env.PATH}` },
   });
 }
@@ -137,20 +137,4 @@ export function checkWorkerSize() {
   if (gzipped >= SIZE_GZIPPED_BYTES_MAX) {
     throw new Failure(`The Worker is ${kilobytes(gzipped)} gzipped and must stay under ${kilobytes(SIZE_GZIPPED_BYTES_MAX)}: find out what was added (docs of the library, features, tables) and take it out.`);
   }
-}
-
-function hashInputs() {
-  const hash = createHash('sha256');
-  for (const input of INPUTS) addToHash(hash, join(root, input));
-  return hash.digest('hex');
-}
-
-function addToHash(hash, path) {
-  const name = relative(root, path);
-  if (statSync(path).isDirectory()) {
-    for (const entry of readdirSync(path).sort()) addToHash(hash, join(path, entry));
-    return;
-  }
-  const bytes = readFileSync(path);
-  hash.update(`${name}\0${bytes.length}\0`).update(bytes);
 }

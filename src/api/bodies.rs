@@ -8,7 +8,7 @@ use crate::http::auth;
 use crate::http::message::Request;
 use crate::mail::intent::BODY_BYTES_MAX;
 use crate::mail::message::attachment::{
-    Extractor, FileForms, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, Upload,
+    Bytes, Extractor, FileForms, REQUEST_DATABASE_BYTES_MAX, SMALL_FILE_BYTES_MAX, Upload,
 };
 use crate::ports::file_store::FileStore;
 
@@ -34,10 +34,8 @@ pub struct Body {
 impl Body {
     /// How many of its bytes may go into the database: its text, and the files that no store takes.
     pub(super) fn database_bytes(&self, store: Option<&impl FileStore>) -> usize {
-        let sizes = self.uploads.iter().map(|upload| match upload {
-            Upload::Read(bytes) if store.is_none() || bytes.len() <= SMALL_FILE_BYTES_MAX => bytes.len(),
-            Upload::Read(_) | Upload::Invalid | Upload::TooLarge => 0,
-        });
+        let sizes = self.uploads.iter().filter_map(Upload::bytes).map(Bytes::len);
+        let sizes = sizes.filter(|size| store.is_none() || *size <= SMALL_FILE_BYTES_MAX);
         let files = sizes.sum::<usize>().min(REQUEST_DATABASE_BYTES_MAX);
         self.text.as_ref().map_or(0, Vec::len).saturating_add(files)
     }
@@ -55,7 +53,8 @@ pub struct BodyReader {
 impl BodyReader {
     /// A reader for the body of this request, which has none yet.
     pub fn new(config: &Config, request: &Request<'_>) -> Self {
-        let found = endpoint(request.method, request.path).filter(|_| matches!(request.method, "POST" | "PATCH"));
+        let found = endpoint(request.method, request.path)
+            .filter(|_| matches!(request.method, "POST" | "PATCH" | "PUT" | "DELETE"));
         let endpoint = found.map(|(endpoint, _)| endpoint);
         let text_bytes_max = endpoint
             .as_ref()
@@ -122,7 +121,7 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         Endpoint::RecordIntents | Endpoint::RecordReplay | Endpoint::Wake | Endpoint::Flow(_) if is_producer => {
             BODY_BYTES_MAX
         }
-        Endpoint::Emails(_) if is_producer => emails::BODY_BYTES_MAX,
+        Endpoint::Emails(_) | Endpoint::PassOn(_) if is_producer => emails::BODY_BYTES_MAX,
         // These callers have no token: forms are checked by origin, events by signature, and the dashboard by its cookie.
         Endpoint::Flow(_) | Endpoint::Receipts(_) | Endpoint::Unsubscribe(_) | Endpoint::Dashboard(_) => {
             SMALL_BYTES_MAX
@@ -135,6 +134,7 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         | Endpoint::Mcp
         | Endpoint::Metrics
         | Endpoint::Operation(..)
+        | Endpoint::PassOn(_)
         | Endpoint::Preflight
         | Endpoint::RecordIntents
         | Endpoint::RecordReplay

@@ -4,6 +4,7 @@
 use super::emails::Emails;
 use crate::operate::catalogue::Method::{self, Get, Patch, Post};
 use crate::operate::catalogue::{Operation, value_in};
+use crate::provider::resend::areas::Target;
 use crate::provider::{self, Provider};
 use Access::{ByHandler, Form, Operator, Producer};
 
@@ -23,6 +24,8 @@ pub(super) enum Endpoint<'a> {
     Health,
     Mcp,
     Metrics,
+    /// A request for another part of Resend's API than sending.
+    PassOn(Target<'a>),
     Preflight,
     /// Signed events of this provider.
     Receipts(&'static dyn Provider),
@@ -204,6 +207,9 @@ impl Route {
 
 /// Finds the endpoint of a method and a path, and what the router has to check before it calls the handler.
 pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>, Access)> {
+    if let Some(target) = Target::of(path) {
+        return Some((Endpoint::PassOn(target), Producer));
+    }
     // Resend's SDKs append their path to a base URL that may end in a slash.
     let path = path
         .strip_prefix('/')

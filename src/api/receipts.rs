@@ -5,6 +5,7 @@ use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::failure::database_failed;
+use crate::pipeline::app_events::forward::forward;
 use crate::pipeline::receipts::receive;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::Provider;
@@ -36,15 +37,18 @@ pub(crate) async fn answer<W: World>(
             return Response::problem(refusal.code, refusal.detail);
         }
     };
-    match receive(world, config, provider, &event, body).await {
-        Ok(reception) => Response::json(
-            200,
-            Received {
-                result: reception.code(),
-            },
-        ),
-        Err(error) => database_failed(world, &error),
+    let outcome = match receive(world, config, provider, &event, body).await {
+        Ok(outcome) => outcome,
+        Err(error) => return database_failed(world, &error),
+    };
+    if outcome.is_without_mail() {
+        match forward(world, config, provider, event.event_id(), body).await {
+            Ok(true) => {}
+            Ok(false) => return Response::problem(RefusalCode::EventNotForwarded, "Send the event again later."),
+            Err(error) => return database_failed(world, &error),
+        }
     }
+    Response::json(200, Received { result: outcome.code() })
 }
 
 answers! {

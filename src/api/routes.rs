@@ -90,6 +90,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Health => health::answer(world, config, request).await,
         Endpoint::Mcp => mcp::answer(world, config, request, &operator()?).await,
         Endpoint::Metrics => metrics::show(world, config).await?,
+        Endpoint::PassOn(target) => emails::pass_on(world, of_app, request, target).await,
         Endpoint::Preflight => forms::preflight(config, request),
         Endpoint::Receipts(provider) => receipts::answer(world, config, provider, request).await,
         Endpoint::RecordIntents => intents(world, of_app, request).await,

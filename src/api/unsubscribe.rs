@@ -8,9 +8,11 @@ use super::unsubscribe_page::{Step, page};
 use crate::config::Config;
 use crate::db::extras::resubscribe::{Subscriber, resubscribe};
 use crate::db::extras::unsubscribe::unsubscribe;
+use crate::db::stored_mail::named_by;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::LogCode;
 use crate::mail::family;
+use crate::mail::id::is_uuid;
 use crate::mail::message::unsubscribe::verify;
 use crate::operate::failure::database_failed;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
@@ -18,7 +20,14 @@ use crate::ports::{Clock as _, Field, Level, Log as _, World};
 /// Answers a recipient or their mail program. Every answer is a page without personal data.
 pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>, token: &str) -> Response {
     let outbox_id = verify(&config.recipient_secret, token);
-    let family = outbox_id.and_then(family::of_outbox_id);
+    let family = match outbox_id {
+        // A UUID does not name its family. If the read fails, the page lacks only the family's title.
+        Some(id) if is_uuid(id) => {
+            let mail = named_by(world.database(), &[id.to_owned()]).await;
+            mail.ok().flatten().and_then(|mail| family::find(&mail.family))
+        }
+        id => id.and_then(family::of_outbox_id),
+    };
     let page = |step| page(step, family, &config.sender, request);
     let Some(outbox_id) = outbox_id else {
         return page(Step::Invalid);

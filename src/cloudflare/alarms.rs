@@ -2,9 +2,7 @@
 
 use core::time::Duration;
 
-use worker::Headers;
-
-use super::net::{post, time_limit};
+use super::net::{headers_with, post, time_limit};
 use crate::ports::AlarmSink;
 
 /// How long the other system may take to accept alarms: the tick has other things to do.
@@ -15,10 +13,9 @@ pub(super) struct EdgeAlarmSink;
 
 impl AlarmSink for EdgeAlarmSink {
     async fn post(&self, url: &str, body: &str) -> bool {
-        let headers = Headers::new();
-        if headers.set("content-type", "application/json").is_err() {
+        let Ok(headers) = headers_with(&[("content-type", "application/json".to_owned())]) else {
             return false;
-        }
+        };
         let signal = time_limit(POST_TIME_MAX);
         let response = post(url, headers, body, &signal).await;
         response.is_ok_and(|response| (200..300).contains(&response.status()))

@@ -89,7 +89,10 @@ fn respond(answer: &Response) -> worker::Result<HttpResponse> {
     for (name, value) in &answer.headers {
         headers.set(name, value)?;
     }
-    Ok(HttpResponse::from_bytes(answer.bytes())?
-        .with_status(answer.status)
-        .with_headers(headers))
+    // The platform refuses a body with these statuses, which an answer of Resend may have.
+    let response = match answer.status {
+        204 | 205 | 304 => HttpResponse::empty()?,
+        _ => HttpResponse::from_bytes(answer.bytes())?,
+    };
+    Ok(response.with_status(answer.status).with_headers(headers))
 }

@@ -13,6 +13,7 @@ use super::binding;
 use super::stream::{Chunks, with_stream};
 use crate::db::hrana::{Reply, Transport, TransportError};
 use crate::mail::proof::frozen::Assembled;
+use crate::ports::proxy::{Passed, Proxy, Returned};
 use crate::ports::{LookUp, MailAnswer, MailRequest, Mailer};
 use crate::provider::{self, Access, Call};
 
@@ -22,7 +23,9 @@ const PROVIDER_ANSWER_BYTES_MAX: usize = 64 * 1024;
 const LOOK_UP_ANSWER_BYTES_MAX: usize = 6 * 1024 * 1024;
 /// Bytes of a database answer that are read; a claim brings 4 MiB of letters, escaped at worst twice that and more.
 const DATABASE_ANSWER_BYTES_MAX: usize = 16 * 1024 * 1024;
-/// Named in every request; the provider refuses requests without one.
+/// Bytes of an answer that is passed on to an app: a list of some ten thousand contacts, or a received mail.
+const PASSED_ANSWER_BYTES_MAX: usize = 8 * 1024 * 1024;
+/// Named in every request to others: the provider and many firewalls refuse requests without one.
 const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
 
 /// The database server.
@@ -91,14 +94,9 @@ impl ProviderMailer {
             }
             None => return MailAnswer::Disconnected,
         };
-        let headers = Headers::new();
-        let mut set = headers.set("user-agent", USER_AGENT);
-        for (name, value) in further {
-            set = set.and(headers.set(name, &value));
-        }
-        if set.is_err() {
+        let Ok(headers) = headers_with(&further) else {
             return MailAnswer::Disconnected;
-        }
+        };
         let signal = time_limit(self.timeout);
         let call =
             async |body| mail_answer(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
@@ -111,6 +109,27 @@ impl ProviderMailer {
             _ => call(body.map(|body| JsValue::from(&*body.whole()))).await,
         }
     }
+}
+
+impl Proxy for ProviderMailer {
+    async fn pass(&self, request: Passed<'_>) -> Option<Returned> {
+        let (headers, signal) = (headers_with(request.headers).ok()?, time_limit(self.timeout));
+        let body = (!request.body.is_empty()).then(|| js_sys::Uint8Array::from(request.body).into());
+        let response = fetch(request.url, request.method, headers, body, &signal).await.ok()?;
+        Some(Returned {
+            status: response.status(),
+            headers: Headers(response.headers()).entries().collect(),
+            body: read(response, PASSED_ANSWER_BYTES_MAX).await?,
+        })
+    }
+}
+
+/// These headers, and `User-Agent`.
+pub(super) fn headers_with(further: &[(&str, String)]) -> worker::Result<Headers> {
+    let headers = Headers::new();
+    headers.set("user-agent", USER_AGENT)?;
+    further.iter().try_for_each(|(name, value)| headers.set(name, value))?;
+    Ok(headers)
 }
 
 /// What came back of one call to the provider.

@@ -9,7 +9,7 @@ use wasm_bindgen_futures::JsFuture;
 use worker::worker_sys::{Context, Fetcher};
 use worker::{AbortController, Delay, Env, Headers};
 
-use super::net::{options, post};
+use super::net::{headers_with, options, post};
 use super::world::EdgeWorld;
 use crate::config::Config;
 use crate::pipeline::app_events::webhook::{Handover, deliver_events};
@@ -39,11 +39,8 @@ impl WebhookSender for EdgeWebhookSender {
         let signal = controller.signal();
         let mut open = OpenRequest(Some(controller));
         let status = async {
-            let headers = Headers::new();
+            let headers = headers_with(event.headers)?;
             headers.set("content-type", "application/json")?;
-            for (name, value) in event.headers {
-                headers.set(name, value)?;
-            }
             let Some(binding) = event.binding else {
                 return Ok(released(post(event.url, headers, event.body, &signal).await?));
             };

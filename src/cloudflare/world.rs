@@ -15,6 +15,7 @@ use crate::config::Config;
 use crate::db::hrana::Hrana;
 use crate::ports::file_store::FileStore;
 use crate::ports::memory::Memory;
+use crate::ports::proxy::Proxy;
 use crate::ports::webhook::WebhookSender;
 use crate::ports::{AlarmSink, World};
 
@@ -108,6 +109,10 @@ impl World for EdgeWorld {
 
     fn webhook_sender(&self) -> &impl WebhookSender {
         &self.webhook_sender
+    }
+
+    fn proxy(&self) -> &impl Proxy {
+        &self.mailer
     }
 
     fn alarm_sink(&self) -> &impl AlarmSink {

@@ -1,11 +1,25 @@
-//! `APP_WEBHOOK_URL` and `APP_WEBHOOK_SECRETS`: where the apps get their events. An entry of either may begin with an app's name.
+//! `APP_WEBHOOK_URL` and the settings beside it: where the apps get which events. An entry of a list may begin with an app's name.
 
+use super::apps::App;
 use super::read::{self, Lookup, SettingError};
 use super::tokens::TokenList;
+use crate::mail::app_event::AppEventType;
 use crate::provider::webhook_secrets::{SigningKeys, WebhookSecrets};
 
 const URLS: &str = "APP_WEBHOOK_URL";
 const SECRETS: &str = "APP_WEBHOOK_SECRETS";
+const EVENTS: &str = "APP_WEBHOOK_EVENTS";
+const FORWARD: &str = "APP_WEBHOOK_FORWARD";
+/// Types of Resend's events that are only ever forwarded. Any type may follow a final dot, since Resend adds new ones.
+const FORWARDED_TYPES: [&str; 7] = [
+    "email.received",
+    "email.scheduled",
+    "contact.",
+    "domain.",
+    "inbox.",
+    "suppression.",
+    "topic.",
+];
 /// The service binding of the common endpoint. That of an app has the app's name after it.
 const BINDING: &str = "APP_WEBHOOK";
 /// The address for that binding where none is set. Only its path reaches anybody.
@@ -22,6 +36,22 @@ pub struct AppEndpoint {
     pub binding: Option<String>,
     /// Each of them signs. Without any, its events wait and raise the alarm, and mail still goes out.
     pub keys: Option<SigningKeys>,
+    /// The types of events that it wants, each whole or as `email.*`. If there are none, it wants all.
+    types: Vec<String>,
+    /// Whether it gets the provider's events that are about no mail of Sealpost.
+    pub gets_forwarded: bool,
+}
+
+impl AppEndpoint {
+    /// Whether it wants events of this type.
+    pub fn wants(&self, event_type: &str) -> bool {
+        self.types.is_empty() || self.types.iter().any(|wanted| covers(wanted, event_type))
+    }
+}
+
+fn covers(wanted: &str, event_type: &str) -> bool {
+    let group = wanted.strip_suffix('*').filter(|group| group.ends_with('.'));
+    group.map_or(wanted == event_type, |group| event_type.starts_with(group))
 }
 
 impl core::fmt::Debug for AppEndpoint {
@@ -30,7 +60,8 @@ impl core::fmt::Debug for AppEndpoint {
     }
 }
 
-pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<AppEndpoint>, SettingError> {
+pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> Result<Vec<AppEndpoint>, SettingError> {
+    let types = read::list(lookup, EVENTS).unwrap_or_default();
     let secrets = read::list(lookup, SECRETS);
     let urls = read::list(lookup, URLS).unwrap_or_default();
     let mut urls: Vec<(&str, &str)> = entries(&urls).collect();
@@ -60,14 +91,50 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList) -> Result<Vec<App
         endpoints.push(AppEndpoint {
             name: name.to_owned(),
             url: url.to_owned(),
-            // An app that is called url or secrets has none: those names are the settings.
+            // An app that is called url, secrets, events or forward has none: those names are the settings.
             binding: Some(binding).filter(|binding| {
-                ![URLS, SECRETS].contains(&binding.as_str()) && read::optional(lookup, binding).is_some()
+                ![URLS, SECRETS, EVENTS, FORWARD].contains(&binding.as_str())
+                    && read::optional(lookup, binding).is_some()
             }),
             keys: keys(secrets.as_deref().unwrap_or_default(), name)?,
+            types: types_of(&types, name)?,
+            gets_forwarded: false,
         });
     }
+    let forwards = read::switch(lookup, FORWARD)? == Some(true);
+    // Without any endpoint, as in an app's tests, the other settings have nothing to say.
+    if endpoints.is_empty() {
+        return Ok(endpoints);
+    }
+    if entries(&types).any(|(name, _)| endpoints.iter().all(|endpoint| endpoint.name != name)) {
+        let rule = "has an entry for no endpoint of APP_WEBHOOK_URL; that of an app's own endpoint is name:type type";
+        return Err(SettingError::invalid(EVENTS, rule));
+    }
+    if forwards {
+        // Such an event names no app. One that is kept apart hears only of its own mails.
+        let is_apart = |name: &str| apps.iter().any(|app| app.name == name && app.has_own_mails);
+        let is_alone = endpoints.len() == 1;
+        let takes = |one: &&mut AppEndpoint| one.name.is_empty() || (is_alone && !is_apart(&one.name));
+        let rule = "needs an address without an app's name in APP_WEBHOOK_URL";
+        let endpoint = endpoints.iter_mut().find(takes);
+        endpoint.ok_or(SettingError::invalid(FORWARD, rule))?.gets_forwarded = true;
+    }
     Ok(endpoints)
+}
+
+/// The types that the list has for an endpoint. A misspelt one is refused, since its events would silently stay away.
+fn types_of(list: &str, name: &str) -> Result<Vec<String>, SettingError> {
+    let own = entries(list).filter(|(app, _)| *app == name);
+    let types: Vec<&str> = own.flat_map(|(_, types)| types.split_whitespace()).collect();
+    let is_known = |wanted: &&str| {
+        let is_forwarded = |known: &&str| known == wanted || (known.ends_with('.') && wanted.starts_with(known));
+        AppEventType::ALL.iter().any(|known| covers(wanted, known.as_str())) || FORWARDED_TYPES.iter().any(is_forwarded)
+    };
+    if !types.iter().all(is_known) {
+        let rule = "must be types of docs/events.md, such as email.delivered or email.*, comma separated";
+        return Err(SettingError::invalid(EVENTS, rule));
+    }
+    Ok(types.into_iter().map(str::to_owned).collect())
 }
 
 fn keys(secrets: &str, name: &str) -> Result<Option<SigningKeys>, SettingError> {
@@ -92,4 +159,52 @@ fn entries(list: &str) -> impl Iterator<Item = (&str, &str)> {
         Some((name, value)) if !value.starts_with("//") => (name.trim(), value.trim()),
         _ => ("", entry),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::AppEndpoint;
+    use crate::config::tests::read;
+
+    #[test]
+    fn an_endpoint_wants_its_own_types_and_one_gets_the_forwarded_events() {
+        let tokens = format!("shop:{}", "a".repeat(64));
+        let endpoints = |urls: &str, rules: &str, types: &str| {
+            let config = read(&[
+                ("PRODUCER_TOKENS", &tokens),
+                ("PRODUCER_RULES", rules),
+                ("APP_WEBHOOK_URL", urls),
+                ("APP_WEBHOOK_EVENTS", types),
+                ("APP_WEBHOOK_FORWARD", "on"),
+            ]);
+            let shown = |one: &AppEndpoint| {
+                (
+                    one.gets_forwarded,
+                    ["email.sent", "sealpost.unknown"].map(|kind| one.wants(kind)),
+                )
+            };
+            config.map(|config| Vec::from_iter(config.app_endpoints.iter().map(shown)))
+        };
+        let (own, both) = ("shop:https://a.example", "shop:https://a.example, https://b.example");
+        assert_eq!(
+            endpoints(both, "", "shop: email.* contact.created"),
+            Ok(vec![(false, [true, false]), (true, [true, true])])
+        );
+        assert_eq!(
+            endpoints(both, "", "sealpost.unknown"),
+            Ok(vec![(false, [true, true]), (true, [false, true])])
+        );
+        assert_eq!(endpoints(own, "", ""), Ok(vec![(true, [true, true])]));
+        assert_eq!(endpoints("", "", "email.*"), Ok(vec![]));
+        for (urls, rules, types, setting) in [
+            (own, "shop: mails=own", "", "APP_WEBHOOK_FORWARD"),
+            (own, "", "email.sent", "APP_WEBHOOK_EVENTS"),
+            (both, "", "email.deliverd", "APP_WEBHOOK_EVENTS"),
+            (both, "", "email", "APP_WEBHOOK_EVENTS"),
+            (both, "shop: resend=contacts,api-keys", "", "PRODUCER_RULES"),
+        ] {
+            let error = endpoints(urls, rules, types).unwrap_err().to_string();
+            assert!(error.starts_with(setting), "{error}");
+        }
+    }
 }

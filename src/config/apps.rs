@@ -3,10 +3,11 @@
 use super::read::{self, Lookup, SettingError};
 use super::tokens::TokenList;
 use crate::config::policy::Policy;
+use crate::provider::resend::areas;
 
 const NAME: &str = "PRODUCER_RULES";
 
-/// An app and its rules. Without rules it may do everything that a producer may.
+/// An app and its rules. Without rules it may do everything that a producer may, but reaches nothing at Resend.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct App {
     /// The name of its token, or the beginning of the token's hash.
@@ -19,6 +20,8 @@ pub struct App {
     families: Option<Vec<String>>,
     /// `senders=`: the only domains that its mails may come from.
     sender_domains: Option<Vec<String>>,
+    /// `resend=`: the areas of Resend's API that are passed on for it.
+    pub resend_areas: Vec<&'static str>,
 }
 
 impl App {
@@ -51,8 +54,11 @@ impl App {
 /// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, policy: &Policy) -> Result<Vec<App>, SettingError> {
     let wrong = |rule| SettingError::invalid(NAME, rule);
-    let malformed =
-        || wrong("must be like shop: mails=own families=a,b senders=shop.example; with each app and each rule once");
+    let malformed = || {
+        wrong(
+            "must be like shop: mails=own families=a,b senders=shop.example resend=contacts; with each app and each rule once",
+        )
+    };
     let text = read::optional(lookup, NAME).unwrap_or_default();
     let mut apps: Vec<App> = Vec::new();
     for entry in text.split([';', '\n']).filter(|entry| !entry.trim().is_empty()) {
@@ -80,6 +86,10 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, policy: &Policy) 
                 Some(("senders", list)) if app.sender_domains.is_none() => {
                     let domains: Option<_> = list.split(',').map(read::domain).collect();
                     app.sender_domains = Some(domains.ok_or_else(|| wrong("has a sender that is no domain"))?);
+                }
+                Some(("resend", list)) if app.resend_areas.is_empty() => {
+                    let known: Option<_> = list.split(',').map(areas::named).collect();
+                    app.resend_areas = known.ok_or_else(|| wrong(areas::RULE))?;
                 }
                 _ => return Err(malformed()),
             }

@@ -8,6 +8,7 @@ mod owners;
 pub mod policy;
 mod providers;
 mod read;
+mod resend_api;
 pub mod timing;
 mod tokens;
 
@@ -16,6 +17,7 @@ pub use apps::App;
 pub use forms::Forms;
 pub use owners::{KeySpaces, Owners};
 pub use read::{Lookup, SettingError, TimingError};
+pub use resend_api::ResendApi;
 pub use timing::Timing;
 pub use tokens::TokenList;
 
@@ -62,6 +64,8 @@ pub struct Config {
     pub apps: Vec<App>,
     /// Where the apps get their events.
     pub app_endpoints: Vec<AppEndpoint>,
+    /// How Resend's API is served.
+    pub resend_api: ResendApi,
     /// The app for which this request is answered; see [`Config::for_app`].
     pub caller: Option<App>,
     /// The only people who may be mailed; `None` for everybody.
@@ -147,6 +151,7 @@ impl Config {
         let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;
         let producers = TokenList::parse("PRODUCER_TOKENS", read::list(lookup, "PRODUCER_TOKENS"))?;
+        let apps = apps::read(lookup, &producers, policy)?;
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
             sender,
@@ -161,8 +166,9 @@ impl Config {
                 .map_err(|_| SettingError::invalid("KEY_SECRETS", "must be 1 to 8 of id:base64, comma separated"))?,
             recipient_secret: Secret::parse(&format!("recipient:{}", read::required(lookup, "RECIPIENT_SECRET")?))
                 .map_err(|_| SettingError::invalid("RECIPIENT_SECRET", "must be base64 of at least 16 bytes"))?,
-            apps: apps::read(lookup, &producers, policy)?,
-            app_endpoints: app_endpoints::read(lookup, &producers)?,
+            app_endpoints: app_endpoints::read(lookup, &producers, &apps)?,
+            apps,
+            resend_api: resend_api::read(lookup)?,
             caller: None,
             allowed: allowed::read(lookup)?,
             producers,

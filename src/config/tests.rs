@@ -23,7 +23,7 @@ const REQUIRED: &[(&str, &str)] = &[
 ];
 
 /// Reads the required settings with some changed; an empty value takes one away.
-fn read(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
+pub(super) fn read(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
     Config::read(&|name: &str| {
         let mut settings = changes.iter().chain(REQUIRED);
         settings

@@ -134,6 +134,7 @@ fn cause(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
         Class::Queue => badge("Queue", Tone::Warn),
         Class::Ours => badge("To fix", Tone::Bad),
         Class::Unknown => badge("Unknown", Tone::Bad),
+        Class::Refused => badge("Refused", Tone::Bad),
         Class::App => badge("App", Tone::Bad),
         Class::Recovering => badge("Provider", Tone::Good),
         Class::OnPurpose => badge("On purpose", Tone::Plain),
@@ -152,10 +153,13 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
     let more = if mails >= CAUSE_ROWS_MAX { " or more" } else { "" };
     let why = cause.pause_reason.as_deref().unwrap_or(&cause.cause);
     html! {
-        @if mails == 0 { "No waiting mails" } @else { (link(&mails_of(cause), &(counted(mails, "mail") + more))) }
+        @if let Some(app) = &cause.app {
+            (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app " (app)
+        } @else if mails == 0 { "No waiting mails" } @else { (link(&mails_of(cause), &(counted(mails, "mail") + more))) }
         @if !family.is_empty() { " of the family " (family) }
-        " · " (phrase(why))
+        " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
         " · began " (when(cause.since, visit.now))
+        @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
         @if cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
     }
 }

@@ -23,6 +23,8 @@ pub struct Email {
     pub not_before: Option<i64>,
     /// `clicked` or `opened`, if the provider has reported that.
     pub engagement: Option<String>,
+    /// Its own id, or that of the copy that is in its place.
+    pub told_id: String,
     pub mail: StoredMail,
 }
 

@@ -104,6 +104,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0012_owners_and_refusals.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 13,
+        name: "0013_refusals",
+        script: include_str!("../../migrations/0013_refusals.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

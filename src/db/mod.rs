@@ -19,6 +19,7 @@ pub mod intake;
 mod lists;
 pub mod migrations;
 pub mod operate;
+pub mod passed;
 pub mod publish;
 pub mod receipts;
 pub mod relay;

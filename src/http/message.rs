@@ -114,7 +114,7 @@ pub struct Response {
     pub body: Value,
     /// Of a refusal: what `body` was made of. Code that needs to know more than the status reads this.
     pub(crate) problem: Option<Box<ProblemDocument>>,
-    /// The body, where it is a page.
+    /// The body, where it is a page or an answer of Resend.
     pub page: Option<Box<str>>,
     /// Rows to publish after the answer.
     pub to_publish: Vec<Reservation>,

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::codes::codes;
 use super::delivery::EventKind;
-use super::id::is_outbox_id;
+use super::id::{is_outbox_id, is_uuid};
 use super::status::Status;
 use super::time::Millis;
 use super::time::backoff::backoff;
@@ -36,7 +36,7 @@ codes! {
         Failed = "email.failed";
         /// Sealpost or the provider kept it from a suppressed recipient. `data.suppressed` says who did.
         Suppressed = "email.suppressed";
-        /// It was opened, if the provider tracks that.
+        /// It was opened, if the provider tracks that. `data.open` says when.
         Opened = "email.opened";
         /// A link in it was followed, if the provider tracks that. `data.click` has the link.
         Clicked = "email.clicked";
@@ -108,12 +108,26 @@ pub struct AppEvent {
     pub data: EventData,
 }
 
-/// The mail that an event is about. `from`, `to`, `subject` and `tags` are empty once its letter is gone.
+impl AppEvent {
+    /// The body of its post. That of a mail with a UUID has no `id`, as Resend's have none: its SDK for .NET refuses any other member.
+    pub fn body(&self) -> String {
+        let body = serde_json::to_string(self).unwrap_or_default();
+        // The id is the first member, and has no character that JSON escapes.
+        match body.strip_prefix(&format!(r#"{{"id":"{}","#, self.id)) {
+            Some(rest) if is_uuid(&self.data.email_id) => format!("{{{rest}"),
+            _ => body,
+        }
+    }
+}
+
+/// The mail that an event is about. Its addresses, texts, tags and headers are empty once its letter is gone.
 #[derive(Clone, Default, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 pub struct EventData {
     /// The id that Sealpost answered.
     pub email_id: String,
+    /// The `Message-ID` that the provider was given; empty if it was given none.
+    pub message_id: String,
     /// When the mail was recorded.
     pub created_at: String,
     /// The sender.
@@ -124,11 +138,23 @@ pub struct EventData {
     pub subject: String,
     /// The app's own tags, without the values of `secret`.
     pub tags: BTreeMap<String, String>,
+    /// The app's own headers, without the values of `secret`.
+    pub headers: Vec<EventHeader>,
     /// What only Sealpost knows.
     pub sealpost: OwnData,
     /// The member that this type of event adds, if any.
     #[serde(flatten)]
     pub detail: Option<Detail>,
+}
+
+/// A header of a mail.
+#[derive(Clone, Serialize)]
+#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
+pub struct EventHeader {
+    /// Its name.
+    pub name: String,
+    /// Its value.
+    pub value: String,
 }
 
 /// The members of an event that Resend does not have.
@@ -154,6 +180,15 @@ pub enum Detail {
         sub_type: String,
         /// The provider's text.
         message: String,
+    },
+    /// Of `email.opened`.
+    Open {
+        /// When it was opened.
+        timestamp: String,
+        /// From where.
+        ip_address: String,
+        /// With which program.
+        user_agent: String,
     },
     /// Of `email.clicked`.
     Click {

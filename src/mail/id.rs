@@ -23,9 +23,33 @@ pub const MESSAGE_ID_CHARS_MAX: usize = 128;
 /// Lower-case Crockford-like digits: legal in a provider tag, in a URL and in an e-mail header, and no two look alike.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
+/// Stands for the prefix of an id that is a UUID, as Resend's are. No family has it.
+pub const UUID: &str = "";
+
+/// The digits in each group of a UUID.
+const UUID_GROUPS: [usize; 5] = [8, 4, 4, 4, 12];
+
 /// A new mail's id: the family's prefix, the current second, then a random part.
 pub fn outbox_id(prefix: &str, now: Millis, random: &impl Random) -> String {
+    if prefix == UUID {
+        return uuid(now, random);
+    }
     named_in_order::<OUTBOX_BYTES>(prefix, now, random)
+}
+
+/// Whether an id is a UUID.
+pub fn is_uuid(id: &str) -> bool {
+    id.split('-').map(str::len).eq(UUID_GROUPS) && id.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
+}
+
+/// A UUID of version 7 (RFC 9562, section 5.7): the current millisecond, then 74 random bits.
+fn uuid(now: Millis, random: &impl Random) -> String {
+    let mut bytes = [0; 10];
+    random.fill(&mut bytes);
+    let [a, b, c, d, last @ ..] = bytes;
+    let [_, _, high @ .., t, u] = now.get().to_be_bytes();
+    let groups: [&[u8]; 5] = [&high, &[t, u], &[a & 0x0f | 0x70, b], &[c & 0x3f | 0x80, d], &last];
+    groups.map(hex::encode).join("-")
 }
 
 /// A new claim's token, which nobody else can guess.
@@ -153,6 +177,16 @@ mod tests {
         assert!(!is_outbox_id("inv"));
         assert!(!is_outbox_id("inv_012345é"));
         assert!(!is_outbox_id(&"x".repeat(65)));
+    }
+
+    #[test]
+    fn a_uuid_has_the_time_the_version_and_the_variant() {
+        // The time of the example in RFC 9562, appendix A.6.
+        let id = |byte| outbox_id(UUID, Millis::new(1_645_557_742_000), &Fixed(byte));
+        assert_eq!(id(0), "017f22e2-79b0-7000-8000-000000000000");
+        assert_eq!(id(0xff), "017f22e2-79b0-7fff-bfff-ffffffffffff");
+        assert!(is_uuid(&id(0x5a)) && is_outbox_id(&id(0x5a)));
+        assert!(!is_uuid(&outbox_id("em", Millis::new(0), &Fixed(0))));
     }
 
     #[test]

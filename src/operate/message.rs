@@ -68,12 +68,16 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
         .await?
         .ok_or_else(no_such_intent)?;
     let again = sendable(world, config, &mail, now).map(|(_, letter)| letter.secret.is_empty());
-    let mail = mail.into_stored(id);
+    let mail = mail.into_stored();
     let view = MailView::of(&mail, config);
     let view = view.as_ref();
     let wording = view.map(MailView::wording).unwrap_or_default();
     let content = TextSource::of(&mail, view, &wording);
-    let ShownHead { from, reply_to } = view.map(MailView::head).unwrap_or_default();
+    let ShownHead {
+        from,
+        reply_to,
+        headers: _,
+    } = view.map(MailView::head).unwrap_or_default();
     let [to, cc, bcc] = view.map(MailView::mailboxes).unwrap_or_default();
     let mut course = timeline(&course, config);
     for (one, (_, address)) in course

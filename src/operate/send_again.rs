@@ -17,6 +17,7 @@ use crate::http::message::Response;
 use crate::mail::codes::{Cause, RefusalCode};
 use crate::mail::family::Family;
 use crate::mail::id::request_id;
+use crate::mail::id::{UUID, is_uuid};
 use crate::mail::intent::{FamilyLookup as _, Intent, Window};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::headers::MESSAGE_ID;
@@ -217,7 +218,8 @@ fn intent(first: &Original, family: &Family, identity: Identity, mut letter: Let
     };
     Intent {
         family: family.name.to_owned(),
-        prefix: family.prefix.to_owned(),
+        // An app whose mail has a UUID may be unable to read any other id in its events.
+        prefix: if is_uuid(&first.id) { UUID } else { family.prefix }.to_owned(),
         identity,
         revision: 0,
         letter,

@@ -2,7 +2,7 @@
 
 use super::handler::{Context, Failure};
 use super::story::{intent_id, no_such_intent, time};
-use crate::config::Config;
+use crate::config::{AppEndpoint, Config};
 use crate::db::operate::inspect::{AttemptRow, Story};
 use crate::db::operate::message::{AppEventRow, Course, course};
 use crate::http::answers::{Time, answers};
@@ -90,12 +90,12 @@ fn about(position: usize, text: &str) -> String {
 }
 
 /// Whether the webhook posts this app's events: to its own endpoint, or to the common one unless it is kept apart.
-fn has_endpoint(config: &Config, app: Option<&str>, tokens: &[String]) -> bool {
+fn endpoint_of<'a>(config: &'a Config, app: Option<&str>, tokens: &[String]) -> Option<&'a AppEndpoint> {
     let is_renamed = config.producers.names().all(|name| Some(name) != app);
     let is_its = |name: &String| Some(name.as_str()) == app || (is_renamed && tokens.contains(name));
     let is_apart = config.apps_kept_apart().iter().any(is_its);
-    let mut names = config.app_endpoints.iter().map(|endpoint| endpoint.name.as_str());
-    names.any(|name| Some(name) == app || (name.is_empty() && !is_apart))
+    let named = |name: &str| config.app_endpoints.iter().find(|endpoint| endpoint.name == name);
+    app.and_then(named).or_else(|| named("").filter(|_| !is_apart))
 }
 
 fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
@@ -228,8 +228,9 @@ fn deliveries(story: &Story) -> Vec<Timed> {
 
 /// An event for the app, at the time when it was made: when the endpoint took it is not stored.
 fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Timed> {
-    let has_endpoint = has_endpoint(config, story.intent.app.as_deref(), &story.intent.app_tokens);
     let name = AppEventType::of(&event.word, event.is_news)?.as_str();
+    let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
+    let has_endpoint = endpoint.is_some_and(|endpoint| endpoint.wants(name));
     let text = match &event.last_error {
         Some(error) if event.is_given_up => {
             format!("The app's endpoint did not accept the event {name} ({error}), and it is not tried again.")

@@ -15,7 +15,7 @@ use crate::http::answers::{Paged, ProblemDocument, Time, answers};
 use crate::http::lists::{Page, note, query_invalid};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
-use crate::mail::id::{is_message_id, outbox_id};
+use crate::mail::id::{UUID, is_message_id, outbox_id};
 use crate::mail::status::Status;
 use crate::pipeline::look_up::{self, LookUpReport, LookUpRequest, LookUpResult};
 use crate::ports::subrequests::CONSUMER;
@@ -143,7 +143,7 @@ async fn resolve<W: World>(
         VerdictWord::NotSent => (unknown::record_not_sent(database, id, &attribution).await?, None),
         VerdictWord::SendAgain => {
             // The resend keeps the prefix of the first row, even if the family's has changed since.
-            let (prefix, _) = id.rsplit_once('_').ok_or_else(no_such_intent)?;
+            let prefix = id.rsplit_once('_').map_or(UUID, |(prefix, _)| prefix);
             let new_id = outbox_id(prefix, attribution.now, world.random());
             let relay_at = attribution.now.plus(config.timing.pending_grace);
             unknown::record_send_again(database, id, &new_id, relay_at, &attribution).await?

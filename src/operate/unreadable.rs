@@ -196,7 +196,12 @@ async fn replay_event<W: World>(
     match reception {
         EventOutcome::Unreadable(_) => return Err(still_not_understood().into()),
         EventOutcome::TooEarly => return Err(call_runs().into()),
-        EventOutcome::Recorded | EventOutcome::Known | EventOutcome::Unmatched | EventOutcome::Skipped => {}
+        EventOutcome::Recorded
+        | EventOutcome::Known
+        | EventOutcome::Unmatched
+        | EventOutcome::StillUnmatched
+        | EventOutcome::Skipped
+        | EventOutcome::NotAboutAMail => {}
     }
     let entry = unreadable::understood(world.database(), &whole.entry.hash, attribution)
         .await?

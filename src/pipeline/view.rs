@@ -9,12 +9,15 @@ use crate::config::Config;
 use crate::db::stored_mail::StoredMail;
 use crate::mail::message::address::{Address, without_needless_quotes};
 use crate::mail::message::head::Head;
+use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::{AllowList, Role};
 use crate::mail::message::secrets::{Secrets, stand_in};
 use crate::mail::message::unsubscribe;
 use crate::mail::order::Gather;
+use crate::provider;
 use crate::render::Context;
+use crate::render::message::message_id;
 use crate::render::template::{Rendered, fill};
 
 /// A mail whose letter can be read. It has no `Debug`, because it is personal data.
@@ -30,6 +33,8 @@ pub(crate) struct MailView<'a> {
 pub(crate) struct ShownHead {
     pub(crate) from: String,
     pub(crate) reply_to: Vec<String>,
+    /// The app's own, by name and value.
+    pub(crate) headers: Vec<(String, String)>,
 }
 
 /// A mail's subject and parts.
@@ -61,7 +66,7 @@ impl<'a> MailView<'a> {
                 head @ Head {
                     from: _,
                     reply_to: _,
-                    headers: _not_shown,
+                    headers,
                 },
             // Other methods show these.
             recipients: _,
@@ -81,7 +86,27 @@ impl<'a> MailView<'a> {
         ShownHead {
             from: shown(from),
             reply_to: reply_to.into_iter().map(shown).collect(),
+            headers: Vec::from_iter(
+                headers
+                    .iter()
+                    .map(|(name, value)| (self.secrets.hide(name), self.hide(value))),
+            ),
         }
+    }
+
+    /// The `Message-ID` that the provider gets for the row `id`: the app's own, or else ours under today's settings.
+    pub(crate) fn message_id(&self, id: &str) -> Option<String> {
+        let (head, sender) = (&self.letter.head, &self.config.sender);
+        if let Some((_, own)) = head
+            .headers
+            .iter()
+            .find(|(name, _)| name.eq_ignore_ascii_case(MESSAGE_ID))
+        {
+            return Some(self.hide(own));
+        }
+        let provider = provider::named(self.config.providers.of_family(&self.mail.family))?;
+        let (from, _) = sender.mailboxes(self.config.policy.family(&self.mail.family), head);
+        (sender.message_id && provider.takes_message_id()).then(|| message_id(id, &sender.environment, &from))
     }
 
     /// Everybody whom the app named, by position.

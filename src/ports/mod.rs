@@ -11,6 +11,7 @@ pub mod database;
 pub mod file_store;
 pub mod intl;
 pub mod memory;
+pub mod proxy;
 pub(crate) mod subrequests;
 pub mod webhook;
 
@@ -24,6 +25,7 @@ use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
 use memory::Memory;
+use proxy::{NoProxy, Proxy};
 use webhook::{NoSender, WebhookSender};
 
 /// The wall clock and the only way to wait.
@@ -309,6 +311,11 @@ pub trait World {
     /// The way to the app's endpoints for events.
     fn webhook_sender(&self) -> &impl WebhookSender {
         &NoSender
+    }
+
+    /// The way to Resend's account, for an app's requests about contacts, domains and the like.
+    fn proxy(&self) -> &impl Proxy {
+        &NoProxy
     }
 
     /// The store for large files, if there is one.

@@ -21,7 +21,7 @@ use self::answer::Answer;
 use self::look_up::{LookUpAnswer, Page, ProviderRecord};
 use self::outline::Outline;
 use self::summary::MailSummary;
-use self::webhook::{Verified, Webhook, WebhookRefusal};
+use self::webhook::{ForeignEvent, Verified, Webhook, WebhookRefusal};
 use crate::mail::delivery::{Details, EventKind, Reading};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
@@ -59,6 +59,11 @@ pub trait Provider: Debug + Sync {
     /// Whether it has batch calls.
     fn takes_batches(&self) -> bool {
         self.batching().is_some()
+    }
+
+    /// Whether it is given [`Message::message_id`].
+    fn takes_message_id(&self) -> bool {
+        true
     }
 
     /// The first field of a mail that it cannot carry, with its path from the intent on.
@@ -111,6 +116,11 @@ pub trait Provider: Debug + Sync {
     /// What an event of this type says beyond that, for the app.
     fn event_details(&self, _body: &[u8], _event_type: EventKind) -> Details {
         Details::new()
+    }
+
+    /// What an event is about, if it can be forwarded to an app and has no label of any Sealpost.
+    fn foreign_event(&self, _body: &[u8]) -> Option<ForeignEvent> {
+        None
     }
 
     /// The call that reads mails back; `None` where it cannot be asked.

@@ -1,6 +1,7 @@
 //! What an endpoint hands to a provider to have an event checked, and what it gets back.
 
 use crate::mail::codes::RefusalCode;
+use crate::mail::message::address::Address;
 
 /// An HTTP request that claims to be an event of a provider.
 #[derive(Clone, Copy, Debug)]
@@ -31,4 +32,12 @@ pub struct WebhookRefusal {
     pub code: RefusalCode,
     /// The text of the answer.
     pub detail: &'static str,
+}
+
+/// An event that no Sealpost has labelled. It has no `Debug`, because it is personal data.
+pub struct ForeignEvent {
+    /// Its type, in the provider's word.
+    pub event_type: String,
+    /// Where it is about a mail that was sent: the provider's id of it, a recipient and the subject.
+    pub mail: Option<(String, Address, String)>,
 }

@@ -217,7 +217,7 @@ fn headers<'a>(own: &'a BTreeMap<String, String>, link: Option<&str>) -> BTreeMa
 /// Builds the `Message-ID` at the sender's domain. It includes the environment, because staging's database may be a copy of
 /// production's, with the same ids. `from` is a checked mailbox, so its last `@` is followed by an ASCII domain and perhaps a
 /// closing bracket.
-fn message_id(outbox_id: &str, environment: &str, from: &str) -> String {
+pub(crate) fn message_id(outbox_id: &str, environment: &str, from: &str) -> String {
     let domain = from.rsplit_once('@').map_or(from, |(_, domain)| domain);
     format!("<{outbox_id}.{environment}@{}>", domain.trim_end_matches('>'))
 }

@@ -30,6 +30,14 @@ test('an event is taken if one of its signatures fits one of the secrets, within
   }
 });
 
+test('an event without an id gets that of its header, and one of Resend is taken on request', async (context) => {
+  context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
+  const { id: _, ...bare } = EVENT;
+  const [id, contact] = [signed().headers.get('svix-id'), { type: 'contact.created', data: { email: 'ada@example.org' } }];
+  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(bare) }), SECRET), { id, ...bare });
+  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }), { id, ...contact });
+});
+
 test('any other request is refused with its reason', async (context) => {
   context.mock.timers.enable({ apis: ['Date'], now: NOW_MS });
   const right = signed().headers.get('svix-signature');

@@ -29,6 +29,8 @@ const ELSEWHERE = {
   'forms.test.mjs': 'person_not_shown check_unavailable too_many_forms redirect_not_allowed',
   'mcp.test.mjs': 'confirmation_invalid',
   'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
+  'they need other settings: tests/paths/passed_on.rs': 'resend_rule_missing resend_key_missing resend_closed resend_would_send resend_pace_full resend_unreachable',
+  'the app is down: tests/paths/resend_handlers.rs': 'event_not_forwarded',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
   'events are kept for an hour at least: tests/paths/feed.rs': 'cursor_expired',
   'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable already_sent_again',

@@ -42,6 +42,7 @@ suite('an app hears of its mails', { concurrency: 2 }, () => {
         const headers = Object.fromEntries(['id', 'timestamp', 'signature'].map((name) => [name, call.headers.get(`svix-${name}`)]));
         const event = new Resend('re_unused').webhooks.verify({ payload: call.payload, headers, webhookSecret: stack.secrets.appWebhookSecret });
         assert.deepEqual([call.path, headers.id], ['/', event.id]);
+        assert.match(call.headers.get('user-agent'), /^sealpost\//);
         return event;
       };
 

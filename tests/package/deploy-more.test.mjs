@@ -110,6 +110,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses('npx sealpost deploy', /DATABASE_TOKEN is missing: `turso db tokens create sealpost`/);
     project.edit('\n[vars]', '\n[vars]\nPRODUCER_RULES = "blog: mails=own"');
     await refuses(`${BROUGHT} npx sealpost deploy`, /PRODUCER_RULES names an app that has no token/);
+    project.set({ PRODUCER_RULES: 'app: resend=contacts' });
+    await refuses(`${BROUGHT} npx sealpost deploy`, /RESEND_ACCOUNT_KEY is missing: the rule resend=/);
     project.set({ PRODUCER_RULES: 'app: mails=own' });
     project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "app.invalid/hook"');
     await refuses('npx sealpost deploy', /APP_WEBHOOK_URL must be/);

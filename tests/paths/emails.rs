@@ -199,6 +199,9 @@ async fn the_last_event_is_true() {
         (error(&cancel), last_event(&world, &lost).await),
         ((422, "validation_error"), json!("unknown"))
     );
+    let in_rust = [("user-agent", "resend-rs/0.35.1")];
+    let list = world.call("GET", "/emails", PRODUCER, &in_rust, &Json::Null).await.body;
+    assert_eq!(list["data"][0]["last_event"], "queued");
 }
 
 #[tokio::test]
@@ -297,7 +300,7 @@ async fn every_refusal_has_resends_shape() {
             &Json::Null,
         )
         .await;
-    assert_eq!(error(&domains), (404, "not_found"));
+    assert_eq!(error(&domains), (401, "restricted_api_key"));
     assert_eq!(
         error(&world.call("DELETE", "/emails/em_1", PRODUCER, &[], &Json::Null).await),
         (405, "method_not_allowed")

@@ -74,6 +74,7 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
         let mut data = json!({
             "email_id": id, "created_at": recorded_at, "from": "Shop <shop@example.com>",
             "to": ["ada@example.com"], "subject": "Hello", "tags": { "order": "7" },
+            "message_id": format!("<{id}.test@example.com>"), "headers": [],
             "sealpost": { "family": "emails", "cause": event["data"]["sealpost"]["cause"] },
         });
         data.as_object_mut().unwrap().extend(extra.as_object().unwrap().clone());

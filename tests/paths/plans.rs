@@ -16,10 +16,11 @@ use sealpost_testkit::{
 };
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
-/// rows for each family.
-const SMALL_TABLES: [&str; 10] = [
+/// rows for each family, and `outbox_refusals` for each app.
+const SMALL_TABLES: [&str; 11] = [
     "alarms",
     "outbox_feed",
+    "outbox_refusals",
     "parking",
     "pauses",
     "pauses_behind",
@@ -141,6 +142,10 @@ impl Tour {
                 .await;
             assert_eq!(answer.status, status);
         }
+        let passing_on = crate::passed_on::config(&[("PACE_PER_SECOND", "8")]);
+        let usual = std::mem::replace(&mut self.world.config, passing_on);
+        assert_eq!(self.world.get("/contacts", "Bearer shop").await.status, 200);
+        self.world.config = usual;
     }
 
     /// The feed, and a webhook whose endpoint refuses.

@@ -2,7 +2,7 @@
 
 use sealpost::config::Config;
 use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids};
-use serde_json::json;
+use serde_json::{Value as Json, json};
 
 use crate::recipients::{to_four, went_to};
 
@@ -38,6 +38,27 @@ async fn everybody_else_is_replaced_and_is_not_blamed_for_a_bounce() {
     let world = TestWorld::with(staging("r@example.com")).await;
     by_every_way(&world).await;
     assert_eq!(went_to(&world), ["r//", "rb/c/", "rb/c/"]);
+    let mut blind = to_four("3");
+    (blind["to"], blind["cc"]) = (
+        json!(["Ada <a@one.example.com>", "e@one.example.com"]),
+        json!("f@one.example.com"),
+    );
+    world.record(&[blind]).await;
+    world.deliver().await;
+    let meant =
+        |mail: &Json| json!(["To", "Cc", "Bcc"].map(|role| &mail["headers"][format!("X-Sealpost-Original-{role}")]));
+    let wanted = json!([
+        ["x@example.com", null, null],
+        // Others get these, too, and must not learn who was in bcc.
+        ["a@one.example.com", null, null],
+        ["a@one.example.com", null, null],
+        [
+            "a@one.example.com, e@one.example.com",
+            "f@one.example.com",
+            "d@three.example.com"
+        ],
+    ]);
+    assert_eq!(Json::from_iter(world.mailer.messages().iter().map(meant)), wanted);
     hear(
         &world,
         "e1",

@@ -45,6 +45,9 @@ async fn each_event_is_posted_once_as_the_feed_has_it_and_signed_with_each_secre
             ("svix-id", id.to_owned()),
             ("svix-timestamp", now_s.to_string()),
             ("svix-signature", signatures.join(" ")),
+            ("webhook-id", id.to_owned()),
+            ("webhook-timestamp", now_s.to_string()),
+            ("webhook-signature", signatures.join(" ")),
         ];
         assert_eq!(post.headers, headers);
     }

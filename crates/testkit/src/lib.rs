@@ -13,6 +13,7 @@
     reason = "only tests use this crate, and a test stops where something is not as expected"
 )]
 
+mod account;
 mod app;
 mod by_hand;
 mod clock;

@@ -19,6 +19,7 @@ use sealpost::ports::memory::Memory;
 use sealpost_in_memory::files::Files;
 use serde_json::json;
 
+use super::account::TestAccount;
 use super::app::TestApp;
 use super::clock::HandClock;
 use super::file_store::TestFileStore;
@@ -40,6 +41,7 @@ pub struct TestWorld<D = Hrana<EngineTransport, HandClock>> {
     pub broker: TestBroker,
     pub config: Config,
     pub app: TestApp,
+    pub account: TestAccount,
     /// None, unless [`TestWorld::with_file_store`] gave it one.
     pub files: Option<Files<TestFileStore>>,
     /// None, unless [`TestWorld::with_memory`] gave it a limit.
@@ -85,6 +87,9 @@ impl<D: Database> World for TestWorld<D> {
     fn webhook_sender(&self) -> &impl sealpost::ports::webhook::WebhookSender {
         &self.app
     }
+    fn proxy(&self) -> &impl sealpost::ports::proxy::Proxy {
+        &self.account
+    }
     fn alarm_sink(&self) -> &impl sealpost::ports::AlarmSink {
         &self.notes
     }
@@ -108,6 +113,7 @@ impl<D> TestWorld<D> {
             transport,
             mailer: ModelMailer::new(clock.clone()),
             app: TestApp::new(clock.clone()),
+            account: TestAccount::new(clock.clone()),
             broker: TestBroker::new(clock.clone()),
             clock,
             random: Seeded::new(7),

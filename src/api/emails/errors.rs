@@ -5,15 +5,15 @@ use serde_json::json;
 use crate::http::answers::answers;
 use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
-use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::codes::{FieldCode, PASSED_ON, RefusalCode};
 use crate::mail::problem::FieldError;
+use crate::provider::resend::areas::Target;
 
-/// Whether the caller expects Resend's errors. Its SDKs also ask for domains and contacts, which are not served here.
+/// Whether the caller expects Resend's errors.
 pub(in crate::api) fn is_resends(request: &Request<'_>) -> bool {
-    let is_sdk = request
-        .header("user-agent")
-        .is_some_and(|agent| agent.starts_with("resend-"));
+    let is_sdk = agent(request).starts_with("resend-");
     request.path.trim_start_matches('/').split('/').next() == Some("emails")
+        || Target::of(request.path).is_some()
         || (is_sdk && !request.path.starts_with("/v1/"))
 }
 
@@ -38,8 +38,10 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
             message = "The API key is invalid. Use a producer token of this Sealpost, not a key of Resend.".to_owned();
             (403, "invalid_api_key")
         }
+        // As Resend answers a key that may only send.
+        403 if code.as_str().starts_with(PASSED_ON) => (401, "restricted_api_key"),
         404 if code == RefusalCode::NoSuchDoor => {
-            message = "Sealpost serves only /emails. For domains, contacts and the rest, use a second client that talks to Resend.".to_owned();
+            message = "Sealpost neither serves this path nor passes it on. Check the base URL, or use a second client that talks to Resend.".to_owned();
             (404, "not_found")
         }
         404 => (404, "not_found"),
@@ -54,20 +56,34 @@ pub(in crate::api) fn in_resends_shape(request: &Request<'_>, answer: Response) 
         422 if field.starts_with("attachments") => (422, "invalid_attachment"),
         422 if field_is(FieldCode::Required) || field_is(FieldCode::ContentRequired) => (422, "missing_required_field"),
         422 if field == "from" => (422, "invalid_from_address"),
+        429 => (429, "rate_limit_exceeded"),
         status @ 500.. => (status, "internal_server_error"),
         status => (status, "validation_error"),
     };
+    let mut body = json!(ResendError {
+        status_code: status,
+        name,
+        message,
+        code: code.as_str()
+    });
+    // That SDK takes a `code` for the status, and throws a `TypeError` where it is no number.
+    if let Some(members) = body
+        .as_object_mut()
+        .filter(|_| agent(request).starts_with("resend-php"))
+    {
+        members.remove("code");
+    }
     Response {
         status,
         content_type: "application/json",
-        body: json!(ResendError {
-            status_code: status,
-            name,
-            message,
-            code: code.as_str()
-        }),
+        body,
         ..answer
     }
+}
+
+/// The caller's `User-Agent`, by which Resend's SDKs name themselves.
+pub(super) fn agent<'a>(request: &Request<'a>) -> &'a str {
+    request.header("user-agent").unwrap_or_default()
 }
 
 /// The errors of fields as the sentences of one message.
@@ -85,7 +101,7 @@ answers! {
         status_code: u16,
         name: &'static str,
         message: String,
-        /// The code of docs/errors.md.
+        /// The code of docs/errors.md. Resend's SDK for PHP does not get it.
         code: &'static str,
     }
 }

@@ -5,13 +5,14 @@ use sha2::{Digest, Sha256};
 
 use super::Emails;
 use super::errors::sentences;
+use super::refusals::{code_of, count_refusals};
 use super::repeated::{Keyed, Placed, recipients};
 use super::translate::{in_resends_names, intent_of};
 use crate::config::Config;
 use crate::http::answers::answers;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
-use crate::mail::id::request_id;
+use crate::mail::id::{UUID, request_id};
 use crate::mail::intent::{Checks, INTENTS_MAX, invalid, joined, read_document, refuse_too_many_files};
 use crate::mail::message::attachment::Upload;
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem};
@@ -40,6 +41,34 @@ pub(super) async fn send<W: World>(
     request: &Request<'_>,
     endpoint: Emails<'_>,
 ) -> Result<Response, Failure> {
+    let mut tally = Tally {
+        mails: 1,
+        refused: Vec::new(),
+    };
+    let answer = record_request(world, config, request, endpoint, &mut tally).await;
+    // After a 503 the mails may be recorded, or come again.
+    if let Err(Failure::Refused(refusal)) = &answer
+        && let Some(code) = refusal.code().filter(|code| code.status() < 500)
+    {
+        tally.refused = vec![code_of(code, refusal.errors()); tally.mails];
+    }
+    count_refusals(world, config, &tally.refused).await;
+    answer
+}
+
+/// How many mails a request has, as far as that is known, and a code for each that is refused.
+struct Tally {
+    mails: usize,
+    refused: Vec<&'static str>,
+}
+
+async fn record_request<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    endpoint: Emails<'_>,
+    tally: &mut Tally,
+) -> Result<Response, Failure> {
     let is_batch = matches!(endpoint, Emails::SendBatch);
     let refused = |problem: Problem| Failure::Refused(Response::refused(&problem));
     let refusal = |fault: Fault| refused(invalid(vec![fault.at(&Pointer::default())]));
@@ -57,6 +86,10 @@ pub(super) async fn send<W: World>(
     // Without a key, no other request is ever compared with this one.
     let hash = key.map(|_| hash_of(&document, request.uploads)).unwrap_or_default();
     let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
+    tally.mails = document
+        .as_array()
+        .filter(|_| is_batch)
+        .map_or(1, |mails| mails.len().max(1));
     let mails = match (is_batch, document) {
         (false, mail) => vec![mail],
         (true, Value::Array(mails)) if (1..=INTENTS_MAX).contains(&mails.len()) => mails,
@@ -83,6 +116,9 @@ pub(super) async fn send<W: World>(
             },
         ) {
             Ok(mut intent) => {
+                if config.resend_api.has_uuids {
+                    UUID.clone_into(&mut intent.prefix);
+                }
                 let refusal = intent.refusal.take();
                 let list = if refusal.is_some() {
                     &mut refused_today
@@ -118,7 +154,14 @@ pub(super) async fn send<W: World>(
         },
         Err(IntakeError::Database(error)) => return Err(Failure::Database(error)),
     };
-    let left_out = (0..keyed.mails).filter(|index| mails.iter().all(|(place, _)| place != index));
+    let is_left_out = |index: &usize| mails.iter().all(|(place, _)| place != index);
+    problems.retain(|(index, _)| is_left_out(index));
+    tally.refused = Vec::from_iter(
+        problems
+            .iter()
+            .map(|(_, problem)| code_of(problem.code, &problem.errors)),
+    );
+    let left_out = (0..keyed.mails).filter(is_left_out);
     let errors = left_out.map(|index| refused_email(index, &problems)).collect();
     let ids: Vec<_> = mails.into_iter().map(|(_, id)| EmailId { id }).collect();
     let answer = if is_batch {
@@ -164,10 +207,8 @@ fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
 /// The hash of a request with its files. A time such as `in 5 minutes` enters as it was written, so a repetition has the same hash.
 fn hash_of(document: &Value, uploads: &[Upload]) -> String {
     let mut hash = Sha256::new_with_prefix(canonical(document));
-    for upload in uploads {
-        if let Upload::Read(bytes) = upload {
-            hash.update(bytes.sha256_hex());
-        }
+    for bytes in uploads.iter().filter_map(Upload::bytes) {
+        hash.update(bytes.sha256_hex());
     }
     hex::encode(hash.finalize())
 }

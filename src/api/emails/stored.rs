@@ -3,6 +3,7 @@
 //! Unlike all other answers to a producer, these hold addresses and texts. So they show no mail of another app, and none that was
 //! recorded as an intent, whose codes and links no answer may show.
 
+use super::errors::agent;
 use super::translate::new_time_of;
 use crate::config::Config;
 use crate::db::emails::{self, Email};
@@ -31,11 +32,17 @@ fn not_found() -> Response {
 }
 
 /// `GET /emails/{id}`
-pub(super) async fn get<W: World>(world: &W, config: &Config, names: &[String], id: &str) -> Result<Response, Failure> {
+pub(super) async fn get<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    names: &[String],
+    id: &str,
+) -> Result<Response, Failure> {
     let email = emails::one(world.database(), names, id).await?;
     let shown = email
         .as_ref()
-        .and_then(|email| shown(email, config, world.clock().now()));
+        .and_then(|email| shown(email, config, request, world.clock().now()));
     Ok(Response::json(200, shown.ok_or_else(not_found)?))
 }
 
@@ -72,7 +79,7 @@ pub(super) async fn list<W: World>(
     let now = world.clock().now();
     let data: Vec<_> = rows
         .iter()
-        .filter_map(|email| Some(shown(email, config, now)?.listed))
+        .filter_map(|email| Some(shown(email, config, request, now)?.listed))
         .collect();
     Ok(Response::json(
         200,
@@ -126,14 +133,21 @@ async fn require_own<W: World>(world: &W, names: &[String], id: &str) -> Result<
 }
 
 /// A mail as Resend shows it; `None` if its letter cannot be read.
-fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmail<'a>> {
+fn shown<'a>(email: &'a Email, config: &Config, request: &Request<'_>, now: Millis) -> Option<WholeEmail<'a>> {
     let view = MailView::of(&email.mail, config)?;
     let Wording { subject, html, text } = view.wording();
-    let (ShownHead { from, reply_to }, [to, cc, bcc]) = (view.head(), view.mailboxes());
+    let (
+        ShownHead {
+            from,
+            reply_to,
+            headers: _,
+        },
+        [to, cc, bcc],
+    ) = (view.head(), view.mailboxes());
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let listed = ListedEmail {
         id: &email.mail.id,
-        message_id: None,
+        message_id: view.message_id(&email.told_id),
         from,
         to: Some(to),
         cc: or_null(cc),
@@ -142,7 +156,7 @@ fn shown<'a>(email: &'a Email, config: &Config, now: Millis) -> Option<WholeEmai
         subject: subject.unwrap_or_default(),
         created_at: time(email.created_at),
         scheduled_at: email.not_before.map(time),
-        last_event: last_event(email, now),
+        last_event: readable_by(agent(request), last_event(email, now)),
         sealpost: EmailState {
             status: email.status,
             cause: &email.cause,
@@ -182,6 +196,15 @@ fn last_event(email: &Email, now: Millis) -> &str {
     }
 }
 
+/// The SDKs for Rust and .NET fail on a whole list for one word that they do not know. They get one that claims no other outcome.
+fn readable_by<'a>(agent: &str, last_event: &'a str) -> &'a str {
+    match (agent.split('/').next(), last_event) {
+        (Some("resend-rs" | "resend-sdk"), "unknown") => "queued",
+        (Some("resend-rs"), "suppressed") => "failed",
+        _ => last_event,
+    }
+}
+
 answers! {
     /// One page of mails, the newest first.
     struct EmailList<'a> {
@@ -207,7 +230,7 @@ answers! {
     struct ListedEmail<'a> {
         id: &'a str,
         #[serde(rename = "message_id")]
-        message_id: Option<&'static str>,
+        message_id: Option<String>,
         from: String,
         to: Option<Vec<String>>,
         cc: Option<Vec<String>>,

@@ -14,6 +14,7 @@ use crate::ports::database::{Database, DatabaseError};
 #[allow(missing_docs, reason = "the fields are the columns of the outbox")]
 #[derive_with(row)]
 pub struct Original {
+    pub id: String,
     pub family: String,
     pub template: Option<String>,
     pub template_version: Option<String>,
@@ -31,10 +32,10 @@ pub struct Original {
 }
 
 impl Original {
-    /// The part from which the mail `id` is shown.
-    pub fn into_stored(self, id: &str) -> StoredMail {
+    /// The part from which the mail is shown.
+    pub fn into_stored(self) -> StoredMail {
         StoredMail {
-            id: id.to_owned(),
+            id: self.id,
             family: self.family,
             template: self.template,
             template_version: self.template_version,

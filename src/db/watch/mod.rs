@@ -5,4 +5,5 @@ pub mod causes;
 pub mod figures;
 pub mod metrics;
 pub mod rates;
+pub mod refusals;
 pub mod samples;

@@ -51,6 +51,10 @@ codes! {
         "warn" => LookUpRefused = "look_up_refused";
         /// A [large request](api.md#large-requests) of `app` was refused, because it arrived too slowly, or because other large requests held the memory.
         "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
+        /// Resend's API has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](from-resend.md#what-is-refused).
+        "warn" => AppRefused = "app_refused";
+        /// The app's endpoint did not accept a provider's event about other mail or a contact, and `error` says why. The provider sends it again.
+        "warn" => EventNotForwarded = "event_not_forwarded";
         /// Turnstile did not answer, and the visitor was asked to send the form again.
         "warn" => VisitorCheckFailed = "visitor_check_failed";
         /// Another consumer has taken over this mail; or the queue messages of `rows` mails have used up their retries, and the relay takes over.

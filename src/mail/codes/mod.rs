@@ -10,7 +10,7 @@ mod trouble;
 pub use cause::{Cause, CauseGroup};
 pub use field::FieldCode;
 pub use log::LogCode;
-pub use refusal::RefusalCode;
+pub use refusal::{PASSED_ON, RefusalCode};
 pub use trouble::Trouble;
 
 /// An enum of codes, as the docs list it.

@@ -2,6 +2,9 @@
 
 use super::codes;
 
+/// How the codes of requests begin that are to be passed on to Resend.
+pub const PASSED_ON: &str = "resend_";
+
 codes! {
     /// The `code` of a problem document, with its HTTP status.
     pub enum RefusalCode, fn status() -> u16 {
@@ -20,6 +23,10 @@ codes! {
             ReceiptSecretInvalid = "receipt_secret_invalid";
         /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`.
         403 => NotAllowed = "not_allowed";
+        /// To have [contacts, domains and the like](from-resend.md#contacts-domains-and-the-rest) passed on to Resend, give the app the rule `resend=` in `PRODUCER_RULES`, and set `RESEND_ACCOUNT_KEY`. In Resend's shape the status is 401.
+        403 => ResendRuleMissing = "resend_rule_missing", ResendKeyMissing = "resend_key_missing";
+        /// Use a client with Resend's own key. Keys, webhooks and logs are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set. In Resend's shape the status is 401.
+        403 => ResendClosed = "resend_closed", ResendWouldSend = "resend_would_send";
         /// Add the origin of the form's page to `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
         /// Have the visitor pass the Turnstile check again, and then send the form.
@@ -107,6 +114,12 @@ codes! {
         422 => NoteRequired = "note_required", NoteTooLong = "note_too_long", NoteNamesSomebody = "note_names_somebody";
         /// Wait, and send the form again: it has met a [limit of public forms](flows.md#protection-of-public-forms).
         429 => TooManyForAddress = "too_many_for_address", TooManyForms = "too_many_forms";
+        /// Wait a second and repeat the request. It was not passed on to Resend.
+        429 => ResendPaceFull = "resend_pace_full";
+        /// The request was passed on, and Resend did not answer. It may have been carried out.
+        503 => ResendUnreachable = "resend_unreachable";
+        /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it. The provider sends it again.
+        503 => EventNotForwarded = "event_not_forwarded";
         /// Repeat the request. Nothing was written.
         503 =>
             DatabaseBusy = "database_busy",

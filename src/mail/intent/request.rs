@@ -12,7 +12,7 @@ use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, U
 use crate::mail::message::content::{self, ContentRequest};
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::head::HeadRequest;
-use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
+use crate::mail::message::headers::{FREE_VIA_EMAILS, UNSUBSCRIBE_HEADERS};
 use crate::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
 use crate::mail::message::locale;
 use crate::mail::message::recipients::{self, RecipientsRequest};
@@ -168,10 +168,13 @@ impl<'a> Checks<'a> {
         let opened = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
         let content = request.content.ready.as_ref().or(opened.as_ref());
         let body = check_body(request, content, family, problems);
-        let mut free_headers = Vec::from_iter(is_via_emails.then_some(MESSAGE_ID));
-        free_headers.extend(UNSUBSCRIBE_HEADERS.into_iter().filter(|_| !has_link));
+        let free_headers: &[&str] = match (is_via_emails, has_link) {
+            (true, _) => &FREE_VIA_EMAILS,
+            (false, false) => &UNSUBSCRIBE_HEADERS,
+            (false, true) => &[],
+        };
         let inner_head = content.map(|content| &content.head);
-        let head = request.head.check(inner_head, &free_headers, problems);
+        let head = request.head.check(inner_head, free_headers, problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(fields::FIELD_UNKNOWN),
             _ => content::subject(value),

@@ -31,12 +31,13 @@ pub(crate) const TIME_OUT_OF_RANGE: Fault = Fault::new(
 /// into the OpenAPI document. Clippy refuses a member that no check reads.
 ///
 /// `..name: Type` stands for all members of another such struct, and `=> Type` is the type of [`Member::ready`]. Names are sent
-/// in camel case, unless the declarations begin with `foreign`: such objects keep their names, and may have further members.
+/// in camel case, unless the declarations begin with `foreign`: such objects take their names in any spelling, and may have
+/// further members.
 macro_rules! request {
     (foreign $($structs:tt)*) => {
-        request!(@ (rename_all = "snake_case") core::convert::identity, $($structs)*);
+        request!(@ (rename_all = "snake_case") take_in_any_spelling, $($structs)*);
     };
-    (@ $rules:tt $spelt:path, $(
+    (@ $rules:tt $take:ident, $(
         $(#[$meta:meta])*
         struct $name:ident<$life:lifetime> {
             $(..$group:ident: $group_type:ident,)*
@@ -52,7 +53,7 @@ macro_rules! request {
             pub(crate) fn take(object: &mut $crate::mail::message::fields::Object<$life>) -> Self {
                 Self {
                     $($group: $group_type::take(object),)*
-                    $($member: object.take(&$spelt(stringify!($member))),)*
+                    $($member: object.$take(stringify!($member)),)*
                 }
             }
         }
@@ -63,7 +64,7 @@ macro_rules! request {
         });
     )*};
     ($($structs:tt)*) => {
-        request!(@ (rename_all = "camelCase", deny_unknown_fields) $crate::mail::message::fields::camel_case, $($structs)*);
+        request!(@ (rename_all = "camelCase", deny_unknown_fields) take_in_camel_case, $($structs)*);
     };
 }
 pub(crate) use request;
@@ -203,6 +204,24 @@ impl<'a> Object<'a> {
         let (key, value) = self.members.and_then(|members| members.get_key_value(name)).unzip();
         self.taken.extend(key);
         Member::new(self.place.field(name), value.filter(|value| !(self.is_left_out)(value)))
+    }
+
+    pub(crate) fn take_in_camel_case<T>(&mut self, name: &str) -> Member<'a, T> {
+        self.take(&camel_case(name))
+    }
+
+    /// Where `reply_to` is left out, takes `replyTo`, `Reply-To` or the like in its place.
+    pub(crate) fn take_in_any_spelling<T>(&mut self, name: &str) -> Member<'a, T> {
+        let exact = self.take(name);
+        if exact.is_sent() {
+            return exact;
+        }
+        let letters = |name: &str| name.replace(['_', '-'], "").to_ascii_lowercase();
+        let (wanted, mut members) = (letters(name), self.members.into_iter().flatten());
+        match members.find(|(other, value)| !(self.is_left_out)(value) && letters(other) == wanted) {
+            Some((_, value)) => Member::new(exact.place, Some(value)),
+            None => exact,
+        }
     }
 
     fn refuse_others(&self, problems: &mut Problems) {

@@ -22,6 +22,9 @@ pub const UNSUBSCRIBE_HEADERS: [&str; 2] = ["list-unsubscribe", "list-unsubscrib
 /// The header that Resend lets a caller set. It is reserved outside of Resend's API.
 pub const MESSAGE_ID: &str = "message-id";
 
+/// The reserved headers that a caller of Resend's API may set. An unsubscribe link of ours replaces the caller's.
+pub(crate) const FREE_VIA_EMAILS: [&str; 3] = [MESSAGE_ID, UNSUBSCRIBE_HEADERS[0], UNSUBSCRIBE_HEADERS[1]];
+
 const NAME_INVALID: Fault = Fault::new(
     FieldCode::HeaderNameInvalid,
     "Send a header name of 1 to 64 letters, digits and hyphens or other token characters.",
@@ -88,13 +91,18 @@ pub(crate) fn check_name(name: &str, free: &[&str]) -> Result<(), Fault> {
     if name.is_empty() || name.len() > HEADER_NAME_BYTES_MAX || !name.bytes().all(token) {
         return Err(NAME_INVALID);
     }
-    let name = name.to_ascii_lowercase();
-    let is_reserved =
-        RESERVED.contains(&name.as_str()) || RESERVED_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
-    if is_reserved && !free.contains(&name.as_str()) {
+    if is_reserved(name, free) {
         return Err(NAME_RESERVED);
     }
     Ok(())
+}
+
+/// Whether a caller may not set this header. `free` are reserved ones, in lower case, that this caller may set.
+pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
+    let name = name.to_ascii_lowercase();
+    let is_listed =
+        RESERVED.contains(&name.as_str()) || RESERVED_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
+    is_listed && !free.contains(&name.as_str())
 }
 
 /// Checks the value of a header, or the subject: one line that is not blank.

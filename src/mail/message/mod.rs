@@ -10,6 +10,7 @@ pub(crate) mod invisible;
 pub mod letter;
 pub mod locale;
 pub mod recipients;
+pub mod redirect;
 pub mod secrets;
 mod stored;
 pub mod tags;

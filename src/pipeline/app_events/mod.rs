@@ -1,11 +1,12 @@
 //! Tells the app what became of its mails. An event's body is made from the mail's letter each time it is given out.
 
+pub mod forward;
 pub mod webhook;
 
-use super::view::MailView;
+use super::view::{MailView, ShownHead};
 use crate::config::Config;
 use crate::db::app_events::EventRow;
-use crate::mail::app_event::{AppEvent, AppEventType, Detail, EventData, OwnData, event_id};
+use crate::mail::app_event::{AppEvent, AppEventType, Detail, EventData, EventHeader, OwnData, event_id};
 use crate::mail::delivery::{BounceKind, Details};
 use crate::mail::message::recipients::Role;
 use crate::mail::message::secrets::{HIDDEN_CODE, HIDDEN_LINK};
@@ -54,8 +55,11 @@ fn of_letter(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData 
             .replace(HIDDEN_CODE, HIDDEN_IN_SUBJECT)
             .replace(HIDDEN_LINK, HIDDEN_IN_SUBJECT);
     }
+    let ShownHead { from, headers, .. } = view.head();
     EventData {
-        from: view.head().from,
+        message_id: view.message_id(&row.outbox_id).unwrap_or_default(),
+        from,
+        headers: Vec::from_iter(headers.into_iter().map(|(name, value)| EventHeader { name, value })),
         to: to.into_iter().map(|(_, address)| address.email).collect(),
         subject,
         tags: view.tags(),
@@ -79,6 +83,11 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
             },
             sub_type: word("subType", "General"),
             message: text("message", ""),
+        },
+        AppEventType::Opened => Detail::Open {
+            timestamp: word("timestamp", created_at),
+            ip_address: word("ipAddress", ""),
+            user_agent: word("userAgent", ""),
         },
         AppEventType::Clicked => Detail::Click {
             // The rest of a link with a secret may tell too much of it.
@@ -105,7 +114,6 @@ fn detail(event_type: AppEventType, row: &EventRow, view: Option<&MailView<'_>>,
         | AppEventType::Delivered
         | AppEventType::DeliveryDelayed
         | AppEventType::Complained
-        | AppEventType::Opened
         | AppEventType::Unknown
         | AppEventType::DeadLetter
         | AppEventType::Expired

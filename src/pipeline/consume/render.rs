@@ -9,7 +9,7 @@ use crate::mail::codes::Cause;
 use crate::mail::facts::Surroundings;
 use crate::mail::message::attachment::{Attachment, base64_len};
 use crate::mail::message::letter::{Body, Letter};
-use crate::mail::message::unsubscribe;
+use crate::mail::message::{redirect, unsubscribe};
 use crate::mail::proof::frozen::freeze;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -94,6 +94,15 @@ fn render(
         (Body::Data(_), Some(name)) if config.policy.version_of(name).is_none() => return Err(Cause::TemplateMissing),
         (Body::Data(_), None) | (Body::Content(_), Some(_)) => return Err(Cause::LetterUnreadable),
         _ => {}
+    }
+    if config
+        .allowed
+        .as_ref()
+        .is_some_and(|allowed| allowed.redirect_to.is_some())
+    {
+        let replaced = Vec::from_iter(left_out.iter().copied().filter(|at| !suppressed.contains(at)));
+        let headers = redirect::headers(&letter.recipients, &replaced, &recipients);
+        letter.head.headers.extend(headers);
     }
     letter.recipients = recipients;
     let draft = Draft {

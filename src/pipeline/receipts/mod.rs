@@ -7,8 +7,8 @@
 //! 1. *Record* (one transaction): the event, the acceptance that it proves, the delivery state and the suppression.
 //!    After a crash the provider sends the event again, and it is known. An event that cannot be understood is *parked*
 //!    under its hash instead, with the same result after a crash.
-//! 2. *Answer*. Only a failure of the database makes the provider send the event again. Repeating mends nothing else,
-//!    and providers switch off an endpoint that keeps failing.
+//! 2. *Answer*. Only a failure of the database, or of forwarding, makes the provider send the event again. Repeating
+//!    mends nothing else, and providers switch off an endpoint that keeps failing.
 //!
 //! An event that belongs to no mail yet is stored and waits. The settle that writes its message id attaches it in the
 //! same transaction, and the relay does so if the id came another way.
@@ -43,10 +43,14 @@ pub enum EventOutcome {
     Recorded,
     /// It was known already.
     Known,
+    /// It was known already, and still no mail has its message id.
+    StillUnmatched,
     /// It was recorded, and no mail has its message id yet.
     Unmatched,
-    /// It belongs to another environment, or is not about a mail.
+    /// It belongs to another environment.
     Skipped,
+    /// It is about no mail that was sent.
+    NotAboutAMail,
     /// It may be about a mail whose call is still running, so it should be sent again later.
     TooEarly,
     /// It cannot be understood, for this reason, and is parked for an operator.
@@ -54,13 +58,18 @@ pub enum EventOutcome {
 }
 
 impl EventOutcome {
+    /// Whether it belongs to no mail that Sealpost is known to have sent.
+    pub const fn is_without_mail(self) -> bool {
+        matches!(self, Self::Unmatched | Self::StillUnmatched | Self::NotAboutAMail)
+    }
+
     /// The stable code, for answers.
     pub const fn code(self) -> &'static str {
         match self {
             Self::Recorded => "heard",
-            Self::Known => "known",
+            Self::Known | Self::StillUnmatched => "known",
             Self::Unmatched => "waits",
-            Self::Skipped => "skipped",
+            Self::Skipped | Self::NotAboutAMail => "skipped",
             Self::TooEarly => "too_early",
             Self::Unreadable(_) => "parked",
         }
@@ -98,8 +107,8 @@ pub async fn record_event<W: World>(
 ) -> Result<EventOutcome, DatabaseError> {
     let mut receipt = match provider.event(body, &config.sender.environment) {
         Reading::About(receipt) => receipt,
-        Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
-        Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
+        Reading::OtherEnvironment => return Ok(skipped(world, "other_environment", EventOutcome::Skipped)),
+        Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail", EventOutcome::NotAboutAMail)),
         Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
     let now = world.clock().now();
@@ -142,7 +151,8 @@ pub async fn record_event<W: World>(
         Ok(recorded) => {
             log_event(world, &receipt, &recorded);
             Ok(match (recorded.known, recorded.outbox_id) {
-                (true, _) => EventOutcome::Known,
+                (true, Some(_)) => EventOutcome::Known,
+                (true, None) => EventOutcome::StillUnmatched,
                 (_, Some(_)) => EventOutcome::Recorded,
                 (_, None) => EventOutcome::Unmatched,
             })
@@ -160,11 +170,11 @@ pub async fn record_event<W: World>(
     }
 }
 
-fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
+fn skipped<W: World>(world: &W, reason: &'static str, outcome: EventOutcome) -> EventOutcome {
     world
         .log()
         .write(Level::Info, LogCode::ReceiptSkipped, &[("reason", Field::Code(reason))]);
-    EventOutcome::Skipped
+    outcome
 }
 
 fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &StoredEvent) {

@@ -162,6 +162,10 @@ impl Provider for Cloudflare {
         Duration::ZERO
     }
 
+    fn takes_message_id(&self) -> bool {
+        false
+    }
+
     fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
         limits::cannot_carry(mail)
     }

@@ -2,6 +2,7 @@
 //!
 //! It compares whole bodies under one key, so the fields have a fixed order and maps are ordered.
 
+pub mod areas;
 mod batch;
 pub mod classify;
 mod events;
@@ -19,7 +20,7 @@ use serde_json::{Map, Value as Json};
 use super::answer::Answer;
 use super::look_up::{LookUpAnswer, Page, ProviderRecord};
 use super::summary::{MailSummary, leading_members, one_or_list, recipients};
-use super::webhook::{Verified, Webhook, WebhookRefusal};
+use super::webhook::{ForeignEvent, Verified, Webhook, WebhookRefusal};
 use super::{Access, Batching, Call, Provider, Settings};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
@@ -223,6 +224,10 @@ impl Provider for Resend {
 
     fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
         details_in(body, events::detail_pointers(event_type))
+    }
+
+    fn foreign_event(&self, body: &[u8]) -> Option<ForeignEvent> {
+        events::foreign(body)
     }
 
     fn looking_up(&self, access: &Access, query: &LookUp<'_>) -> Option<Call> {

@@ -66,7 +66,7 @@ function message({ id, idempotencyKey, bodySha256, acceptedAt, tags, headers, fr
     from: unquoted(from),
     to: to.map(unquoted),
     replyTo: replyTo.map(unquoted),
-    headers: Object.entries(headers).filter(([name, value]) => !(name === 'Message-ID' && value.startsWith('<em_'))),
+    headers: Object.entries(headers).filter(([name, value]) => !(name === 'Message-ID' && /^<[\da-f-]{36}\./.test(value))),
     tags: byName(tags.filter(({ name }) => name !== 'sealpost_id' && name !== 'sealpost_env')),
   };
 }
@@ -203,6 +203,6 @@ export const CALLS = {
       assert.deepEqual(await refusal(through(...call)), await refusal(direct(...call)), JSON.stringify(call));
     }
     assert.deepEqual(await refusal(stranger('emails.send', PLAIN)), [403, 'invalid_api_key']);
-    assert.deepEqual(await refusal(through('domains.list')), [404, 'not_found']);
+    assert.deepEqual(await refusal(through('domains.list')), [401, 'restricted_api_key']);
   },
 };

@@ -221,7 +221,9 @@ fn has_example_domain(mailbox: &str) -> bool {
 }
 
 fn headers(fields: &Map<String, Value>) -> Result<BTreeMap<String, String>, Refusal> {
-    let Some(value) = present(fields, "headers") else {
+    // PHP writes an empty map as a list, and every mail of Laravel without headers has one.
+    let is_empty_list = |value: &Value| value.as_array().is_some_and(Vec::is_empty);
+    let Some(value) = present(fields, "headers").filter(|value| !is_empty_list(value)) else {
         return Ok(BTreeMap::new());
     };
     let wrong = || Refusal::field("The `headers` field must be an object of single-line strings.");

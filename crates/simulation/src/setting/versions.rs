@@ -154,9 +154,10 @@ impl Program {
         const BINDING: (&str, &str) = ("EMAIL", "a binding");
         /// The relay looks up what nobody knows.
         const READS: (&str, &str) = ("RESEND_READ_KEY", "re_reads");
+        const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
         match self {
             Self::First | Self::RolledBack | Self::OtherProvider => &[],
-            Self::Changed => &[("MAIL_FROM", "Other <other@example.net>"), BOTH, READS],
+            Self::Changed => &[("MAIL_FROM", "Other <other@example.net>"), BOTH, READS, UUIDS],
             Self::Last => &[("MAIL_FROM", "Other <other@example.net>"), BOTH, READS, BINDING],
             Self::OtherAccount => &[("PROVIDER_SCOPE", "other")],
             Self::LastOtherAccount => &[

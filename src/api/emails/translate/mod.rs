@@ -1,14 +1,15 @@
 //! Declares a mail in Resend's form, translates it into an intent, and the paths of the intent's errors back.
 //!
-//! It only renames, and drops what the SDKs send for "nothing". The intent's own checks find all that is wrong.
+//! It renames, and has each value [mended](super::mend). The intent's own checks find all that is still wrong.
 
-mod values;
+mod times;
 
 use std::borrow::Cow;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
-use self::values::{is_nothing, mailbox, mailboxes, time_of, without_nothing};
+use self::times::time_of;
+use super::mend::{self, is_nothing};
 use crate::mail::codes::FieldCode;
 use crate::mail::family::EMAILS;
 use crate::mail::intent::{Checks, FactRequest, Intent, IntentRequest, ScheduleRequest, SendRequest, invalid};
@@ -45,18 +46,15 @@ const NO_TOPICS: Fault = Fault::new(
     FieldCode::FieldUnknown,
     "Remove this field: topics belong to Resend's contacts. Use a family with unsubscribe = true.",
 );
-const TAGS_INVALID: Fault = Fault::new(
-    FieldCode::TagInvalid,
-    "Send a list of objects with name and value, each name once.",
-);
-const FILE_INVALID: &str = "Send the file as base64 with padding, as a Buffer, or as a list of bytes.";
+const TAGS_INVALID: Fault = Fault::new(FieldCode::TagInvalid, "Send a list of objects with name and value.");
+const FILE_INVALID: &str = "Send the file as base64, as a Buffer, or as a list of bytes. Only a text file of up to 4 MiB may be sent as its text.";
 const FAMILY_UNKNOWN: &str = "Name a family of families.toml in template.id or in the tag sealpost_family. Templates that are stored at Resend are not used.";
 
 request! {
     foreign
 
-    /// A mail in Resend's form, with `template`, or with `subject` and one of `html` and `text`. Other members are ignored, and
-    /// `false`, an empty text and an empty list count as left out.
+    /// A mail in Resend's form, with `template`, or with `subject` and one of `html` and `text`. `false`, an empty text and an
+    /// empty list count as left out. A member may be spelt otherwise, such as `replyTo`, and other members are ignored.
     #[schemars(example = example())]
     struct EmailRequest<'a> {
         from: Option<Address>,
@@ -71,7 +69,7 @@ request! {
         headers: Option<std::collections::BTreeMap<String, String>>,
         /// The tag `sealpost_family` chooses a family, and `sealpost_locale` a language.
         #[schemars(length(max = USER_TAGS_MAX))]
-        tags: Option<Vec<Tag<'static>>>,
+        tags: Option<Vec<Tag>>,
         #[schemars(length(max = ATTACHMENTS_MAX))]
         attachments: Option<Vec<EmailAttachment<'static>>>,
         /// An ISO 8601 time, or a distance such as `in 5 minutes`.
@@ -91,13 +89,7 @@ request! {
     struct EmailTemplate<'a> {
         /// The name of its family.
         id: String,
-        variables: Option<Map<String, Value>>,
-    }
-
-    #[schemars(inline)]
-    struct Tag<'a> {
-        name: String,
-        value: String,
+        variables: Option<serde_json::Map<String, Value>>,
     }
 
     /// A file, with either `content` or `path`.
@@ -110,6 +102,15 @@ request! {
         /// An older name of `content_id`.
         inline_content_id: Option<String>,
     }
+}
+
+#[cfg(feature = "schemas")]
+#[derive(schemars::JsonSchema)]
+#[schemars(inline)]
+#[allow(dead_code, reason = "only its schema is used")]
+struct Tag {
+    name: String,
+    value: String,
 }
 
 /// The mails of a batch.
@@ -131,11 +132,11 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
     let refused = |fault: Fault, place: &Pointer| invalid(vec![fault.at(place)]);
     let root = Member::<()>::root(mail);
     fields::object(mail).map_err(|fault| refused(fault, &root.place))?;
-    let mail = EmailRequest::take(&mut root.members(is_nothing));
+    let mail = mended(EmailRequest::take(&mut root.members(is_nothing)));
     if mail.topic_id.is_sent() {
         return Err(refused(NO_TOPICS, &mail.topic_id.place));
     }
-    let tags = mail.tags.get().map(|tags| tags_of(tags).ok_or(TAGS_INVALID));
+    let tags = mail.tags.get().map(|tags| mend::tags(tags.clone()).ok_or(TAGS_INVALID));
     let tags = tags.transpose().map_err(|fault| refused(fault, &mail.tags.place))?;
     let at = mail.scheduled_at.get().map(|at| time_of(at, now)).transpose();
     let at = at.map_err(|fault| refused(fault, &mail.scheduled_at.place))?;
@@ -155,8 +156,10 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         .attachments
         .entries(ATTACHMENTS_MAX, fields::REQUIRED, &mut Problems::default());
     let files = Vec::from_iter(files);
+    let mut html = mail.html;
+    let files: Vec<_> = files.iter().map(|file| attachment(file, &mut html)).collect();
     let (no_key, no_variables) = (json!("-"), json!({}));
-    let has_content = !has_template || mail.html.is_sent() || mail.text.is_sent();
+    let has_content = !has_template || html.is_sent() || mail.text.is_sent();
     let no_subject = Member::new(mail.subject.place.clone(), None);
     let (subject, content_subject) = if has_template {
         (mail.subject, no_subject)
@@ -167,7 +170,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         // All of the head stands beside the content.
         head: HeadRequest::take(&mut root.members(|_| true)),
         subject: content_subject,
-        html: mail.html,
+        html,
         text: mail.text,
     };
     let request = IntentRequest {
@@ -180,14 +183,14 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
             revision: Member::default(),
         },
         recipients: RecipientsRequest {
-            to: changed(mail.to, mailboxes),
-            cc: changed(mail.cc, mailboxes),
-            bcc: changed(mail.bcc, mailboxes),
+            to: mail.to,
+            cc: mail.cc,
+            bcc: mail.bcc,
         },
         head: HeadRequest {
-            from: changed(mail.from, mailbox),
-            reply_to: changed(mail.reply_to, mailboxes),
-            headers: changed(mail.headers, without_nothing),
+            from: mail.from,
+            reply_to: mail.reply_to,
+            headers: mail.headers,
         },
         schedule: ScheduleRequest {
             not_before: Member::ready(mail.scheduled_at.place, at),
@@ -208,7 +211,7 @@ pub(super) fn intent_of(mail: &Value, now: Millis, checks: Checks<'_>) -> Result
         content: Member::ready(root.place.clone(), has_content.then_some(content)),
         tags: Member::new(mail.tags.place.clone(), tags.as_ref()),
         attachments: Member {
-            ready: mail.attachments.get().map(|_| files.iter().map(attachment).collect()),
+            ready: mail.attachments.is_sent().then_some(files),
             ..Member::new(mail.attachments.place.clone(), mail.attachments.get())
         },
         locale: Member::new(mail.tags.place.clone(), tag(LOCALE_TAG)),
@@ -254,34 +257,60 @@ pub(super) fn in_resends_names(error: FieldError) -> FieldError {
     }
 }
 
+/// Mends all members but the tags and the single files.
+fn mended(mail: EmailRequest<'_>) -> EmailRequest<'_> {
+    let mut mail = EmailRequest {
+        from: changed(mail.from, mend::mailbox),
+        to: changed(mail.to, mend::mailboxes),
+        cc: changed(mail.cc, mend::mailboxes),
+        bcc: changed(mail.bcc, mend::mailboxes),
+        reply_to: changed(mail.reply_to, mend::mailboxes),
+        subject: changed(mail.subject, mend::subject),
+        html: without_nul(mail.html),
+        text: without_nul(mail.text),
+        headers: changed(mail.headers, mend::headers),
+        attachments: changed(mail.attachments, |files| mend::list(files).into()),
+        ..mail
+    };
+    if let Some(Value::Object(headers)) = mail.headers.value.as_mut().map(Cow::to_mut) {
+        let mut reply_to = mail.reply_to.get().cloned().map(mend::list).unwrap_or_default();
+        let people = [&mail.from, &mail.to, &mail.cc, &mail.bcc].map(Member::get);
+        mend::without_fields(headers, people, &mut reply_to);
+        mail.reply_to.value = Some(Cow::Owned(reply_to.into()));
+    }
+    mail
+}
+
 /// The same member with another value.
-fn changed(member: Member<'_>, change: fn(Value) -> Value) -> Member<'_> {
+fn changed(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_> {
     let value = member.value.map(|value| Cow::Owned(change(value.into_owned())));
     Member { value, ..member }
 }
 
-/// The tags as an object; `None` unless each has a value and a name of its own.
-fn tags_of(list: &Value) -> Option<Value> {
-    let (list, mut tags) = (list.as_array()?, Map::new());
-    for entry in list.iter().map(Member::<()>::root) {
-        let Tag { name, value } = Tag::take(&mut entry.members(|_| false));
-        tags.insert(name.get()?.as_str()?.to_owned(), value.value?.into_owned());
+/// HTML or text without NUL characters, which no mail can carry. It may have megabytes, so it is copied only if it has some.
+fn without_nul(mut part: Member<'_>) -> Member<'_> {
+    if let Some(text) = part.get().and_then(Value::as_str).filter(|text| text.contains('\0')) {
+        part.value = Some(Cow::Owned(text.replace('\0', "").into()));
     }
-    (tags.len() == list.len()).then(|| tags.into())
+    part
 }
 
-fn attachment<'a>(entry: &'a Member<'_>) -> AttachmentRequest<'a> {
+/// One file. If its content id has to change, it changes in `html`, too.
+fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentRequest<'a> {
     let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
-    let url = file.path.get().and_then(Value::as_str);
-    let in_path = url.and_then(|url| url.split(['?', '#']).next()?.rsplit('/').next());
-    let default_name = in_path.filter(|name| !name.is_empty()).unwrap_or("attachment");
-    file.filename
-        .value
-        .get_or_insert_with(|| Cow::Owned(default_name.into()));
+    file.filename.value = Some(Cow::Owned(mend::file_name(file.filename.get(), file.path.get())));
     file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
+    if let Some(id) = file.content_id.get().and_then(Value::as_str) {
+        let new_id = mend::content_id(id);
+        if let Some(text) = html.get().and_then(Value::as_str).filter(|_| new_id != id) {
+            let text = text.replace(&format!("cid:{id}"), &format!("cid:{new_id}"));
+            html.value = Some(Cow::Owned(text.into()));
+        }
+        file.content_id.value = Some(Cow::Owned(new_id.into()));
+    }
     AttachmentRequest {
         filename: file.filename,
-        content_type: file.content_type,
+        content_type: changed(file.content_type, mend::content_type),
         content_id: file.content_id,
         content: file.content,
         path: file.path,
@@ -314,20 +343,6 @@ mod tests {
             intent_of(&mail, NOW, checks).unwrap().letter.to_json(),
             r#"{"content":{"from":{"email":"a@b.example","name":"Ada (via Example)"},"html":"h","subject":"s"},"to":{"email":"b@b.example"},"v":1}"#
         );
-    }
-
-    #[test]
-    fn a_text_with_commas_is_split_between_addresses_only() {
-        for (text, wanted) in [
-            ("a@b.example,c@d.example, ", json!(["a@b.example", "c@d.example"])),
-            ("Lovelace, Ada <a@b.example>", json!(["Lovelace, Ada <a@b.example>"])),
-            (
-                r#"L, A <a@b.example>, "x@y, z" <c@d.example>"#,
-                json!(["L, A <a@b.example>", r#""x@y, z" <c@d.example>"#]),
-            ),
-        ] {
-            assert_eq!(mailboxes(text.into()), wanted, "{text}");
-        }
     }
 
     #[test]

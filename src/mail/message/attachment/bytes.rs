@@ -95,6 +95,11 @@ impl Base64Decoder {
         Some(())
     }
 
+    /// Adds the padding that the last group lacks.
+    pub(super) fn pad(&mut self) {
+        self.pending.resize(self.pending.len().next_multiple_of(4), b'=');
+    }
+
     /// Decodes the last group.
     pub(super) fn finish(&self, bytes: &mut Bytes) -> Option<()> {
         STANDARD.decode(&self.pending).ok().map(|decoded| bytes.push(&decoded))
@@ -107,4 +112,24 @@ pub(super) fn from_base64(text: &str) -> Option<Bytes> {
     decoder.push(text.as_bytes(), &mut bytes)?;
     decoder.finish(&mut bytes)?;
     Some(bytes)
+}
+
+/// Reads content that is not canonical base64. It is base64 without padding, with spaces or in the alphabet for URLs; or else the
+/// text itself, where the file is a text file. `None` if it is neither, such as a damaged PDF.
+pub(super) fn from_text(text: &Bytes, is_text_file: bool) -> Option<Bytes> {
+    let digit = |byte: &u8| match byte {
+        b'\r' | b'\n' => None,
+        // In a text file, these are more likely a part of its text.
+        b' ' | b'\t' if !is_text_file => None,
+        b'-' if !is_text_file => Some(b'+'),
+        b'_' if !is_text_file => Some(b'/'),
+        _ => Some(*byte),
+    };
+    let mut digits: Vec<u8> = text.pieces().flatten().filter_map(digit).collect();
+    digits.resize(digits.len().next_multiple_of(4), b'=');
+    let decoded = STANDARD.decode(digits).ok();
+    match decoded.filter(|decoded| !is_text_file || str::from_utf8(decoded).is_ok()) {
+        Some(decoded) => Some(decoded.as_slice().into()),
+        None => is_text_file.then(|| text.clone()),
+    }
 }

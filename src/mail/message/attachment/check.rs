@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::bytes::from_base64;
-use super::file_types::is_refused;
+use super::bytes::{from_base64, from_text};
+use super::file_types::{is_refused, is_text};
 use super::{ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, Attachment, DATABASE_BYTES_MAX, FileContent, Upload, total_bytes};
 use crate::mail::codes::FieldCode;
 use crate::mail::message::address::breaks_a_header;
@@ -125,7 +125,10 @@ pub(crate) fn check(
             (true, true) => file.path.optional(problems, |_| Err(CONTENT_AND_PATH)),
             (false, true) => file.path.optional(problems, path),
             (_, false) => {
-                let read = file.content.required(problems, |value| content(value, rules.uploads));
+                let is_text = is_text(file_name.as_deref().unwrap_or_default(), content_type.as_deref());
+                let read = file
+                    .content
+                    .required(problems, |value| content(value, rules.uploads, is_text));
                 was_cut_off |= read == Some(None);
                 read.flatten()
             }
@@ -150,10 +153,11 @@ pub(crate) fn check(
 }
 
 /// The bytes of a file; `None` if they were too many to be kept.
-fn content(value: &Value, uploads: &[Upload]) -> Result<Option<FileContent>, Fault> {
+fn content(value: &Value, uploads: &[Upload], is_text_file: bool) -> Result<Option<FileContent>, Fault> {
     let text = fields::text(value)?;
     let bytes = match Upload::named_by(text, uploads) {
         Some(Upload::Read(bytes)) => bytes.clone(),
+        Some(Upload::Text(text)) => from_text(text, is_text_file).ok_or(BASE64_INVALID)?,
         Some(Upload::Invalid) => return Err(BASE64_INVALID),
         Some(Upload::TooLarge) => return Ok(None),
         None => from_base64(text).ok_or(BASE64_INVALID)?,
@@ -211,7 +215,7 @@ fn is_reordered(name: &str) -> bool {
 }
 
 /// `type/subtype`, each a token (RFC 9110, section 5.6.2), and perhaps parameters in printable ASCII.
-fn content_type(value: &Value) -> Result<String, Fault> {
+pub(crate) fn content_type(value: &Value) -> Result<String, Fault> {
     let text = fields::text(value)?;
     let token = |part: &str| {
         let is_token = |byte: u8| byte.is_ascii_alphanumeric() || b"!#$&^_.+-".contains(&byte);

@@ -1,4 +1,4 @@
-//! File extensions that the provider refuses. The intake refuses them, so that a recorded mail does not fail for one later.
+//! Kinds of files: text files, and those that the provider refuses. The intake refuses them, so that no recorded mail fails later.
 
 /// In lower case, sorted.
 /// <https://resend.com/docs/knowledge-base/what-attachment-types-are-not-supported>
@@ -15,6 +15,23 @@ const REFUSED: [&str; 89] = [
 /// Whether the provider refuses this extension, in either case.
 pub(super) fn is_refused(ending: &str) -> bool {
     REFUSED.iter().any(|refused| refused.eq_ignore_ascii_case(ending))
+}
+
+/// Extensions of text files, in lower case.
+const TEXT: [&str; 13] = [
+    "csv", "eml", "htm", "html", "ical", "ics", "json", "log", "md", "svg", "txt", "vcf", "xml",
+];
+
+/// Whether a file is a text file, by its content type or its name.
+pub(super) fn is_text(name: &str, content_type: Option<&str>) -> bool {
+    let media_type = content_type.and_then(|text| text.split(';').next()).unwrap_or_default();
+    let media_type = media_type.trim().to_ascii_lowercase();
+    let ending = name.rsplit('.').next().unwrap_or_default();
+    media_type.starts_with("text/")
+        || ["/json", "+json", "/xml", "+xml", "/ics"]
+            .iter()
+            .any(|end| media_type.ends_with(end))
+        || TEXT.iter().any(|known| known.eq_ignore_ascii_case(ending))
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@
 //! 1. *Lease* (one transaction): make deliveries of the new events, and lease those that are due. After a crash the lease runs
 //!    out, and the run after the next tick takes them.
 //! 2. *Post* each event. After a crash the app gets it again, under the same id.
-//! 3. *Settle* (one transaction): delete the deliveries that were accepted, and give the others their next time.
+//! 3. *Settle* (one transaction): delete the deliveries that were accepted or are not wanted, and give the others their next time.
 //! 4. *Start the next run*, if this one has used up its time or its subrequests. After a crash the next tick starts one.
 
 mod connections;
@@ -74,14 +74,23 @@ async fn post<W: World>(
     endpoint: &AppEndpoint,
     delivery: Rc<Delivery>,
 ) -> Result<(), PostError> {
-    let keys = endpoint.keys.as_ref().ok_or(PostError::SecretMissing)?;
     let event = app_event(&delivery.event, config).ok_or(PostError::TypeUnknown)?;
-    let body = serde_json::to_string(&event).unwrap_or_default();
+    post_signed(world, endpoint, &event.id, &event.body()).await
+}
+
+/// Signs a body for an endpoint, and posts it once.
+pub(super) async fn post_signed<W: World>(
+    world: &W,
+    endpoint: &AppEndpoint,
+    event_id: &str,
+    body: &str,
+) -> Result<(), PostError> {
+    let keys = endpoint.keys.as_ref().ok_or(PostError::SecretMissing)?;
     let post = Post {
         url: &endpoint.url,
         binding: endpoint.binding.as_deref(),
-        headers: &sign(keys, &event.id, &body, world.clock().now()),
-        body: &body,
+        headers: &sign(keys, event_id, body, world.clock().now()),
+        body,
         timeout: POST_TIME_MAX,
     };
     match world.webhook_sender().post(post).await? {

@@ -14,6 +14,7 @@ use super::handover::Handover;
 use super::{POST_TIME_MAX, Tried, lease, post, settle};
 use crate::config::Config;
 use crate::db::app_events::deliveries::{Delivery, Leased};
+use crate::mail::app_event::AppEventType;
 use crate::mail::time::Millis;
 use crate::pipeline::files::CONNECTIONS_MAX;
 use crate::ports::subrequests::{REPEATED, REQUEST, Subrequests, WEBHOOK_END};
@@ -265,8 +266,15 @@ impl<'a, W: World> Run<'a, W> {
             return self.lines.iter_mut().for_each(|line| line.has_more = false);
         };
         for share in leased.shares {
-            if let Some(line) = self.lines.get_mut(share.endpoint) {
-                line.leased.extend(share.deliveries.into_iter().map(Rc::new));
+            let endpoint = self.config.app_endpoints.get(share.endpoint);
+            if let Some((line, endpoint)) = self.lines.get_mut(share.endpoint).zip(endpoint) {
+                for delivery in share.deliveries.into_iter().map(Rc::new) {
+                    // Today's setting decides, so that it also ends the tries of a type that the endpoint refuses.
+                    match AppEventType::of(&delivery.event.word, delivery.event.is_news) {
+                        Some(kind) if !endpoint.wants(kind.as_str()) => self.results.push((delivery, Some(Ok(())))),
+                        _ => line.leased.push_back(delivery),
+                    }
+                }
                 line.has_more = share.has_more;
             }
         }

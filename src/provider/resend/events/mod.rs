@@ -14,8 +14,10 @@ use serde_json::{Map, Value as Json};
 use super::named::named;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Reading};
 use crate::mail::id::{is_message_id, is_outbox_id, message_id_names};
+use crate::mail::message::address;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
+use crate::provider::webhook::ForeignEvent;
 
 /// Longest body that is read, in bytes. A real one has a few thousand: addresses, a subject, tags, headers. Read into
 /// memory, small values take many times their bytes.
@@ -110,10 +112,35 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
+/// What an event without a tag of any Sealpost is about. A mail that we receive may quote anything, and is never ours.
+pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
+    let event: Json = serde_json::from_slice(body).ok()?;
+    let event_type = event.get("type")?.as_str()?;
+    let is_sent_mail = event_type.starts_with(MAIL_PREFIX) && event_type != RECEIVED;
+    let data = event.get("data").and_then(Json::as_object).filter(|_| is_sent_mail);
+    if data.is_some_and(|data| tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some()) {
+        return None;
+    }
+    let mail = data.and_then(|data| {
+        let text = |name: &str| Some(data.get(name)?.as_str()?.to_owned());
+        let to = data.get("to").map(|to| to.get(0).unwrap_or(to))?.as_str()?;
+        Some((text("email_id")?, address::parse(to).ok()?, text("subject")?))
+    });
+    Some(ForeignEvent {
+        event_type: event_type.to_owned(),
+        mail,
+    })
+}
+
 /// Where an event of this type has its details.
 pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
     match event_type {
         EventKind::Bounced => &[("subType", "/data/bounce/subType"), ("message", "/data/bounce/message")],
+        EventKind::Opened => &[
+            ("timestamp", "/data/open/timestamp"),
+            ("ipAddress", "/data/open/ipAddress"),
+            ("userAgent", "/data/open/userAgent"),
+        ],
         EventKind::Clicked => &[
             ("link", "/data/click/link"),
             ("timestamp", "/data/click/timestamp"),
@@ -125,12 +152,9 @@ pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'stati
             ("type", "/data/suppressed/type"),
             ("message", "/data/suppressed/message"),
         ],
-        EventKind::Scheduled
-        | EventKind::Sent
-        | EventKind::Delayed
-        | EventKind::Delivered
-        | EventKind::Opened
-        | EventKind::Complained => &[],
+        EventKind::Scheduled | EventKind::Sent | EventKind::Delayed | EventKind::Delivered | EventKind::Complained => {
+            &[]
+        }
     }
 }
 

@@ -199,16 +199,13 @@ fn unix_seconds(text: &str) -> Option<i64> {
 }
 
 /// Signs an event for the app with each key, as Resend signs its own. Returns the three headers.
-pub fn sign(keys: &SigningKeys, id: &str, body: &str, now: Millis) -> [(&'static str, String); 3] {
+pub fn sign(keys: &SigningKeys, id: &str, body: &str, now: Millis) -> Vec<(&'static str, String)> {
     let timestamp = now.get().div_euclid(1_000).to_string();
     let signed = |key| format!("{VERSION},{}", signature_by(key, id, &timestamp, body.as_bytes()));
     let signatures = keys.0.iter().map(signed).collect::<Vec<_>>().join(" ");
-    let [[id_name, timestamp_name, signature_name], _] = HEADER_NAMES;
-    [
-        (id_name, id.to_owned()),
-        (timestamp_name, timestamp),
-        (signature_name, signatures),
-    ]
+    let values = [id.to_owned(), timestamp, signatures];
+    let under = |names: [&'static str; 3]| names.into_iter().zip(values.clone());
+    HEADER_NAMES.into_iter().flat_map(under).collect()
 }
 
 fn signature_by(key: &Hmac<Sha256>, id: &str, timestamp: &str, body: &[u8]) -> String {

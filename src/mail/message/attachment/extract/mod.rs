@@ -4,8 +4,11 @@
 //! would not fit into a Worker. So the `content` of each attachment is decoded at once, and a short placeholder takes its place. What is
 //! left is parsed as usual, and that parser finds all mistakes outside the files.
 
+mod file;
+
+use self::file::File;
 use super::ATTACHMENT_BYTES_MAX;
-use super::bytes::{Base64Decoder, Bytes};
+use super::bytes::Bytes;
 
 /// The most files that are taken out of one body: 500 mails of a replay with 20 each. Further ones stay in the text.
 const UPLOADS_MAX: usize = 10_000;
@@ -13,21 +16,13 @@ const UPLOADS_MAX: usize = 10_000;
 /// The longest name that is compared, in bytes: `attachments`.
 const NAME_BYTES_MAX: usize = 11;
 
-/// What may stand around a list of bytes: nothing (Python), or what `JSON.stringify` makes of a `Buffer`.
-const LIST_FORMS: [&[u8]; 3] = [
-    b"[]",
-    br#"{"type":"Buffer","data":[]}"#,
-    br#"{"data":[],"type":"Buffer"}"#,
-];
-
-/// Bytes of such a form that are kept: more than the longest has.
-const FORM_BYTES_MAX: usize = 32;
-
 /// The content of one attachment, as it was taken out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Upload {
     /// It was read whole.
     Read(Bytes),
+    /// It is a string that is not base64 in its canonical form. The kind of file decides what it means.
+    Text(Bytes),
     /// It is in no form that is taken.
     Invalid,
     /// With it, the files of the request are more than [`ATTACHMENT_BYTES_MAX`].
@@ -35,12 +30,20 @@ pub enum Upload {
 }
 
 crate::mail::message::fields::documented!(Upload as
-    /// Base64 with padding, a list of bytes, or a Buffer of Node.js.
+    /// Base64, a list of bytes, a Buffer of Node.js, or the text of a text file.
     #[schemars(untagged)]
     enum FileContent { Base64(String), Bytes(Vec<u8>), Buffer { r#type: String, data: Vec<u8> } }
 );
 
 impl Upload {
+    /// The bytes that it holds.
+    pub const fn bytes(&self) -> Option<&Bytes> {
+        match self {
+            Self::Read(bytes) | Self::Text(bytes) => Some(bytes),
+            Self::Invalid | Self::TooLarge => None,
+        }
+    }
+
     /// The upload for which this text is the placeholder. It begins with NUL, which base64 never has.
     pub(crate) fn named_by<'a>(text: &str, uploads: &'a [Self]) -> Option<&'a Self> {
         uploads.get(text.strip_prefix('\0')?.parse::<usize>().ok()?)
@@ -53,7 +56,7 @@ pub enum FileForms {
     /// Base64 without line breaks.
     #[default]
     Strict,
-    /// Also what Resend's SDKs send: lists of bytes, and base64 with line breaks.
+    /// Also what Resend's SDKs send: lists of bytes, base64 with line breaks or without padding, and text.
     Lenient,
 }
 
@@ -118,9 +121,7 @@ impl Extractor {
             let Some(rest) = file.read(part, ATTACHMENT_BYTES_MAX.saturating_sub(self.total)) else {
                 return;
             };
-            if let Upload::Read(bytes) = &file.upload {
-                self.total = self.total.saturating_add(bytes.len());
-            }
+            self.total = self.total.saturating_add(file.upload.bytes().map_or(0, Bytes::len));
             text.extend_from_slice(format!(r#""\u0000{}""#, self.uploads.len()).as_bytes());
             self.uploads.extend(self.file.take().map(|file| file.upload));
             part = rest;
@@ -129,10 +130,8 @@ impl Extractor {
 
     /// The bytes of the files so far, with those of the one that is being read.
     pub fn file_bytes(&self) -> usize {
-        match self.file.as_ref().map(|file| &file.upload) {
-            Some(Upload::Read(bytes)) => self.total.saturating_add(bytes.len()),
-            Some(Upload::Invalid | Upload::TooLarge) | None => self.total,
-        }
+        self.total
+            .saturating_add(self.file.as_ref().map_or(0, File::held_bytes))
     }
 
     /// The files, in the order of their placeholders.
@@ -175,152 +174,6 @@ impl Extractor {
                 self.expects_file = is_attachment && self.name == b"content";
             }
             _ => {}
-        }
-    }
-}
-
-/// The value of a `content` that is being read.
-#[derive(Debug)]
-struct File {
-    upload: Upload,
-    form: Form,
-    string: JsonString,
-}
-
-#[derive(Debug)]
-enum Form {
-    /// A string.
-    Base64 {
-        decoder: Base64Decoder,
-        /// An escape that has begun, with its backslash.
-        escape: Vec<u8>,
-        takes_line_breaks: bool,
-    },
-    /// A list of numbers, or an object around one.
-    List {
-        depth: usize,
-        /// All but the numbers, their commas and white space.
-        around: Vec<u8>,
-        number: Option<u16>,
-    },
-}
-
-impl File {
-    fn beginning_with(byte: u8, forms: FileForms) -> Self {
-        let form = match byte {
-            b'"' => Form::Base64 {
-                decoder: Base64Decoder::default(),
-                escape: Vec::new(),
-                takes_line_breaks: forms == FileForms::Lenient,
-            },
-            _ => Form::List {
-                depth: 0,
-                around: Vec::new(),
-                number: None,
-            },
-        };
-        Self {
-            upload: Upload::Read(Bytes::default()),
-            form,
-            string: JsonString::Outside,
-        }
-    }
-
-    /// Reads on, and keeps at most `bytes_max`. Returns what follows the value, once that has ended.
-    fn read<'a>(&mut self, part: &'a [u8], bytes_max: usize) -> Option<&'a [u8]> {
-        // Digits of base64, or the bytes themselves.
-        let mut found = Vec::new();
-        let mut is_valid = true;
-        let end = part.iter().position(|&byte| {
-            let before = self.string;
-            self.string = before.after(byte);
-            is_valid &= self.form.take(byte, before, &mut found).is_some();
-            match self.form {
-                Form::Base64 { .. } => self.string == JsonString::Outside,
-                Form::List { depth, .. } => depth == 0,
-            }
-        });
-        if let Upload::Read(bytes) = &mut self.upload {
-            is_valid = is_valid && self.form.decode(&found, bytes).is_some();
-            if !is_valid || (end.is_some() && self.form.finish(bytes).is_none()) {
-                self.upload = Upload::Invalid;
-            } else if bytes.len() > bytes_max {
-                self.upload = Upload::TooLarge;
-            }
-        }
-        part.get(end?.saturating_add(1)..)
-    }
-}
-
-impl Form {
-    /// Takes one byte of the value; `None` if it cannot stand there.
-    fn take(&mut self, byte: u8, before: JsonString, found: &mut Vec<u8>) -> Option<()> {
-        match self {
-            Self::Base64 { escape, .. } if escape.is_empty() && byte != b'\\' => {
-                found.extend((byte != b'"').then_some(byte));
-            }
-            // Some writers escape `/` and `+`.
-            Self::Base64 {
-                escape,
-                takes_line_breaks,
-                ..
-            } => {
-                escape.push(byte);
-                let character = match escape.as_slice() {
-                    _ if byte == b'"' => None,
-                    [_] | [_, b'u'] | [_, b'u', _] | [_, b'u', _, _] | [_, b'u', _, _, _] => return Some(()),
-                    [_, b'/'] => Some(b'/'),
-                    [_, b'n' | b'r'] => Some(b'\n'),
-                    [_, b'u', b'0', b'0', high, low] => {
-                        let digit = |digit: &u8| char::from(*digit).to_digit(16);
-                        digit(high)
-                            .zip(digit(low))
-                            .and_then(|(high, low)| u8::try_from(high * 16 + low).ok())
-                    }
-                    _ => None,
-                };
-                escape.clear();
-                found.extend(Some(character?).filter(|character| *character != b'\n' || !*takes_line_breaks));
-            }
-            Self::List { depth, around, number } => {
-                let is_outside = before == JsonString::Outside;
-                let is_in_list = is_outside && around.last() == Some(&b'[');
-                match byte {
-                    b'0'..=b'9' if is_in_list => {
-                        let digit = u16::from(byte - b'0');
-                        *number = Some(number.unwrap_or(0).saturating_mul(10).saturating_add(digit));
-                    }
-                    b',' if is_in_list => found.push(u8::try_from(number.take()?).ok()?),
-                    b' ' | b'\n' | b'\r' | b'\t' if is_outside => {}
-                    _ => {
-                        *depth = match byte {
-                            b'{' | b'[' if is_outside => depth.saturating_add(1),
-                            b'}' | b']' if is_outside => depth.saturating_sub(1),
-                            _ => *depth,
-                        };
-                        around.extend((around.len() < FORM_BYTES_MAX).then_some(byte));
-                        found.extend(number.take().map(u8::try_from).transpose().ok()?);
-                    }
-                }
-            }
-        }
-        Some(())
-    }
-
-    /// Appends what was found to the file; `None` if the value is in no form that is taken.
-    fn decode(&mut self, found: &[u8], bytes: &mut Bytes) -> Option<()> {
-        match self {
-            Self::Base64 { decoder, .. } => decoder.push(found, bytes)?,
-            Self::List { .. } => bytes.push(found),
-        }
-        Some(())
-    }
-
-    /// The same at the end of the value.
-    fn finish(&mut self, bytes: &mut Bytes) -> Option<()> {
-        match self {
-            Self::Base64 { decoder, .. } => decoder.finish(bytes),
-            Self::List { around, .. } => LIST_FORMS.contains(&around.as_slice()).then_some(()),
         }
     }
 }

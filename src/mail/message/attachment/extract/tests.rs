@@ -45,11 +45,6 @@ fn every_spelling_of_the_same_bytes_is_read() {
 #[test]
 fn what_is_not_certainly_a_file_is_invalid() {
     for content in [
-        r#""Hello World!""#,
-        r#""aGk""#,
-        r#""aGk=aGk=""#,
-        r#""aG\"k=""#,
-        r#""aGk=\\""#,
         r#""aGk=\u00""#,
         "{}",
         r#"{"0":104,"1":105}"#,
@@ -65,6 +60,34 @@ fn what_is_not_certainly_a_file_is_invalid() {
         assert_eq!(upload_of(content, Lenient), Upload::Invalid, "{content}");
     }
     assert_eq!(upload_of(r#""aG\nk=""#, Strict), Upload::Invalid);
+}
+
+#[test]
+fn a_string_that_is_not_base64_is_kept_as_text_for_resends_api_alone() {
+    let long = format!(
+        "BEGIN:VCALENDAR\r\n{}",
+        "SUMMARY:Gr\u{fc}\u{df}e \u{1f389}\r\n".repeat(4_000)
+    );
+    for text in ["Hello World!", "aGk", "aGk=aGk=", "aG\"k=", "aGk=\\", &long] {
+        let content = json!(text).to_string();
+        assert_eq!(upload_of(&content, Lenient), Upload::Text(text.as_bytes().into()));
+        assert_eq!(upload_of(&content, Strict), Upload::Invalid);
+    }
+    let escaped = upload_of(r#""\u00fc \ud83c\udf89""#, Lenient);
+    assert_eq!(escaped, Upload::Text("\u{fc} \u{1f389}".as_bytes().into()));
+}
+
+#[test]
+fn a_long_string_of_base64_is_never_text() {
+    let (bytes, read) = (vec![7; 60_001], |content: String, part_bytes| {
+        let body = json!({ "attachments": [{ "content": content }] }).to_string();
+        extract(body.as_bytes(), part_bytes, Lenient).1.remove(0)
+    });
+    let unpadded = STANDARD.encode(&bytes).replace('=', "");
+    for part_bytes in [1_000, 1_000_000] {
+        assert_eq!(read(unpadded.clone(), part_bytes), Upload::Read(bytes[..].into()));
+        assert_eq!(read(format!("{unpadded} and more"), part_bytes), Upload::Invalid);
+    }
 }
 
 #[test]

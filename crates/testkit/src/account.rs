@@ -1,0 +1,48 @@
+//! Resend's account, as far as requests are passed on to it.
+
+use std::cell::RefCell;
+
+use sealpost::mail::time::Millis;
+use sealpost::ports::proxy::{Passed, Proxy, Returned};
+
+use super::clock::HandClock;
+
+/// A request that it got.
+pub struct AccountCall {
+    /// The method, the address and the body, with spaces between them.
+    pub line: String,
+    pub headers: Vec<(&'static str, String)>,
+    pub at: Millis,
+}
+
+/// It gives every request the same answer, or none.
+pub struct TestAccount {
+    clock: HandClock,
+    pub answer: RefCell<Option<Returned>>,
+    pub calls: RefCell<Vec<AccountCall>>,
+}
+
+impl TestAccount {
+    pub fn new(clock: HandClock) -> Self {
+        let answer = Returned {
+            status: 200,
+            ..Returned::default()
+        };
+        Self {
+            clock,
+            answer: RefCell::new(Some(answer)),
+            calls: RefCell::default(),
+        }
+    }
+}
+
+impl Proxy for TestAccount {
+    async fn pass(&self, request: Passed<'_>) -> Option<Returned> {
+        self.calls.borrow_mut().push(AccountCall {
+            line: [request.method, request.url, str::from_utf8(request.body).unwrap()].join(" "),
+            headers: request.headers.to_vec(),
+            at: self.clock.now(),
+        });
+        self.answer.borrow().clone()
+    }
+}

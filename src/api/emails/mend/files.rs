@@ -1,0 +1,49 @@
+//! Mends what describes a file.
+
+use serde_json::Value;
+
+use super::{CUT, one_line, text_changed};
+use crate::mail::message::attachment::FILE_NAME_CHARS_MAX;
+use crate::mail::message::attachment::check;
+use crate::mail::message::invisible::without_needless;
+
+/// The name of a file that has none.
+const NAME_DEFAULT: &str = "attachment";
+/// The last characters of a name, which are kept when it is cut: they have its extension.
+const ENDING_CHARS: usize = 20;
+
+/// A name without a path. A file that has none is named after the address from which it is fetched.
+pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value>) -> Value {
+    let in_url = || url?.as_str()?.split(['?', '#']).next()?.rsplit('/').next();
+    let name = name.cloned().unwrap_or_else(|| in_url().unwrap_or_default().into());
+    text_changed(name, |name| {
+        let name = without_needless(&one_line(name)).replace(['/', '\\'], "_");
+        let name = name.trim_end_matches(|last: char| last == '.' || last.is_whitespace());
+        match name.chars().count() {
+            0 => NAME_DEFAULT.to_owned(),
+            1..=FILE_NAME_CHARS_MAX => name.to_owned(),
+            count => {
+                let start = name.chars().take(FILE_NAME_CHARS_MAX - ENDING_CHARS - 1);
+                let ending = name.chars().skip(count.saturating_sub(ENDING_CHARS));
+                start.chain([CUT]).chain(ending).collect()
+            }
+        }
+    })
+}
+
+/// A content type on one line, or without its parameters. Null if it is none: the provider then goes by the file's name.
+pub(in crate::api::emails) fn content_type(value: Value) -> Value {
+    let whole = one_line(value.as_str().unwrap_or_default());
+    let bare = whole.split(';').next().unwrap_or_default().trim();
+    let mut forms = [whole.as_str(), bare].into_iter().map(Value::from);
+    forms.find(|form| check::content_type(form).is_ok()).unwrap_or_default()
+}
+
+/// An id in printable ASCII. Laravel takes the file's name for it. The caller changes the HTML alike.
+pub(in crate::api::emails) fn content_id(id: &str) -> String {
+    let escaped = |byte: u8| match byte {
+        b'!'..=b'~' => char::from(byte).to_string(),
+        _ => format!("_{byte:02x}"),
+    };
+    id.bytes().map(escaped).collect()
+}

@@ -1,0 +1,109 @@
+//! Mends the values of a mail that was written for Resend, wherever they have one safe meaning. Such callers often ignore errors,
+//! so a refusal is a lost mail. A value that is right stays as it is, and one that cannot be mended is left to the intent's checks.
+
+mod addresses;
+mod files;
+mod headers;
+
+use serde_json::{Map, Value};
+
+pub(super) use self::addresses::{mailbox, mailboxes};
+pub(super) use self::files::{content_id, content_type, file_name};
+pub(super) use self::headers::{headers, without_fields};
+use crate::mail::message::address::breaks_a_header;
+use crate::mail::message::headers::HEADER_VALUE_BYTES_MAX;
+use crate::mail::message::tags::USER_TAGS_MAX;
+
+/// What ends a text that was cut.
+const CUT: char = '…';
+
+/// Whether a value is null, `false`, an empty text or an empty list.
+pub(super) fn is_nothing(value: &Value) -> bool {
+    value.is_null() || value == false || value == "" || value.as_array().is_some_and(Vec::is_empty)
+}
+
+/// A list, also where only its one entry was sent, or the object with numbers as names that PHP makes of a list with gaps.
+pub(super) fn list(value: Value) -> Vec<Value> {
+    match value {
+        Value::Array(list) => list,
+        Value::Object(members) if members.keys().all(|name| name.parse::<usize>().is_ok()) => {
+            members.into_values().collect()
+        }
+        one @ (Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Object(_)) => vec![one],
+    }
+}
+
+/// A subject on one line, cut to the length of a header.
+pub(super) fn subject(value: Value) -> Value {
+    text_changed(value, |text| cut(one_line(text), HEADER_VALUE_BYTES_MAX))
+}
+
+/// The tags as an object, without those that have no value. Further values of one name get the names `name_2`, `name_3` and so on.
+/// `None` if they are no pairs, or too many.
+pub(super) fn tags(value: Value) -> Option<Value> {
+    let mut pairs = pairs(value)?;
+    pairs.retain(|(_, value)| !(value.is_null() || value == ""));
+    let mut tags = Map::new();
+    for (name, value) in pairs {
+        let value = text_changed(value, str::to_owned);
+        let further = (2..=USER_TAGS_MAX).map(|number| format!("{name}_{number}"));
+        let mut names = [name.clone()].into_iter().chain(further);
+        let name = names.find(|name| tags.get(name).is_none_or(|known| *known == value))?;
+        tags.insert(name, value);
+    }
+    Some(tags.into())
+}
+
+/// Names with their values: from an object, or from a list of `{"name": "a", "value": "b"}` or, as Symfony sends tags, of `{"a": "b"}`.
+fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
+    let entries = match value {
+        Value::Object(members) if !(members.contains_key("name") && members.contains_key("value")) => {
+            return Some(members.into_iter().collect());
+        }
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) | Value::Object(_) => {
+            list(value)
+        }
+    };
+    let pair = |entry: Value| {
+        let Value::Object(members) = entry else { return None };
+        let member = |wanted: &str| members.iter().find(|(name, _)| name.eq_ignore_ascii_case(wanted));
+        match (member("name").or(member("key")), member("value")) {
+            (Some((_, name)), value) => Some((
+                name.as_str()?.to_owned(),
+                value.map_or(Value::Null, |(_, value)| value.clone()),
+            )),
+            (None, None) if members.len() == 1 => members.into_iter().next(),
+            (None, _) => None,
+        }
+    };
+    entries.into_iter().map(pair).collect()
+}
+
+/// Changes a text. A number or a boolean is taken for its text, and anything else stays.
+fn text_changed(value: Value, change: impl Fn(&str) -> String) -> Value {
+    match &value {
+        Value::String(text) => change(text).into(),
+        Value::Number(_) | Value::Bool(_) => change(&value.to_string()).into(),
+        Value::Null | Value::Array(_) | Value::Object(_) => value,
+    }
+}
+
+/// Unfolds a text: line breaks, tabs and other control characters become one space, so that no second header can begin.
+fn one_line(text: &str) -> String {
+    if !text.contains(breaks_a_header) {
+        return text.to_owned();
+    }
+    let lines = text.split(breaks_a_header).map(|line| line.trim_matches(' '));
+    lines.filter(|line| !line.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+fn cut(mut text: String, bytes_max: usize) -> String {
+    if text.len() > bytes_max {
+        text.truncate(text.floor_char_boundary(bytes_max.saturating_sub(CUT.len_utf8())));
+        text.push(CUT);
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,121 @@
+//! What the intent's checks make of mended mails.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+use crate::api::emails::translate::intent_of;
+use crate::mail::family::EMAILS;
+use crate::mail::intent::{Checks, FamilyShape, Intent};
+use crate::mail::message::address::Address;
+use crate::mail::message::attachment::{Extractor, FileForms};
+use crate::mail::time::Millis;
+
+/// The intent for a plain mail with these further members, or the code of its first error.
+fn intent(more: &Value) -> Result<Intent, &'static str> {
+    let mut mail = json!({ "from": "shop@example.com", "to": "ada@example.org", "subject": "s", "html": "h" });
+    mail.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+    let (mut extractor, mut text) = (Extractor::new(1, FileForms::Lenient), Vec::new());
+    extractor.push(mail.to_string().as_bytes(), &mut text);
+    let families = vec![FamilyShape {
+        name: EMAILS.name.to_owned(),
+        attachments: true,
+        ..FamilyShape::default()
+    }];
+    let checks = Checks {
+        families: &families,
+        uploads: &extractor.finish(),
+        emails_request: Some(""),
+    };
+    let intent = intent_of(&serde_json::from_slice(&text).unwrap(), Millis::new(0), checks);
+    let intent = intent.and_then(|intent| intent.refusal.clone().map_or(Ok(intent), Err));
+    intent.map_err(|problem| problem.errors[0].code.as_str())
+}
+
+fn file(name: &str, content: &str) -> Value {
+    json!({ "attachments": [{ "filename": name, "content": content }] })
+}
+
+#[test]
+#[rustfmt::skip]
+fn what_has_one_safe_meaning_is_the_mail_that_was_meant() {
+    let base64 = |text: &str| STANDARD.encode(text);
+    let calendar = "BEGIN:VCALENDAR\r\nSUMMARY:Gr\u{fc}\u{df}e\r\nEND:VCALENDAR\r\n";
+    let ids = "0199a1b2-3c4d-7e5f-8a6b-7c8d9e0f1a2b\n".repeat(3_000);
+    for (sent, meant) in [
+        (json!({ "headers": { "Idempotency-Key": "k1", "Return-Path": "<b@example.com>", "Content-Type": "text/html" } }), json!({})),
+        (json!({ "headers": { "To": "Ada <ADA@example.org>", "from": "shop@example.com", "X-A": " ", "X-B": null } }), json!({})),
+        (json!({ "reply_to": "r@example.com", "headers": { "Reply-To": "=?utf-8?Q?R?=\r\n <r@example.com>" } }), json!({ "reply_to": "r@example.com" })),
+        (json!({ "reply_to": "r@example.com", "headers": { "reply-to": "r@example.com, s@example.com" } }), json!({ "reply_to": ["r@example.com", "s@example.com"] })),
+        (json!({ "headers": { "Reply-To": "R <r@example.com>" } }), json!({ "reply_to": "R <r@example.com>" })),
+        (json!({ "headers": { "X-A": "one\r\n two", "X-B": 7, "X-C": ["c"], "x-c": "c" } }), json!({ "headers": { "X-A": "one two", "X-B": "7", "X-C": "c" } })),
+        (json!({ "headers": [{ "name": "X-A", "value": "a\r\nBcc: e@example.org" }] }), json!({ "headers": { "X-A": "a Bcc: e@example.org" } })),
+        (json!({ "subject": "a\tb\n", "html": "h\0" }), json!({ "subject": "a b" })),
+        (json!({ "subject": "\u{e4}".repeat(600) }), json!({ "subject": "\u{e4}".repeat(497) + "…" })),
+        (json!({ "from": "\"Acme\" status <shop@example.com>" }), json!({ "from": r#""\"Acme\" status" <shop@example.com>"# })),
+        (json!({ "from": ["I <3\nyou\u{200b} <shop@example.com>"] }), json!({ "from": "\"I <3 you\" <shop@example.com>" })),
+        (json!({ "to": { "0": "\u{a0}a@example.org\n", "2": { "name": "B", "address": "b@example.org" } }, "cc": [" "] }), json!({ "to": ["a@example.org", "B <b@example.org>"] })),
+        (json!({ "to": "a@example.org; b@example.org," }), json!({ "to": ["a@example.org", "b@example.org"] })),
+        (json!({ "to": r#"L, A <a@example.org>, "x@y, z" <b@example.org>"# }), json!({ "to": [r#""L, A" <a@example.org>"#, r#""x@y, z" <b@example.org>"#] })),
+        (json!({ "replyTo": "r@example.com", "scheduled_at": null, "scheduledAt": "in 1 hour", "BCC": "b@example.org" }), json!({ "reply_to": "r@example.com", "scheduled_at": "in 1 hour", "bcc": "b@example.org" })),
+        (json!({ "reply_to": "r@example.com", "replyTo": "other" }), json!({ "reply_to": "r@example.com" })),
+        (json!({ "tags": [{ "X-Tag": "a" }, { "X-Tag": "b" }, { "name": "n", "value": 7 }, { "name": "e", "value": "" }] }), json!({ "tags": { "X-Tag": "a", "X-Tag_2": "b", "n": "7" } })),
+        (file("2026/001.pdf. ", "-_8"), file("2026_001.pdf", "+/8=")),
+        (file(&format!("{}.pdf", "a".repeat(300)), "aGk="), file(&format!("{}…{}.pdf", "a".repeat(179), "a".repeat(16)), "aGk=")),
+        (file("invite.ics", calendar), file("invite.ics", &base64(calendar))),
+        (file("ids.csv", &ids), file("ids.csv", &base64(&ids))),
+        (file("a.txt", "aGk"), file("a.txt", &base64("hi"))),
+        (file("a.txt", "Yes"), file("a.txt", &base64("Yes"))),
+        (
+            json!({ "html": "<img src='cid:my logo'>", "attachments": { "content": "aGk=", "contentId": "my logo", "contentType": "png" } }),
+            json!({ "html": "<img src='cid:my_20logo'>", "attachments": [{ "filename": "attachment", "content": "aGk=", "content_id": "my_20logo" }] }),
+        ),
+        (
+            json!({ "attachments": [{ "filename": "invite", "content": calendar, "content_type": "text/calendar;\r\n method=REQUEST" }] }),
+            json!({ "attachments": [{ "filename": "invite", "content": base64(calendar), "content_type": "text/calendar; method=REQUEST" }] }),
+        ),
+    ] {
+        let shown = |more| intent(more).map(|one| (one.letter.to_json(), one.not_before, one.attachments));
+        assert!(shown(&meant).is_ok(), "{meant}");
+        assert_eq!(shown(&sent), shown(&meant), "{sent}");
+    }
+}
+
+#[test]
+#[rustfmt::skip]
+fn what_has_none_is_refused() {
+    for (sent, code) in [
+        (json!({ "headers": { "Bcc": "eve@example.org" } }), "header_reserved"),
+        (json!({ "headers": { "X-A\r\nBcc": "eve@example.org" } }), "header_name_invalid"),
+        (json!({ "headers": { "X-A": "a", "x-a": "b" } }), "header_twice"),
+        (json!({ "to": "ada@example.org\r\nBcc: <eve@example.org>" }), "address_control_character"),
+        (json!({ "to": "(A) <a@example.org> B <b@example.org>" }), "address_name_needs_quotes"),
+        (json!({ "scheduledAt": "tomorrow" }), "time_invalid"),
+        (json!({ "topicId": "t" }), "field_unknown"),
+        (json!({ "tags": ["welcome"] }), "tag_invalid"),
+        (file("a.pdf", "%PDF-1.4 and so on"), "base64_invalid"),
+        (file("setup.exe.", "aGk="), "file_type_refused"),
+    ] {
+        assert_eq!(intent(&sent).err(), Some(code), "{sent}");
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(44), ..ProptestConfig::default() })]
+
+    #[test]
+    fn no_name_subject_or_value_refuses_a_mail_or_changes_who_gets_it(
+        text in r#"a[\r\n\t\x00 "<>(),;:./\\Bc\u{e4}\u{200b}\u{202e}\u{2028}]{0,24}"#,
+    ) {
+        let mailbox = format!("{text} <ada@example.org>");
+        let mail = json!({
+            "from": mailbox, "to": mailbox, "subject": text, "headers": { "X-A": text },
+            "attachments": [{ "filename": format!("{text}.pdf"), "content": "aGk=" }],
+        });
+        let letter = intent(&mail).unwrap().letter;
+        let all: Vec<&Address> = letter.recipients.iter().map(|(_, one)| one).chain(&letter.head.from).collect();
+        prop_assert!(all.len() == 2 && all.iter().all(|one| one.email == "ada@example.org"));
+        prop_assert!(!letter.head.headers["X-A"].contains(char::is_control));
+    }
+}

@@ -1,0 +1,172 @@
+//! Passes an app's requests for contacts, domains and the like on to Resend, and answers as Resend does. Nothing of them is stored.
+//!
+//! The IO steps are *take a slot* of the pace that mails share, and *call*. A death after the first wastes the slot. After the
+//! second, the app has no answer, as when its own connection to Resend breaks.
+
+use core::time::Duration;
+
+use super::refusals::count_refusals;
+use crate::config::Config;
+use crate::db::passed::{Share, take_slot};
+use crate::http::message::{Request, Response};
+use crate::mail::codes::{LogCode, RefusalCode};
+use crate::mail::time::pace::Lane;
+use crate::ports::proxy::{Passed, Proxy as _, Returned};
+use crate::ports::{Clock as _, Log as _, World};
+use crate::provider::resend::Resend;
+use crate::provider::resend::areas::Target;
+use crate::provider::{Access, Provider as _};
+
+/// The methods that are passed on.
+const METHODS: [&str; 5] = ["GET", "POST", "PUT", "PATCH", "DELETE"];
+/// The headers of a request that are passed on. No other can make Resend read it as another request.
+const REQUEST_HEADERS: [&str; 2] = ["content-type", "idempotency-key"];
+/// The headers of an answer that are passed back.
+const ANSWER_HEADERS: [&str; 7] = [
+    "retry-after",
+    "ratelimit-limit",
+    "ratelimit-policy",
+    "ratelimit-remaining",
+    "ratelimit-reset",
+    "x-resend-daily-quota",
+    "x-resend-monthly-quota",
+];
+
+/// The bucket of these requests. Each counts twice there, so that they leave half of the slots to mails.
+const OWN_BUCKET: &str = "passed:resend";
+/// How far ahead that bucket may be full. It lets a burst through.
+const BURST: Duration = Duration::from_secs(5);
+
+/// Answers the app that `config` is for.
+pub(in crate::api) async fn pass_on<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    target: Target<'_>,
+) -> Response {
+    let answer = match allowed(config, request, target) {
+        Ok((account, path)) => call(world, config, request, account, path).await,
+        Err(refusal) => {
+            let code = refusal.code().map(RefusalCode::as_str);
+            count_refusals(world, config, code.as_slice()).await;
+            refusal
+        }
+    };
+    answer.with_header("cache-control", "no-store")
+}
+
+/// The account and the path there, or why this app's request is not passed on.
+fn allowed<'a>(
+    config: &'a Config,
+    request: &Request<'_>,
+    target: Target<'a>,
+) -> Result<(&'a Access, &'a str), Response> {
+    let open = match target {
+        Target::Open(open) if METHODS.contains(&request.method) => open,
+        Target::Open(_) | Target::Closed => {
+            let detail = "Sealpost never passes on requests for keys, webhooks or logs, or a path that could be read as one. Use a client with Resend's own key.";
+            return Err(Response::problem(RefusalCode::ResendClosed, detail));
+        }
+    };
+    let (name, areas) = config
+        .caller
+        .as_ref()
+        .map_or(("", &[][..]), |app| (&app.name, &app.resend_areas));
+    if !open.is_among(areas) {
+        let area = open.area;
+        return Err(Response::problem(RefusalCode::ResendRuleMissing, "").with_detail(format!(
+            "Sealpost passes {area} on to Resend only if it has the secret RESEND_ACCOUNT_KEY, and PRODUCER_RULES has the rule `{name}: resend={area}`."
+        )));
+    }
+    let Some(account) = &config.resend_api.account else {
+        let detail = "Set Sealpost's secret RESEND_ACCOUNT_KEY to a key of Resend with full access.";
+        return Err(Response::problem(RefusalCode::ResendKeyMissing, detail));
+    };
+    if config.allowed.is_some() && open.may_send(request.method) {
+        let detail = "This Sealpost has ALLOWED_RECIPIENTS, so it passes on nothing that can make Resend send mail.";
+        return Err(Response::problem(RefusalCode::ResendWouldSend, detail));
+    }
+    Ok((account, open.path))
+}
+
+async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, account: &Access, path: &str) -> Response {
+    let Some(body) = request.body else {
+        return Response::problem(RefusalCode::BodyTooLarge, "Send at most 8 MiB.");
+    };
+    if !wait_for_slot(world, config).await {
+        let detail =
+            "Too many requests: mails and requests that are passed on share Resend's rate limit. Repeat the request.";
+        return Response::problem(RefusalCode::ResendPaceFull, detail).with_header("retry-after", "1");
+    }
+    let own = REQUEST_HEADERS
+        .into_iter()
+        .filter_map(|name| Some((name, request.header(name)?.to_owned())));
+    let headers: Vec<_> = own
+        .chain([("authorization", format!("Bearer {}", account.key))])
+        .collect();
+    let query = request.query.map(|query| format!("?{query}")).unwrap_or_default();
+    let passed = Passed {
+        method: request.method,
+        url: &format!("{}/{path}{query}", account.url),
+        headers: &headers,
+        body,
+    };
+    let detail = "Resend did not answer. It may have carried out the request.";
+    let returned = world.proxy().pass(passed).await;
+    returned.map_or_else(
+        || Response::problem(RefusalCode::ResendUnreachable, detail),
+        as_answered,
+    )
+}
+
+/// Waits behind the calls that are planned already. Returns whether there was a slot.
+async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
+    let (now, ms) = (world.clock().now(), config.timing.slot_interval_ms(Lane::Ordinary));
+    if ms == 0 {
+        return true;
+    }
+    // Mails plan their calls up to `pace_wait` ahead, so no backlog of theirs refuses a request.
+    let provider = Share {
+        bucket: &Lane::Ordinary.bucket(Resend.name()),
+        ms,
+        latest: now.plus(config.timing.pace_wait).plus(BURST),
+    };
+    let own = Share {
+        bucket: OWN_BUCKET,
+        ms: ms.saturating_mul(2),
+        latest: now.plus(BURST),
+    };
+    match take_slot(world.database(), provider, own, now).await {
+        Ok(Some(at)) if at > now => world.clock().sleep(at.since(world.clock().now())).await,
+        Ok(slot) => return slot.is_some(),
+        // No mail goes out without the database either, so the rate limit is free.
+        Err(error) => world.log().warn(LogCode::DatabaseFailed, error.code()),
+    }
+    true
+}
+
+fn as_answered(returned: Returned) -> Response {
+    let header = |name: &str| {
+        returned
+            .headers
+            .iter()
+            .find(|(other, _)| other == name)
+            .map(|(_, value)| value)
+    };
+    let is_json = header("content-type").is_some_and(|media| media.contains("json"));
+    Response {
+        headers: Vec::from_iter(
+            ANSWER_HEADERS
+                .into_iter()
+                .filter_map(|name| Some((name, header(name)?.clone()))),
+        ),
+        // Another's HTML must not run under the dashboard's origin.
+        content_type: if is_json {
+            "application/json"
+        } else {
+            "text/plain; charset=utf-8"
+        },
+        page: Some(String::from_utf8_lossy(&returned.body).into()),
+        ..Response::json(returned.status, ())
+    }
+}

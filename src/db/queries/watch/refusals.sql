@@ -1,0 +1,5 @@
+-- What apps were refused lately, the oldest first.
+SELECT app, code, count, first_at, last_at FROM outbox_refusals
+WHERE last_at > :shown_since
+ORDER BY first_at, app, code
+LIMIT 100

@@ -1,0 +1,52 @@
+//! The headers by which a mail that `REDIRECT_TO` has redirected names those for whom it was.
+
+use super::headers::HEADER_VALUE_BYTES_MAX;
+use super::recipients::{Recipients, Role};
+
+const HEADERS: [(Role, &str); 3] = [
+    (Role::To, "X-Sealpost-Original-To"),
+    (Role::Cc, "X-Sealpost-Original-Cc"),
+    (Role::Bcc, "X-Sealpost-Original-Bcc"),
+];
+
+/// Bytes of a header that are kept for its name and for ` (and 49 more)`.
+const RESERVED_BYTES: usize = 48;
+
+/// The headers for the recipients at the `replaced` positions of `named`. Those in `bcc` are named only where nobody but the redirect
+/// address gets the mail.
+pub fn headers(named: &Recipients, replaced: &[usize], sent_to: &Recipients) -> Vec<(String, String)> {
+    let header = |(role, name): (Role, &str)| {
+        let all = named.iter().enumerate();
+        let own = all.filter(|(position, (own, _))| *own == role && replaced.contains(position));
+        let emails: Vec<&str> = own.map(|(_, (_, address))| address.email.as_str()).collect();
+        let is_shown = !emails.is_empty() && (role != Role::Bcc || !sent_to.are_several());
+        is_shown.then(|| (name.to_owned(), line(&emails)))
+    };
+    HEADERS.into_iter().filter_map(header).collect()
+}
+
+/// As many of the addresses as fit one line.
+fn line(emails: &[&str]) -> String {
+    let mut bytes = RESERVED_BYTES;
+    let fits = |email: &&&str| {
+        bytes = bytes.saturating_add(email.len()).saturating_add(", ".len());
+        bytes <= HEADER_VALUE_BYTES_MAX
+    };
+    let shown: Vec<&str> = emails.iter().take_while(fits).copied().collect();
+    match emails.len().saturating_sub(shown.len()) {
+        0 => shown.join(", "),
+        more => format!("{} (and {more} more)", shown.join(", ")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_list_is_cut_and_says_so() {
+        let email = format!("{}@example.org", "a".repeat(64));
+        let line = line(&[email.as_str(); 50]);
+        assert_eq!(line, [email.as_str(); 12].join(", ") + " (and 38 more)");
+    }
+}

@@ -1,0 +1,49 @@
+//! Forwards the provider's events that are about no mail of Sealpost: broadcasts, mail by SMTP or from before the move, contacts.
+//!
+//! Such an event is personal data that neither `forget` nor retention could find, so it is never stored. It is posted while the
+//! provider waits, and the provider repeats it until the app has accepted it. After a death the app may get it twice, under one id.
+
+use super::webhook::post_signed;
+use crate::config::Config;
+use crate::db::receipts::look_up::ambiguous_mails;
+use crate::mail::codes::LogCode;
+use crate::mail::proof::keys::recipient_hash;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Field, Level, Log as _, World};
+use crate::provider::Provider;
+
+/// Forwards an event that belongs to no recorded mail, if an endpoint wants it. Returns false if the provider has to send it again.
+pub async fn forward<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    event_id: &str,
+    body: &[u8],
+) -> Result<bool, DatabaseError> {
+    let Some(endpoint) = config.app_endpoints.iter().find(|endpoint| endpoint.gets_forwarded) else {
+        return Ok(true);
+    };
+    let Some(event) = provider
+        .foreign_event(body)
+        .filter(|event| endpoint.wants(&event.event_type))
+    else {
+        return Ok(true);
+    };
+    if let Some((message_id, to, subject)) = &event.mail {
+        // It may be about a mail of ours whose id is still on its way. The app would then hear of it twice, and of its secrets.
+        let hash = recipient_hash(&config.recipient_secret, to);
+        let mails = ambiguous_mails(world.database(), provider, &hash, message_id).await?;
+        if mails
+            .iter()
+            .any(|mail| mail.subject.as_deref().map(str::trim) == Some(subject.trim()))
+        {
+            return Ok(false);
+        }
+    }
+    let posted = post_signed(world, endpoint, event_id, &String::from_utf8_lossy(body)).await;
+    if let Err(error) = posted {
+        let fields = [("error", Field::Id(&error.to_string()))];
+        world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);
+    }
+    Ok(posted.is_ok())
+}

@@ -1,0 +1,193 @@
+//! The areas of Resend's API beside sending, and which of their requests may be passed on with the account's key.
+
+/// The areas that a rule may name. Each is the first segment of its paths, but for `receiving`, which is below `/emails`.
+const AREAS: [&str; 13] = [
+    "contacts",
+    "audiences",
+    "segments",
+    "topics",
+    "contact-properties",
+    "domains",
+    "templates",
+    "suppressions",
+    "receiving",
+    "broadcasts",
+    "automations",
+    "events",
+    "inboxes",
+];
+/// What a setting is told that names another.
+pub const RULE: &str = "must have after resend= some of contacts, audiences, segments, topics, contact-properties, domains, templates, suppressions, receiving, broadcasts, automations, events, inboxes";
+
+/// Areas in which a change can make Resend send mail.
+const SENDING: [&str; 4] = ["broadcasts", "automations", "events", "inboxes"];
+/// Segments that mean the same in any area.
+const SENDING_STEPS: [&str; 4] = ["send", "test", "reply", "forward"];
+/// Areas that give access to the whole account, or show the bodies of all its mails.
+const CLOSED: [&str; 4] = ["api-keys", "webhooks", "oauth", "logs"];
+
+/// The area of this name.
+pub fn named(name: &str) -> Option<&'static str> {
+    AREAS.into_iter().find(|area| *area == name)
+}
+
+/// What a path asks of Resend's account.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target<'a> {
+    /// Something that a rule can allow.
+    Open(OpenPath<'a>),
+    /// Something that is never passed on.
+    Closed,
+}
+
+/// A path that stays within its area, however a server reads it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OpenPath<'a> {
+    /// Its area.
+    pub area: &'static str,
+    /// The path without its first slash.
+    pub path: &'a str,
+}
+
+impl<'a> Target<'a> {
+    /// `None` if the path is in no area.
+    pub fn of(path: &'a str) -> Option<Self> {
+        // An SDK appends its path to a base URL that may end in a slash.
+        let path = path.trim_start_matches('/');
+        let mut segments = path.split('/');
+        let area = match (segments.next()?, segments.next()) {
+            (first, _) if CLOSED.contains(&first) => return Some(Self::Closed),
+            ("emails", Some("receiving")) => "receiving",
+            ("receiving", _) => return None,
+            (first, _) => named(first)?,
+        };
+        let mut segments = path.strip_suffix('/').unwrap_or(path).split('/');
+        Some(if segments.all(|segment| is_plain(&decoded(segment))) {
+            Self::Open(OpenPath { area, path })
+        } else {
+            Self::Closed
+        })
+    }
+}
+
+impl OpenPath<'_> {
+    /// Whether a rule with these areas allows it. Resend has renamed audiences to segments, and SDKs take either path for the same
+    /// call. Older ones reach contacts below their audience.
+    pub fn is_among(&self, areas: &[&str]) -> bool {
+        let is_list = |area: &str| matches!(area, "audiences" | "segments");
+        let is_contact = is_list(self.area) && self.path.split('/').nth(2) == Some("contacts");
+        let allows = |area: &&str| {
+            *area == self.area || (is_list(area) && is_list(self.area)) || (*area == "contacts" && is_contact)
+        };
+        areas.iter().any(allows)
+    }
+
+    /// Whether this method on it may make Resend send mail.
+    pub fn may_send(&self, method: &str) -> bool {
+        let mut steps = self
+            .path
+            .split('/')
+            .map(|segment| decoded(segment).to_ascii_lowercase());
+        method != "GET" && (SENDING.contains(&self.area) || steps.any(|step| SENDING_STEPS.contains(&step.as_str())))
+    }
+}
+
+fn decoded(segment: &str) -> String {
+    // The decoder of forms would end a name at these, or read a space.
+    let escaped = segment.replace('&', "%26").replace('=', "%3D").replace('+', "%2B");
+    form_urlencoded::parse(escaped.as_bytes())
+        .map(|(name, _)| name)
+        .collect()
+}
+
+/// Whether no server can take a decoded segment for several, for a step upwards, or for the end of the path.
+fn is_plain(segment: &str) -> bool {
+    let is_odd = |character: char| character.is_control() || "/\\%;".contains(character);
+    !segment.contains(is_odd) && segment.starts_with(|first: char| !matches!(first, '.' | ' ' | '?' | '#'))
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn open(path: &str) -> OpenPath<'_> {
+        match Target::of(path) {
+            Some(Target::Open(open)) => open,
+            other => panic!("{path}: {other:?}"),
+        }
+    }
+
+    #[test]
+    fn a_rule_allows_the_paths_that_the_sdks_take_for_its_area() {
+        for (path, area, is_allowed) in [
+            ("//contacts/ada%2Bx%40example.org", "contacts", true),
+            ("/audiences/a/contacts/a+b@example.org", "contacts", true),
+            ("/segments/", "audiences", true),
+            ("/emails/receiving/1/attachments", "receiving", true),
+            ("/audiences/a", "contacts", false),
+            ("/contacts", "audiences", false),
+            ("/domains", "contacts", false),
+        ] {
+            assert_eq!(open(path).is_among(&[area]), is_allowed, "{path}");
+        }
+        assert!(AREAS.iter().all(|area| RULE.contains(area)));
+    }
+
+    #[test]
+    fn keys_and_webhooks_are_in_no_open_path() {
+        for path in [
+            "/api-keys",
+            "//webhooks/1",
+            "/contacts/../api-keys",
+            "/contacts/%2e%2E/api-keys",
+            "/contacts/..%2fapi-keys",
+            "/contacts/a%2f..%2f..%2fapi-keys",
+            "/contacts/%252e%252e/api-keys",
+            "/contacts/a\\..\\..\\api-keys",
+            "/contacts/..;/api-keys",
+            "/contacts/.%09./api-keys",
+            "/contacts//api-keys",
+        ] {
+            assert_eq!(Target::of(path), Some(Target::Closed), "{path}");
+        }
+        for path in [
+            "/API-KEYS",
+            "/%61pi-keys",
+            "/./webhooks",
+            "/emails/1",
+            "/receiving",
+            "/",
+        ] {
+            assert_eq!(Target::of(path), None, "{path}");
+        }
+    }
+
+    #[test]
+    fn only_a_change_can_send() {
+        for (method, path, may_send) in [
+            ("POST", "/broadcasts", true),
+            ("PATCH", "/automations/1", true),
+            ("POST", "/templates/1/%53end", true),
+            ("GET", "/broadcasts/1", false),
+            ("POST", "/contacts", false),
+        ] {
+            assert_eq!(open(path).may_send(method), may_send, "{path}");
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(44), ..ProptestConfig::default() })]
+
+        #[test]
+        fn a_url_parser_leaves_an_open_path_in_its_area(rest in r"(/|/|\.|\.\.|%2e|%2F|%5c|%25|\\|\t|a|api-keys){0,8}") {
+            if let Some(Target::Open(open)) = Target::of(&format!("/contacts/{rest}")) {
+                for path in [open.path.to_owned(), decoded(open.path), decoded(&decoded(open.path))] {
+                    let url = url::Url::parse(&format!("https://resend.example/{path}")).unwrap();
+                    prop_assert!(url.path().starts_with("/contacts/"), "{url}");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! What handlers and SDKs that were written for Resend need of ids and events.
+
+use sealpost::config::Config;
+use sealpost::mail::id::is_uuid;
+use sealpost::mail::message::unsubscribe::token;
+use sealpost::ports::webhook::PostError;
+use sealpost_provider_model::webhook::sign;
+use sealpost_testkit::{
+    MINUTE, PRODUCER, Posted, TestWorld, config_with, event, hear, id_of, look, message_ids, ok, order, post_event,
+    refusal, resolve,
+};
+use serde_json::{Value as Json, json};
+
+use crate::emails::email;
+
+const SECRET: &str = "whsec_c2VjcmV0IG9mIHRoZSBjb21tb24gZW5kcG9pbnQ=";
+const UUIDS: (&str, &str) = ("RESEND_IDS", "uuid");
+const FORWARD: (&str, &str) = ("APP_WEBHOOK_FORWARD", "on");
+
+fn config(more: &[(&str, &str)]) -> Config {
+    let webhook = [
+        ("APP_WEBHOOK_URL", "https://app.example/hook"),
+        ("APP_WEBHOOK_SECRETS", SECRET),
+    ];
+    config_with(&[more, &webhook].concat())
+}
+
+async fn send(world: &TestWorld, key: &str, mail: &Json) -> String {
+    id_of(
+        &world
+            .call("POST", "/emails", PRODUCER, &[("idempotency-key", key)], mail)
+            .await,
+    )
+}
+
+fn types(posted: &[Posted]) -> Vec<&str> {
+    posted.iter().map(|post| post.event["type"].as_str().unwrap()).collect()
+}
+
+#[tokio::test]
+async fn a_mail_keeps_its_kind_of_id_and_of_webhook_whatever_the_setting_is_later() {
+    let mut world = TestWorld::with(config(&[])).await;
+    let earlier = send(&world, "1", &email("ada")).await;
+    world.config = config(&[UUIDS]);
+    let later = send(&world, "2", &email("eve")).await;
+    let intent = world.notices(1).await.remove(0);
+    assert_eq!([&earlier, &later, &intent].map(|id| is_uuid(id)), [false, true, false]);
+    assert_eq!(send(&world, "1", &email("ada")).await, earlier);
+    world.config = config(&[]);
+    assert_eq!(send(&world, "2", &email("eve")).await, later);
+    world.deliver().await;
+    assert_eq!(world.mailer.accepted(), 3);
+
+    let posted = world.run_webhook().await;
+    let feed = world.get("/v1/events", PRODUCER).await.body["items"].take();
+    assert_eq!(posted.len(), 3);
+    for (post, mut event) in posted.iter().zip(feed.as_array().unwrap().clone()) {
+        assert_eq!(post.headers[0].1, event["id"]);
+        if event["data"]["email_id"] == later {
+            event.as_object_mut().unwrap().remove("id");
+        }
+        assert_eq!(post.event, event);
+    }
+}
+
+#[tokio::test]
+async fn a_uuid_works_wherever_an_id_does() {
+    let world = TestWorld::with(config(&[UUIDS])).await;
+    let mut mail = email("ada");
+    mail["tags"] = json!([{ "name": "sealpost_family", "value": "announcement" }]);
+    mail["headers"] = json!({ "List-Unsubscribe": "<https://app.example/out>" });
+    let id = send(&world, "1", &mail).await;
+    world.run_for(2 * MINUTE, MINUTE).await;
+    hear(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
+    let shown = ok(world.get(&format!("/emails/{}", id.to_uppercase()), PRODUCER).await);
+    assert_eq!((&shown["id"], &shown["last_event"]), (&json!(id), &json!("delivered")));
+    let found = ok(order(&world, "/v1/mails/search", &json!({ "q": id })).await);
+    assert_eq!(found["items"][0]["id"], id);
+    let link = format!("/v1/unsubscribe/{}", token(&world.config.recipient_secret, &id));
+    assert!(
+        world.mailer.messages()[0]["headers"]["List-Unsubscribe"]
+            .as_str()
+            .unwrap()
+            .contains(&link)
+    );
+    assert!(
+        world
+            .get(&link, None)
+            .await
+            .page
+            .unwrap()
+            .to_lowercase()
+            .contains("announcement")
+    );
+    let copy = order(
+        &world,
+        &format!("/v1/intents/{id}/send-again"),
+        &json!({ "note": "asked for" }),
+    )
+    .await;
+    assert!(is_uuid(&id_of(&copy)) && id_of(&copy) != id, "{}", copy.body);
+    world.run_for(2 * MINUTE, MINUTE).await;
+
+    world.mailer.fault("accept_then_drop", -1);
+    let undecided = send(&world, "2", &email("bob")).await;
+    world.deliver().await;
+    world.clock.advance(25 * 60 * MINUTE);
+    world.run_for(MINUTE, MINUTE).await;
+    assert_eq!(world.status(&undecided).await, "unknown");
+    let verdict = resolve(
+        &world,
+        &undecided,
+        &json!({ "verdict": "send_again", "note": "it matters" }),
+    )
+    .await;
+    assert_eq!(verdict.status, 202, "{}", verdict.body);
+    let ids = world.sql("SELECT id FROM outbox", vec![]).await;
+    assert_eq!(
+        ids.iter()
+            .filter(|row| is_uuid(&sealpost_testkit::text(&row[0])))
+            .count(),
+        4
+    );
+}
+
+#[tokio::test]
+async fn an_event_has_the_message_id_the_headers_and_the_opening() {
+    let world = TestWorld::with(config(&[])).await;
+    let mut mail = email("ada");
+    mail["headers"] = json!({ "X-Metadata": r#"{"user":7}"# });
+    let id = send(&world, "1", &mail).await;
+    world.deliver().await;
+    world.run_webhook().await;
+    let open = json!({ "ipAddress": "192.0.2.1", "timestamp": "2026-01-01T00:00:01.000Z", "userAgent": "A reader" });
+    hear(
+        &world,
+        "e",
+        &message_ids(&world)[0],
+        "email.opened",
+        json!({ "open": open }),
+    )
+    .await;
+    let data = world.run_webhook().await.remove(0).event["data"].take();
+    let message_id = &world.mailer.messages()[0]["headers"]["Message-ID"];
+    let headers = json!([{ "name": "X-Metadata", "value": r#"{"user":7}"# }]);
+    assert_eq!(
+        [&data["message_id"], &data["headers"], &data["open"]],
+        [message_id, &headers, &open]
+    );
+    assert_eq!(
+        &ok(world.get(&format!("/emails/{id}"), PRODUCER).await)["message_id"],
+        message_id
+    );
+}
+
+#[tokio::test]
+async fn an_endpoint_gets_only_the_types_that_it_wants_and_the_feed_has_all() {
+    let mut world = TestWorld::with(config(&[])).await;
+    let ids = world.notices(70).await;
+    world.cancel(&ids[0]).await;
+    world.app.answers(|_| Ok(400));
+    assert_eq!(types(&world.run_webhook().await), ["sealpost.canceled"]);
+    world.config = config(&[("APP_WEBHOOK_EVENTS", "email.delivered, email.bounced contact.*")]);
+    world.app.answers(|_| Ok(200));
+    world.deliver().await;
+    hear(&world, "e", &message_ids(&world)[0], "email.delivered", Json::Null).await;
+    world.clock.advance(MINUTE);
+    assert_eq!(types(&world.run_webhook().await), ["email.delivered"]);
+    assert!(world.sql("SELECT 1 FROM outbox_deliveries", vec![]).await.is_empty());
+    let feed = world.get("/v1/events?limit=100", PRODUCER).await.body;
+    assert_eq!(feed["items"].as_array().unwrap().len(), 71);
+    let timeline = ok(look(&world, &format!("/v1/intents/{}/timeline", ids[0])).await).to_string();
+    assert!(
+        timeline.contains("can read the event sealpost.canceled in its feed"),
+        "{timeline}"
+    );
+}
+
+#[tokio::test]
+async fn events_about_other_mail_and_contacts_reach_the_app_as_they_came_and_are_not_stored() {
+    let mut world = TestWorld::with(config(&[])).await;
+    let about = |kind: &str, more: Json| {
+        let mut data = json!({ "email_id": "other-1", "to": ["zoe@example.org"], "subject": "A broadcast" });
+        data.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
+        format!(
+            "{:#}",
+            json!({ "type": kind, "created_at": "2026-01-01T00:00:00Z", "data": data })
+        )
+    };
+    let (broadcast, contact) = (about("email.bounced", json!({})), about("contact.updated", json!({})));
+    ok(post_event(&world, "off", &contact).await);
+    assert!(world.app.take_posted().is_empty());
+
+    world.config = config(&[FORWARD, ("APP_WEBHOOK_EVENTS", "email.*, contact.updated")]);
+    world.app.answers(|_| Err(PostError::Unreachable));
+    assert_eq!(
+        refusal(&post_event(&world, "a", &broadcast).await),
+        (503, "event_not_forwarded")
+    );
+    world.app.answers(|_| Ok(204));
+    for (id, body) in [
+        ("a", &broadcast),
+        ("b", &contact),
+        ("unwanted", &about("domain.updated", json!({}))),
+        (
+            "staging",
+            &about("email.sent", json!({ "tags": { "sealpost_env": "staging" } })),
+        ),
+        (
+            "pruned",
+            &about("email.sent", json!({ "tags": { "sealpost_id": "em_00000000" } })),
+        ),
+    ] {
+        ok(post_event(&world, id, body).await);
+    }
+    let posted = world.app.take_posted();
+    let got = Vec::from_iter(posted.iter().map(|post| (post.headers[0].1.as_str(), &post.body)));
+    assert_eq!(got, [("a", &broadcast), ("a", &broadcast), ("b", &contact)]);
+    let now_s = world.clock.now().get() / 1_000;
+    assert_eq!(posted[2].headers[2].1, sign(SECRET, "b", now_s, &contact).unwrap());
+    assert!(!format!("{:?}", world.everything().await).contains("zoe@"));
+}
+
+#[tokio::test]
+async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
+    let world = TestWorld::with(config(&[FORWARD])).await;
+    world.mailer.fault("accept_then_drop", 1);
+    let id = send(&world, "1", &email("ada")).await;
+    world.deliver().await;
+    let bare = json!({ "tags": {}, "headers": [] });
+    let body = event(&world, &message_ids(&world)[0], "email.delivered", &bare);
+    assert_eq!(
+        refusal(&post_event(&world, "e", &body).await),
+        (503, "event_not_forwarded")
+    );
+    world.run_for(2 * MINUTE, MINUTE).await;
+    ok(post_event(&world, "e", &body).await);
+    let posted = world.run_webhook().await;
+    assert_eq!(types(&posted), ["email.sent", "email.delivered"]);
+    assert!(posted.iter().all(|post| post.event["data"]["email_id"] == id));
+}
