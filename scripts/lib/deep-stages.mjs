@@ -4,6 +4,7 @@ import { mutantsStage } from './mutants.mjs';
 import { realServer } from './real-database.mjs';
 import { schemathesisStage } from './schemathesis.mjs';
 import { simulationPart } from './simulation-stage.mjs';
+import { nodeTests } from './stages.mjs';
 
 /** Seeds of the simulation. */
 const SEEDS = 100_000;
@@ -21,6 +22,7 @@ const FUZZ_CASES = 10_000;
 export const deepStages = [
   { name: 'fuzz', run: fuzz },
   { name: 'sqld', needs: ['build'], run: realServer },
+  { name: 'sdks', needs: ['build'], run: () => nodeTests('sdks') },
   { name: 'schemathesis', needs: ['build'], run: schemathesisStage },
   { name: 'mutants', run: mutantsStage },
   { name: 'same', run: () => simulate('same', '--seeds', SAME_SEEDS) },

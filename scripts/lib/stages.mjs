@@ -145,7 +145,7 @@ const NODE_TESTS_ENV = {
 };
 
 /** Runs the test files of a folder that `belongs` chooses. */
-async function nodeTests(stage, options = [], belongs = () => true, folder = stage) {
+export async function nodeTests(stage, options = [], belongs = () => true, folder = stage) {
   const files = readdirSync(join(root, 'tests', folder)).filter((name) => name.endsWith('.test.mjs') && belongs(name)).sort();
   // One file at a time: they bring servers of their own, and two cores are all there may be.
   const args = ['--test', '--test-concurrency=1', '--test-reporter=tap', ...options, ...files.map((name) => join('tests', folder, name))];

@@ -1,0 +1,248 @@
+// Resend's SDKs and the frameworks' transports, unchanged. `direct` talks to the provider model, and `through` to Sealpost.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes, randomUUID } from 'node:crypto';
+import { after, before, test } from 'node:test';
+import { bodyOf, serve } from '../../npm/local/serve.ts';
+import { Unavailable } from '../clients/sqld-server.mjs';
+import { STEADY } from '../e2e/checks.mjs';
+import { request } from '../e2e/control.mjs';
+import { startStack, until } from '../e2e/harness.mjs';
+import { connect, LANGUAGES, prepare } from './programs.ts';
+
+const headers = { 'X-Entity-Ref-ID': 'a1' };
+const PLAIN = { from: 'shop@acme.test', to: ['ada@example.org'], subject: 'Hello', text: 'Good news.', headers };
+const CALENDAR = Buffer.from('BEGIN:VCALENDAR\r\nVERSION:2.0\r\nSUMMARY:Grüße\r\nEND:VCALENDAR\r\n');
+/** Symfony's Mime component, which Laravel uses too, encodes and folds it. */
+const LONG = 'Größenänderung'.repeat(12);
+
+const file = (filename, content_type, bytes, more) => ({ filename, content_type, content: bytes.toString('base64'), ...more });
+const invoice = (filename) => ({ attachments: [file(filename, 'application/pdf', Buffer.from('%PDF-1.7'))] });
+
+/**
+ * `mail` is laid over the plain one. Where Sealpost must mend it, the model is sent `direct` instead, and `arrives` is laid over what
+ * it got. In a framework, `tags` are metadata and `labels` are tags.
+ */
+const MAILS = {
+  'a mail without headers': { mail: { headers: undefined } },
+  'copies, headers, tags, an inline image and a large file': {
+    mail: {
+      from: 'Acme Billing <billing@acme.test>',
+      to: ['Ada Lovelace <ada@example.org>', 'grace@example.net'],
+      cc: ['copy@example.org'],
+      bcc: ['books@acme.test'],
+      subject: 'Grüße, 你好 🎉',
+      html: '<img src="cid:logo@acme.test"><p title="a\\b">Größe</p>',
+      headers: { 'List-Unsubscribe': `<https://acme.test/out?u=${'1'.repeat(300)}>` },
+      tags: [{ name: 'invoice', value: 'V1--x_Z' }],
+      attachments: [
+        file('logo.png', 'image/png', randomBytes(300), { content_id: 'logo@acme.test' }),
+        file('Übersicht.pdf', 'application/pdf', randomBytes(100_000)),
+      ],
+    },
+  },
+  'a reply address': { mail: { reply_to: 'Jörg Müller <help@acme.test>' } },
+  'headers that the mail system sets': { mail: { headers: { ...headers, 'Idempotency-Key': 'k1', 'Return-Path': 'back@acme.test' } }, arrives: { headers } },
+  'a tab in the subject': { mail: { subject: 'one\ttwo' }, direct: { subject: 'one two' } },
+  'a slash in the name of a file': { mail: invoice('2026/001.pdf'), direct: invoice('2026_001.pdf') },
+  "quotation marks in the sender's name": { mail: { from: '"Acme" status <shop@acme.test>' } },
+  'a folded header': { only: /SDK/, mail: { headers: { 'X-Note': 'one\r\n two' } }, direct: { headers: { 'X-Note': 'one two' } } },
+  'a long header': { only: /Symfony|Laravel/, mail: { headers: { 'X-Note': LONG } }, direct: {}, arrives: { headers: { 'X-Note': LONG } } },
+  // The second is only in the header.
+  'two reply addresses': { only: /Symfony/, mail: { reply_to: ['a@acme.test', 'b@acme.test'] }, arrives: { replyTo: ['a@acme.test', 'b@acme.test'] } },
+  'tags without names': { only: /Symfony/, mail: { labels: ['a', 'b'] }, direct: {}, arrives: { tags: { 'X-Tag': 'a', 'X-Tag_2': 'b' } } },
+  'tags in a header': { only: /Laravel|Anymail/, mail: { labels: ['a', 'b'] } },
+  'a calendar file as text': {
+    only: /Laravel/,
+    mail: { attachments: [file('invite.ics', 'text/calendar', CALENDAR)] },
+    direct: {},
+    arrives: {
+      attachments: [
+        { filename: 'invite.ics', contentType: 'text/calendar', bytes: CALENDAR.length, sha256: createHash('sha256').update(CALENDAR).digest('hex') },
+      ],
+    },
+  },
+};
+
+const visit = { ipAddress: '192.0.2.7', timestamp: '2026-03-02T09:30:04Z', userAgent: 'Reader/1' };
+
+/** The provider's events, with what only each has. The SDK for Rust knows no subtype of a bounce but this one and `Suppressed`. */
+const EVENTS = {
+  sent: {},
+  delivered: {},
+  delivery_delayed: {},
+  complained: {},
+  opened: { open: visit },
+  clicked: { click: { ...visit, link: 'https://acme.test/start' } },
+  bounced: { bounce: { type: 'Permanent', subType: 'MessageRejected', message: 'No such mailbox.' } },
+  failed: { failed: { reason: 'reached_daily_quota' } },
+  suppressed: { suppressed: { type: 'OnAccountSuppressionList', message: 'On the list.' } },
+};
+
+const posted = [];
+let app;
+let stack;
+
+before(async () => {
+  app = await serve('127.0.0.1:0', async (request, response) => {
+    const body = String(await bodyOf(request));
+    posted.push({ headers: request.headers, body, event: JSON.parse(body) });
+    response.end();
+  });
+  stack = await startStack({ vars: { ...STEADY, RESEND_IDS: 'uuid' }, webhookUrl: `${app.url}/` });
+  await stack.webhooks();
+});
+
+after(async () => {
+  await stack?.stop();
+  await app?.close();
+});
+
+/** Waits for the mail that has this id, at the provider or in Sealpost. */
+function accepted(id) {
+  const matches = (mail) => mail.id === id || mail.tags.some(({ name, value }) => name === 'sealpost_id' && value === id);
+  return until(async () => (await stack.accepted()).find(matches), { what: `${id} arrives` });
+}
+
+/** A name means the same in quotation marks (RFC 5322, section 3.2.4), and a header in encoded words (RFC 2047). */
+const unquoted = (mailbox) => mailbox.replace(/^"((?:[^"\\]|\\.)*)" </, (_, name) => `${name.replace(/\\(.)/g, '$1')} <`);
+const decoded = (value) => value.replace(/=\?utf-8\?Q\?(.*?)\?=(?: (?==\?))?/g, (_, word) => decodeURIComponent(word.replace(/_/g, ' ').replace(/=/g, '%')));
+
+/** What the provider got, without what it adds and without our labels: two tags and a Message-ID. */
+async function arrived(mailId) {
+  const { id, idempotencyKey, bodySha256, acceptedAt, tags, headers, from, to, replyTo, ...mail } = await accepted(mailId);
+  const { body } = await request(`${stack.settings.providerUrl}/emails/${id}`, {
+    headers: { authorization: `Bearer ${stack.secrets.providerKey}`, 'user-agent': 'test' },
+  });
+  assert.equal(body.id, id);
+  return {
+    ...mail,
+    html: body.html,
+    text: body.text,
+    from: unquoted(from),
+    to: to.map(unquoted),
+    replyTo: replyTo.map(unquoted),
+    headers: Object.fromEntries(Object.entries(headers).flatMap(([name, value]) => (name === 'Message-ID' ? [] : [[name, decoded(value)]]))),
+    tags: Object.fromEntries(tags.flatMap(({ name, value }) => (name.startsWith('sealpost_') ? [] : [[name, value]]))),
+  };
+}
+
+/** Lets the provider report on a mail, and resolves with the request that the app then gets. */
+async function reported(id, type) {
+  const mail = await accepted(id);
+  if (type !== 'sent') await stack.deliver(mail.id, `email.${type}`, EVENTS[type]);
+  return until(() => posted.find(({ event }) => event.type === `email.${type}` && event.data.email_id === id), { what: `the app hears ${type}` });
+}
+
+/** A bounce suppresses its recipient, so each mail with events has its own. */
+const newRecipient = () => [`${randomUUID()}@example.org`];
+
+async function sendsMails(context, { direct, through }) {
+  for (const [what, { only = /./, mail, direct: mended = mail, arrives }] of Object.entries(MAILS)) {
+    if (!only.test(context.name)) continue;
+    await context.test(what, async () => {
+      const got = await arrived(await through('send', { mail: { ...PLAIN, ...mail } }));
+      const wanted = await arrived(await direct('send', { mail: { ...PLAIN, ...mended } }));
+      // Symfony sends the reply address twice.
+      delete wanted.headers['Reply-To'];
+      assert.deepEqual(got, { ...wanted, ...arrives });
+    });
+  }
+}
+
+async function makesCalls(context, { direct, through }) {
+  await context.test('a batch, and get and list', async () => {
+    const mails = ['First', 'Second'].map((subject) => ({ ...PLAIN, subject, cc: ['copy@example.org'] }));
+    const [ours, theirs] = [await through('batch', { mails }), await direct('batch', { mails })];
+    assert.deepEqual(await Promise.all(ours.map(arrived)), await Promise.all(theirs.map(arrived)));
+    assert.deepEqual((await through('list', { limit: 2 })).toSorted(), ours.toSorted());
+    await reported(ours[0], 'delivered');
+    const { id, subject, cc, last_event, message_id } = await through('get', { id: ours[0] });
+    assert.deepEqual([id, subject, cc, last_event], [ours[0], 'First', mails[0].cc, 'delivered']);
+    assert.equal(message_id, (await accepted(id)).headers['Message-ID']);
+    assert.match(id, /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
+  });
+  await context.test('a scheduled mail is repeated with its key, moved and canceled', async () => {
+    const call = { mail: { ...PLAIN, scheduled_at: 'in 1 hour' }, key: randomUUID() };
+    const id = await through('send', call);
+    assert.equal(await through('send', call), id);
+    await through('update', { id, scheduled_at: 'in 2 hours' });
+    assert.equal((await through('get', { id })).last_event, 'scheduled');
+    await through('cancel', { id });
+    assert.equal((await through('get', { id })).last_event, 'canceled');
+  });
+  await context.test('a refusal is the same kind of error', async () => {
+    const refusal = (sdk) => sdk('send', { mail: { ...PLAIN, to: ['nobody'] } }).then(assert.fail, ({ message }) => message);
+    const [ours, theirs] = [await refusal(through), await refusal(direct)];
+    assert.match(ours, /: `to/);
+    assert.equal(ours.split(': ')[0], theirs.split(': ')[0]);
+  });
+}
+
+async function parsesEvents(context, { through }) {
+  for (const [type, detail] of Object.entries(EVENTS)) {
+    await context.test(`the event ${type}`, async () => {
+      const mail = { ...PLAIN, to: newRecipient(), tags: [{ name: 'plan', value: 'pro' }] };
+      const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail })).body;
+      const { headers, body } = await reported(id, type);
+      // As the SDK writes what it has parsed.
+      const { type: parsed, data } = await through('event', { headers, body });
+      assert.deepEqual([parsed, data.email_id, data.to, data.tags], [`email.${type}`, id, mail.to, { plan: 'pro' }]);
+      assert.equal(data.message_id, (await accepted(id)).headers['Message-ID']);
+      // The SDK for Rust has no `open`.
+      for (const name of Object.keys(detail)) if (name !== 'open' || !context.name.includes('Rust')) assert.deepEqual(data[name], detail[name]);
+    });
+  }
+}
+
+async function tracksMails(context, { through }) {
+  const send = (to) => through('send', { mail: { ...PLAIN, to, tags: [{ name: 'user', value: 'Jörg 7' }], labels: ['tag 1', 'tag 2'] } });
+  for (const type of ['sent', 'delivered', 'opened', 'clicked', 'bounced']) {
+    await context.test(`the webhook view reads ${type}`, async () => {
+      const to = newRecipient();
+      const id = await send(to);
+      const { headers, body } = await reported(id, type);
+      assert.deepEqual(await through('event', { headers, body }), {
+        event_type: type,
+        event_id: headers['svix-id'],
+        message_id: id,
+        recipient: to[0],
+        metadata: { user: 'Jörg 7' },
+        tags: ['tag 1', 'tag 2'],
+        click_url: EVENTS[type].click?.link ?? null,
+      });
+    });
+  }
+  await context.test('the webhook view refuses a changed body', async () => {
+    const { headers, body } = await reported(await send(newRecipient()), 'sent');
+    await assert.rejects(through('event', { headers, body: body.replace('Hello', 'Other') }), /incorrect signature/);
+  });
+}
+
+const CLIENTS = {
+  // It appends paths to the base URL as they are.
+  'the SDK for Ruby': { language: 'ruby', slash: '/', checks: [makesCalls] },
+  'the SDK for PHP': { language: 'php', checks: [makesCalls] },
+  'the SDK for Go': { language: 'go', checks: [makesCalls] },
+  'the SDK for Rust': { language: 'rust', checks: [makesCalls, parsesEvents] },
+  'the SDK for .NET': { language: 'dotnet', checks: [makesCalls, parsesEvents] },
+  "Symfony's transport": { language: 'php', env: { TRANSPORT: 'symfony' } },
+  "Laravel's transport": { language: 'php', env: { TRANSPORT: 'laravel' } },
+  "Resend's transport for Laravel": { language: 'php', env: { TRANSPORT: 'resend-laravel' } },
+  'Django with Anymail': { language: 'python', checks: [tracksMails] },
+};
+
+for (const [name, { language, slash = '', env, checks = [] }] of Object.entries(CLIENTS)) {
+  test(name, async (context) => {
+    try {
+      await prepare(LANGUAGES[language]);
+    } catch (error) {
+      if (!(error instanceof Unavailable)) throw error;
+      return context.skip(error.message);
+    }
+    const { settings, secrets } = stack;
+    const to = (url, key) =>
+      connect(context, LANGUAGES[language], { ...env, RESEND_BASE_URL: url + slash, RESEND_API_KEY: key, WEBHOOK_SECRET: secrets.appWebhookSecret });
+    const sdks = { direct: to(settings.providerUrl, secrets.providerKey), through: to(settings.workerUrl, secrets.producerToken) };
+    for (const check of [sendsMails, ...checks]) await check(context, sdks);
+  });
+}
