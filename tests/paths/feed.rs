@@ -48,14 +48,15 @@ async fn an_event_has_resends_shape_with_our_id_and_the_apps_tags() {
     let (id, message_id) = (answer.body["id"].as_str().unwrap(), message_ids(&world).remove(0));
     let click =
         json!({ "link": "https://shop.example/7", "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
+    let open = json!({ "timestamp": "t", "ipAddress": "192.0.2.1", "userAgent": "u" });
     let bounce = json!({ "type": "Transient", "subType": "MailboxFull", "message": "Full." });
     let suppressed = json!({ "type": "OnAccountSuppressionList", "message": "Listed." });
     let news = [
         ("email.sent", json!({})),
         ("email.delivery_delayed", json!({})),
         ("email.delivered", json!({})),
-        ("email.opened", json!({})),
-        ("email.opened", json!({})),
+        ("email.opened", json!({ "open": open })),
+        ("email.opened", json!({ "open": open })),
         ("email.clicked", json!({ "click": click })),
         ("email.bounced", json!({ "bounce": bounce })),
         ("email.failed", json!({ "failed": { "reason": "reached_daily_quota" } })),

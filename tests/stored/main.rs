@@ -162,6 +162,8 @@ fn compare(path: &str, was: &Json, is: &Json, faults: &mut Vec<String>) {
                 ));
             }
         }
+        // 0.3.0 gave these mails a `Message-ID`, and did not tell it.
+        (Json::Null, Json::String(is)) if path.ends_with("/message_id") && is.ends_with(".stored@example.org>") => {}
         // The record has `0` where the Worker wrote `0.0`.
         (Json::Number(was), Json::Number(is)) if was.as_f64() == is.as_f64() => {}
         _ if was == is => {}
