@@ -49,7 +49,8 @@ export interface ForwardedEvent {
   id: string;
   type: string;
   created_at: string;
-  data: { sealpost?: undefined; [member: string]: unknown };
+  data: Record<string, unknown>;
+  forwarded: true;
 }
 
 /** One answer of the feed. */

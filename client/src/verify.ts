@@ -24,13 +24,13 @@ export class EventError extends Error {
   }
 }
 
+/** For an endpoint that also gets Resend's own events: `'forwarded' in event` tells them apart. */
+export function verifyEvent(request: Request, secret: string | readonly string[], options: { forwarded: true }): Promise<MailEvent | ForwardedEvent>;
 /**
  * Reads a webhook's request and returns its event, or throws an `EventError`. While a secret is rotated, give both: as a list, or
  * separated by a comma. A secret that is missing or malformed is the app's mistake, and a `TypeError`.
  */
 export function verifyEvent(request: Request, secret: string | readonly string[]): Promise<MailEvent>;
-/** The same for an endpoint that also gets Resend's own events. Those have no `data.sealpost`. */
-export function verifyEvent(request: Request, secret: string | readonly string[], options: { forwarded: true }): Promise<MailEvent | ForwardedEvent>;
 export async function verifyEvent(request: Request, secret: string | readonly string[], options?: { forwarded: true }): Promise<MailEvent | ForwardedEvent> {
   const keys = await Promise.all(String(secret).split(',').map(keyOf));
   const [id, timestamp, signatures] = ['id', 'timestamp', 'signature'].map((name) => request.headers.get(`svix-${name}`));
@@ -43,6 +43,7 @@ export async function verifyEvent(request: Request, secret: string | readonly st
   if (!(Math.abs(Date.now() - Number(timestamp) * 1_000) <= TOLERANCE_MS)) throw new EventError('timestamp_invalid');
   const event = (await new Response(body).json().catch(() => null)) as Partial<MailEvent> | null;
   if (typeof event?.type !== 'string' || !(options?.forwarded ? event.data : typeof event.data?.email_id === 'string')) throw new EventError('body_invalid');
+  if (options?.forwarded && !event.data?.sealpost) return { id, ...event, forwarded: true } as unknown as ForwardedEvent;
   // The body of a mail with a UUID has no id, as Resend's have none.
   return { id, ...event } as MailEvent;
 }

@@ -52,8 +52,10 @@ export function localEndpoints(config, appPort, given) {
  * @param {unknown} [types] The project's `APP_WEBHOOK_EVENTS`, which may name further endpoints.
  */
 export function webhookVariables(endpoints, secret, types) {
+  // A name holds until the next.
+  const owned = entriesOf(types).map(([, type], at, all) => [all.slice(0, at + 1).findLast(([name]) => name)?.[0] ?? '', type]);
   return {
-    APP_WEBHOOK_EVENTS: listOf(entriesOf(types).filter(([name]) => endpoints.some((endpoint) => endpoint.name === name))),
+    APP_WEBHOOK_EVENTS: listOf(owned.filter(([name]) => endpoints.some((endpoint) => endpoint.name === name))),
     APP_WEBHOOK_URL: listOf(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
     APP_WEBHOOK_SECRETS: listOf(endpoints.map(({ name }) => [name, secret])),
   };

@@ -4,7 +4,7 @@ import { Failure, say, seconds } from '../../npm/lib/say.mjs';
 import { buildSimulation } from './simulation.mjs';
 
 /** Seeds of the gate. A change to the pipeline gets 10,000 by hand, and `npm run test:deep` more. */
-const SEEDS = 100;
+const SEEDS = 200;
 
 /** The gate's simulation: its own checks, every kept find, and some seeds. */
 export async function simulationStage() {

@@ -27,8 +27,10 @@ const GUIDE = 'guide.test.mjs';
 
 /** The tools around the Worker, and the parts of the Worker that they depend on. */
 const TOOLS = [
-  ...['npm', 'crates/command', 'crates/node', 'crates/templates', 'scripts/prepare.mjs', 'package.json', 'package-lock.json'],
-  ...['wrangler.toml', 'migrations', 'src/cloudflare', 'src/config', 'tests/package', 'tests/e2e'],
+  // Not npm/wasm, which is compiled from all of src/.
+  ...readdirSync(join(root, 'npm')).filter((name) => name !== 'wasm').map((name) => `npm/${name}`),
+  ...['crates/command', 'crates/node', 'crates/templates', 'scripts', 'package.json', 'package-lock.json', 'wrangler.toml', 'migrations'],
+  ...['src/cloudflare', 'src/config', 'src/provider/cloudflare', 'tests/package', 'tests/e2e', 'tests/clients'],
 ];
 const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'examples/react-router/package-lock.json', 'tests/browser'];
 

@@ -215,6 +215,10 @@ pub(super) fn endpoint<'a>(method: &str, path: &'a str) -> Option<(Endpoint<'a>,
         .strip_prefix('/')
         .filter(|rest| rest.starts_with("/emails"))
         .unwrap_or(path);
+    let sending = path
+        .strip_suffix('/')
+        .filter(|bare| method == "POST" && matches!(*bare, "/emails" | "/emails/batch"));
+    let path = sending.unwrap_or(path);
     if let Some((operation, value)) = Operation::at(method, path) {
         return Some((Endpoint::Operation(operation, value), ByHandler));
     }
@@ -260,6 +264,7 @@ mod tests {
             ("/health/", ""),
             ("//emails", "GET POST"),
             ("/emails/batch", "POST"),
+            ("/emails/batch/", "POST"),
             ("/emails/em_1", "GET PATCH"),
         ] {
             assert_eq!(methods(path).join(" "), wanted, "{path}");

@@ -106,8 +106,14 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
     if endpoints.is_empty() {
         return Ok(endpoints);
     }
-    if entries(&types).any(|(name, _)| endpoints.iter().all(|endpoint| endpoint.name != name)) {
-        let rule = "has an entry for no endpoint of APP_WEBHOOK_URL; that of an app's own endpoint is name:type type";
+    let named = entries(&types)
+        .enumerate()
+        .filter(|(at, (name, _))| *at == 0 || !name.is_empty());
+    if named
+        .map(|(_, entry)| entry)
+        .any(|(name, _)| endpoints.iter().all(|endpoint| endpoint.name != name))
+    {
+        let rule = "has an entry for no endpoint of APP_WEBHOOK_URL; that of an app's own endpoint is name:type, type";
         return Err(SettingError::invalid(EVENTS, rule));
     }
     if forwards {
@@ -124,7 +130,12 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
 
 /// The types that the list has for an endpoint. A misspelt one is refused, since its events would silently stay away.
 fn types_of(list: &str, name: &str) -> Result<Vec<String>, SettingError> {
-    let own = entries(list).filter(|(app, _)| *app == name);
+    // A name holds until the next, so that `shop:a, b` means what it seems to.
+    let mut holder = "";
+    let own = entries(list).filter(|(app, _)| {
+        holder = if app.is_empty() { holder } else { app };
+        holder == name
+    });
     let types: Vec<&str> = own.flat_map(|(_, types)| types.split_whitespace()).collect();
     let is_known = |wanted: &&str| {
         let is_forwarded = |known: &&str| known == wanted || (known.ends_with('.') && wanted.starts_with(known));
@@ -187,7 +198,7 @@ mod tests {
         };
         let (own, both) = ("shop:https://a.example", "shop:https://a.example, https://b.example");
         assert_eq!(
-            endpoints(both, "", "shop: email.* contact.created"),
+            endpoints(both, "", "shop: contact.created, email.*"),
             Ok(vec![(false, [true, false]), (true, [true, true])])
         );
         assert_eq!(
@@ -195,6 +206,10 @@ mod tests {
             Ok(vec![(false, [true, true]), (true, [false, true])])
         );
         assert_eq!(endpoints(own, "", ""), Ok(vec![(true, [true, true])]));
+        assert_eq!(
+            endpoints(own, "", "shop:email.sent, contact.*"),
+            Ok(vec![(true, [true, false])])
+        );
         assert_eq!(endpoints("", "", "email.*"), Ok(vec![]));
         for (urls, rules, types, setting) in [
             (own, "shop: mails=own", "", "APP_WEBHOOK_FORWARD"),

@@ -42,6 +42,15 @@ pub fn is_uuid(id: &str) -> bool {
     id.split('-').map(str::len).eq(UUID_GROUPS) && id.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
 }
 
+/// An id as it is stored. Some databases and languages write a UUID in upper case.
+pub fn as_stored(id: &str) -> String {
+    if is_uuid(id) {
+        id.to_ascii_lowercase()
+    } else {
+        id.to_owned()
+    }
+}
+
 /// A UUID of version 7 (RFC 9562, section 5.7): the current millisecond, then 74 random bits.
 fn uuid(now: Millis, random: &impl Random) -> String {
     let mut bytes = [0; 10];

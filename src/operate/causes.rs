@@ -117,6 +117,10 @@ fn shown(meaning: &Meaning, kept: &Kept) -> Holdup {
 fn of_refusals(refused: Refused) -> Holdup {
     let is_about_mails = !refused.code.starts_with(PASSED_ON);
     let (title, text) = match refused.code.as_str() {
+        code if code == RefusalCode::ResendPaceFull.as_str() => (
+            "An app asks more of Resend than the pace allows",
+            "These requests for contacts, domains or the like were refused, and the app may not have repeated them. Let it make fewer at once, or raise PACE_PER_SECOND, as far as Resend's limit allows.",
+        ),
         _ if !is_about_mails => (
             "Requests of an app were not passed on to Resend",
             "The app asked for contacts, domains or the like, and may have taken the refusal for an answer. Give it the rule resend= in PRODUCER_RULES and set RESEND_ACCOUNT_KEY, or let it use Resend's own key for what is never passed on.",

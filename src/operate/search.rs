@@ -13,6 +13,7 @@ use crate::http::message::Response;
 use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::EventKind;
 use crate::mail::family::Family;
+use crate::mail::id::as_stored;
 use crate::mail::message::address;
 use crate::mail::proof::identity::{Identity, KEY_TEXT_BYTES_MAX, KeyValue};
 use crate::mail::proof::keys::{business_keys, recipient_hash};
@@ -61,7 +62,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundMai
         newest(world.database(), filter).await?
     } else {
         let sought = Sought {
-            text,
+            text: &as_stored(text),
             providers: provider::ALL.iter().map(|provider| provider.name()).collect(),
             recipient_hash: hash.as_deref(),
             keys: keys(config, text, filter.family),

@@ -200,8 +200,7 @@ async fn replay_event<W: World>(
         | EventOutcome::Known
         | EventOutcome::Unmatched
         | EventOutcome::StillUnmatched
-        | EventOutcome::Skipped
-        | EventOutcome::NotAboutAMail => {}
+        | EventOutcome::Skipped => {}
     }
     let entry = unreadable::understood(world.database(), &whole.entry.hash, attribution)
         .await?

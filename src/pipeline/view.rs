@@ -94,8 +94,9 @@ impl<'a> MailView<'a> {
         }
     }
 
-    /// The `Message-ID` that the provider gets for the row `id`: the app's own, or else ours under today's settings.
+    /// The `Message-ID` that the provider gets for the row `id` under today's settings: the app's own, or else ours.
     pub(crate) fn message_id(&self, id: &str) -> Option<String> {
+        provider::named(self.config.providers.of_family(&self.mail.family)).filter(|one| one.takes_message_id())?;
         let (head, sender) = (&self.letter.head, &self.config.sender);
         if let Some((_, own)) = head
             .headers
@@ -104,9 +105,8 @@ impl<'a> MailView<'a> {
         {
             return Some(self.hide(own));
         }
-        let provider = provider::named(self.config.providers.of_family(&self.mail.family))?;
         let (from, _) = sender.mailboxes(self.config.policy.family(&self.mail.family), head);
-        (sender.message_id && provider.takes_message_id()).then(|| message_id(id, &sender.environment, &from))
+        sender.message_id.then(|| message_id(id, &sender.environment, &from))
     }
 
     /// Everybody whom the app named, by position.

@@ -61,7 +61,7 @@ pub trait Provider: Debug + Sync {
         self.batching().is_some()
     }
 
-    /// Whether it is given [`Message::message_id`].
+    /// Whether it sends a `Message-ID` that it is given.
     fn takes_message_id(&self) -> bool {
         true
     }

@@ -2,6 +2,7 @@
 
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address::Address;
+use crate::mail::time::Millis;
 
 /// An HTTP request that claims to be an event of a provider.
 #[derive(Clone, Copy, Debug)]
@@ -38,6 +39,18 @@ pub struct WebhookRefusal {
 pub struct ForeignEvent {
     /// Its type, in the provider's word.
     pub event_type: String,
-    /// Where it is about a mail that was sent: the provider's id of it, a recipient and the subject.
-    pub mail: Option<(String, Address, String)>,
+    /// Its mail, if that may be one of ours all the same.
+    pub mail: Option<UnlabelledMail>,
+}
+
+/// What an event says of a mail that was sent.
+pub struct UnlabelledMail {
+    /// The provider's id of it.
+    pub message_id: String,
+    /// One of its recipients.
+    pub to: Address,
+    /// Its subject.
+    pub subject: String,
+    /// When the provider got it.
+    pub created_at: Option<Millis>,
 }

@@ -35,7 +35,7 @@ test('an event without an id gets that of its header, and one of Resend is taken
   const { id: _, ...bare } = EVENT;
   const [id, contact] = [signed().headers.get('svix-id'), { type: 'contact.created', data: { email: 'ada@example.org' } }];
   assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(bare) }), SECRET), { id, ...bare });
-  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }), { id, ...contact });
+  assert.deepEqual(await client.verifyEvent(signed({ body: JSON.stringify(contact) }), SECRET, { forwarded: true }), { id, ...contact, forwarded: true });
 });
 
 test('any other request is refused with its reason', async (context) => {

@@ -307,3 +307,17 @@ async fn every_refusal_has_resends_shape() {
     );
     assert!(world.sql("SELECT 1 FROM outbox", vec![]).await.is_empty());
 }
+
+#[tokio::test]
+async fn a_message_id_is_left_out_where_cloudflare_sets_its_own() {
+    let world = TestWorld::with(config_with(&[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")])).await;
+    let mut mail = email("ada");
+    mail["headers"] = json!({ "Message-ID": "<own@example.com>" });
+    let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
+    world.deliver().await;
+    let shown = world.get(&format!("/emails/{id}"), PRODUCER).await.body;
+    assert_eq!(
+        (&shown["last_event"], &shown["message_id"]),
+        (&json!("sent"), &Json::Null)
+    );
+}

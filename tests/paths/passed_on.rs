@@ -28,13 +28,14 @@ async fn call(world: &TestWorld, token: &str, line: &str) -> Response {
     world.call(method, path, token, &headers, &json!({ "a": 1 })).await
 }
 
-/// Of each cause: its app, its code, its mails and its requests.
+/// Of each cause, sorted: its app, its code, its mails and its requests.
 async fn causes(world: &TestWorld) -> Json {
     let all = items(world, "/v1/causes").await.into_iter();
     let refused = all.filter(|cause| cause["class"] == "refused");
-    refused
-        .map(|cause| json!(["app", "cause", "mails", "requests"].map(|name| &cause[name])))
-        .collect()
+    let mut lines =
+        Vec::from_iter(refused.map(|cause| json!(["app", "cause", "mails", "requests"].map(|name| &cause[name]))));
+    lines.sort_by_key(Json::to_string);
+    lines.into()
 }
 
 #[tokio::test]
@@ -131,13 +132,22 @@ async fn requests_keep_the_pace_with_mails_and_a_flood_leaves_them_room() {
     let last = answers.last().unwrap();
     assert_eq!(
         (passed, last.status, &last.body["name"]),
-        (10, 429, &json!("rate_limit_exceeded"))
+        (24, 429, &json!("rate_limit_exceeded"))
     );
     assert_eq!(world.count("sent").await, 40);
     let mut times = Vec::from_iter(world.account.calls.take().iter().map(|call| call.at.get()));
     times.extend(world.mailer.sends().iter().map(|call| call.at.get()));
     assert_eq!(most_within(&mut times, 1_000), 4, "{times:?}");
-    assert!(world.clock.now().since(began) < 15 * SECOND);
+    assert!(world.clock.now().since(began) < 18 * SECOND);
+    assert_eq!(causes(&world).await, json!([["shop", "resend_pace_full", 0, 6]]));
+    for _ in 0..60 {
+        assert_eq!(
+            call(&world, SHOP, "GET /contacts").await.status,
+            200,
+            "one after the other"
+        );
+    }
+    world.clock.advance(5 * SECOND);
 
     // Behind a backlog, a request waits and is not refused.
     world.pace_is_taken_for(30 * SECOND).await;
@@ -162,9 +172,9 @@ async fn refused_mails_are_counted_by_app_and_code_for_three_days() {
     }
     world.post("/emails", "Bearer stranger", &wrong).await;
     let wanted = json!([
-        ["shop", "key_known_with_other_meaning", 1, null],
         ["blog", "address_at_missing", 1, null],
         ["shop", "address_at_missing", 4, null],
+        ["shop", "key_known_with_other_meaning", 1, null],
     ]);
     assert_eq!(causes(&world).await, wanted);
     let written = format!("{:?}{}", world.everything().await, world.notes.text());

@@ -233,6 +233,17 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
         refusal(&post_event(&world, "e", &body).await),
         (503, "event_not_forwarded")
     );
+    let mut earlier: Json = serde_json::from_str(&body).unwrap();
+    (earlier["data"]["email_id"], earlier["data"]["created_at"]) = (json!("other"), json!("2025-12-29T00:00:00Z"));
+    earlier["data"]["headers"] = json!([{ "name": "Message-ID", "value": "<20251229.1@smtp.example>" }]);
+    ok(post_event(&world, "earlier", &earlier.to_string()).await);
+    earlier["data"]["headers"][0]["value"] = json!("<em_00000000.test@example.com>");
+    ok(post_event(&world, "pruned", &earlier.to_string()).await);
+    assert_eq!(
+        world.app.take_posted().len(),
+        1,
+        "only the mail from before the move is another's"
+    );
     world.run_for(2 * MINUTE, MINUTE).await;
     ok(post_event(&world, "e", &body).await);
     let posted = world.run_webhook().await;

@@ -19,7 +19,7 @@ pub(super) use send::BODY_BYTES_MAX;
 
 use crate::config::{App, Config};
 use crate::http::message::{Request, Response};
-use crate::mail::id::is_uuid;
+use crate::mail::id::as_stored;
 use crate::operate::handler::Failure;
 use crate::ports::World;
 
@@ -43,20 +43,12 @@ pub(super) async fn answer<W: World>(
 ) -> Result<Response, Failure> {
     let app = config.caller.as_ref().map_or("", |app| &app.name);
     let names = &config.caller.as_ref().map(App::names).unwrap_or_default();
-    // Some databases and languages write a UUID in upper case.
-    let stored = |id: &str| {
-        if is_uuid(id) {
-            id.to_ascii_lowercase()
-        } else {
-            id.to_owned()
-        }
-    };
     let answer = match endpoint {
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,
-        Emails::Get(id) => stored::get(world, config, request, names, &stored(id)).await,
-        Emails::Update(id) => stored::update(world, request, names, &stored(id)).await,
-        Emails::Cancel(id) => stored::cancel(world, names, &stored(id)).await,
+        Emails::Get(id) => stored::get(world, config, request, names, &as_stored(id)).await,
+        Emails::Update(id) => stored::update(world, request, names, &as_stored(id)).await,
+        Emails::Cancel(id) => stored::cancel(world, names, &as_stored(id)).await,
     };
     Ok(answer?.with_header("cache-control", "no-store"))
 }

@@ -1,13 +1,13 @@
 //! Passes an app's requests for contacts, domains and the like on to Resend, and answers as Resend does. Nothing of them is stored.
 //!
-//! The IO steps are *take a slot* of the pace that mails share, and *call*. A death after the first wastes the slot. After the
-//! second, the app has no answer, as when its own connection to Resend breaks.
+//! The IO steps are *take a slot* among these requests, *take one* of the pace that mails share, and *call*. A death before the call
+//! wastes the slots. After it, the app has no answer, as when its own connection to Resend breaks.
 
 use core::time::Duration;
 
 use super::refusals::count_refusals;
 use crate::config::Config;
-use crate::db::passed::{Share, take_slot};
+use crate::db::passed::take_slot;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::time::pace::Lane;
@@ -34,8 +34,10 @@ const ANSWER_HEADERS: [&str; 7] = [
 
 /// The bucket of these requests. Each counts twice there, so that they leave half of the slots to mails.
 const OWN_BUCKET: &str = "passed:resend";
-/// How far ahead that bucket may be full. It lets a burst through.
-const BURST: Duration = Duration::from_secs(5);
+/// How long before its slot there a request goes on, so that a few in a row do not wait.
+const BURST: Duration = Duration::from_secs(2);
+/// How far away a slot there may be, and how much further than those of mails a slot of the pace.
+const PATIENCE: Duration = Duration::from_secs(12);
 
 /// Answers the app that `config` is for.
 pub(in crate::api) async fn pass_on<W: World>(
@@ -46,12 +48,10 @@ pub(in crate::api) async fn pass_on<W: World>(
 ) -> Response {
     let answer = match allowed(config, request, target) {
         Ok((account, path)) => call(world, config, request, account, path).await,
-        Err(refusal) => {
-            let code = refusal.code().map(RefusalCode::as_str);
-            count_refusals(world, config, code.as_slice()).await;
-            refusal
-        }
+        Err(refusal) => refusal,
     };
+    let refused = answer.code().filter(|code| !code.may_have_written());
+    count_refusals(world, config, refused.map(RefusalCode::as_str).as_slice()).await;
     answer.with_header("cache-control", "no-store")
 }
 
@@ -91,7 +91,10 @@ fn allowed<'a>(
 
 async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, account: &Access, path: &str) -> Response {
     let Some(body) = request.body else {
-        return Response::problem(RefusalCode::BodyTooLarge, "Send at most 8 MiB.");
+        return Response::problem(
+            RefusalCode::ResendClosed,
+            "Sealpost passes on at most 8 MiB. Use a client with Resend's own key.",
+        );
     };
     if !wait_for_slot(world, config).await {
         let detail =
@@ -119,28 +122,27 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
     )
 }
 
-/// Waits behind the calls that are planned already. Returns whether there was a slot.
+/// Waits behind other such requests, and then behind the calls that are planned. Returns whether there was a slot.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
-    let (now, ms) = (world.clock().now(), config.timing.slot_interval_ms(Lane::Ordinary));
-    if ms == 0 {
-        return true;
-    }
+    let (clock, ms) = (world.clock(), config.timing.slot_interval_ms(Lane::Ordinary));
     // Mails plan their calls up to `pace_wait` ahead, so no backlog of theirs refuses a request.
-    let provider = Share {
-        bucket: &Lane::Ordinary.bucket(Resend.name()),
-        ms,
-        latest: now.plus(config.timing.pace_wait).plus(BURST),
-    };
-    let own = Share {
-        bucket: OWN_BUCKET,
-        ms: ms.saturating_mul(2),
-        latest: now.plus(BURST),
-    };
-    match take_slot(world.database(), provider, own, now).await {
-        Ok(Some(at)) if at > now => world.clock().sleep(at.since(world.clock().now())).await,
-        Ok(slot) => return slot.is_some(),
-        // No mail goes out without the database either, so the rate limit is free.
-        Err(error) => world.log().warn(LogCode::DatabaseFailed, error.code()),
+    let behind_mails = config.timing.pace_wait.saturating_add(PATIENCE);
+    let buckets = [
+        (OWN_BUCKET, ms.saturating_mul(2), PATIENCE, BURST),
+        (&Lane::Ordinary.bucket(Resend.name()), ms, behind_mails, Duration::ZERO),
+    ];
+    for (bucket, ms, patience, early) in buckets.into_iter().filter(|_| ms > 0) {
+        let now = clock.now();
+        match take_slot(world.database(), bucket, ms, now, now.plus(patience)).await {
+            Ok(Some(at)) if at.minus(early) > now => clock.sleep(at.minus(early).since(clock.now())).await,
+            Ok(Some(_)) => {}
+            Ok(None) => return false,
+            // No mail goes out without the database either, so the rate limit is free.
+            Err(error) => {
+                world.log().warn(LogCode::DatabaseFailed, error.code());
+                break;
+            }
+        }
     }
     true
 }

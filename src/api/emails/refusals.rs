@@ -1,10 +1,18 @@
 //! Tells the operators what Resend's API has refused, since many apps ignore the SDK's error.
 
+use core::pin::pin;
+use core::time::Duration;
+
+use futures_util::future::{Either, select};
+
 use crate::config::Config;
 use crate::db::watch::refusals;
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::problem::FieldError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
+
+/// How long an answer waits for the count. A batch's other mails are recorded, and an app that gives up might send them again.
+const PATIENCE: Duration = Duration::from_secs(1);
 
 /// The code under which a refusal is counted: that of its first wrong field, if it has one.
 pub(super) fn code_of(code: RefusalCode, errors: &[FieldError]) -> &'static str {
@@ -25,7 +33,8 @@ pub(super) async fn count_refusals<W: World>(world: &W, config: &Config, codes: 
         ("count", Field::count(codes.len())),
     ];
     world.log().write(Level::Warn, LogCode::AppRefused, &fields);
-    if let Err(error) = refusals::count(world.database(), &app.name, codes, world.clock().now()).await {
+    let counting = pin!(refusals::count(world.database(), &app.name, codes, world.clock().now()));
+    if let Either::Left((Err(error), _)) = select(counting, pin!(world.clock().sleep(PATIENCE))).await {
         world.log().warn(LogCode::DatabaseFailed, error.code());
     }
 }

@@ -20,6 +20,8 @@ pub(super) struct Keyed {
     pub(super) key: String,
     /// The hash of the whole request; empty if the key is random.
     pub(super) hash: String,
+    /// The hash that releases up to 1770e08 made of it. They refused files that are sent as text, and left those out.
+    pub(super) former_hash: String,
     /// How many mails it has.
     pub(super) mails: usize,
 }
@@ -71,10 +73,13 @@ impl Keyed {
         let keys: Vec<_> = (0..self.mails).map(keys_of).collect();
         let rows = keyed_emails(world.database(), &keys, world.clock().now()).await?;
         let means = |row: &KeyedEmail, meaning: &str| {
-            config
-                .keys
-                .accepted()
-                .any(|secret| emails_fingerprint(secret, meaning) == row.fingerprint)
+            let meanings = [meaning, &meaning.replacen(&self.hash, &self.former_hash, 1)];
+            let is_meant = |secret| {
+                meanings
+                    .iter()
+                    .any(|one| emails_fingerprint(secret, one) == row.fingerprint)
+            };
+            config.keys.accepted().any(is_meant)
         };
         let (mut found, mut next) = (Vec::new(), 0);
         for row in &rows {

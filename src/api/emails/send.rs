@@ -14,7 +14,7 @@ use crate::http::message::{Request, Response};
 use crate::mail::codes::{FieldCode, RefusalCode};
 use crate::mail::id::{UUID, request_id};
 use crate::mail::intent::{Checks, INTENTS_MAX, invalid, joined, read_document, refuse_too_many_files};
-use crate::mail::message::attachment::Upload;
+use crate::mail::message::attachment::{Bytes, Upload};
 use crate::mail::problem::{Fault, FieldError, Pointer, Problem};
 use crate::mail::proof::canonical::canonical;
 use crate::mail::proof::identity::CALLER_KEY_BYTES_MAX;
@@ -84,7 +84,7 @@ async fn record_request<W: World>(
     }
     let document = read_document(request.body.ok_or_else(too_large)?, BODY_BYTES_MAX).map_err(refused)?;
     // Without a key, no other request is ever compared with this one.
-    let hash = key.map(|_| hash_of(&document, request.uploads)).unwrap_or_default();
+    let [hash, former_hash] = key.map(|_| hashes_of(&document, request.uploads)).unwrap_or_default();
     let key = key.map_or_else(|| request_id(world.random()), |key| format!("key {key}"));
     tally.mails = document
         .as_array()
@@ -100,6 +100,7 @@ async fn record_request<W: World>(
     let keyed = Keyed {
         key,
         hash,
+        former_hash,
         mails: mails.len(),
     };
 
@@ -204,13 +205,18 @@ fn refused_email(index: usize, problems: &[(usize, Problem)]) -> RefusedEmail {
     }
 }
 
-/// The hash of a request with its files. A time such as `in 5 minutes` enters as it was written, so a repetition has the same hash.
-fn hash_of(document: &Value, uploads: &[Upload]) -> String {
+/// [`Keyed::hash`] and [`Keyed::former_hash`]. A time such as `in 5 minutes` enters as it was written, so a repetition has the same.
+fn hashes_of(document: &Value, uploads: &[Upload]) -> [String; 2] {
     let mut hash = Sha256::new_with_prefix(canonical(document));
-    for bytes in uploads.iter().filter_map(Upload::bytes) {
-        hash.update(bytes.sha256_hex());
+    let mut former = hash.clone();
+    for upload in uploads {
+        let file = upload.bytes().map(Bytes::sha256_hex).unwrap_or_default();
+        hash.update(&file);
+        if let Upload::Read(_) = upload {
+            former.update(&file);
+        }
     }
-    hex::encode(hash.finalize())
+    [hash, former].map(|hash| hex::encode(hash.finalize()))
 }
 
 /// The same problem with Resend's names of the fields, and with the position of its mail in a batch.

@@ -11,6 +11,7 @@ use crate::db::intake::origin::{Origin, origin};
 use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
+use crate::mail::id::as_stored;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
@@ -65,7 +66,7 @@ pub(super) async fn list<W: World>(
     let limit = limit
         .filter(|limit| (1..=LIMIT_MAX).contains(limit))
         .ok_or_else(wrong)?;
-    let (after, before) = (request.parameter("after"), request.parameter("before"));
+    let [after, before] = ["after", "before"].map(|name| request.parameter(name).map(|id| as_stored(&id)));
     let mut rows = match (&after, &before) {
         (after, None) => emails::older(world.database(), app, after.as_deref(), limit.saturating_add(1)).await?,
         (None, Some(before)) => emails::newer(world.database(), app, before, limit.saturating_add(1)).await?,

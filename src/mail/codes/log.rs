@@ -53,7 +53,7 @@ codes! {
         "warn" => UploadTooSlow = "upload_too_slow", WorkerBusy = "worker_busy";
         /// Resend's API has refused `count` mails or requests of `app`, and `error` has the code. They show [among the causes](from-resend.md#what-is-refused).
         "warn" => AppRefused = "app_refused";
-        /// The app's endpoint did not accept a provider's event about other mail or a contact, and `error` says why. The provider sends it again.
+        /// A provider's event about other mail or a contact has not reached the app, and `error` says why: `may_be_own_mail` means that a mail of ours with the same recipient and subject is in doubt. The provider sends it again.
         "warn" => EventNotForwarded = "event_not_forwarded";
         /// Turnstile did not answer, and the visitor was asked to send the form again.
         "warn" => VisitorCheckFailed = "visitor_check_failed";

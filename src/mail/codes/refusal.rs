@@ -25,7 +25,7 @@ codes! {
         403 => NotAllowed = "not_allowed";
         /// To have [contacts, domains and the like](from-resend.md#contacts-domains-and-the-rest) passed on to Resend, give the app the rule `resend=` in `PRODUCER_RULES`, and set `RESEND_ACCOUNT_KEY`. In Resend's shape the status is 401.
         403 => ResendRuleMissing = "resend_rule_missing", ResendKeyMissing = "resend_key_missing";
-        /// Use a client with Resend's own key. Keys, webhooks and logs are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set. In Resend's shape the status is 401.
+        /// Use a client with Resend's own key. Keys, webhooks, logs and bodies over 8 MiB are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set. In Resend's shape the status is 401.
         403 => ResendClosed = "resend_closed", ResendWouldSend = "resend_would_send";
         /// Add the origin of the form's page to `FORM_ORIGINS`.
         403 => OriginNotAllowed = "origin_not_allowed";
@@ -118,7 +118,7 @@ codes! {
         429 => ResendPaceFull = "resend_pace_full";
         /// The request was passed on, and Resend did not answer. It may have been carried out.
         503 => ResendUnreachable = "resend_unreachable";
-        /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it. The provider sends it again.
+        /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose answer Sealpost still waits for. The provider sends it again.
         503 => EventNotForwarded = "event_not_forwarded";
         /// Repeat the request. Nothing was written.
         503 =>
@@ -150,7 +150,11 @@ impl RefusalCode {
     pub const fn may_have_written(self) -> bool {
         matches!(
             self,
-            Self::DatabaseAmbiguous | Self::DatabaseConstraint | Self::DatabaseStatementFailed | Self::DatabaseRowShape
+            Self::ResendUnreachable
+                | Self::DatabaseAmbiguous
+                | Self::DatabaseConstraint
+                | Self::DatabaseStatementFailed
+                | Self::DatabaseRowShape
         )
     }
 }

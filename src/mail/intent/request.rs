@@ -12,7 +12,7 @@ use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, U
 use crate::mail::message::content::{self, ContentRequest};
 use crate::mail::message::fields::{self, Member, request};
 use crate::mail::message::head::HeadRequest;
-use crate::mail::message::headers::{FREE_VIA_EMAILS, UNSUBSCRIBE_HEADERS};
+use crate::mail::message::headers;
 use crate::mail::message::letter::{Body, LETTER_BYTES_MAX, Letter, STORED_BYTES_MAX};
 use crate::mail::message::locale;
 use crate::mail::message::recipients::{self, RecipientsRequest};
@@ -168,13 +168,13 @@ impl<'a> Checks<'a> {
         let opened = sent_content.and_then(|_| request.content.open(problems, ContentRequest::take));
         let content = request.content.ready.as_ref().or(opened.as_ref());
         let body = check_body(request, content, family, problems);
-        let free_headers: &[&str] = match (is_via_emails, has_link) {
-            (true, _) => &FREE_VIA_EMAILS,
-            (false, false) => &UNSUBSCRIBE_HEADERS,
-            (false, true) => &[],
+        let allowance = match (is_via_emails, has_link) {
+            (true, _) => headers::VIA_EMAILS,
+            (false, false) => headers::USUAL,
+            (false, true) => headers::BESIDE_LINK,
         };
         let inner_head = content.map(|content| &content.head);
-        let head = request.head.check(inner_head, free_headers, problems);
+        let head = request.head.check(inner_head, allowance, problems);
         let subject = request.subject.optional(problems, |value| match family {
             Some(family) if !family.has_template => Err(fields::FIELD_UNKNOWN),
             _ => content::subject(value),

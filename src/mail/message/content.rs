@@ -77,7 +77,7 @@ impl ContentRequest<'_> {
 /// Checks a subject.
 pub(crate) fn subject(value: &Value) -> Result<String, Fault> {
     let subject = fields::text(value)?;
-    headers::check_value("subject", subject).map(|()| subject.to_owned())
+    headers::check_value("subject", subject, headers::HEADER_VALUE_BYTES_MAX).map(|()| subject.to_owned())
 }
 
 fn part(value: &Value) -> Result<String, Fault> {

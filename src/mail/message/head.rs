@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 use super::address::Address;
 use super::fields::{self, Member, request};
-use super::headers::{self, HEADERS_MAX};
+use super::headers::{self, Allowance};
 use super::stored;
 use crate::mail::codes::FieldCode;
 use crate::mail::problem::{Fault, Problems};
@@ -19,7 +19,10 @@ const FIELD_TWICE: Fault = Fault::new(
     FieldCode::FieldTwice,
     "Send this field here or in content, not in both.",
 );
-const HEADERS_TOO_MANY: Fault = Fault::new(FieldCode::HeadersTooMany, "Send at most 20 headers.");
+const HEADERS_TOO_MANY: Fault = Fault::new(
+    FieldCode::HeadersTooMany,
+    "Send at most 20 headers, or 100 through /emails.",
+);
 const HEADER_TWICE: Fault = Fault::new(
     FieldCode::HeaderTwice,
     "Send each header once; upper and lower case are the same name.",
@@ -29,7 +32,7 @@ request! {
     struct HeadRequest<'a> {
         from: Option<Address>,
         reply_to: Option<super::address::Addresses<REPLY_TO_MAX>>,
-        #[schemars(extend("maxProperties" = HEADERS_MAX))]
+        #[schemars(extend("maxProperties" = headers::HEADERS_MAX))]
         headers: Option<BTreeMap<String, String>>,
     }
 }
@@ -76,9 +79,8 @@ impl Head {
 }
 
 impl<'a> HeadRequest<'a> {
-    /// Checks the head of an intent. Each field may stand in the intent or in its `content`. `free` are reserved headers, in lower
-    /// case, that this caller may set.
-    pub(crate) fn check(&self, content: Option<&Self>, free: &[&str], problems: &mut Problems) -> Head {
+    /// Checks the head of an intent. Each field may stand in the intent or in its `content`.
+    pub(crate) fn check(&self, content: Option<&Self>, allowance: Allowance, problems: &mut Problems) -> Head {
         let mut members = self.members();
         for (member, inner) in members.iter_mut().zip(content.into_iter().flat_map(Self::members)) {
             if inner.is_sent() {
@@ -92,7 +94,7 @@ impl<'a> HeadRequest<'a> {
         Head {
             from: from.get().and_then(|_| from.address(problems)),
             reply_to: reply_to.addresses(REPLY_TO_MAX, REPLY_TO_TOO_MANY, problems),
-            headers: check_headers(headers, free, problems),
+            headers: check_headers(headers, allowance, problems),
         }
     }
 
@@ -106,11 +108,11 @@ impl<'a> HeadRequest<'a> {
     }
 }
 
-fn check_headers(headers: &Member<'_>, free: &[&str], problems: &mut Problems) -> BTreeMap<String, String> {
+fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Problems) -> BTreeMap<String, String> {
     let Some(members) = headers.optional(problems, fields::object) else {
         return BTreeMap::new();
     };
-    if members.len() > HEADERS_MAX {
+    if members.len() > allowance.count_max {
         problems.refuse(&headers.place, HEADERS_TOO_MANY);
         return BTreeMap::new();
     }
@@ -118,11 +120,12 @@ fn check_headers(headers: &Member<'_>, free: &[&str], problems: &mut Problems) -
     let mut kept = BTreeMap::new();
     for (name, value) in members {
         let place = headers.place.field(name);
-        problems.keep(&place, headers::check_name(name, free));
+        problems.keep(&place, headers::check_name(name, allowance.free));
         if !seen.insert(name.to_ascii_lowercase()) {
             problems.refuse(&place, HEADER_TWICE);
         }
-        let value = fields::text(value).and_then(|value| headers::check_value(name, value).map(|()| value));
+        let value = fields::text(value)
+            .and_then(|value| headers::check_value(name, value, allowance.value_bytes_max).map(|()| value));
         if let Some(value) = problems.keep(&place, value) {
             kept.insert(name.clone(), value.to_owned());
         }

@@ -22,8 +22,33 @@ pub const UNSUBSCRIBE_HEADERS: [&str; 2] = ["list-unsubscribe", "list-unsubscrib
 /// The header that Resend lets a caller set. It is reserved outside of Resend's API.
 pub const MESSAGE_ID: &str = "message-id";
 
-/// The reserved headers that a caller of Resend's API may set. An unsubscribe link of ours replaces the caller's.
-pub(crate) const FREE_VIA_EMAILS: [&str; 3] = [MESSAGE_ID, UNSUBSCRIBE_HEADERS[0], UNSUBSCRIBE_HEADERS[1]];
+/// Which headers a caller may add.
+#[derive(Clone, Copy)]
+pub(crate) struct Allowance {
+    /// The reserved ones that it may set, in lower case.
+    pub(crate) free: &'static [&'static str],
+    pub(crate) count_max: usize,
+    /// Bytes of a value, unless it is among the long ones.
+    pub(crate) value_bytes_max: usize,
+}
+
+/// For an intent whose family has an unsubscribe link.
+pub(crate) const BESIDE_LINK: Allowance = Allowance {
+    free: &[],
+    count_max: HEADERS_MAX,
+    value_bytes_max: HEADER_VALUE_BYTES_MAX,
+};
+/// For any other intent.
+pub(crate) const USUAL: Allowance = Allowance {
+    free: &UNSUBSCRIBE_HEADERS,
+    ..BESIDE_LINK
+};
+/// For Resend's API, where frameworks put an app's metadata into headers. An unsubscribe link of ours replaces the caller's.
+pub(crate) const VIA_EMAILS: Allowance = Allowance {
+    free: &[MESSAGE_ID, UNSUBSCRIBE_HEADERS[0], UNSUBSCRIBE_HEADERS[1]],
+    count_max: 100,
+    value_bytes_max: 8_192,
+};
 
 const NAME_INVALID: Fault = Fault::new(
     FieldCode::HeaderNameInvalid,
@@ -36,7 +61,7 @@ const NAME_RESERVED: Fault = Fault::new(
 const VALUE_EMPTY: Fault = Fault::new(FieldCode::HeaderValueEmpty, "Send a value or leave the header out.");
 const VALUE_TOO_LONG: Fault = Fault::new(
     FieldCode::HeaderValueTooLong,
-    "Send a value of at most 998 bytes; List-Unsubscribe may have 2048, and References 8192.",
+    "Send a value of at most 998 bytes; List-Unsubscribe may have 2048, and References or any header through /emails 8192.",
 );
 const VALUE_CONTROL: Fault = Fault::new(
     FieldCode::HeaderControlCharacter,
@@ -106,7 +131,7 @@ pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
 }
 
 /// Checks the value of a header, or the subject: one line that is not blank.
-pub(crate) fn check_value(name: &str, value: &str) -> Result<(), Fault> {
+pub(crate) fn check_value(name: &str, value: &str, bytes_max: usize) -> Result<(), Fault> {
     if value.contains(breaks_a_header) {
         return Err(VALUE_CONTROL);
     }
@@ -114,7 +139,7 @@ pub(crate) fn check_value(name: &str, value: &str) -> Result<(), Fault> {
         return Err(VALUE_EMPTY);
     }
     let long = LONG_VALUES.iter().find(|(long, _)| long.eq_ignore_ascii_case(name));
-    if value.len() > long.map_or(HEADER_VALUE_BYTES_MAX, |(_, bytes)| *bytes) {
+    if value.len() > long.map_or(0, |(_, bytes)| *bytes).max(bytes_max) {
         return Err(VALUE_TOO_LONG);
     }
     Ok(())
@@ -123,6 +148,10 @@ pub(crate) fn check_value(name: &str, value: &str) -> Result<(), Fault> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn check_value(name: &str, value: &str) -> Result<(), Fault> {
+        super::check_value(name, value, USUAL.value_bytes_max)
+    }
 
     #[test]
     fn takes_a_callers_own_headers() {

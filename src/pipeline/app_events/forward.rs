@@ -3,14 +3,21 @@
 //! Such an event is personal data that neither `forget` nor retention could find, so it is never stored. It is posted while the
 //! provider waits, and the provider repeats it until the app has accepted it. After a death the app may get it twice, under one id.
 
+use core::time::Duration;
+
 use super::webhook::post_signed;
 use crate::config::Config;
-use crate::db::receipts::look_up::ambiguous_mails;
+use crate::db::receipts::look_up::{AmbiguousMail, ambiguous_mails};
 use crate::mail::codes::LogCode;
 use crate::mail::proof::keys::recipient_hash;
+use crate::mail::time::Millis;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
 use crate::provider::Provider;
+use crate::provider::webhook::UnlabelledMail;
+
+/// How long after its first call a mail that may have been accepted is still repeated, at most.
+const REPEATED_FOR: Duration = Duration::from_secs(24 * 3_600);
 
 /// Forwards an event that belongs to no recorded mail, if an endpoint wants it. Returns false if the provider has to send it again.
 pub async fn forward<W: World>(
@@ -29,14 +36,13 @@ pub async fn forward<W: World>(
     else {
         return Ok(true);
     };
-    if let Some((message_id, to, subject)) = &event.mail {
+    if let Some(mail) = &event.mail {
         // It may be about a mail of ours whose id is still on its way. The app would then hear of it twice, and of its secrets.
-        let hash = recipient_hash(&config.recipient_secret, to);
-        let mails = ambiguous_mails(world.database(), provider, &hash, message_id).await?;
-        if mails
-            .iter()
-            .any(|mail| mail.subject.as_deref().map(str::trim) == Some(subject.trim()))
-        {
+        let hash = recipient_hash(&config.recipient_secret, &mail.to);
+        let ours = ambiguous_mails(world.database(), provider, &hash, &mail.message_id).await?;
+        if ours.iter().any(|own| may_be(mail, own, config.timing.skew)) {
+            let fields = [("error", Field::Code("may_be_own_mail"))];
+            world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);
             return Ok(false);
         }
     }
@@ -46,4 +52,10 @@ pub async fn forward<W: World>(
         world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);
     }
     Ok(posted.is_ok())
+}
+
+fn may_be(mail: &UnlabelledMail, own: &AmbiguousMail, skew: Duration) -> bool {
+    let times = mail.created_at.zip(own.first_call_at.map(Millis::new));
+    let is_in_time = times.is_none_or(|(at, first)| first <= at.plus(skew) && at.since(first) <= REPEATED_FOR);
+    is_in_time && own.subject.as_deref().map(str::trim) == Some(mail.subject.trim())
 }

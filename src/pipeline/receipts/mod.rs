@@ -47,10 +47,8 @@ pub enum EventOutcome {
     StillUnmatched,
     /// It was recorded, and no mail has its message id yet.
     Unmatched,
-    /// It belongs to another environment.
+    /// It belongs to another environment, or is not about a mail.
     Skipped,
-    /// It is about no mail that was sent.
-    NotAboutAMail,
     /// It may be about a mail whose call is still running, so it should be sent again later.
     TooEarly,
     /// It cannot be understood, for this reason, and is parked for an operator.
@@ -60,7 +58,7 @@ pub enum EventOutcome {
 impl EventOutcome {
     /// Whether it belongs to no mail that Sealpost is known to have sent.
     pub const fn is_without_mail(self) -> bool {
-        matches!(self, Self::Unmatched | Self::StillUnmatched | Self::NotAboutAMail)
+        matches!(self, Self::Unmatched | Self::StillUnmatched | Self::Skipped)
     }
 
     /// The stable code, for answers.
@@ -69,7 +67,7 @@ impl EventOutcome {
             Self::Recorded => "heard",
             Self::Known | Self::StillUnmatched => "known",
             Self::Unmatched => "waits",
-            Self::Skipped | Self::NotAboutAMail => "skipped",
+            Self::Skipped => "skipped",
             Self::TooEarly => "too_early",
             Self::Unreadable(_) => "parked",
         }
@@ -107,8 +105,8 @@ pub async fn record_event<W: World>(
 ) -> Result<EventOutcome, DatabaseError> {
     let mut receipt = match provider.event(body, &config.sender.environment) {
         Reading::About(receipt) => receipt,
-        Reading::OtherEnvironment => return Ok(skipped(world, "other_environment", EventOutcome::Skipped)),
-        Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail", EventOutcome::NotAboutAMail)),
+        Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
+        Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
         Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
     let now = world.clock().now();
@@ -170,11 +168,11 @@ pub async fn record_event<W: World>(
     }
 }
 
-fn skipped<W: World>(world: &W, reason: &'static str, outcome: EventOutcome) -> EventOutcome {
+fn skipped<W: World>(world: &W, reason: &'static str) -> EventOutcome {
     world
         .log()
         .write(Level::Info, LogCode::ReceiptSkipped, &[("reason", Field::Code(reason))]);
-    outcome
+    EventOutcome::Skipped
 }
 
 fn log_event<W: World>(world: &W, receipt: &DeliveryEvent, recorded: &StoredEvent) {

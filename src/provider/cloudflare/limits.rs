@@ -6,7 +6,7 @@
 use crate::mail::codes::FieldCode;
 use crate::mail::message::attachment::ATTACHMENTS_MAX;
 use crate::mail::message::head::Head;
-use crate::mail::message::headers::HEADER_NAME_BYTES_MAX;
+use crate::mail::message::headers::{HEADER_NAME_BYTES_MAX, MESSAGE_ID};
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::provider::outline::Outline;
 use crate::render::template::{LETTER_BYTES_MAX, SUBJECT_BYTES_MAX};
@@ -169,7 +169,10 @@ fn refused_header<'a>(mail: &Outline<'a>) -> Option<(&'a str, Fault)> {
         reply_to: _,
         headers,
     } = mail.head;
-    headers.iter().find_map(|(name, value)| {
+    let mut sent = headers
+        .iter()
+        .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
+    sent.find_map(|(name, value)| {
         let lower = name.to_ascii_lowercase();
         bytes = [name.len(), value.len(), ": \r\n".len()]
             .into_iter()

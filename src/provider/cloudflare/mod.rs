@@ -23,6 +23,7 @@ use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
 use crate::mail::message::attachment::Attachment;
+use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::recipients::Role;
 use crate::mail::order::Gather;
 use crate::mail::problem::FieldError;
@@ -209,8 +210,11 @@ impl Provider for Cloudflare {
             environment,
             attachments,
         } = message;
-        let mut headers: BTreeMap<&str, String> =
-            headers.iter().map(|(name, value)| (*name, value.to_string())).gather();
+        // The service sets that header itself, and Rails sends one with every mail.
+        let taken = headers
+            .iter()
+            .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
+        let mut headers: BTreeMap<&str, String> = taken.map(|(name, value)| (*name, value.to_string())).gather();
         if message_id.is_some() {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }

@@ -62,7 +62,7 @@ impl<'a> Target<'a> {
             (first, _) => named(first)?,
         };
         let mut segments = path.strip_suffix('/').unwrap_or(path).split('/');
-        Some(if segments.all(|segment| is_plain(&decoded(segment))) {
+        Some(if segments.all(|segment| is_plain(&percent_decoded(segment))) {
             Self::Open(OpenPath { area, path })
         } else {
             Self::Closed
@@ -87,12 +87,13 @@ impl OpenPath<'_> {
         let mut steps = self
             .path
             .split('/')
-            .map(|segment| decoded(segment).to_ascii_lowercase());
+            .map(|segment| percent_decoded(segment).to_ascii_lowercase());
         method != "GET" && (SENDING.contains(&self.area) || steps.any(|step| SENDING_STEPS.contains(&step.as_str())))
     }
 }
 
-fn decoded(segment: &str) -> String {
+/// A part of a URL without its percent-encoding. Bytes that are no UTF-8 become U+FFFD.
+pub(crate) fn percent_decoded(segment: &str) -> String {
     // The decoder of forms would end a name at these, or read a space.
     let escaped = segment.replace('&', "%26").replace('=', "%3D").replace('+', "%2B");
     form_urlencoded::parse(escaped.as_bytes())
@@ -102,7 +103,7 @@ fn decoded(segment: &str) -> String {
 
 /// Whether no server can take a decoded segment for several, for a step upwards, or for the end of the path.
 fn is_plain(segment: &str) -> bool {
-    let is_odd = |character: char| character.is_control() || "/\\%;".contains(character);
+    let is_odd = |character: char| character.is_control() || "/\\%;\u{fffd}".contains(character);
     !segment.contains(is_odd) && segment.starts_with(|first: char| !matches!(first, '.' | ' ' | '?' | '#'))
 }
 
@@ -149,6 +150,7 @@ mod tests {
             "/contacts/..;/api-keys",
             "/contacts/.%09./api-keys",
             "/contacts//api-keys",
+            "/contacts/%c0%ae%c0%ae/api-keys",
         ] {
             assert_eq!(Target::of(path), Some(Target::Closed), "{path}");
         }
@@ -183,7 +185,7 @@ mod tests {
         #[test]
         fn a_url_parser_leaves_an_open_path_in_its_area(rest in r"(/|/|\.|\.\.|%2e|%2F|%5c|%25|\\|\t|a|api-keys){0,8}") {
             if let Some(Target::Open(open)) = Target::of(&format!("/contacts/{rest}")) {
-                for path in [open.path.to_owned(), decoded(open.path), decoded(&decoded(open.path))] {
+                for path in [open.path.to_owned(), percent_decoded(open.path), percent_decoded(&percent_decoded(open.path))] {
                     let url = url::Url::parse(&format!("https://resend.example/{path}")).unwrap();
                     prop_assert!(url.path().starts_with("/contacts/"), "{url}");
                 }

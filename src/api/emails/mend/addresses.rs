@@ -6,43 +6,56 @@ use super::{cut, is_nothing, list, one_line};
 use crate::mail::message::address::{self, AddressError, NAME_BYTES_MAX, NAME_CHARS_MAX};
 use crate::mail::message::invisible::{is_hidden, without_needless};
 
-/// A list of addresses, from one text, a text with commas, or a list of those.
+/// The at sign, and its full-width form, which an address may have too.
+const AT: [char; 2] = ['@', '\u{ff20}'];
+/// What stands between addresses. Mail programs on Windows write semicolons.
+const SEPARATORS: [char; 2] = [',', ';'];
+
+/// A list of addresses, from one text, a text with commas or semicolons, or a list of those.
 pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
     let mut found = Vec::new();
     for entry in list(value) {
         match entry.as_str().map(unfolded) {
-            // Mail programs on Windows separate bare addresses by semicolons.
-            Some(text) if !text.contains(['<', '"']) => {
-                found.extend(split(&text.replace(';', ",")).map(Value::from));
+            Some(text) if address::parse(&text).is_err() => {
+                found.extend(split(&text).map(|one| mailbox(one.into(), may_hide_recipient)));
             }
-            Some(text) if address::parse(&text).is_err() => found.extend(split(&text).map(|one| mailbox(one.into()))),
             _ if is_nothing(&entry) => {}
-            _ => found.push(mailbox(entry)),
+            _ => found.push(mailbox(entry, may_hide_recipient)),
         }
     }
     found.into()
 }
 
-/// Splits at the commas that follow an address. One within a name, as in `Lovelace, Ada <a@b.example>`, follows none.
+/// The sender. There is only one, so its name may have an address in it.
+pub(in crate::api::emails) fn sender(value: Value) -> Value {
+    mailbox(value, |name, _| ends_a_mailbox(name))
+}
+
+/// Splits at the separators that follow an address. One within a name, as in `Lovelace, Ada <a@b.example>`, follows none.
 fn split(text: &str) -> impl Iterator<Item = &str> {
-    let (mut has_address, mut is_quoted) = (false, false);
+    let (mut has_address, mut is_quoted, mut is_escaped) = (false, false, false);
     let parts = text.split(move |character| {
-        is_quoted ^= character == '"';
-        has_address |= character == '@' && !is_quoted;
-        character == ',' && !is_quoted && core::mem::take(&mut has_address)
+        is_quoted ^= character == '"' && !is_escaped;
+        is_escaped = character == '\\' && is_quoted && !is_escaped;
+        has_address |= AT.contains(&character) && !is_quoted;
+        SEPARATORS.contains(&character) && !is_quoted && core::mem::take(&mut has_address)
     });
     parts.map(str::trim).filter(|part| !part.is_empty())
 }
 
 /// One address. Apps put names such as `Ada (via Example)` or `"Acme" status` before it, without the quoting that they need.
-pub(in crate::api::emails) fn mailbox(value: Value) -> Value {
+/// `is_no_name` tells of such a text, which has this error, whether it may be more than a name.
+fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
     match value {
         Value::String(text) => {
             let text = unfolded(&text);
-            let parts = address::parse(&text).err().and_then(|error| parts(&text, error));
-            parts.unwrap_or_else(|| text.into())
+            let mended = address::parse(&text).err().and_then(|error| {
+                let (before, email) = parts(&text).filter(|(before, _)| !is_no_name(before, error))?;
+                Some(json!({ "name": name(unquoted(before)), "email": email }))
+            });
+            mended.unwrap_or_else(|| text.into())
         }
-        Value::Array(mut list) if list.len() == 1 => list.pop().map(mailbox).unwrap_or_default(),
+        Value::Array(mut list) if list.len() == 1 => mailbox(list.pop().unwrap_or_default(), is_no_name),
         Value::Object(mut members) => {
             // As Nodemailer writes it.
             if !members.contains_key("email")
@@ -68,16 +81,31 @@ pub(super) fn email_of(mailbox: &Value) -> Option<String> {
     Some(parsed.ok()?.hash_input())
 }
 
-/// Takes all before the last pair of angle brackets for a name, unless it may name a second recipient.
-fn parts(text: &str, error: AddressError) -> Option<Value> {
-    let (before, email) = text.strip_suffix('>')?.rsplit_once('<')?;
-    if before.contains('@') && (error != AddressError::NameNeedsQuotes || before.contains('<')) {
-        return None;
+/// The name and the address of `name <address>` or of `address (name)`.
+fn parts(text: &str) -> Option<(&str, &str)> {
+    match text.strip_suffix('>') {
+        Some(rest) => rest.trim_end_matches('>').rsplit_once('<'),
+        None => text
+            .strip_suffix(')')?
+            .split_once(" (")
+            .map(|(email, name)| (name, email)),
     }
-    let before = before.trim();
-    let quoted = before.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
-    let unquoted = quoted.filter(|inner| !inner.contains('"')).unwrap_or(before);
-    Some(json!({ "name": name(unquoted), "email": email }))
+}
+
+/// An address alone may serve as a name, as in `ada@example.org <ada@example.org>`.
+fn may_hide_recipient(name: &str, error: AddressError) -> bool {
+    ends_a_mailbox(name) || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
+}
+
+/// Whether a text has an entry of a list in it, perhaps a mistyped one: `Ada <ada>, Bob`.
+fn ends_a_mailbox(name: &str) -> bool {
+    let after = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
+    after.is_some_and(|(_, after)| after.contains(SEPARATORS))
+}
+
+fn unquoted(name: &str) -> &str {
+    let quoted = name.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    quoted.filter(|inner| !inner.contains('"')).unwrap_or(name.trim())
 }
 
 fn name(text: &str) -> String {
@@ -85,7 +113,7 @@ fn name(text: &str) -> String {
     cut(name.chars().take(NAME_CHARS_MAX).collect(), NAME_BYTES_MAX)
 }
 
-/// Without folds, and without what is pasted around an address. Another line break between two addresses stays, and is refused.
+/// Without folds, and without what is pasted around an address. A line break that alone parts two addresses stays, and is refused.
 fn unfolded(text: &str) -> String {
     let is_blank = |character: char| character.is_whitespace() || character == '\u{feff}';
     let text = text.trim_matches(is_blank);
@@ -94,8 +122,14 @@ fn unfolded(text: &str) -> String {
     } else {
         text.trim_matches(|character| is_blank(character) || is_hidden(character))
     };
-    if text.matches('@').count() < 2 {
-        return one_line(text);
+    let is_list_unclear = text.matches(AT).count() > 1 && {
+        let mut lines = text.split(['\r', '\n']).map(str::trim).filter(|line| !line.is_empty());
+        lines.next_back();
+        lines.any(|line| !line.ends_with(SEPARATORS))
+    };
+    if is_list_unclear {
+        text.to_owned()
+    } else {
+        one_line(text)
     }
-    text.replace('\t', " ").replace("\r\n ", " ").replace("\n ", " ")
 }

@@ -1,16 +1,20 @@
 //! Mends what describes a file.
 
 use serde_json::Value;
+use sha2::{Digest as _, Sha256};
 
 use super::{CUT, one_line, text_changed};
 use crate::mail::message::attachment::FILE_NAME_CHARS_MAX;
 use crate::mail::message::attachment::check;
 use crate::mail::message::invisible::without_needless;
+use crate::provider::resend::areas::percent_decoded;
 
 /// The name of a file that has none.
 const NAME_DEFAULT: &str = "attachment";
 /// The last characters of a name, which are kept when it is cut: they have its extension.
 const ENDING_CHARS: usize = 20;
+/// Characters of a content id that is made here.
+const ID_CHARS: usize = 16;
 
 /// A name without a path. A file that has none is named after the address from which it is fetched.
 pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value>) -> Value {
@@ -39,11 +43,21 @@ pub(in crate::api::emails) fn content_type(value: Value) -> Value {
     forms.find(|form| check::content_type(form).is_ok()).unwrap_or_default()
 }
 
-/// An id in printable ASCII. Laravel takes the file's name for it. The caller changes the HTML alike.
-pub(in crate::api::emails) fn content_id(id: &str) -> String {
-    let escaped = |byte: u8| match byte {
-        b'!'..=b'~' => char::from(byte).to_string(),
-        _ => format!("_{byte:02x}"),
+/// An id in place of one that no header can carry, if this is such: Laravel takes the file's name for it.
+pub(in crate::api::emails) fn other_content_id(id: &str) -> Option<String> {
+    let is_wrong = check::content_id(&id.into()).is_err();
+    is_wrong.then(|| hex::encode(Sha256::digest(id)).chars().take(ID_CHARS).collect())
+}
+
+/// The HTML with its references to a file's id changed. They may be percent-encoded (RFC 2392).
+pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str) -> String {
+    let changed = |rest: &str| {
+        let (reference, after) = rest.split_at(rest.find(['"', '\''])?);
+        let is_it = reference == id || percent_decoded(reference) == id;
+        is_it.then(|| format!("{new_id}{after}"))
     };
-    id.bytes().map(escaped).collect()
+    let mut parts = html.split("cid:");
+    let first = parts.next().map(str::to_owned);
+    let others = parts.map(|rest| changed(rest).unwrap_or_else(|| rest.to_owned()));
+    Vec::from_iter(first.into_iter().chain(others)).join("cid:")
 }

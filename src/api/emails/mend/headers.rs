@@ -4,40 +4,48 @@ use serde_json::{Map, Value};
 
 use super::addresses::{email_of, mailboxes};
 use super::{is_nothing, list, one_line, pairs, text_changed};
-use crate::mail::message::headers::{FREE_VIA_EMAILS, is_reserved};
+use crate::mail::message::head::REPLY_TO_MAX;
+use crate::mail::message::headers::{VIA_EMAILS, is_reserved};
 
 /// Headers that name the sender or recipients. Nobody can tell whether one that names somebody new is meant.
 const OF_PEOPLE: [&str; 4] = ["from", "to", "cc", "bcc"];
+/// Headers whose values are separated by spaces.
+const OF_IDS: [&str; 2] = ["references", "in-reply-to"];
 
-/// The headers as an object with one line for each, without those that have no value.
+/// The headers as an object with one line for each name, without those that have no value. A provider takes each name once, so
+/// several values are joined.
 pub(in crate::api::emails) fn headers(value: Value) -> Value {
-    let Some(pairs) = pairs(value.clone()) else {
+    // The check refuses what has more, and the search below would be slow.
+    let Some(pairs) = pairs(value.clone()).filter(|pairs| pairs.len() <= 2 * VIA_EMAILS.count_max) else {
         return value;
     };
     let mut headers = Map::new();
-    for (name, value) in pairs.into_iter().filter(|(_, value)| !is_nothing(value)) {
-        let (name, line) = (name.trim().to_owned(), line(value));
-        let known = headers.iter().find(|(other, _)| other.eq_ignore_ascii_case(&name));
-        let is_blank = line.as_str().is_some_and(|line| line.trim().is_empty());
-        match known {
-            _ if is_blank => {}
-            Some((_, same)) if *same == line => {}
-            // A provider takes each name once. The check refuses the list.
-            Some((other, first)) if *other == name => drop(headers.insert(name, vec![first.clone(), line].into())),
-            _ => drop(headers.insert(name, line)),
-        }
+    for (name, value) in pairs {
+        let name = name.trim().replace(' ', "-");
+        let name = headers
+            .keys()
+            .find(|known| known.eq_ignore_ascii_case(&name))
+            .unwrap_or(&name)
+            .clone();
+        let values = headers.remove(&name).into_iter().chain(list(value));
+        let lines = values
+            .filter(|one| !is_nothing(one))
+            .map(|one| text_changed(one, one_line));
+        let mut lines = Vec::from_iter(lines.filter(|line| line.as_str().is_none_or(|line| !line.trim().is_empty())));
+        lines.dedup();
+        let separator = if OF_IDS.contains(&name.to_ascii_lowercase().as_str()) {
+            " "
+        } else {
+            ", "
+        };
+        let line = match lines.iter().map(Value::as_str).collect::<Option<Vec<_>>>() {
+            Some(texts) if texts.is_empty() => continue,
+            Some(texts) => texts.join(separator).into(),
+            None => lines.into(),
+        };
+        headers.insert(name, line);
     }
     headers.into()
-}
-
-/// A header's value. Libraries that allow several for one name send a list even of one.
-fn line(value: Value) -> Value {
-    match value {
-        Value::Array(mut list) if list.len() == 1 => list.pop().map(line).unwrap_or_default(),
-        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) | Value::Object(_) => {
-            text_changed(value, one_line)
-        }
-    }
 }
 
 /// Removes the headers that the fields or the mail system set, and adds the addresses of `Reply-To` to `reply_to`. `people` are the
@@ -53,17 +61,21 @@ pub(in crate::api::emails) fn without_fields(
         let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
         if OF_PEOPLE.contains(&name.as_str()) {
             let is_named = |one: &Value| email_of(one).is_some_and(|email| named.contains(&email));
-            return !addresses().iter().all(is_named);
+            // `undisclosed-recipients:;` names nobody.
+            return value.to_string().contains('@') && !addresses().iter().all(is_named);
         }
         if name == "reply-to" {
-            let known: Vec<_> = reply_to.iter().map(email_of).collect();
-            // What cannot be read is refused only if it is the one reply address.
-            let is_new = |one: &Value| match email_of(one) {
-                None => known.is_empty(),
-                email => !known.contains(&email),
-            };
-            reply_to.extend(addresses().into_iter().filter(is_new));
+            for one in addresses().into_iter().take(2 * REPLY_TO_MAX) {
+                match email_of(&one) {
+                    // What cannot be read is refused only if it is the one reply address.
+                    None if !reply_to.is_empty() => {}
+                    email if reply_to.iter().any(|known| email_of(known) == email) => {}
+                    // A name that is encoded for a header (RFC 2047) would be shown as it stands.
+                    Some(email) if one.to_string().contains("=?") => reply_to.push(email.into()),
+                    _ => reply_to.push(one),
+                }
+            }
         }
-        !is_reserved(&name, &FREE_VIA_EMAILS)
+        !is_reserved(&name, VIA_EMAILS.free)
     });
 }

@@ -7,8 +7,8 @@ mod headers;
 
 use serde_json::{Map, Value};
 
-pub(super) use self::addresses::{mailbox, mailboxes};
-pub(super) use self::files::{content_id, content_type, file_name};
+pub(super) use self::addresses::{mailboxes, sender};
+pub(super) use self::files::{content_type, file_name, other_content_id, with_content_id};
 pub(super) use self::headers::{headers, without_fields};
 use crate::mail::message::address::breaks_a_header;
 use crate::mail::message::headers::HEADER_VALUE_BYTES_MAX;
@@ -41,7 +41,9 @@ pub(super) fn subject(value: Value) -> Value {
 /// The tags as an object, without those that have no value. Further values of one name get the names `name_2`, `name_3` and so on.
 /// `None` if they are no pairs, or too many.
 pub(super) fn tags(value: Value) -> Option<Value> {
-    let mut pairs = pairs(value)?;
+    let is_one_tag = |tag: &Map<String, Value>| tag.len() == 2 && tag.contains_key("name") && tag.contains_key("value");
+    let is_one_tag = value.as_object().is_some_and(is_one_tag);
+    let mut pairs = pairs(if is_one_tag { vec![value].into() } else { value })?;
     pairs.retain(|(_, value)| !(value.is_null() || value == ""));
     let mut tags = Map::new();
     for (name, value) in pairs {
@@ -57,7 +59,7 @@ pub(super) fn tags(value: Value) -> Option<Value> {
 /// Names with their values: from an object, or from a list of `{"name": "a", "value": "b"}` or, as Symfony sends tags, of `{"a": "b"}`.
 fn pairs(value: Value) -> Option<Vec<(String, Value)>> {
     let entries = match value {
-        Value::Object(members) if !(members.contains_key("name") && members.contains_key("value")) => {
+        Value::Object(members) if !members.values().all(Value::is_object) => {
             return Some(members.into_iter().collect());
         }
         Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) | Value::Array(_) | Value::Object(_) => {

@@ -66,10 +66,21 @@ fn what_has_one_safe_meaning_is_the_mail_that_was_meant() {
         (file("invite.ics", calendar), file("invite.ics", &base64(calendar))),
         (file("ids.csv", &ids), file("ids.csv", &base64(&ids))),
         (file("a.txt", "aGk"), file("a.txt", &base64("hi"))),
+        (file("a.csv", "Pj4-Pz8_ "), file("a.csv", &base64(">>>???"))),
+        (file("a.csv", "data:text/csv;base64,SvxyZ2Vu"), file("a.csv", "SvxyZ2Vu")),
+        (json!({ "attachments": {}, "tags": {} }), json!({})),
+        (json!({ "tags": { "name": "n", "value": "9" } }), json!({ "tags": { "n": "9" } })),
+        (json!({ "tags": { "name": "n", "value": "9", "plan": "a" } }), json!({ "tags": [{ "name": "name", "value": "n" }, { "name": "value", "value": "9" }, { "plan": "a" }] })),
+        (json!({ "from": "\"a@example.org\" @ Acme, Inc. <shop@example.com>" }), json!({ "from": { "name": "\"a@example.org\" @ Acme, Inc.", "email": "shop@example.com" } })),
+        (json!({ "to": "A <a@example.org>;\r\n b@example.org (B);" }), json!({ "to": ["A <a@example.org>", "B <b@example.org>"] })),
+        (json!({ "to": "A <a\u{ff20}example.org>, B <b@example.org>" }), json!({ "to": ["A <a@example.org>", "B <b@example.org>"] })),
+        (json!({ "headers": { "Reply-To": r#""a@b, \"c" <r@example.com>, =?utf-8?Q?S?= <s@example.com>, r@example.com"# } }), json!({ "reply_to": [r#""a@b, \"c" <r@example.com>"#, "s@example.com"] })),
+        (json!({ "headers": { "References": ["<1@a>", "<2@a>"], "X-A b": "a", "x-a-b": "b", "To": "undisclosed-recipients:;" } }), json!({ "headers": { "References": "<1@a> <2@a>", "X-A-b": "a, b" } })),
+        (json!({ "headers": { "X-Metadata": "a\r\n ".repeat(2_000) } }), json!({ "headers": { "X-Metadata": "a ".repeat(2_000).trim_end() } })),
         (file("a.txt", "Yes"), file("a.txt", &base64("Yes"))),
         (
-            json!({ "html": "<img src='cid:my logo'>", "attachments": { "content": "aGk=", "contentId": "my logo", "contentType": "png" } }),
-            json!({ "html": "<img src='cid:my_20logo'>", "attachments": [{ "filename": "attachment", "content": "aGk=", "content_id": "my_20logo" }] }),
+            json!({ "html": "<img src='cid:my logo'><img src=\"cid:my%20logo\"><img src='cid:my logo 2'>", "attachments": { "content": "aGk=", "contentId": "my logo", "contentType": "png" } }),
+            json!({ "html": "<img src='cid:10b7ba226aafd005'><img src=\"cid:10b7ba226aafd005\"><img src='cid:my logo 2'>", "attachments": [{ "filename": "attachment", "content": "aGk=", "content_id": "10b7ba226aafd005" }] }),
         ),
         (
             json!({ "attachments": [{ "filename": "invite", "content": calendar, "content_type": "text/calendar;\r\n method=REQUEST" }] }),
@@ -88,7 +99,12 @@ fn what_has_none_is_refused() {
     for (sent, code) in [
         (json!({ "headers": { "Bcc": "eve@example.org" } }), "header_reserved"),
         (json!({ "headers": { "X-A\r\nBcc": "eve@example.org" } }), "header_name_invalid"),
-        (json!({ "headers": { "X-A": "a", "x-a": "b" } }), "header_twice"),
+        (json!({ "to": "Ada <ada.example.org>; Bob <b@example.org>" }), "address_several"),
+        (json!({ "to": "a@example.org\r\n B <b@example.org>" }), "address_control_character"),
+        (json!({ "from": "A <a@example.org>, B <b@example.org>" }), "address_several"),
+        (file("a.pdf", "File not found"), "base64_invalid"),
+        (file("a.csv", "SvxyZ2VuO0v2bG4"), "base64_invalid"),
+        (file("a.csv", "aGk=aGk="), "base64_invalid"),
         (json!({ "to": "ada@example.org\r\nBcc: <eve@example.org>" }), "address_control_character"),
         (json!({ "to": "(A) <a@example.org> B <b@example.org>" }), "address_name_needs_quotes"),
         (json!({ "scheduledAt": "tomorrow" }), "time_invalid"),
@@ -108,6 +124,8 @@ proptest! {
     fn no_name_subject_or_value_refuses_a_mail_or_changes_who_gets_it(
         text in r#"a[\r\n\t\x00 "<>(),;:./\\Bc\u{e4}\u{200b}\u{202e}\u{2028}]{0,24}"#,
     ) {
+        // That would be a list with a mistyped address.
+        prop_assume!(!(text.contains('<') && text.contains('>') && text.contains([',', ';'])));
         let mailbox = format!("{text} <ada@example.org>");
         let mail = json!({
             "from": mailbox, "to": mailbox, "subject": text, "headers": { "X-A": text },

@@ -260,7 +260,7 @@ pub(super) fn in_resends_names(error: FieldError) -> FieldError {
 /// Mends all members but the tags and the single files.
 fn mended(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     let mut mail = EmailRequest {
-        from: changed(mail.from, mend::mailbox),
+        from: changed(mail.from, mend::sender),
         to: changed(mail.to, mend::mailboxes),
         cc: changed(mail.cc, mend::mailboxes),
         bcc: changed(mail.bcc, mend::mailboxes),
@@ -281,9 +281,10 @@ fn mended(mail: EmailRequest<'_>) -> EmailRequest<'_> {
     mail
 }
 
-/// The same member with another value.
+/// The same member with another value, or left out if nothing remains.
 fn changed(member: Member<'_>, change: impl FnOnce(Value) -> Value) -> Member<'_> {
-    let value = member.value.map(|value| Cow::Owned(change(value.into_owned())));
+    let value = member.value.map(|value| change(value.into_owned()));
+    let value = value.filter(|value| !is_nothing(value)).map(Cow::Owned);
     Member { value, ..member }
 }
 
@@ -300,11 +301,11 @@ fn attachment<'a>(entry: &'a Member<'_>, html: &mut Member<'_>) -> AttachmentReq
     let mut file = EmailAttachment::take(&mut entry.members(is_nothing));
     file.filename.value = Some(Cow::Owned(mend::file_name(file.filename.get(), file.path.get())));
     file.content_id.value = file.content_id.value.or(file.inline_content_id.value);
-    if let Some(id) = file.content_id.get().and_then(Value::as_str) {
-        let new_id = mend::content_id(id);
-        if let Some(text) = html.get().and_then(Value::as_str).filter(|_| new_id != id) {
-            let text = text.replace(&format!("cid:{id}"), &format!("cid:{new_id}"));
-            html.value = Some(Cow::Owned(text.into()));
+    if let Some(id) = file.content_id.get().and_then(Value::as_str)
+        && let Some(new_id) = mend::other_content_id(id)
+    {
+        if let Some(text) = html.get().and_then(Value::as_str) {
+            html.value = Some(Cow::Owned(mend::with_content_id(text, id, &new_id).into()));
         }
         file.content_id.value = Some(Cow::Owned(new_id.into()));
     }
@@ -355,6 +356,9 @@ mod tests {
             "in 60 mins",
             "2027-01-15T10:00:00+01:00",
             "2027-01-15T09:00:00.000000",
+            "2027-01-15 09:00:00 UTC",
+            "2027-01-15 10:00:00 +0100",
+            "2027-01-15T09:00Z",
         ] {
             assert_eq!(ahead(text), Some(3_600_000), "{text}");
         }

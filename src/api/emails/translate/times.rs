@@ -45,10 +45,18 @@ pub(super) fn time_of(value: &Value, now: Millis) -> Result<Millis, Fault> {
                 .zip(unit)
                 .and_then(|(count, (_, ms))| now.shifted(i64::from(count).saturating_mul(*ms)))
         }
-        _ => match Millis::parse_rfc3339(text) {
-            Err(TimeError::WithoutOffset) => Millis::parse_rfc3339(&format!("{text}Z")).ok(),
-            parsed => parsed.ok(),
-        },
+        _ => moment(text),
     };
     at.ok_or(TIME_INVALID)
+}
+
+/// ISO 8601, also without seconds, or as Ruby prints a time: `2026-01-31 09:00:00 UTC`.
+fn moment(text: &str) -> Option<Millis> {
+    let (minutes, rest) = text.split_at_checked("2026-01-31T09:00".len())?;
+    let seconds = if rest.starts_with(':') { "" } else { ":00" };
+    let text = [minutes, seconds, &rest.replace(' ', "").replace("UTC", "Z")].concat();
+    match Millis::parse_rfc3339(&text) {
+        Err(TimeError::WithoutOffset) => Millis::parse_rfc3339(&format!("{text}Z")).ok(),
+        parsed => parsed.ok(),
+    }
 }

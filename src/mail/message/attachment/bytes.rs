@@ -95,11 +95,6 @@ impl Base64Decoder {
         Some(())
     }
 
-    /// Adds the padding that the last group lacks.
-    pub(super) fn pad(&mut self) {
-        self.pending.resize(self.pending.len().next_multiple_of(4), b'=');
-    }
-
     /// Decodes the last group.
     pub(super) fn finish(&self, bytes: &mut Bytes) -> Option<()> {
         STANDARD.decode(&self.pending).ok().map(|decoded| bytes.push(&decoded))
@@ -114,22 +109,32 @@ pub(super) fn from_base64(text: &str) -> Option<Bytes> {
     Some(bytes)
 }
 
-/// Reads content that is not canonical base64. It is base64 without padding, with spaces or in the alphabet for URLs; or else the
-/// text itself, where the file is a text file. `None` if it is neither, such as a damaged PDF.
-pub(super) fn from_text(text: &Bytes, is_text_file: bool) -> Option<Bytes> {
-    let digit = |byte: &u8| match byte {
-        b'\r' | b'\n' => None,
-        // In a text file, these are more likely a part of its text.
-        b' ' | b'\t' if !is_text_file => None,
-        b'-' if !is_text_file => Some(b'+'),
-        b'_' if !is_text_file => Some(b'/'),
-        _ => Some(*byte),
-    };
-    let mut digits: Vec<u8> = text.pieces().flatten().filter_map(digit).collect();
+/// The shortest line of base64 that is followed by another: encoders break it after 60, 64 or 76 digits.
+const LINE_DIGITS_MIN: usize = 60;
+/// A single word with fewer characters, such as `Yes` or a code, is more likely text than base64.
+const WORD_BYTES_MAX: usize = 12;
+
+/// Reads content that is not canonical base64. It is base64 without padding, in the alphabet for URLs or in a `data:` URL; or else
+/// the text itself, where the file is a text file. `None` where nobody can tell what was meant, as with damaged base64.
+pub(super) fn from_text(bytes: &Bytes, is_text_file: bool) -> Option<Bytes> {
+    let text = String::from_utf8(bytes.pieces().flatten().copied().collect()).ok()?;
+    let in_url = text.strip_prefix("data:").and_then(|rest| rest.split_once(";base64,"));
+    let text = in_url.map_or(text.as_str(), |(_, digits)| digits).trim();
+    let is_digit = |byte: u8| byte.is_ascii_alphanumeric() || b"+/-_=".contains(&byte);
+    let mut lines = text.lines();
+    let is_last_base64 = lines.next_back().is_some_and(|last| last.bytes().all(is_digit));
+    if !is_last_base64 || !lines.all(|line| line.len() >= LINE_DIGITS_MIN && line.bytes().all(is_digit)) {
+        return (is_text_file && in_url.is_none()).then(|| bytes.clone());
+    }
+    let mut digits = text
+        .replace(['\r', '\n'], "")
+        .replace('-', "+")
+        .replace('_', "/")
+        .into_bytes();
     digits.resize(digits.len().next_multiple_of(4), b'=');
     let decoded = STANDARD.decode(digits).ok();
-    match decoded.filter(|decoded| !is_text_file || str::from_utf8(decoded).is_ok()) {
+    match decoded.filter(|decoded| !is_text_file || in_url.is_some() || str::from_utf8(decoded).is_ok()) {
         Some(decoded) => Some(decoded.as_slice().into()),
-        None => is_text_file.then(|| text.clone()),
+        None => (is_text_file && text.len() < WORD_BYTES_MAX && !text.contains('=')).then(|| bytes.clone()),
     }
 }

@@ -176,7 +176,7 @@ fn path(value: &Value) -> Result<FileContent, Fault> {
     is_valid.then(|| FileContent::Url(url.to_owned())).ok_or(PATH_INVALID)
 }
 
-fn content_id(value: &Value) -> Result<String, Fault> {
+pub(crate) fn content_id(value: &Value) -> Result<String, Fault> {
     let id = fields::text(value)?;
     let is_valid = (1..=CONTENT_ID_BYTES_MAX).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic());
     is_valid.then(|| id.to_owned()).ok_or(CONTENT_ID_INVALID)

@@ -18,8 +18,10 @@ pub(super) fn is_refused(ending: &str) -> bool {
 }
 
 /// Extensions of text files, in lower case.
-const TEXT: [&str; 13] = [
-    "csv", "eml", "htm", "html", "ical", "ics", "json", "log", "md", "svg", "txt", "vcf", "xml",
+#[rustfmt::skip]
+const TEXT: [&str; 22] = [
+    "csv", "eml", "htm", "html", "ical", "ics", "ini", "json", "jsonl", "log", "md", "rst", "sql", "srt", "svg", "toml",
+    "tsv", "txt", "vcf", "xml", "yaml", "yml",
 ];
 
 /// Whether a file is a text file, by its content type or its name.

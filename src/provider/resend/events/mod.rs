@@ -13,11 +13,11 @@ use serde_json::{Map, Value as Json};
 
 use super::named::named;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Reading};
-use crate::mail::id::{is_message_id, is_outbox_id, message_id_names};
+use crate::mail::id::{is_message_id, is_outbox_id, is_uuid, message_id_names};
 use crate::mail::message::address;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
-use crate::provider::webhook::ForeignEvent;
+use crate::provider::webhook::{ForeignEvent, UnlabelledMail};
 
 /// Longest body that is read, in bytes. A real one has a few thousand: addresses, a subject, tags, headers. Read into
 /// memory, small values take many times their bytes.
@@ -112,24 +112,38 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
-/// What an event without a tag of any Sealpost is about. A mail that we receive may quote anything, and is never ours.
+/// What an event without a label of any Sealpost is about. A mail that we receive may quote anything, and is never ours.
 pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
     let event: Json = serde_json::from_slice(body).ok()?;
     let event_type = event.get("type")?.as_str()?;
     let is_sent_mail = event_type.starts_with(MAIL_PREFIX) && event_type != RECEIVED;
     let data = event.get("data").and_then(Json::as_object).filter(|_| is_sent_mail);
-    if data.is_some_and(|data| tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some()) {
+    if data.is_some_and(has_label) {
         return None;
     }
-    let mail = data.and_then(|data| {
-        let text = |name: &str| Some(data.get(name)?.as_str()?.to_owned());
-        let to = data.get("to").map(|to| to.get(0).unwrap_or(to))?.as_str()?;
-        Some((text("email_id")?, address::parse(to).ok()?, text("subject")?))
-    });
+    let mail = data
+        .filter(|data| data.get("broadcast_id").is_none_or(Json::is_null))
+        .and_then(|data| {
+            let text = |name: &str| Some(data.get(name)?.as_str()?.to_owned());
+            let to = data.get("to").map(|to| to.get(0).unwrap_or(to))?.as_str()?;
+            Some(UnlabelledMail {
+                message_id: text("email_id")?,
+                to: address::parse(to).ok()?,
+                subject: text("subject")?,
+                created_at: text("created_at").as_deref().and_then(event_time),
+            })
+        });
     Some(ForeignEvent {
         event_type: event_type.to_owned(),
         mail,
     })
+}
+
+/// Whether a mail has a tag or the `Message-ID` of any Sealpost. Other programs write such headers too, but not with our kinds of id.
+fn has_label(data: &Map<String, Json>) -> bool {
+    let names = header(data, MESSAGE_ID_HEADER).and_then(message_id_names);
+    tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some()
+        || names.is_some_and(|(id, _)| id.contains('_') || is_uuid(id))
 }
 
 /// Where an event of this type has its details.

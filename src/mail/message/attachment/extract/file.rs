@@ -36,7 +36,7 @@ enum Form {
         decoder: Base64Decoder,
         /// An escape that has begun, with its backslash.
         escape: Vec<u8>,
-        is_lenient: bool,
+        takes_line_breaks: bool,
     },
     /// A list of numbers, or an object around one.
     List {
@@ -53,7 +53,7 @@ impl File {
             b'"' => Form::Base64 {
                 decoder: Base64Decoder::default(),
                 escape: Vec::new(),
-                is_lenient: forms == FileForms::Lenient,
+                takes_line_breaks: forms == FileForms::Lenient,
             },
             _ => Form::List {
                 depth: 0,
@@ -121,7 +121,7 @@ impl File {
         let end = last.map(|last| last.saturating_add(1));
         if let Upload::Read(bytes) = &mut self.upload {
             is_valid = is_valid && self.form.decode(&found, bytes).is_some();
-            if !is_valid || (end.is_some() && self.form.finish(bytes, self.json.is_some()).is_none()) {
+            if !is_valid || (end.is_some() && self.form.finish(bytes).is_none()) {
                 self.upload = Upload::Invalid;
             } else if bytes.len() > bytes_max {
                 self.upload = Upload::TooLarge;
@@ -146,7 +146,11 @@ impl Form {
                 found.extend((byte != b'"').then_some(byte));
             }
             // Some writers escape `/` and `+`.
-            Self::Base64 { escape, is_lenient, .. } => {
+            Self::Base64 {
+                escape,
+                takes_line_breaks,
+                ..
+            } => {
                 escape.push(byte);
                 let character = match escape.as_slice() {
                     _ if byte == b'"' => None,
@@ -162,7 +166,7 @@ impl Form {
                     _ => None,
                 };
                 escape.clear();
-                found.extend(Some(character?).filter(|character| *character != b'\n' || !*is_lenient));
+                found.extend(Some(character?).filter(|character| *character != b'\n' || !*takes_line_breaks));
             }
             Self::List { depth, around, number } => {
                 let is_outside = before == JsonString::Outside;
@@ -198,17 +202,10 @@ impl Form {
         Some(())
     }
 
-    /// The same at the end of the value. What may be text is not taken for base64 without its padding.
-    fn finish(&mut self, bytes: &mut Bytes, may_be_text: bool) -> Option<()> {
+    /// The same at the end of the value.
+    fn finish(&mut self, bytes: &mut Bytes) -> Option<()> {
         match self {
-            Self::Base64 {
-                decoder, is_lenient, ..
-            } => {
-                if *is_lenient && !may_be_text {
-                    decoder.pad();
-                }
-                decoder.finish(bytes)
-            }
+            Self::Base64 { decoder, .. } => decoder.finish(bytes),
             Self::List { around, .. } => LIST_FORMS.contains(&around.as_slice()).then_some(()),
         }
     }

@@ -56,7 +56,7 @@ pub enum FileForms {
     /// Base64 without line breaks.
     #[default]
     Strict,
-    /// Also what Resend's SDKs send: lists of bytes, base64 with line breaks or without padding, and text.
+    /// Also what Resend's SDKs send: lists of bytes, base64 with line breaks, and other strings.
     Lenient,
 }
 

@@ -79,14 +79,15 @@ fn a_string_that_is_not_base64_is_kept_as_text_for_resends_api_alone() {
 
 #[test]
 fn a_long_string_of_base64_is_never_text() {
-    let (bytes, read) = (vec![7; 60_001], |content: String, part_bytes| {
+    let (bytes, read) = (vec![7; 60_000], |content: String, part_bytes| {
         let body = json!({ "attachments": [{ "content": content }] }).to_string();
         extract(body.as_bytes(), part_bytes, Lenient).1.remove(0)
     });
-    let unpadded = STANDARD.encode(&bytes).replace('=', "");
+    let digits = STANDARD.encode(&bytes);
     for part_bytes in [1_000, 1_000_000] {
-        assert_eq!(read(unpadded.clone(), part_bytes), Upload::Read(bytes[..].into()));
-        assert_eq!(read(format!("{unpadded} and more"), part_bytes), Upload::Invalid);
+        assert_eq!(read(digits.clone(), part_bytes), Upload::Read(bytes[..].into()));
+        assert_eq!(read(format!("{digits}Bw"), part_bytes), Upload::Invalid);
+        assert_eq!(read(format!("{digits} and more"), part_bytes), Upload::Invalid);
     }
 }
 
