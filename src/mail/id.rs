@@ -42,6 +42,14 @@ pub fn is_uuid(id: &str) -> bool {
     id.split('-').map(str::len).eq(UUID_GROUPS) && id.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit())
 }
 
+/// Whether an id has one of the two shapes that [`outbox_id`] gives.
+pub fn has_our_shape(id: &str) -> bool {
+    let is_ours =
+        |(_, rest): (&str, &str)| rest.len() == OUTBOX_BYTES * 8 / 5 && rest.bytes().all(|byte| DIGITS.contains(&byte));
+    let has_version = id.split('-').nth(2).is_some_and(|group| group.starts_with('7'));
+    id.rsplit_once('_').is_some_and(is_ours) || (is_uuid(id) && has_version)
+}
+
 /// An id as it is stored. Some databases and languages write a UUID in upper case.
 pub fn as_stored(id: &str) -> String {
     if is_uuid(id) {

@@ -235,9 +235,9 @@ async fn an_event_without_labels_about_our_own_mail_is_never_forwarded() {
     );
     let mut earlier: Json = serde_json::from_str(&body).unwrap();
     (earlier["data"]["email_id"], earlier["data"]["created_at"]) = (json!("other"), json!("2025-12-29T00:00:00Z"));
-    earlier["data"]["headers"] = json!([{ "name": "Message-ID", "value": "<20251229.1@smtp.example>" }]);
+    earlier["data"]["headers"] = json!([{ "name": "Message-ID", "value": "<order_20251229.1@smtp.example>" }]);
     ok(post_event(&world, "earlier", &earlier.to_string()).await);
-    earlier["data"]["headers"][0]["value"] = json!("<em_00000000.test@example.com>");
+    earlier["data"]["headers"][0]["value"] = json!("<em_000000000000000000000000.test@example.com>");
     ok(post_event(&world, "pruned", &earlier.to_string()).await);
     assert_eq!(
         world.app.take_posted().len(),

@@ -14,6 +14,9 @@ use crate::mail::problem::{Fault, Problems};
 /// Reply addresses of one mail.
 pub const REPLY_TO_MAX: usize = 10;
 
+/// Bytes of all headers' values (64 KiB). The provider's events repeat them, and an event may have 256 KiB.
+const VALUES_BYTES_MAX: usize = 64 * 1024;
+
 const REPLY_TO_TOO_MANY: Fault = Fault::new(FieldCode::RecipientsTooMany, "Send at most 10 reply addresses.");
 const FIELD_TWICE: Fault = Fault::new(
     FieldCode::FieldTwice,
@@ -21,7 +24,7 @@ const FIELD_TWICE: Fault = Fault::new(
 );
 const HEADERS_TOO_MANY: Fault = Fault::new(
     FieldCode::HeadersTooMany,
-    "Send at most 20 headers, or 100 through /emails.",
+    "Send at most 20 headers, or 100 through /emails, with 64 KiB of values together.",
 );
 const HEADER_TWICE: Fault = Fault::new(
     FieldCode::HeaderTwice,
@@ -112,7 +115,8 @@ fn check_headers(headers: &Member<'_>, allowance: Allowance, problems: &mut Prob
     let Some(members) = headers.optional(problems, fields::object) else {
         return BTreeMap::new();
     };
-    if members.len() > allowance.count_max {
+    let bytes: usize = members.values().filter_map(Value::as_str).map(str::len).sum();
+    if members.len() > allowance.count_max || (members.len() > 1 && bytes > VALUES_BYTES_MAX) {
         problems.refuse(&headers.place, HEADERS_TOO_MANY);
         return BTreeMap::new();
     }

@@ -214,8 +214,9 @@ impl Provider for Cloudflare {
         let taken = headers
             .iter()
             .filter(|(name, _)| !name.eq_ignore_ascii_case(MESSAGE_ID));
+        let has_own_id = taken.clone().count() < headers.len();
         let mut headers: BTreeMap<&str, String> = taken.map(|(name, value)| (*name, value.to_string())).gather();
-        if message_id.is_some() {
+        if message_id.is_some() || has_own_id {
             headers.insert(ID_HEADER, format!("{outbox_id}.{environment}"));
         }
         let emails = |role| recipients.of(role).map(|address| address.email.clone()).collect();

@@ -3,11 +3,11 @@
 use serde_json::{Value, json};
 
 use super::{cut, is_nothing, list, one_line};
-use crate::mail::message::address::{self, AddressError, NAME_BYTES_MAX, NAME_CHARS_MAX};
+use crate::mail::message::address::{self, Address, AddressError, NAME_BYTES_MAX, NAME_CHARS_MAX, breaks_a_header};
 use crate::mail::message::invisible::{is_hidden, without_needless};
 
 /// The at sign, and its full-width form, which an address may have too.
-const AT: [char; 2] = ['@', '\u{ff20}'];
+pub(super) const AT: [char; 2] = ['@', '\u{ff20}'];
 /// What stands between addresses. Mail programs on Windows write semicolons.
 const SEPARATORS: [char; 2] = [',', ';'];
 
@@ -28,7 +28,7 @@ pub(in crate::api::emails) fn mailboxes(value: Value) -> Value {
 
 /// The sender. There is only one, so its name may have an address in it.
 pub(in crate::api::emails) fn sender(value: Value) -> Value {
-    mailbox(value, |name, _| ends_a_mailbox(name))
+    mailbox(value, ends_a_mailbox)
 }
 
 /// Splits at the separators that follow an address. One within a name, as in `Lovelace, Ada <a@b.example>`, follows none.
@@ -72,13 +72,12 @@ fn mailbox(value: Value, is_no_name: fn(&str, AddressError) -> bool) -> Value {
     }
 }
 
-/// The address of a mended mailbox, in lower case; `None` if it is none.
-pub(super) fn email_of(mailbox: &Value) -> Option<String> {
-    let parsed = match mailbox.get("email") {
-        Some(email) => address::from_parts(email.as_str()?, None),
-        None => address::parse(mailbox.as_str()?),
-    };
-    Some(parsed.ok()?.hash_input())
+/// A mended mailbox; `None` if it is none.
+pub(super) fn parsed(mailbox: &Value) -> Option<Address> {
+    match mailbox.get("email") {
+        Some(email) => address::from_parts(email.as_str()?, None).ok(),
+        None => address::parse(mailbox.as_str()?).ok(),
+    }
 }
 
 /// The name and the address of `name <address>` or of `address (name)`.
@@ -94,13 +93,13 @@ fn parts(text: &str) -> Option<(&str, &str)> {
 
 /// An address alone may serve as a name, as in `ada@example.org <ada@example.org>`.
 fn may_hide_recipient(name: &str, error: AddressError) -> bool {
-    ends_a_mailbox(name) || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
+    ends_a_mailbox(name, error) || (name.contains(AT) && (error != AddressError::NameNeedsQuotes || name.contains('<')))
 }
 
 /// Whether a text has an entry of a list in it, perhaps a mistyped one: `Ada <ada>, Bob`.
-fn ends_a_mailbox(name: &str) -> bool {
+fn ends_a_mailbox(name: &str, error: AddressError) -> bool {
     let after = name.split_once('<').and_then(|(_, rest)| rest.split_once('>'));
-    after.is_some_and(|(_, after)| after.contains(SEPARATORS))
+    error != AddressError::NameNeedsQuotes && after.is_some_and(|(_, after)| after.contains(SEPARATORS))
 }
 
 fn unquoted(name: &str) -> &str {
@@ -123,9 +122,12 @@ fn unfolded(text: &str) -> String {
         text.trim_matches(|character| is_blank(character) || is_hidden(character))
     };
     let is_list_unclear = text.matches(AT).count() > 1 && {
-        let mut lines = text.split(['\r', '\n']).map(str::trim).filter(|line| !line.is_empty());
+        let mut lines = text
+            .split(breaks_a_header)
+            .map(str::trim)
+            .filter(|line| !line.is_empty());
         lines.next_back();
-        lines.any(|line| !line.ends_with(SEPARATORS))
+        lines.any(|line| !line.ends_with(SEPARATORS) && !line.ends_with('"'))
     };
     if is_list_unclear {
         text.to_owned()

@@ -15,6 +15,8 @@ const NAME_DEFAULT: &str = "attachment";
 const ENDING_CHARS: usize = 20;
 /// Characters of a content id that is made here.
 const ID_CHARS: usize = 16;
+/// What follows a `cid:` reference in HTML or CSS.
+const REFERENCE_ENDS: [char; 4] = ['"', '\'', ')', '>'];
 
 /// A name without a path. A file that has none is named after the address from which it is fetched.
 pub(in crate::api::emails) fn file_name(name: Option<&Value>, url: Option<&Value>) -> Value {
@@ -52,9 +54,12 @@ pub(in crate::api::emails) fn other_content_id(id: &str) -> Option<String> {
 /// The HTML with its references to a file's id changed. They may be percent-encoded (RFC 2392).
 pub(in crate::api::emails) fn with_content_id(html: &str, id: &str, new_id: &str) -> String {
     let changed = |rest: &str| {
-        let (reference, after) = rest.split_at(rest.find(['"', '\''])?);
-        let is_it = reference == id || percent_decoded(reference) == id;
-        is_it.then(|| format!("{new_id}{after}"))
+        let after = rest.strip_prefix(id).filter(|after| after.starts_with(REFERENCE_ENDS));
+        let encoded = rest.find(REFERENCE_ENDS).map(|end| rest.split_at(end));
+        let after = after.or(encoded
+            .filter(|(reference, _)| percent_decoded(reference) == id)
+            .map(|(_, after)| after))?;
+        Some(format!("{new_id}{after}"))
     };
     let mut parts = html.split("cid:");
     let first = parts.next().map(str::to_owned);

@@ -1,11 +1,14 @@
 //! Mends the further headers of a mail. Frameworks put all of a message's headers there, also those that its fields set.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value};
 
-use super::addresses::{email_of, mailboxes};
+use super::addresses::{AT, mailboxes, parsed};
 use super::{is_nothing, list, one_line, pairs, text_changed};
 use crate::mail::message::head::REPLY_TO_MAX;
 use crate::mail::message::headers::{VIA_EMAILS, is_reserved};
+use crate::mail::order::Gather;
 
 /// Headers that name the sender or recipients. Nobody can tell whether one that names somebody new is meant.
 const OF_PEOPLE: [&str; 4] = ["from", "to", "cc", "bcc"];
@@ -55,23 +58,30 @@ pub(in crate::api::emails) fn without_fields(
     people: [Option<&Value>; 4],
     reply_to: &mut Vec<Value>,
 ) {
+    let email_of = |one: &Value| parsed(one).map(|address| address.hash_input());
     let named = people.into_iter().flatten().cloned().flat_map(list);
-    let named: Vec<_> = named.filter_map(|one| email_of(&one)).collect();
+    let named: BTreeSet<_> = named.filter_map(|one| email_of(&one)).gather();
     headers.retain(|name, value| {
         let (name, addresses) = (name.to_ascii_lowercase(), || list(mailboxes(value.clone())));
         if OF_PEOPLE.contains(&name.as_str()) {
             let is_named = |one: &Value| email_of(one).is_some_and(|email| named.contains(&email));
             // `undisclosed-recipients:;` names nobody.
-            return value.to_string().contains('@') && !addresses().iter().all(is_named);
+            return value.to_string().contains(AT) && !addresses().iter().all(is_named);
         }
         if name == "reply-to" {
             for one in addresses().into_iter().take(2 * REPLY_TO_MAX) {
                 match email_of(&one) {
                     // What cannot be read is refused only if it is the one reply address.
                     None if !reply_to.is_empty() => {}
-                    email if reply_to.iter().any(|known| email_of(known) == email) => {}
+                    email
+                        if reply_to
+                            .iter()
+                            .take(2 * REPLY_TO_MAX)
+                            .any(|known| email_of(known) == email) => {}
                     // A name that is encoded for a header (RFC 2047) would be shown as it stands.
-                    Some(email) if one.to_string().contains("=?") => reply_to.push(email.into()),
+                    _ if one.to_string().contains("=?") => {
+                        reply_to.push(parsed(&one).map_or(one, |bare| bare.email.into()))
+                    }
                     _ => reply_to.push(one),
                 }
             }

@@ -13,7 +13,7 @@ use serde_json::{Map, Value as Json};
 
 use super::named::named;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Reading};
-use crate::mail::id::{is_message_id, is_outbox_id, is_uuid, message_id_names};
+use crate::mail::id::{has_our_shape, is_message_id, is_outbox_id, message_id_names};
 use crate::mail::message::address;
 use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
 use crate::mail::time::Millis;
@@ -142,8 +142,7 @@ pub(super) fn foreign(body: &[u8]) -> Option<ForeignEvent> {
 /// Whether a mail has a tag or the `Message-ID` of any Sealpost. Other programs write such headers too, but not with our kinds of id.
 fn has_label(data: &Map<String, Json>) -> bool {
     let names = header(data, MESSAGE_ID_HEADER).and_then(message_id_names);
-    tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some()
-        || names.is_some_and(|(id, _)| id.contains('_') || is_uuid(id))
+    tag(data, OUTBOX_ID_TAG).or(tag(data, ENVIRONMENT_TAG)).is_some() || names.is_some_and(|(id, _)| has_our_shape(id))
 }
 
 /// Where an event of this type has its details.
