@@ -55,7 +55,7 @@ export function webhookVariables(endpoints, secret, types) {
   // A name holds until the next.
   const owned = entriesOf(types).map(([, type], at, all) => [all.slice(0, at + 1).findLast(([name]) => name)?.[0] ?? '', type]);
   return {
-    APP_WEBHOOK_EVENTS: listOf(owned.filter(([name]) => endpoints.some((endpoint) => endpoint.name === name))),
+    ...(owned.length > 0 && { APP_WEBHOOK_EVENTS: listOf(owned.filter(([name]) => endpoints.some((endpoint) => endpoint.name === name))) }),
     APP_WEBHOOK_URL: listOf(endpoints.flatMap(({ name, url }) => (url ? [[name, url]] : []))),
     APP_WEBHOOK_SECRETS: listOf(endpoints.map(({ name }) => [name, secret])),
   };

@@ -63,6 +63,8 @@ test('events go to the app on this machine, and never to a real host', () => {
   assert.deepEqual([local(undefined, { given }), local('app:https://real.example/', { given })], [[given, 'S'], [`app:${given}`, 'app:S']]);
   for (const given of ['https://real.example/', 'http://localhost/,app:https://real.example/']) assert.throws(() => local('', { given }), /one address on this machine/);
   assert.throws(() => local('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
+  const types = 'email.*, shop:email.sent, email.failed, app:email.opened, email.clicked';
+  assert.equal(webhookVariables([{ name: '' }, { name: 'app' }], 'S', types).APP_WEBHOOK_EVENTS, 'email.*,app:email.opened,app:email.clicked');
 
   const Worker = withoutWebhookBindings(class { constructor(context, env) { this.names = Object.keys(env); } });
   const service = { fetch() {} };
