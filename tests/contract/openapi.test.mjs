@@ -17,6 +17,9 @@ const GENERATED = join(import.meta.dirname, 'generated');
 /** Members of a form that count only where they are text. One that the parser did not know would be refused. */
 const TEXT_OR_IGNORED = ['leaveEmpty', 'redirectTo', 'turnstileToken', 'cf-turnstile-response', '_charset_'];
 
+/** Members for which `/emails` takes a number: as its text, or as no content type. */
+const MENDED = ['subject', 'filename', 'content_type'];
+
 /** A schema without the choice of null, which every optional member has; of several forms, the last. */
 function formOf(schema) {
   const forms = resolved(schema).anyOf?.filter(({ type }) => type !== 'null');
@@ -77,7 +80,8 @@ describe('the OpenAPI document', () => {
         // Resend's shape has only a message.
         const errors = answer.errors ?? [{ path: answer.message }];
         const isNamed = errors.some(({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown');
-        const isRight = TEXT_OR_IGNORED.includes(member) ? status === 202 : status === 422 && isNamed;
+        const taken = TEXT_OR_IGNORED.includes(member) ? 202 : name.includes('/emails') && MENDED.includes(member) && 200;
+        const isRight = taken ? status === taken : status === 422 && isNamed;
         if (!isRight) wrong.push(`${name}, ${member}: ${status} ${JSON.stringify(errors)}`);
       }
     }
