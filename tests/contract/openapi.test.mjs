@@ -17,9 +17,6 @@ const GENERATED = join(import.meta.dirname, 'generated');
 /** Members of a form that count only where they are text. One that the parser did not know would be refused. */
 const TEXT_OR_IGNORED = ['leaveEmpty', 'redirectTo', 'turnstileToken', 'cf-turnstile-response', '_charset_'];
 
-/** Members for which `/emails` takes a number: as its text, or as no content type. */
-const MENDED = ['subject', 'filename', 'content_type'];
-
 /** A schema without the choice of null, which every optional member has; of several forms, the last. */
 function formOf(schema) {
   const forms = resolved(schema).anyOf?.filter(({ type }) => type !== 'null');
@@ -31,7 +28,8 @@ function* breaches(schema, value, name) {
   const { properties = {}, required = [], items, maxItems, maxLength, maximum, maxProperties, enum: words } = formOf(schema);
   const many = (count, make) => Array.from({ length: count + 1 }, (_, index) => make(index));
   // No member takes a fraction. A parser that does not know the member would ignore it, or call it unknown.
-  if (name) yield [name, 0.5];
+  // Only `/emails` mends it: as a subject or a file's name it is text, and a `content_type` that is none is left out.
+  if (name && name !== 'content_type') yield [name, ['subject', 'filename'].includes(name) ? {} : 0.5];
   if (words) yield [name, 'other'];
   if (maxLength) yield [name, 'x'.repeat(maxLength + 1)];
   if (maximum) yield [name, maximum + 1];
@@ -80,8 +78,7 @@ describe('the OpenAPI document', () => {
         // Resend's shape has only a message.
         const errors = answer.errors ?? [{ path: answer.message }];
         const isNamed = errors.some(({ path, code }) => path?.includes(member.replace('inline_', '')) && code !== 'field_unknown');
-        const taken = TEXT_OR_IGNORED.includes(member) ? 202 : name.includes('/emails') && MENDED.includes(member) && 200;
-        const isRight = taken ? status === taken : status === 422 && isNamed;
+        const isRight = TEXT_OR_IGNORED.includes(member) ? status === 202 : status === 422 && isNamed;
         if (!isRight) wrong.push(`${name}, ${member}: ${status} ${JSON.stringify(errors)}`);
       }
     }
