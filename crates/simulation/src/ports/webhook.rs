@@ -1,5 +1,6 @@
 //! The apps' endpoints: they check the signature, and accept, refuse, hang, lose their answer or are down.
 
+use sealpost::mail::id::is_uuid;
 use sealpost::ports::webhook::{Post, PostError, WebhookSender};
 use sealpost_provider_model::webhook::sign;
 use serde_json::Value as Json;
@@ -18,7 +19,11 @@ impl WebhookSender for Worker {
         let sim = &self.sim;
         let endpoint = ENDPOINTS.iter().position(|(url, _)| *url == post.url);
         let endpoint = endpoint.expect("a post goes to an endpoint");
-        let event: Json = serde_json::from_str(post.body).expect("an event is JSON");
+        let mut event: Json = serde_json::from_str(post.body).expect("an event is JSON");
+        // As at Resend, only the headers have the id of an event about a mail with a UUID.
+        if event["data"]["email_id"].as_str().is_some_and(is_uuid) {
+            event["id"] = header(&post, "svix-id").into();
+        }
         let id = event["id"].as_str().unwrap_or_default();
         if !is_signed(&post, ENDPOINTS[endpoint].1, id, sim.now()) {
             sim.oracle.violation(Invariant::E2, format!("{id} is signed wrongly"));
@@ -69,12 +74,14 @@ fn fault(sim: &Sim, endpoint: usize, number: usize) -> Option<usize> {
     (!sim.quiet.get() && sim.choices.chance(ABOUT, apps.fault_permille)).then(|| sim.choices.one(ABOUT, &[0, 1, 2]))
 }
 
+fn header<'a>(post: &'a Post<'_>, name: &str) -> &'a str {
+    let found = post.headers.iter().find(|(other, _)| *other == name);
+    found.map_or("", |(_, value)| value.as_str())
+}
+
 /// Whether each of the endpoint's secrets has signed it just now, and no other.
 fn is_signed(post: &Post<'_>, secrets: &[&str], id: &str, now: i64) -> bool {
-    let header = |name: &str| {
-        let found = post.headers.iter().find(|(other, _)| *other == name);
-        found.map_or("", |(_, value)| value.as_str())
-    };
+    let header = |name: &str| header(post, name);
     let at: i64 = header("svix-timestamp").parse().unwrap_or_default();
     let expected = secrets.iter().map(|secret| sign(secret, id, at, post.body).ok());
     let given = header("svix-signature").split(' ').map(|one| Some(one.to_owned()));
