@@ -729,6 +729,12 @@ CREATE INDEX letterbox_unknown ON letterbox (closed_at) WHERE refused = 'family_
 
 CREATE INDEX letterbox_waiting ON letterbox (seq) WHERE closed_at IS NULL;
 
+CREATE TRIGGER outbox_backup_closes_letterbox BEFORE INSERT ON letterbox
+WHEN (SELECT serves_from FROM schema_migrations WHERE version = 1) > 1
+BEGIN
+  SELECT raise(ABORT, 'the database of Sealpost is closed for a move or a restore');
+END;
+
 CREATE TABLE alarms (
   code TEXT NOT NULL PRIMARY KEY,
   -- How many, or how late in ms.
@@ -902,3 +908,26 @@ CREATE TABLE outbox_refusals (
   last_at INTEGER NOT NULL,
   PRIMARY KEY (app, code)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TABLE outbox_backup (
+  id INTEGER NOT NULL PRIMARY KEY CHECK (id = 1),
+  -- The backup that is being taken, when it was last read, and the last of outbox_changes in that read.
+  reading TEXT,
+  read_at INTEGER,
+  read_until INTEGER,
+  -- The backup that closed the database, and so has all that ever happened in it.
+  closed_by TEXT,
+  -- The backup that is being restored, and the definitions of the triggers that are dropped meanwhile, as a JSON list.
+  loading TEXT,
+  triggers TEXT,
+  -- A JSON list of the backups after which this database has sent mail again.
+  restored TEXT NOT NULL DEFAULT '[]'
+) STRICT;
+
+CREATE TABLE outbox_changes (
+  seq INTEGER PRIMARY KEY,
+  name TEXT NOT NULL,
+  -- The row's primary key, as a JSON list.
+  key TEXT NOT NULL,
+  bytes INTEGER NOT NULL
+) STRICT;

@@ -2,29 +2,27 @@
 // The command `sealpost`, in a project that has the npm package and in a clone. Its words and the operators' verbs are in
 // `crates/command`; what concerns this machine is here.
 import { spawn, spawnSync } from 'node:child_process';
-import { appendFileSync, copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Machine, sealpost } from './lib/machine.mjs';
-import { buildDir, deployVerbs, dist, installed, localServers, pinnedNode, programDir, project, root } from './lib/paths.mjs';
+import { buildDir, bundle, dist, installed, pinnedNode, programDir, project, root } from './lib/paths.mjs';
 import { compileProject, writeProject } from './lib/project.mjs';
 import { Failure, main, say } from './lib/say.mjs';
-import { withCloudflare } from './lib/with-cloudflare.mjs';
-
-/** What no repository needs. */
-const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules'];
 
 const verbs = {
-  init,
+  init: verbOf('init', 'init'),
   build,
   dev: async () => (await import('./lib/dev.mjs')).runStack({ build: () => build({ isWatched: true }) }),
   deploy: async (options) => {
     await build();
-    await (await import(pathToFileURL(deployVerbs).href)).deploy(options);
+    await verbOf('deploy', 'deploy')(options);
   },
-  check: async (options) => (await import(pathToFileURL(deployVerbs).href)).check(options),
-  database: async (options) => (await servers()).runDatabase(options),
-  provider: async (options) => (await servers()).runProvider(options),
+  check: verbOf('deploy', 'check'),
+  backup: verbOf('backup', 'backup'),
+  restore: verbOf('backup', 'restore'),
+  database: verbOf('local', 'runDatabase'),
+  provider: verbOf('local', 'runProvider'),
 };
 
 await main(() => {
@@ -43,8 +41,8 @@ await main(() => {
 // The provider model has timers that never end.
 process.stdout.write('', () => process.exit());
 
-function servers() {
-  return import(pathToFileURL(localServers).href);
+function verbOf(part, name) {
+  return async (options) => (await import(pathToFileURL(bundle(part)).href))[name](options);
 }
 
 async function carryOut(verb, options) {
@@ -58,23 +56,6 @@ function onPinnedNode(words) {
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill());
   return new Promise((resolve) => child.on('exit', (code) => resolve(code ?? 1)));
-}
-
-function init({ provider }) {
-  const other = ['wrangler.json', 'wrangler.jsonc'].find((name) => existsSync(join(project, name)));
-  if (other) {
-    throw new Failure(`${other} is there, and wrangler would read it instead of wrangler.toml. Nothing was written. Use a folder of its own: mkdir mail && cd mail && npx sealpost init`);
-  }
-  const taken = ['wrangler.toml', 'families.toml', 'templates'].filter((name) => existsSync(join(project, name)));
-  if (taken.length > 0) throw new Failure(`${taken.join(', ')}: there already. Nothing was written; move them away, or run \`npx sealpost dev\` with what is there.`);
-  cpSync(join(dist, 'starter'), project, { recursive: true });
-  const config = join(project, 'wrangler.toml');
-  if (provider === 'cloudflare') writeFileSync(config, withCloudflare(readFileSync(config, 'utf8')));
-  const ignore = join(project, '.gitignore');
-  const known = existsSync(ignore) ? readFileSync(ignore, 'utf8') : '';
-  const lines = IGNORED.filter((line) => !known.split(/\r?\n/).some((each) => each.replaceAll('/', '') === line.slice(1)));
-  if (lines.length > 0) appendFileSync(ignore, `${known && !known.endsWith('\n') ? '\n' : ''}${lines.join('\n')}\n`);
-  say('wrote wrangler.toml, families.toml and templates/. Next: npx sealpost dev');
 }
 
 /** Compiles what has changed in a clone; what that says goes to this file descriptor. */

@@ -4,7 +4,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildClient } from './lib/client-build.mjs';
 import { ensureNodeModules } from './lib/npm.mjs';
-import { buildDir, dist, nodeModule, pinnedNode, programDir, root } from '../npm/lib/paths.mjs';
+import { BUNDLES, buildDir, dist, nodeModule, pinnedNode, programDir, root } from '../npm/lib/paths.mjs';
 import { mustRun } from '../npm/lib/run.mjs';
 import { main } from '../npm/lib/say.mjs';
 import { buildWorker } from './lib/worker-build.mjs';
@@ -27,8 +27,8 @@ async function makePackage() {
   for (const name of ['families.toml', 'templates']) cpSync(join(root, name), join(dist, 'flows', name), { recursive: true });
 
   const esbuild = ['--bundle', '--platform=node', '--format=esm', '--external:libsql', '--external:sealpost', '--external:./npm/lib/*', '--log-level=warning'];
-  for (const [source, bundle] of [['npm/local/main.ts', 'local.mjs'], ['npm/deploy/index.ts', 'deploy.mjs'], ['npm/testing/index.ts', 'testing.mjs']]) {
-    await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, source), ...esbuild, `--outfile=${join(dist, bundle)}`]);
+  for (const [name, source] of Object.entries({ ...BUNDLES, testing: 'testing/index.ts' })) {
+    await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, 'npm', source), ...esbuild, `--outfile=${join(dist, `${name}.mjs`)}`]);
   }
 
   // From this one file alone, whose exports spell their types out.

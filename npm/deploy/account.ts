@@ -5,6 +5,8 @@ import { project, stackHome } from '../lib/paths.mjs';
 import { run } from '../lib/run.mjs';
 import { Failure } from '../lib/say.mjs';
 import { projectConfig, readRawConfig, wranglerProgram } from '../lib/wrangler.mjs';
+import { addedFlags } from './address.ts';
+import { Api } from './api.ts';
 import type { Bucket, Environment } from './environment.ts';
 import { addedPlacement } from './placement.ts';
 
@@ -38,6 +40,12 @@ const BUCKET_NOT_BOUND = /code: (10085|10136|10042|10000)\]/;
 /** An upload failed, and may pass without its bucket. */
 export class BucketNotBound extends Failure {}
 
+/** What goes with the Worker: secrets, and the backup that it has to wait for. */
+export interface Upload {
+  secrets?: Record<string, string>;
+  awaited?: string | undefined;
+}
+
 interface Result {
   code: number;
   stdout: string;
@@ -47,6 +55,7 @@ interface Result {
 
 export class Account {
   readonly #environment: Environment;
+  #api: Api | undefined;
 
   constructor(environment: Environment) {
     this.#environment = environment;
@@ -55,6 +64,16 @@ export class Account {
   /** Fails unless Cloudflare takes the login. */
   async checkLogin(): Promise<void> {
     this.#must('Cloudflare does not say who is logged in.', await this.#wrangler(['whoami', '--json']));
+  }
+
+  async api(): Promise<Api> {
+    if (this.#api) return this.#api;
+    const { CLOUDFLARE_API_TOKEN: token, CLOUDFLARE_ACCOUNT_ID: accountId } = process.env;
+    // wrangler would copy what it prints into its log file.
+    const printed = token ? undefined : await this.#wrangler(['auth', 'token', '--json'], { WRANGLER_WRITE_LOGS: 'false' });
+    const login = printed?.code === 0 ? JSON.parse(printed.stdout.slice(printed.stdout.indexOf('{'))) : { token };
+    this.#api = new Api(login, this.#environment.config.account_id ?? accountId);
+    return this.#api;
   }
 
   /** The names of the secrets that the deployed Worker has. */
@@ -94,8 +113,13 @@ export class Account {
     return code === 0 && stdout.includes('email.sending');
   }
 
+  /** Whether wrangler carries out a command that a person could run instead. */
+  async succeeds(args: string[]): Promise<boolean> {
+    return (await this.#wrangler(args)).code === 0;
+  }
+
   /** Uploads the Worker together with these secrets, so that it never runs without them. Returns the hosts at which it answers. */
-  async upload(secrets: Record<string, string>, without?: Bucket): Promise<string[]> {
+  async upload({ secrets = {}, awaited }: Upload, without?: Bucket): Promise<string[]> {
     const folder = mkdtempSync(join(stackHome, 'upload-'));
     const [secretsPath, outputPath] = [join(folder, 'secrets.json'), join(folder, 'output.jsonl')];
     // Beside wrangler.toml, because its paths count from there. That file keeps the binding for a later deployment.
@@ -105,6 +129,7 @@ export class Account {
       if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
+      if (awaited) args.push('--var', `AWAITED_BACKUP:${awaited}`);
       const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, changed && otherConfig);
       this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');
@@ -117,15 +142,16 @@ export class Account {
     }
   }
 
-  /** The configuration without a bucket and with a placement; nothing where wrangler.toml will do. */
+  /** The configuration without a bucket, and with a placement and flags; nothing where wrangler.toml will do. */
   #changedConfig(without: Bucket | undefined): object | undefined {
-    const placement = addedPlacement(this.#environment);
-    if (!without && !placement) return undefined;
+    const [placement, flags] = [addedPlacement(this.#environment), addedFlags(this.#environment)];
+    if (!without && !placement && !flags) return undefined;
     const { name, config } = this.#environment;
     const raw = readRawConfig();
     const own = name ? raw.env[name] : raw;
     if (without) own.r2_buckets = config.r2_buckets.filter((each) => each.binding !== without.binding);
     if (placement) own.placement = placement;
+    if (flags) own.compatibility_flags = flags;
     return raw;
   }
 

@@ -4,6 +4,7 @@ import { root } from '../lib/paths.mjs';
 import type { Environment } from './environment.ts';
 import { cloudflareSteps, resendSteps } from './events.ts';
 import { howToAllow } from './recipients.ts';
+import { keptPath } from './secrets.ts';
 import { ask } from './worker.ts';
 
 export interface Deployment {
@@ -69,6 +70,15 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
   const other = ['sent', 'failed', 'suppressed'].includes(mail.status) ? ' --to sends the check to another address.' : '';
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${other}`;
+}
+
+/** What to do about an endpoint that has not accepted an event, by the timeline's sentence. */
+export function endpointAdvice(environment: Environment, refusal: string): string {
+  if (/http_40[013]|secret_missing/.test(refusal)) return `The app must verify events with its secret: APP_WEBHOOK_SECRETS in ${keptPath(environment)}.`;
+  const zone =
+    'If the app is a Worker of the same zone, wrangler.toml needs compatibility_flags = ["global_fetch_strictly_public"], or a service binding APP_WEBHOOK.';
+  const hasFlag = environment.config.compatibility_flags?.includes('global_fetch_strictly_public');
+  return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zone}`}`;
 }
 
 async function pauseAdvice({ environment, url, operatorToken, provider }: Deployment, scope: string): Promise<string> {

@@ -1,6 +1,6 @@
 // The R2 bucket of an environment, and the upload with it or without.
 import { Failure, sayPart } from '../lib/say.mjs';
-import { type Account, BucketNotBound } from './account.ts';
+import { type Account, BucketNotBound, type Upload } from './account.ts';
 import type { Environment } from './environment.ts';
 import { type Kept, keptPath } from './secrets.ts';
 
@@ -24,19 +24,19 @@ Put the bucket and ENVIRONMENT back in wrangler.toml; or copy the files, and rem
 }
 
 /** Makes the bucket and uploads the Worker; without the bucket where it cannot be had, and no mail has files in it. Returns the Worker's hosts. */
-export async function uploadWithBucket(account: Account, environment: Environment, secrets: Record<string, string>, hasFiles: boolean): Promise<string[]> {
+export async function uploadWithBucket(account: Account, environment: Environment, upload: Upload, hasFiles: boolean): Promise<string[]> {
   const { bucket } = environment;
-  if (!bucket?.bucket_name) return account.upload(secrets);
+  if (!bucket?.bucket_name) return account.upload(upload);
   const name = bucket.bucket_name;
   const answer = await account.createBucket(name, bucket.jurisdiction);
   if (answer === 'made' || answer === 'there') {
     sayPart('bucket', `${name} ${answer === 'made' ? 'was made' : 'is there'}`);
-    return account.upload(secrets);
+    return account.upload(upload);
   }
   if (answer === 'noPermission') {
     // Somebody else may have made it, and a token that cannot make a bucket may still bind one.
     try {
-      const hosts = await account.upload(secrets);
+      const hosts = await account.upload(upload);
       sayPart('bucket', `${name} is there`);
       return hosts;
     } catch (error) {
@@ -46,7 +46,7 @@ export async function uploadWithBucket(account: Account, environment: Environmen
   const { why, cure } = LACKS[answer];
   const next = `${cure}, and run \`${environment.command('deploy')}\` again`;
   if (hasFiles) throw new Failure(`Mails in the database have files in the bucket ${name}, but ${why}. Nothing was uploaded: ${next}.`);
-  const hosts = await account.upload(secrets, bucket);
+  const hosts = await account.upload(upload, bucket);
   sayPart('bucket', `none, since ${why}. The files of a mail may have 2 MiB instead of 20. For larger ones, ${next}.`);
   return hosts;
 }

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
-import { advice, type Deployment, isFinal, type Mail } from './advice.ts';
+import { advice, type Deployment, endpointAdvice, isFinal, type Mail } from './advice.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, readKept } from './secrets.ts';
@@ -61,6 +61,7 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const id = await record(deployment, producerToken, family, recipient);
   sayPart('recorded', `${id}, to ${recipient} through ${provider}`);
   await follow(deployment, id, Number(wait) * 1_000);
+  if (environment.endpoints.length > 0) await followEvents(deployment, id, Number(wait) * 1_000);
 
   if (troubles.includes('relay_stopped'))
     throw stop(environment, 'relay', "It has stopped, so mails that must wait are never sent. Look at the Worker's cron triggers in Cloudflare's dashboard.");
@@ -123,6 +124,20 @@ async function follow(deployment: Deployment, id: string, waitMs: number): Promi
       if (status === 200) mail = body as Mail;
     }
     sayPart(step.name, step.done(mail));
+  }
+}
+
+/** Waits until the app's endpoint has accepted the mail's events. Only the timeline's sentences tell that. */
+async function followEvents({ environment, url, operatorToken }: Deployment, id: string, waitMs: number): Promise<void> {
+  for (const started = Date.now(); ; await sleep(POLL_MS)) {
+    const { status, body } = await ask<{ timeline: { step: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
+    const texts = (body.timeline ?? []).filter(({ step }) => step === 'app_event').map(({ text }) => text);
+    const refused = texts.find((text) => /not accept/.test(text));
+    if (refused) throw stop(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
+    const waits = status !== 200 || texts.some((text) => /on its way/.test(text));
+    if (!waits) return sayPart('app', texts.findLast((text) => /accepted/.test(text)) ?? "no endpoint takes this mail's events");
+    if (Date.now() - started > waitMs)
+      throw stop(environment, 'app', "The mail's events have not reached the app's endpoint. `npx sealpost undelivered-events` says why.");
   }
 }
 

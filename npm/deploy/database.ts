@@ -9,11 +9,20 @@ import { sharedDatabase } from './settings.ts';
 /** How long the database may take to answer a question. */
 const ANSWER_MS = 15_000;
 
-const QUESTION = `SELECT EXISTS (SELECT 1 FROM intent_keys), EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL), applied_at
+const QUESTION = `SELECT EXISTS (SELECT 1 FROM intent_keys), EXISTS (SELECT 1 FROM attachments WHERE object IS NOT NULL), applied_at, serves_from = 1
   FROM schema_migrations WHERE version = 1`;
 
-/** Migrates the database, notes in `kept` which one it is, and says whether it has mails, and mails with files in R2. */
-export async function prepareDatabase(environment: Environment, url: string, kept: Kept): Promise<{ hasMails: boolean; hasFiles: boolean }> {
+export interface Found {
+  hasMails: boolean;
+  /** Whether mails have files in R2. */
+  hasFiles: boolean;
+  isOpen: boolean;
+  /** Whether it is the database of the last deployment from here, under whatever address, or a copy of that. */
+  isKnown: boolean;
+}
+
+/** Migrates a database at Turso, notes in `kept` which one it is, and says what it has. */
+export async function prepareDatabase(environment: Environment, url: string, kept: Kept): Promise<Found> {
   try {
     sayPart('database', await migrate(url, kept.DATABASE_TOKEN));
   } catch (error) {
@@ -24,12 +33,13 @@ export async function prepareDatabase(environment: Environment, url: string, kep
       : `Then run \`${deploy}\` again.`;
     throw new Failure(`${message}.\nNothing was uploaded. ${next}`);
   }
-  const [hasMails, hasFiles, createdAt] = await ask(url, kept.DATABASE_TOKEN);
+  const [hasMails, hasFiles, createdAt, isOpen] = await ask(url, kept.DATABASE_TOKEN);
   // The moment of the first migration names a database under any address. A copy has it too, and with it the other's waiting mails.
   const other = environment.others().find((each) => readKept(each).databaseCreatedAt === createdAt);
   if (other) throw new Failure(`${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`);
+  const isKnown = kept.databaseCreatedAt === createdAt;
   kept.databaseCreatedAt = createdAt;
-  return { hasMails: hasMails === '1', hasFiles: hasFiles === '1' };
+  return { hasMails: hasMails === '1', hasFiles: hasFiles === '1', isOpen: isOpen === '1', isKnown };
 }
 
 async function ask(url: string, token: string | undefined): Promise<string[]> {

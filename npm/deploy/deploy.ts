@@ -3,11 +3,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
+import { lacksAddress, withAddress } from './address.ts';
 import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';
-import { appSteps, cloudflareSteps, resendSteps } from './events.ts';
+import { appSteps, resendSteps } from './events.ts';
+import { awaitedBackup, checkObjectStays, findRunning, isBackup } from './move.ts';
 import { sayPlacement } from './placement.ts';
+import { connectCloudflare, connectResend } from './providers.ts';
 import { ensureQueues } from './queues.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
@@ -17,9 +20,16 @@ import { ask, faultOf, type Health } from './worker.ts';
 /** Time between two questions to a Worker that does not answer yet. */
 const POLL_MS = 2_000;
 
-export async function deploy({ environment: name = '', wait = '0' }: Record<string, string>): Promise<void> {
-  const environment = findEnvironment(name);
+export async function deploy({ environment: name = '', wait = '0', 'leave-mails': leavesMails }: Record<string, string>): Promise<void> {
+  let environment = findEnvironment(name);
   checkPlaceholders(environment);
+  if (lacksAddress(environment)) {
+    const account = new Account(environment);
+    await account.checkLogin();
+    // It fails with the advice for a login that reaches several accounts.
+    await account.secretNames();
+    environment = await withAddress(environment, account);
+  }
   const settings = readSettings(environment);
   checkWiring(environment, settings);
   sayPart('settings', `${environment.title}: the Worker ${environment.config.name} takes them`);
@@ -30,20 +40,24 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
   const secrets = new Secrets(environment, deployed, uses(settings, 'resend'));
   await secrets.bring();
   readSettings(environment, secrets.toUpload(), deployed);
-  const { hasMails, hasFiles } = await prepareDatabase(environment, settings.databaseUrl, secrets.kept);
+  const running = await findRunning(environment, await account.api(), secrets.kept, deployed.length > 0);
+  const turso = settings.databaseUrl ? await prepareDatabase(environment, settings.databaseUrl, secrets.kept) : undefined;
+  const awaited = awaitedBackup(environment, running, { leavesMails: leavesMails === 'true', turso });
+  await checkObjectStays(environment, await account.api(), running, awaited);
+  const hasFiles = turso?.hasFiles || (running.hasFiles && leavesMails !== 'true');
   if (hasFiles) checkFilesStay(environment, secrets.kept);
-  secrets.make(hasMails);
+  secrets.make(turso?.hasMails ?? false);
+  if (uses(settings, 'resend') && settings.publicUrl && !secrets.has('WEBHOOK_SECRETS')) await connectResend(environment, secrets, settings.publicUrl);
   // Before anything is uploaded: a deployment that was stopped goes on with the same secrets.
   secrets.save();
 
   await ensureQueues(account, environment);
   sayPlacement(environment);
   const upload = secrets.toUpload();
-  const hosts = await uploadWithBucket(account, environment, upload, hasFiles);
+  const hosts = await uploadWithBucket(account, environment, { secrets: upload, awaited }, hasFiles);
   const url = settings.publicUrl ?? `https://${hosts[0]}`;
   secrets.uploaded();
-  secrets.kept.workerUrl = url;
-  secrets.kept.filesAt = environment.filesAt;
+  Object.assign(secrets.kept, { workerUrl: url, filesAt: environment.filesAt, database: environment.database, awaitedBackup: awaited });
   secrets.save();
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   say(
@@ -52,14 +66,19 @@ export async function deploy({ environment: name = '', wait = '0' }: Record<stri
       : '\nThe tokens of your app and of its operators are with whoever deployed it first.\n',
   );
 
-  const fault = await faultAt(url, { hosts, waitMs: Number(wait) * 1_000, newToken: upload.OPERATOR_TOKENS && secrets.kept.operatorToken });
+  const waits = isBackup(awaited);
+  const fault = await faultAt(url, { hosts, waitMs: Number(wait) * 1_000, newToken: upload.OPERATOR_TOKENS && secrets.kept.operatorToken, waits });
   if (fault) throw new Failure(`The Worker was uploaded, but ${fault}.\nMend that, and run \`${environment.command('deploy')}\` again.`);
+  if (waits)
+    return say(
+      `\nIt takes no mail until the backup that closed the former database is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db --env ${environment.title}`,
+    );
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
   const key = secrets.kept.producerToken ? `producerToken of ${keptPath(environment)}` : "the app's token";
   say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
   for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.kept)}`);
-  for (const steps of await stepsLeft(environment, account, secrets, settings, url)) say(`\nLeft to do, so that you hear what became of each mail. ${steps}`);
+  for (const steps of await stepsLeft(environment, account, secrets, settings, url)) say(`\nLeft to do at the provider. ${steps}`);
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
 }
 
@@ -67,11 +86,18 @@ function uses({ providerOf }: Settings, provider: string): boolean {
   return Object.values(providerOf).includes(provider);
 }
 
-/**
- * Waits until the new Worker answers at `url`; returns what is wrong if it does not. `hosts` are its addresses by wrangler's word,
- * `newToken` is an operator token that only this Worker can know.
- */
-async function faultAt(url: string, { hosts, waitMs, newToken }: { hosts: string[]; waitMs: number; newToken?: string }): Promise<string | undefined> {
+interface Uploaded {
+  /** Its addresses by wrangler's word. */
+  hosts: string[];
+  waitMs: number;
+  /** An operator token that only this Worker can know. */
+  newToken: string | undefined;
+  /** Whether it waits for a backup. */
+  waits: boolean;
+}
+
+/** Waits until the new Worker answers at `url`; returns what is wrong if it does not. */
+async function faultAt(url: string, { hosts, waitMs, newToken, waits }: Uploaded): Promise<string | undefined> {
   const host = URL.parse(url)?.hostname ?? '';
   if (host.endsWith('.workers.dev') && !hosts.includes(host)) {
     const right = hosts.find((each) => each.endsWith('.workers.dev'));
@@ -81,7 +107,7 @@ async function faultAt(url: string, { hosts, waitMs, newToken }: { hosts: string
   // For some seconds the version before may still answer, or nothing yet.
   for (let tries = 0; ; tries += 1) {
     const health = await ask<Health>(`${url}/health`);
-    const fault = faultOf(url, health) ?? (await anotherWorker(url, newToken));
+    const fault = faultOf(url, health, waits ? 'database_closed' : undefined) ?? (await anotherWorker(url, newToken));
     if (!fault) {
       sayPart('worker', `${url} answers, and reaches its database`);
       return undefined;
@@ -102,9 +128,7 @@ async function anotherWorker(url: string, newToken: string | undefined): Promise
 }
 
 async function stepsLeft(environment: Environment, account: Account, secrets: Secrets, settings: Settings, url: string): Promise<string[]> {
-  const steps: string[] = [];
-  const queue = environment.variable('EVENTS_QUEUE_NAME');
-  if (uses(settings, 'cloudflare') && !(queue && (await account.hasEmailSubscription(queue)))) steps.push(cloudflareSteps(environment, settings.from));
-  if (uses(settings, 'resend') && !secrets.has('WEBHOOK_SECRETS')) steps.push(resendSteps(environment, url));
-  return steps;
+  const atCloudflare = uses(settings, 'cloudflare') && (await connectCloudflare(environment, account, settings.from));
+  const atResend = uses(settings, 'resend') && !secrets.has('WEBHOOK_SECRETS') && resendSteps(environment, url);
+  return [atCloudflare, atResend].flatMap((steps) => steps || []);
 }

@@ -1,7 +1,12 @@
 // One environment of wrangler.toml.
 import { Failure } from '../lib/say.mjs';
 import { endpointsOf } from '../lib/webhook.mjs';
-import { readConfig, readRawConfig } from '../lib/wrangler.mjs';
+import { readConfig, readRawConfig, usesObject } from '../lib/wrangler.mjs';
+
+/** The class of the database's Durable Object. */
+export const OBJECT_CLASS = 'SealpostDatabase';
+
+type Route = string | { pattern: string; custom_domain?: boolean };
 
 /** A binding of an R2 bucket. Without a name, wrangler makes one up. */
 export interface Bucket {
@@ -20,6 +25,14 @@ export interface Config {
   services?: { binding: string; service: string }[];
   triggers: { crons?: string[] };
   placement?: object;
+  account_id?: string;
+  compatibility_flags?: string[];
+  route?: Route;
+  routes?: Route[];
+  workers_dev?: boolean;
+  durable_objects: { bindings: { name: string; class_name: string; script_name?: string }[] };
+  migrations?: { tag: string; new_sqlite_classes?: string[]; deleted_classes?: string[]; renamed_classes?: { from: string }[] }[];
+  exports?: Record<string, { state?: string }>;
 }
 
 /** Where an app takes events. The common one has the name '', and no `url` where only its service binding is set. */
@@ -41,6 +54,15 @@ export class Environment {
   /** What people call it. */
   get title(): string {
     return this.name || 'production';
+  }
+
+  /** The binding of its database, unless that is at Turso. */
+  get object(): Config['durable_objects']['bindings'][number] | undefined {
+    return usesObject(this.config) ? this.config.durable_objects.bindings.find(({ name }) => name === 'DATABASE') : undefined;
+  }
+
+  get database(): string {
+    return databaseName(this.variable('DATABASE_URL'), this.object?.script_name ?? this.config.name);
   }
 
   /** The bucket for large attachments. */
@@ -80,6 +102,12 @@ export class Environment {
       .filter((name) => name !== this.name)
       .map((name) => new Environment(name));
   }
+}
+
+/** Names a database: the object of a Worker, or an address without what may differ for one: scheme, case, a last slash, and Turso's region. */
+export function databaseName(url: string | undefined, worker: string): string {
+  const address = url?.trim().toLowerCase();
+  return address?.replace(/^\w+:\/\/|\/+$/g, '').replace(/\.[^/]*\.turso\.io$/, '.turso.io') || `the Durable Object of ${worker}`;
 }
 
 /** The environment that a person named. Without a name, and as `production`, it is the file's top level. */

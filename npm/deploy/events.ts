@@ -3,7 +3,7 @@ import type { Endpoint, Environment } from './environment.ts';
 import { type Kept, keptPath } from './secrets.ts';
 
 /** The events of Cloudflare Email Service. */
-const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map((kind) => `message.${kind}`);
+export const EVENTS = ['delivered', 'deferred', 'bounced', 'rejected', 'failed', 'complained'].map((kind) => `message.${kind}`);
 
 export function resendSteps(environment: Environment, workerUrl: string): string {
   return `At https://resend.com/webhooks add a webhook to
@@ -12,16 +12,27 @@ with all events that begin with "email.", and run this with the signing secret t
   WEBHOOK_SECRETS=whsec_… ${environment.command('deploy')}`;
 }
 
-export function cloudflareSteps(environment: Environment, from: string): string {
-  const domain = from.replace(/.*@|>.*/g, '');
+export function domainOf(from: string): string {
+  return from.replace(/.*@|>.*/g, '');
+}
+
+function configOf({ name }: Environment): string {
+  return `--config wrangler.toml${name && ` --env ${name}`}`;
+}
+
+export function sendingStep(environment: Environment, domain: string): string {
+  return `Let ${domain} send, if it does not yet. This adds DNS records:
+  npx wrangler email sending enable ${domain} ${configOf(environment)}`;
+}
+
+export function cloudflareSteps(environment: Environment, from: string, zoneId?: string): string {
+  const domain = domainOf(from);
   const queue = environment.variable('EVENTS_QUEUE_NAME');
   if (!queue)
     return `Name a queue for Cloudflare's events in EVENTS_QUEUE_NAME, add a [[${environment.table('queues.consumers')}]] for it, and run \`${environment.command('deploy')}\`.`;
-  const config = `--config wrangler.toml${environment.name && ` --env ${environment.name}`}`;
-  return `Let ${domain} send, if it does not yet:
-  npx wrangler email sending enable ${domain} ${config}
-and have its events brought to the Worker. The zone's id stands in Cloudflare's dashboard, on the domain's overview:
-  npx wrangler queues subscription create ${queue} --source email.sending --domain ${domain} --zone-id ZONE_ID --events ${EVENTS.join(',')} ${config}`;
+  return `${sendingStep(environment, domain)}
+and have its events brought to the Worker${zoneId ? '' : ". The zone's id stands in Cloudflare's dashboard, on the domain's overview"}:
+  npx wrangler queues subscription create ${queue} --source email.sending --domain ${domain} --zone-id ${zoneId ?? 'ZONE_ID'} --events ${EVENTS.join(',')} ${configOf(environment)}`;
 }
 
 export function appSteps(environment: Environment, { name, url }: Endpoint, kept: Kept): string {

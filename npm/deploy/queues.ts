@@ -1,15 +1,14 @@
 // The queues of an environment, and what their creation tells about the account's plan.
-import { readFileSync, writeFileSync } from 'node:fs';
 import { Failure, sayPart } from '../lib/say.mjs';
-import { projectConfig } from '../lib/wrangler.mjs';
 import type { Account } from './account.ts';
 import { Environment } from './environment.ts';
+import { replaceIn } from './toml.ts';
 
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
-/** The most that fits the free plan: messages that a consumer handles in 10 ms of CPU time, and requests of one invocation. */
-const FREE_MAX = { max_batch_size: 10, SUBREQUEST_BUDGET: 50 };
+/** The most that fits the free plan: messages for a consumer's 10 ms of CPU time, and requests of one invocation. */
+const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50 };
 
 /** Makes the queues that are missing. On the free plan, it lowers in wrangler.toml what that plan cannot run. */
 export async function ensureQueues(account: Account, environment: Environment): Promise<void> {
@@ -30,9 +29,8 @@ export async function ensureQueues(account: Account, environment: Environment): 
 }
 
 function fitFreePlan(environment: Environment): void {
-  const [consumers, vars] = [environment.table('queues.consumers'), environment.table('vars')];
-  const text = readFileSync(projectConfig, 'utf8');
-  writeFileSync(projectConfig, lowered(lowered(text, consumers, 'max_batch_size'), vars, 'SUBREQUEST_BUDGET'));
+  lower(environment.table('queues.consumers'), 'max_batch_size');
+  lower(environment.table('vars'), 'SUBREQUEST_BUDGET');
   const fitted = new Environment(environment.name);
   const isTooLarge = fitted.config.queues.consumers.some(({ max_batch_size: size = 0 }) => size > FREE_MAX.max_batch_size);
   if (isTooLarge || Number(fitted.variable('SUBREQUEST_BUDGET')) > FREE_MAX.SUBREQUEST_BUDGET) {
@@ -41,17 +39,13 @@ function fitFreePlan(environment: Environment): void {
   }
   sayPart(
     'plan',
-    `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}, which fit 10 ms of CPU time. Commit that change.`,
+    `free: wrangler.toml now has batches of ${FREE_MAX.max_batch_size} for ${environment.title}. Commit that change. This plan is for trying Sealpost; production needs Workers Paid.`,
   );
 }
 
-/** A TOML text with one key of a table lowered to the free plan's limit. wrangler's own editor would drop the file's comments. */
-function lowered(text: string, table: string, key: keyof typeof FREE_MAX): string {
-  const assignment = new RegExp(`^(\\s*${key}\\s*=\\s*["']?)([\\d_]+)(["']?).*`);
-  let current = '';
-  return text.replace(/[^\r\n]+/g, (line) => {
-    current = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? current;
-    const [, before, value = '0', quote] = (current === table && assignment.exec(line)) || [];
-    return Number(value.replaceAll('_', '')) > FREE_MAX[key] ? `${before}${FREE_MAX[key]}${quote} # for the free plan; a paid one allows ${value}` : line;
-  });
+/** Lowers one key of a table to the free plan's limit. */
+function lower(table: string, key: keyof typeof FREE_MAX): void {
+  replaceIn(table, new RegExp(`^(\\s*${key}\\s*=\\s*["']?)([\\d_]+)(["']?).*`), (line, before, value, quote) =>
+    Number(value.replaceAll('_', '')) > FREE_MAX[key] ? `${before}${FREE_MAX[key]}${quote} # for the free plan; a paid one allows ${value}` : line,
+  );
 }

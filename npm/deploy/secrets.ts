@@ -10,7 +10,7 @@ import { producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Environment } from './environment.ts';
 
-/** What this machine keeps of a deployment: its secrets, `workerUrl`, `databaseCreatedAt`, `filesAt` and `appWebhookSha256`. */
+/** What this machine keeps of a deployment: its secrets, `workerUrl`, `database`, `databaseCreatedAt`, `awaitedBackup`, `filesAt` and `appWebhookSha256`. */
 export type Kept = Record<string, string | undefined>;
 
 interface Made {
@@ -69,7 +69,7 @@ export class Secrets {
     this.kept = readKept(environment);
     this.#environment = environment;
     this.#deployed = deployed;
-    this.#brought = ['DATABASE_TOKEN', ...(usesResend ? ['RESEND_API_KEY'] : []), ACCOUNT_KEY, 'WEBHOOK_SECRETS'];
+    this.#brought = [...(environment.object ? [] : ['DATABASE_TOKEN']), ...(usesResend ? ['RESEND_API_KEY'] : []), ACCOUNT_KEY, 'WEBHOOK_SECRETS'];
   }
 
   /** Whether the Worker has this secret after the upload. */
@@ -90,7 +90,8 @@ export class Secrets {
         "RESEND_API_KEY is an app's token for Sealpost, and the Worker needs Resend's own key (re_…). Unset or correct it. Nothing was uploaded.",
       );
     // The database is migrated from here each time, so its token is needed even where the Worker has one.
-    this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
+    if (!this.#environment.object)
+      this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
     if (this.#brought.includes('RESEND_API_KEY') && !this.has('RESEND_API_KEY')) {
       this.kept.RESEND_API_KEY = await this.#ask('RESEND_API_KEY', 'a key that may send, from https://resend.com/api-keys');
     }
@@ -124,7 +125,8 @@ If it is the database of another environment, take a new one. Otherwise write th
     }
     for (const name of this.#brought) {
       const value = this.kept[name];
-      if (value && (process.env[name] || !this.#deployed.includes(name))) upload[name] = value;
+      const isForAnotherDatabase = name === 'DATABASE_TOKEN' && this.kept.database && this.kept.database !== this.#environment.database;
+      if (value && (process.env[name] || isForAnotherDatabase || !this.#deployed.includes(name))) upload[name] = value;
     }
     const list = this.kept[APP_WEBHOOK];
     // An unchanged list must not undo a rotation by `wrangler secret put`.

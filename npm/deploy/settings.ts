@@ -6,11 +6,12 @@ import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
 import { NOBODYS_HASH, PLACEHOLDER, producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
-import type { Environment } from './environment.ts';
+import { type Environment, OBJECT_CLASS } from './environment.ts';
 
 /** The settings as the Worker understands them. */
 export interface Settings {
-  databaseUrl: string;
+  /** Null for the Durable Object. */
+  databaseUrl: string | null;
   publicUrl: string | null;
   from: string;
   team: string;
@@ -39,11 +40,10 @@ export const UNKNOWN_SENDER = 'mail@your-domain.invalid';
 export function checkPlaceholders(environment: Environment): void {
   const { name, vars } = environment.config;
   const hints: Record<string, string> = {
-    DATABASE_URL: `where the database is. \`turso db create ${name}\` makes one, \`turso db show ${name} --url\` says its address`,
-    PUBLIC_URL: `where the Worker will be reached: https://${name}.SUBDOMAIN.workers.dev with your account's subdomain (dash.cloudflare.com, Workers), or a domain of your own, which \`routes\` must name too. Links in mails lead there for ever`,
+    DATABASE_URL: `where the database is. \`turso db create ${name}\` makes one, \`turso db show ${name} --url\` says its address. A project made with \`npx sealpost init --database cloudflare\` needs none`,
     MAIL_FROM: 'who the mails are from, at a domain that your provider has verified: https://resend.com/domains, or Email Sending in the Cloudflare dashboard',
   };
-  const open = Object.keys(vars).filter((variable) => environment.variable(variable)?.includes(PLACEHOLDER));
+  const open = Object.keys(vars).filter((variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER));
   if (open.length > 0)
     throw refusal(
       environment,
@@ -66,13 +66,12 @@ export function readSettings(environment: Environment, secrets: Record<string, s
       : producerTokens(NOBODYS_HASH),
     APP_WEBHOOK_SECRETS: withSecrets(environment.endpoints),
   } as typeof STAND_INS;
-  const program = createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
   const { send_email: senders, services = [] } = environment.config;
-  const bindings = [...senders.map(({ name }) => name), ...services.map(({ binding }) => binding)];
+  const bindings = [...senders.map(({ name }) => name), ...services.map(({ binding }) => binding), environment.object?.name];
   const binding = (name: string): string | undefined => bindings.find((each) => each === name);
   const get = (name: string): string | undefined => secrets[name] ?? environment.variable(name) ?? binding(name) ?? standIns[name];
   try {
-    return JSON.parse(program.readSettings(JSON.stringify(compileProject().families), get)) as Settings;
+    return JSON.parse(program().readSettings(JSON.stringify(compileProject().families), get)) as Settings;
   } catch (error) {
     if (typeof error !== 'string') throw error;
     const [name = ''] = error.split(' ');
@@ -81,6 +80,22 @@ export function readSettings(environment: Environment, secrets: Record<string, s
       name === 'EMAIL' ? `Cloudflare Email Service needs a table [[${environment.table('send_email')}]] with name = "EMAIL"` : error,
     ]);
   }
+}
+
+/** The rule of `MAIL_FROM` that a sender breaks, if any. */
+export function senderFault(from: string): string | undefined {
+  const settings: Record<string, string> = { ENVIRONMENT: 'a', DATABASE: 'a', PUBLIC_URL: 'http://localhost', MAIL_FROM: from };
+  try {
+    program().readSettings('[]', (name) => settings[name]);
+  } catch (error) {
+    // The sender is read before the settings that are missing here.
+    return /^MAIL_FROM (.*)/.exec(String(error))?.[1];
+  }
+  return undefined;
+}
+
+function program(): Program {
+  return createRequire(import.meta.url)(join(programDir, 'index.js')) as Program;
 }
 
 /** Fails where the Worker would start and still carry no mail, or take the mails of another environment. */
@@ -104,6 +119,10 @@ function bindingFaults(environment: Environment): string[] {
   if (!queues.producers.some(({ binding, queue }) => binding === 'OUTBOX_QUEUE' && queue === environment.variable('QUEUE_NAME')?.trim())) {
     faults.push(`[[${environment.table('queues.producers')}]] must bind OUTBOX_QUEUE to the queue in QUEUE_NAME`);
   }
+  const { object, config } = environment;
+  const isDeclared = config.exports?.[OBJECT_CLASS] || config.migrations?.some((step) => step.new_sqlite_classes?.includes(OBJECT_CLASS));
+  if (object && (object.class_name !== OBJECT_CLASS || !(isDeclared || object.script_name)))
+    faults.push(`the binding DATABASE needs class_name = "${OBJECT_CLASS}", and a [[migrations]] with new_sqlite_classes = ["${OBJECT_CLASS}"]`);
   if (!triggers.crons?.length) faults.push('[triggers] needs crons = ["* * * * *"], or the relay never runs');
   return faults;
 }
@@ -117,7 +136,7 @@ function addressFaults({ config }: Environment, { publicUrl }: Settings): string
 function sharedWith(environment: Environment, other: Environment): string[] {
   const shared = environment.config.queues.consumers.filter(({ queue }) => other.config.queues.consumers.some((consumer) => consumer.queue === queue));
   const faults = shared.map(({ queue }) => `the queue ${queue} belongs to ${other.title}, too: give each environment its own`);
-  if (database(environment) === database(other)) faults.push(sharedDatabase(environment, other));
+  if (environment.database === other.database) faults.push(sharedDatabase(environment, other));
   if (environment.filesAt && environment.filesAt === other.filesAt)
     faults.push(`${other.title} has the same bucket and the same ENVIRONMENT, and each Worker would delete the other's files: change one of the two`);
   return faults;
@@ -127,12 +146,6 @@ function sharedWith(environment: Environment, other: Environment): string[] {
 export function sharedDatabase(environment: Environment, other: Environment): string {
   const second = environment.name ? environment : other;
   return `DATABASE_URL is the database of ${other.title}, too, and each Worker would send the other's mails. \`turso db create ${second.config.name}\` makes one for ${second.title}`;
-}
-
-/** An address without what may differ for one database: scheme, case, a last slash, and Turso's region. */
-function database(environment: Environment): string | undefined {
-  const url = environment.variable('DATABASE_URL')?.trim().toLowerCase();
-  return url?.replace(/^\w+:\/\/|\/+$/g, '').replace(/\.[^/]*\.turso\.io$/, '.turso.io');
 }
 
 function refusal(environment: Environment, faults: string[]): Failure {

@@ -23,16 +23,17 @@ export interface Health {
 
 /** Troubles of `/health` with which no mail can be recorded, and what to do. */
 const FATAL: Record<string, string> = {
-  database_refused: 'the database refuses it: check DATABASE_URL, DATABASE_TOKEN and the usage of your Turso plan',
-  database_ambiguous: "the database does not answer it: check DATABASE_URL and Turso's status",
+  database_refused: 'the database refuses it: check the usage of your plan, and for Turso DATABASE_URL and DATABASE_TOKEN',
+  database_ambiguous: 'the database does not answer it: check the status of Cloudflare or Turso, and for Turso DATABASE_URL',
   database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
   schema_mismatch: "its database's schema belongs to another version",
+  database_closed: 'its database is closed: run `npx sealpost restore`, with --file for a backup or with --reopen',
   producer_door_closed: 'it has no PRODUCER_TOKENS',
 };
 
 /** One request, a POST where it has a body. It never fails. */
 export async function ask<Body>(url: string, token?: string, body?: unknown): Promise<Answer<Body>> {
-  const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
+  const headers = { 'content-type': 'application/json', 'user-agent': 'sealpost', ...(token && { authorization: `Bearer ${token}` }) };
   const request = { method: body ? 'POST' : 'GET', headers, body: body ? JSON.stringify(body) : undefined, timeoutMs: ANSWER_MS, bytesMax: ANSWER_BYTES_MAX };
   try {
     const { status, text } = (await exchange(url, request)) as { status: number; text: string };
@@ -42,14 +43,14 @@ export async function ask<Body>(url: string, token?: string, body?: unknown): Pr
   }
 }
 
-/** Why the Worker that gave this answer to `/health` cannot take a mail; nothing where it can. */
-export function faultOf(url: string, { status, body, error }: Answer<Health>): string | undefined {
+/** Why the Worker that gave this answer to `/health` cannot take a mail; nothing where it can, but for the `expected` trouble. */
+export function faultOf(url: string, { status, body, error }: Answer<Health>, expected?: string): string | undefined {
   if (body.code?.startsWith('setting')) return `${url} answers 503 to everything: ${body.detail}`;
   if (body.status !== 'ok' && body.status !== 'troubled') {
     const what = error ? `does not answer (${error})` : `answers ${status}, and not as Sealpost does`;
     return `${url}/health ${what}. PUBLIC_URL must be this Worker's address; a domain of your own needs routes = [{ pattern = "mail.example.com", custom_domain = true }] in wrangler.toml`;
   }
-  const fatal = body.troubles?.find((trouble) => trouble in FATAL);
+  const fatal = body.troubles?.find((trouble) => trouble in FATAL && trouble !== expected);
   return fatal && `the Worker at ${url} runs, but ${FATAL[fatal]} (${fatal})`;
 }
 

@@ -14,7 +14,7 @@ import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
 import { localEndpoints, webhookVariables } from './webhook.mjs';
 import { printWelcome } from './welcome.mjs';
-import { readConfig } from './wrangler.mjs';
+import { readConfig, usesObject } from './wrangler.mjs';
 
 /**
  * When the relay sends a message again that it takes for lost. The local queues live in memory, and the Worker starts anew with
@@ -32,7 +32,6 @@ export async function runStack({ build, example }) {
   const settings = readSettings();
   mkdirSync(stackHome, { recursive: true, mode: 0o700 });
   await endLeftovers(stackHome);
-  await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
   await ensureFreePort(settings.providerPort, 'provider', 'SEALPOST_PROVIDER_PORT');
   await ensureFreePort(settings.workerPort, 'Worker', 'SEALPOST_PORT');
 
@@ -50,14 +49,18 @@ export async function runStack({ build, example }) {
     const withoutApp = await example?.prepareApp(settings.appPort);
     const secrets = loadSecrets(stackHome);
     const config = readConfig('');
+    if (usesObject(config)) settings.databaseUrl = undefined;
     const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
     const endpoints = localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl);
     const webhook = webhookVariables(endpoints, secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS);
     const variables = { ...projectVariables(settings, secrets, config.vars), ...webhook, ENQUEUED_PATIENCE_MS };
     const home = stackHome;
-    await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
-    sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
-    sayPart('database', await migrate(settings.databaseUrl));
+    if (settings.databaseUrl) {
+      await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
+      await up(() => startDatabase({ home, port: settings.databasePort, latencyMs: settings.databaseLatencyMs }));
+      sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
+      sayPart('database', await migrate(settings.databaseUrl));
+    } else sayPart('database', `a Durable Object (${home}/wrangler-state)`);
     await up(() => startProvider({ home, port: settings.providerPort, more: ['--file', join(home, 'inbox.db'), '--project', project] }));
     sayPart('provider', `${settings.providerUrl} (inbox: ${settings.inboxUrl})`);
     await up(() => startWorker({ home, port: settings.workerPort, variables }));

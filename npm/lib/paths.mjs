@@ -29,11 +29,13 @@ export const dist = join(root, 'dist');
 /** The program for Node: the command, the compiler of families and templates, the provider model. */
 export const programDir = installed ? join(dist, 'wasm') : join(root, 'npm', 'wasm');
 
-/** The servers of the local stack. Node strips no types below node_modules. */
-export const localServers = installed ? join(dist, 'local.mjs') : join(root, 'npm', 'local', 'main.ts');
+/** The parts of the command that are written in TypeScript, with their sources. Node strips no types below node_modules. */
+export const BUNDLES = { backup: 'backup/index.ts', deploy: 'deploy/index.ts', init: 'init/index.ts', local: 'local/main.ts' };
 
-/** The verbs `deploy` and `check`. */
-export const deployVerbs = installed ? join(dist, 'deploy.mjs') : join(root, 'npm', 'deploy', 'index.ts');
+/** The first module of one of them. */
+export function bundle(name) {
+  return installed ? join(dist, `${name}.mjs`) : join(root, 'npm', BUNDLES[name]);
+}
 
 /** Where the native build goes. */
 export const nativeTargetDir = process.env.CARGO_TARGET_DIR ? resolve(root, process.env.CARGO_TARGET_DIR) : join(root, 'target');

@@ -1,5 +1,6 @@
 // The project of this folder: families.toml and templates/, compiled to the module that the Worker reads when it starts. No Rust
 // is needed for it: the compiler is Wasm.
+import { hash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative, resolve, sep } from 'node:path';
@@ -51,7 +52,9 @@ export function filesIn(folder, depth = 0) {
 export function writeProject({ families, templates, types }, folder = buildDir) {
   mkdirSync(folder, { recursive: true });
   if (installed) writeChanged(join(project, 'sealpost.d.ts'), declarations(types));
-  return writeChanged(join(folder, 'project.js'), `globalThis.sealpost = ${JSON.stringify({ families, templates })};\n`);
+  const wasm = join(folder, 'index_bg.wasm');
+  const stamp = hash('sha256', JSON.stringify([existsSync(wasm) && hash('sha256', readFileSync(wasm)), families, templates]));
+  return writeChanged(join(folder, 'project.js'), `globalThis.sealpost = ${JSON.stringify({ families, templates, stamp })};\n`);
 }
 
 function writeChanged(path, text) {

@@ -48,7 +48,7 @@ export function readSettings(env = process.env) {
 export function workerVariables({ workerUrl, databaseUrl, providerUrl, formOrigins }, secrets) {
   return {
     ENVIRONMENT: 'local',
-    DATABASE_URL: databaseUrl,
+    DATABASE_URL: databaseUrl ?? '',
     PROVIDER_URL: providerUrl,
     PUBLIC_URL: workerUrl,
     MAIL_FROM: 'Sealpost <mail@sealpost.example>',

@@ -21,6 +21,11 @@ export function readRawConfig() {
   return read((wrangler) => wrangler.experimental_readRawConfig({ config: projectConfig }).rawConfig);
 }
 
+/** Whether the mails of an environment are in a Durable Object. */
+export function usesObject({ vars, durable_objects: objects }) {
+  return !String(vars.DATABASE_URL ?? '').trim() && objects.bindings.some(({ name }) => name === 'DATABASE');
+}
+
 function read(ask) {
   if (!existsSync(projectConfig)) throw new Failure('There is no wrangler.toml in this folder: run `npx sealpost init` first, or go to the folder that has it.');
   const wrangler = createRequire(import.meta.url)(nodeModule('wrangler', 'wrangler-dist', 'cli.js'));
@@ -73,7 +78,11 @@ export function wranglerDevArguments({ configPath, envPath, home, port }) {
 export function writeLocalConfig(path) {
   const main = join(dirname(path), 'worker.mjs');
   const [worker, binding] = [join(buildDir, 'index.js'), join(import.meta.dirname, 'binding.mjs')].map((file) => JSON.stringify(file));
-  writeFileSync(main, `import Worker from ${worker};\nimport { onThisMachine, withoutWebhookBindings } from ${binding};\nexport default withoutWebhookBindings(onThisMachine(Worker));\n`);
+  writeFileSync(main, `import Worker, { SealpostDatabase as Database } from ${worker};
+import { onThisMachine, withoutWebhookBindings } from ${binding};
+export default withoutWebhookBindings(onThisMachine(Worker));
+export const SealpostDatabase = withoutWebhookBindings(onThisMachine(Database));
+`);
   writeFileSync(path, localConfig(readFileSync(projectConfig, 'utf8'), main));
 }
 

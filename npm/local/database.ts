@@ -21,6 +21,8 @@ export interface Options {
   latencyMs: number;
   /** The bearer token that clients must send; without it, anybody may ask. */
   token?: string | undefined;
+  /** What answers in the place of the file. Tests put another database behind the faults and counts in this way. */
+  engine?: Pick<Hrana, 'pipeline' | 'cursor' | 'close'>;
 }
 
 interface Counters {
@@ -32,9 +34,9 @@ interface Counters {
 }
 
 /** Starts it. */
-export async function startDatabase({ listen, file, latencyMs, token }: Options): Promise<Running> {
+export async function startDatabase({ listen, file, latencyMs, token, engine }: Options): Promise<Running> {
   const faults = new Faults();
-  let hrana = new Hrana(file);
+  let hrana = engine ?? new Hrana(file);
   let latency = latencyMs;
   let counters: Counters = { requests: 0, cursorRequests: 0, statements: 0, recent: [] };
 

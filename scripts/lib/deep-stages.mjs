@@ -12,6 +12,9 @@ const SEEDS = 100_000;
 /** How long the whole suite may take. The seeds come last: on a slow machine as many are run as there is time for. */
 const MINUTES_MAX = 58;
 
+/** Mails that move from the Durable Object to sqld and back. */
+const MOVED_MAILS = 100_000;
+
 /** Seeds whose traces are compared with themselves. */
 const SAME_SEEDS = 50;
 
@@ -22,6 +25,7 @@ const FUZZ_CASES = 10_000;
 export const deepStages = [
   { name: 'fuzz', run: fuzz },
   { name: 'sqld', needs: ['build'], run: realServer },
+  { name: 'move', needs: ['build'], run: () => nodeTests('move', [], (name) => name === 'backup.test.mjs', 'object', { SEALPOST_MOVED_MAILS: MOVED_MAILS }) },
   { name: 'sdks', needs: ['build'], run: () => nodeTests('sdks') },
   { name: 'schemathesis', needs: ['build'], run: schemathesisStage },
   { name: 'mutants', run: mutantsStage },

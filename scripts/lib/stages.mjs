@@ -22,7 +22,7 @@ const FAST_TESTS = ['paths', 'docs', 'layout'];
 
 /** The files of tests/package/ and tests/browser/ that are stages of their own. */
 const DEPLOYMENT = ['deploy.test.mjs'];
-const MORE_DEPLOYMENTS = ['deploy-more.test.mjs', 'placement.test.mjs'];
+const MORE_DEPLOYMENTS = ['deploy-more.test.mjs', 'one-account.test.mjs', 'placement.test.mjs'];
 const GUIDE = 'guide.test.mjs';
 
 /** The tools around the Worker, and the parts of the Worker that they depend on. */
@@ -32,6 +32,8 @@ const TOOLS = [
   ...['crates/command', 'crates/node', 'crates/templates', 'scripts', 'package.json', 'package-lock.json', 'wrangler.toml', 'migrations'],
   ...['src/cloudflare', 'src/config', 'src/provider/cloudflare', 'tests/package', 'tests/e2e', 'tests/clients'],
 ];
+/** What the Durable Object and the backups depend on. */
+const OBJECT_INPUTS = ['src/db', 'src/cloudflare', 'src/api/backup', 'migrations', 'npm/backup', 'package-lock.json', 'tests/object', 'tests/contract', 'tests/e2e'];
 const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'examples/react-router/package-lock.json', 'tests/browser'];
 
 /**
@@ -66,16 +68,19 @@ export const stages = [
     { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
     ifChanged(TOOLS, { name: 'deployments', lane: 'worker', needs: ['pack'], run: () => deployments('deployments', MORE_DEPLOYMENTS) }),
 
+    ifChanged(OBJECT_INPUTS, { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object') }),
+
     { name: 'types', lane: 'stacks', fast: true, run: types },
     { name: 'biome', lane: 'stacks', fast: true, run: biome },
     { name: 'scripts', lane: 'stacks', fast: true, run: () => nodeTests('scripts') },
     { name: 'client', lane: 'stacks', fast: true, run: () => nodeTests('client') },
-    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'lints-wasm', run: contract },
+    { name: 'contract', lane: 'stacks', needs: ['build'], after: 'lints-wasm', run: () => contract() },
+    ifChanged(OBJECT_INPUTS, { name: 'contract-object', lane: 'stacks', needs: ['build'], run: () => contract('contract-object', 'object') }),
     { name: 'deployment', lane: 'stacks', needs: ['pack'], run: () => deployments('deployment', DEPLOYMENT) },
   ].map((stage) => ({ needs: ['tools'], ...stage })),
 ];
 
-/** A slow stage about the tools. A fresh clone runs it, and so does whoever asks for it by name or has changed one of its inputs. */
+/** A slow stage about the tools or the object. A fresh clone runs it, and so does whoever asks for it by name or has changed one of its inputs. */
 function ifChanged(inputs, stage) {
   const [stamp, paths] = [join(nativeTargetDir, 'gate', `${stage.name}.passed`), inputs.map((path) => join(root, path))];
   return process.argv.includes('--only') ? stage : { ...stage, run: () => unlessPassedWith(stamp, paths, stage.run) };
@@ -147,20 +152,20 @@ const NODE_TESTS_ENV = {
 };
 
 /** Runs the test files of a folder that `belongs` chooses. */
-export async function nodeTests(stage, options = [], belongs = () => true, folder = stage) {
+export async function nodeTests(stage, options = [], belongs = () => true, folder = stage, env = {}) {
   const files = readdirSync(join(root, 'tests', folder)).filter((name) => name.endsWith('.test.mjs') && belongs(name)).sort();
   // One file at a time: they bring servers of their own, and two cores are all there may be.
   const args = ['--test', '--test-concurrency=1', '--test-reporter=tap', ...options, ...files.map((name) => join('tests', folder, name))];
-  const { output } = await piece(stage, pinnedNode, args, { count: countNode, env: NODE_TESTS_ENV });
+  const { output } = await piece(stage, pinnedNode, args, { count: countNode, env: { ...NODE_TESTS_ENV, ...env } });
   const counts = countNode(output);
   if (counts.passed === 0) throw new Failure(`tests/${folder}: no test ran`);
   const skipped = skippedNode(output);
   return skipped.length > 0 ? { ...counts, skipped: skipped.join('; ') } : counts;
 }
 
-async function contract() {
+async function contract(stage = 'contract', database = 'turso') {
   await ensureModulesOf(join(root, 'tests', 'contract', 'generated'), 'the generated client');
-  return nodeTests('contract', ONE_PROCESS);
+  return nodeTests(stage, ONE_PROCESS, undefined, 'contract', { SEALPOST_TEST_DATABASE: database });
 }
 
 /** What is asked of the example app without a browser. */

@@ -1,6 +1,7 @@
 //! Reads a request's body within a limit that depends on endpoint and caller. An upload without a token then cannot
 //! take memory from other requests in the same instance.
 
+use super::backup;
 use super::emails::{self, Emails};
 use super::endpoints::{Endpoint, endpoint};
 use crate::config::Config;
@@ -129,7 +130,9 @@ fn text_bytes_max(config: &Config, request: &Request<'_>, endpoint: &Endpoint<'_
         Endpoint::Operation(operation, _) if is_operator || (is_producer && operation.for_producers) => SMALL_BYTES_MAX,
         Endpoint::Resubscribe if is_producer => SMALL_BYTES_MAX,
         Endpoint::Mcp if is_operator => SMALL_BYTES_MAX,
-        Endpoint::Emails(_)
+        Endpoint::Backup(_) if is_operator => backup::BODY_BYTES_MAX,
+        Endpoint::Backup(_)
+        | Endpoint::Emails(_)
         | Endpoint::Health
         | Endpoint::Mcp
         | Endpoint::Metrics

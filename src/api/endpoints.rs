@@ -16,6 +16,8 @@ const METHODS: [&str; 4] = ["GET", "POST", "PATCH", OPTIONS];
 /// The handler that a request goes to, with the value of the path's placeholder.
 pub(super) enum Endpoint<'a> {
     Operation(&'static Operation, &'a str),
+    /// With the name of the step.
+    Backup(&'a str),
     /// With the segments of the path after `/dashboard`.
     Dashboard(Vec<&'a str>),
     Emails(Emails<'a>),
@@ -151,6 +153,7 @@ pub const ROUTES: &[Route] = &[
         "Gives the figures in Prometheus' text format."),
     route(Post, "/mcp", Operator, 200, |_| Some(Endpoint::Mcp),
         "Takes one message of the Model Context Protocol."),
+    route(Post, "/v1/backup/{step}", Operator, 200, |step| Some(Endpoint::Backup(step)), ""),
     route(Get, "/dashboard", ByHandler, 200, |_| Some(Endpoint::Dashboard(Vec::new())),
         "Shows the overview, or asks for a token."),
     route(Post, "/dashboard", ByHandler, 401, |_| Some(Endpoint::Dashboard(Vec::new())),

@@ -1,5 +1,6 @@
 //! The HTTP API: the router, and the handlers of all routes that are no operations.
 
+mod backup;
 pub(crate) mod bodies;
 mod emails;
 mod endpoints;
@@ -21,6 +22,7 @@ pub(crate) mod unsubscribe;
 mod unsubscribe_page;
 mod uploads;
 
+pub use backup::file_key;
 pub use bodies::{Body, BodyReader};
 pub use endpoints::{Access, ROUTES, Route};
 pub use routes::{BODY_BYTES_MAX, answer, not_configured};

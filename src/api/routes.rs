@@ -1,7 +1,7 @@
 //! Checks a request's token and calls the handler of its endpoint.
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
-use super::{emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
+use super::{backup, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
 use crate::config::{Config, Forms, Lookup, SettingError};
 use crate::dashboard;
 use crate::http::auth;
@@ -16,6 +16,7 @@ use crate::operate::run::{for_producer, operate, respond};
 use crate::operate::story::no_such_intent;
 use crate::pipeline::intake::{IntakeError, record_intents};
 use crate::ports::World;
+use crate::ports::database::DatabaseError;
 
 /// The longest body of intents, without its files.
 pub use crate::mail::intent::BODY_BYTES_MAX;
@@ -69,6 +70,10 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Access::Operator => drop(operator()?),
         Access::Form | Access::ByHandler => {}
     }
+    // The mails are still on their way here, so even a read would tell something wrong.
+    if config.awaited_backup.is_some() && !matches!(endpoint, Endpoint::Backup(_) | Endpoint::Health) {
+        return Err(DatabaseError::SchemaMismatch.into());
+    }
     // What an app asks for is done under its name and its rules.
     let app = auth::bearer(request).and_then(|token| config.producers.name_of(token));
     let of_app = app.map(|name| config.for_app(name));
@@ -83,6 +88,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Operation(operation, value) => {
             respond(operate(world, config, request, &operator()?, operation, value).await)
         }
+        Endpoint::Backup(step) => backup::answer(world, config, request, &operator()?, step).await?,
         Endpoint::Dashboard(rest) => dashboard::answer(world, config, request, &rest).await,
         Endpoint::Emails(endpoint) => emails::answer(world, of_app, request, endpoint).await?,
         Endpoint::Events => events::answer(world, of_app, request).await?,
@@ -98,6 +104,10 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         Endpoint::Resubscribe => resubscribe::answer(world, of_app, request).await?,
         Endpoint::Statuses => letters::list(world, of_app, request).await?,
         Endpoint::Unsubscribe(token) => unsubscribe::answer(world, config, request, token).await,
+        Endpoint::Wake if config.database_url.is_none() => Response::problem(
+            RefusalCode::NoLetterbox,
+            "The letterbox needs Turso: no app can write into a Durable Object. Send the intents to /v1/intents.",
+        ),
         // The letterbox is shared, and its mails name no app.
         Endpoint::Wake if of_app.owner().is_some() => Response::not_allowed(),
         Endpoint::Wake => letters::wake(world, config, request).await?,

@@ -1,29 +1,27 @@
 // The Worker's handlers: those of worker-build's shim, on a Wasm instance that is whole.
 import { WorkerEntrypoint } from 'cloudflare:workers';
-import Shim from 'worker-build-shim';
-import { wasCutOff } from './recovery.ts';
+import { wholeInstance } from './instance.ts';
+import { callObject } from './object/calls.ts';
+import { transferFile } from './transfer.ts';
 
-/** The shim makes a new instance before the next event once this is set. */
-declare const __worker_init_state: { criticalError: boolean };
+export { SealpostDatabase } from './object/index.ts';
+
+// For script.rs.
+Object.assign(globalThis, { callObject, transferFile });
 
 export default class extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {
-    const answer = (await this.#shim()).fetch(request);
+    const answer = (await wholeInstance(this.ctx, this.env)).fetch(request);
     // Without this, a caller that hangs up would end the work at any point, and the Wasm memory of its upload would never be freed.
     if (request.body) this.ctx.waitUntil(answer.catch(() => {}));
     return answer;
   }
 
   async queue(batch: unknown): Promise<void> {
-    await (await this.#shim()).queue(batch);
+    await (await wholeInstance(this.ctx, this.env)).queue(batch);
   }
 
   async scheduled(event: unknown): Promise<void> {
-    await (await this.#shim()).scheduled(event);
-  }
-
-  async #shim(): Promise<Shim> {
-    if (await wasCutOff()) __worker_init_state.criticalError = true;
-    return new Shim(this.ctx, this.env);
+    await (await wholeInstance(this.ctx, this.env)).scheduled(event);
   }
 }

@@ -8,8 +8,8 @@ use super::broker::QueueBroker;
 use super::charset::in_utf8;
 use super::stream::Chunks;
 use super::world::EdgeWorld;
-use super::{settings, webhook};
-use crate::api::{Body, answer, not_configured, with_body};
+use super::{script, settings, webhook};
+use crate::api::{Body, answer, file_key, not_configured, with_body};
 use crate::http::{Request, Response};
 use crate::pipeline::after_intake::publish_and_send;
 use crate::pipeline::relay::sweep;
@@ -44,7 +44,7 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         cookie: plain.header("cookie"),
         ..plain
     };
-    let config = match settings::config(&env) {
+    let config = match settings::config(&env).await {
         Ok(config) => config,
         Err(error) => return respond(&not_configured(&error, &settings::of(&env), &plain)),
     };
@@ -54,6 +54,15 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         return Ok(HttpResponse::empty()?.with_status(202));
     }
     let world = EdgeWorld::with_form_users(&config, &env);
+    match file_key(&world, &config, &plain).await {
+        Some(Ok(key)) => {
+            let arguments = [JsValue::clone(&env), key.into(), request.inner().into()];
+            let response = script::call("transferFile", &arguments).await?;
+            return Ok(response.unchecked_into::<web_sys::Response>().into());
+        }
+        Some(Err(refusal)) => return respond(&refusal),
+        None => {}
+    }
     let parts = request.inner().body().map(|body| Chunks::of(&body));
     let handle = async |Body { text, uploads }| {
         let body = text.map(|body| in_utf8(plain.content_type, body));

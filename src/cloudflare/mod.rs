@@ -5,6 +5,7 @@ mod binding;
 mod broker;
 mod charset;
 mod clock;
+mod database;
 mod files;
 mod gate;
 mod http;
@@ -13,6 +14,7 @@ mod memory;
 mod net;
 mod project;
 mod queue;
+mod script;
 mod settings;
 mod stream;
 mod warm_up;
@@ -24,7 +26,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use worker::{Context, Env, event};
 
 use crate::mail::codes::LogCode;
-use crate::pipeline::relay;
+use crate::pipeline::{after_intake, relay};
 use crate::ports::{Field, Level, Log as _};
 
 #[event(start)]
@@ -47,7 +49,9 @@ async fn fetch(request: worker::Request, env: Env, context: Context) -> worker::
 #[wasm_bindgen]
 #[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
 pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::Context) {
-    match settings::config(&env) {
+    match settings::config(&env).await {
+        // The sweep would take every file for one that no mail names.
+        Ok(config) if config.awaited_backup.is_some() => {}
         Ok(config) => {
             let broker = broker::QueueBroker::of(&env);
             relay::tick(&world::EdgeWorld::new(&config, &env), &broker, &config).await;
@@ -60,5 +64,22 @@ pub async fn scheduled(_event: JsValue, env: Env, context: worker::worker_sys::C
                 &[("error", Field::Code(error.code()))],
             );
         }
+    }
+}
+
+/// Runs within the Durable Object, for a mail that it has just recorded.
+#[wasm_bindgen(js_name = sendOffered)]
+#[allow(unreachable_pub, reason = "an export to JavaScript has to be public")]
+pub async fn send_offered(
+    object: JsValue,
+    id: String,
+    is_urgent: bool,
+    env: Env,
+    context: worker::worker_sys::Context,
+) {
+    if let Ok(config) = settings::as_set(&env) {
+        let world = world::EdgeWorld::with_object(&config, &env, &object);
+        after_intake::send_offered(&world, &broker::QueueBroker::of(&env), &config, id, is_urgent).await;
+        webhook::start(&config, &env, &context).await;
     }
 }

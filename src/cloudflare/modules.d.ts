@@ -4,7 +4,36 @@ declare module 'cloudflare:workers' {
     protected ctx: { waitUntil(work: Promise<unknown>): void };
     protected env: unknown;
   }
+
+  export class DurableObject {
+    constructor(ctx: unknown, env: unknown);
+    protected ctx: { storage: Storage; waitUntil(work: Promise<unknown>): void };
+    protected env: object;
+  }
+
+  export type Value = null | number | string | ArrayBuffer;
+
+  export interface Cursor {
+    columnNames: string[];
+    rowsWritten: number;
+    raw(): { toArray(): Value[][] };
+    toArray(): Record<string, Value>[];
+    one(): Record<string, Value>;
+  }
+
+  export interface SqlStorage {
+    databaseSize: number;
+    exec(sql: string, ...values: Value[]): Cursor;
+  }
+
+  export interface Storage {
+    sql: SqlStorage;
+    transactionSync<T>(work: () => T): T;
+  }
 }
+
+/** What the project's module leaves for the Worker. */
+declare const sealpost: { stamp: string };
 
 /** What worker-build writes. */
 declare module 'worker-build-shim' {
@@ -13,5 +42,6 @@ declare module 'worker-build-shim' {
     fetch(request: Request): Promise<Response>;
     queue(batch: unknown): Promise<void>;
     scheduled(event: unknown): Promise<void>;
+    sendOffered(object: unknown, id: string, isUrgent: boolean, env: unknown, context: unknown): Promise<void>;
   }
 }

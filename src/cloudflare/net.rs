@@ -30,7 +30,7 @@ const USER_AGENT: &str = concat!("sealpost/", env!("CARGO_PKG_VERSION"));
 
 /// The database server.
 #[derive(Clone, Debug)]
-pub(super) struct DatabaseTransport {
+pub(super) struct DatabaseServer {
     pub(super) url: String,
     pub(super) token: Option<String>,
     pub(super) timeout: Duration,
@@ -44,7 +44,7 @@ pub(super) struct ProviderMailer {
     pub(super) timeout: Duration,
 }
 
-impl Transport for DatabaseTransport {
+impl Transport for DatabaseServer {
     async fn post(&self, base_url: Option<&str>, path: &str, body: String) -> Result<Reply, TransportError> {
         if self.url.is_empty() {
             // The warm-up ends here.

@@ -37,7 +37,9 @@ pub async fn queue(batch: MessageBatch, env: Env, context: Context) -> Result<Js
 }
 
 async fn route_batch(name: &str, env: &Env, context: &Context, received: &[ReceivedMessage]) -> Vec<AckOrRetry> {
-    let config = match settings::config(env) {
+    let config = match settings::config(env).await {
+        // Their mails are still on their way here.
+        Ok(config) if config.awaited_backup.is_some() => return retry_all(received),
         Ok(config) => config,
         Err(error) => {
             EdgeLog.write(

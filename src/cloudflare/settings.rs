@@ -9,13 +9,35 @@ use std::sync::{Arc, Mutex, PoisonError};
 use js_sys::{Object, Reflect};
 use worker::Env;
 
+use super::world::EdgeWorld;
 use crate::config::{Config, Lookup, SettingError};
+use crate::db::backup;
+use crate::ports::World as _;
 
 /// The configuration, and the bindings that it was read from. These are only compared: they belong to an earlier event.
 static KEPT: Mutex<Option<(Env, Arc<Config>)>> = Mutex::new(None);
 
 /// The configuration of these bindings, read once. The platform passes the same object until a binding changes.
-pub(super) fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
+/// It awaits no backup that has been restored.
+pub(super) async fn config(env: &Env) -> Result<Arc<Config>, SettingError> {
+    let config = as_set(env)?;
+    let Some(awaited) = &config.awaited_backup else {
+        return Ok(config);
+    };
+    let state = backup::state(EdgeWorld::new(&config, env).database()).await;
+    if !state.is_ok_and(|state| state.restored.contains(awaited)) {
+        return Ok(config);
+    }
+    let config = Arc::new(Config {
+        awaited_backup: None,
+        ..Config::clone(&config)
+    });
+    *KEPT.lock().unwrap_or_else(PoisonError::into_inner) = Some((env.clone(), Arc::clone(&config)));
+    Ok(config)
+}
+
+/// The same without a look at the database.
+pub(super) fn as_set(env: &Env) -> Result<Arc<Config>, SettingError> {
     let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some((_, config)) = kept.as_ref().filter(|(bindings, _)| Object::is(bindings, env)) {
         return Ok(Arc::clone(config));

@@ -1,11 +1,13 @@
 //! Runs the busiest paths once at start-up, as far as their first request to the database.
 //!
 //! V8 compiles each function of the Wasm at its first call. That would cost an isolate's first invocation more CPU time than the
-//! free plan allows, while the start-up has a second of its own.
+//! free plan allows, while the start-up has a second of its own. V8 keeps that code for the isolate. A Wasm instance that
+//! replaces a broken one starts within an invocation, and skips this.
 
 use core::hint::black_box;
 
 use futures_util::FutureExt as _;
+use js_sys::Reflect;
 use sha2::{Digest as _, Sha256};
 use wasm_bindgen::JsCast as _;
 use worker::Env;
@@ -17,9 +19,13 @@ use crate::config::Config;
 use crate::db::hrana::read_answer;
 use crate::http::Request;
 use crate::mail::envelope::Envelope;
+use crate::mail::family::families;
 use crate::pipeline::consume::{ReceivedMessage, consume};
 use crate::pipeline::relay::tick;
 use crate::render::template::templates;
+
+/// The global that says that this isolate is warm.
+const MARK: &str = "sealpostIsWarm";
 
 const INTENTS: &str = r#"{"intents":[{"family":"emails","idempotencyKey":"a","to":{"email":"a@example.com","name":"A"},
     "content":{"subject":"a","html":"<p>a</p>","text":"a"}}]}"#;
@@ -30,12 +36,17 @@ const DATABASE_ANSWER: &str = r#"{"baton":null,"base_url":null,"results":[{"type
 
 /// It does no IO: its world has no bindings, and its database has no address and never answers.
 pub(super) fn run() {
-    templates().warm_up();
+    let (global, mark) = (js_sys::global(), MARK.into());
+    if Reflect::has(&global, &mark).unwrap_or(true) || Reflect::set(&global, &mark, &true.into()).is_err() {
+        return;
+    }
+    let urgent = families().iter().filter(|family| family.urgent);
+    templates().warm_up(&Vec::from_iter(urgent.filter_map(|family| family.template)));
     let Ok(config) = Config::read(&setting) else {
         return;
     };
     let config = Config {
-        database_url: String::new(),
+        database_url: Some(String::new()),
         ..config
     };
     let env: Env = js_sys::Object::new().unchecked_into();

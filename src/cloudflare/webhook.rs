@@ -86,7 +86,8 @@ pub(super) async fn run(config: &Config, env: &Env, context: &Context, before: H
 /// Starts a run without waiting for its end, if there is an endpoint. A project whose compatibility date has no `ctx.exports`
 /// cannot call itself, and runs it after this invocation's own work.
 pub(super) async fn start(config: &Config, env: &Env, context: &Context) {
-    if config.app_endpoints.is_empty() || start_invocation(context, &Handover::default()).await {
+    let is_idle = config.app_endpoints.is_empty() || config.awaited_backup.is_some();
+    if is_idle || start_invocation(context, &Handover::default()).await {
         return;
     }
     let (config, env) = (config.clone(), env.clone());

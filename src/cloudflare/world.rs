@@ -1,18 +1,23 @@
 //! The Worker's ports, made afresh for every invocation: nothing that does IO outlives the event that made it.
 
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
 use worker::Env;
 
 use super::alarms::EdgeAlarmSink;
 use super::clock::{EdgeClock, EdgeRandom};
+use super::database::{DatabaseTransport, Object};
 use super::files::EdgeFileStore;
 use super::gate::EdgeGate;
 use super::log::EdgeLog;
 use super::memory;
-use super::net::{DatabaseTransport, ProviderMailer};
+use super::net::{DatabaseServer, ProviderMailer};
 use super::webhook::EdgeWebhookSender;
 use super::zones::EdgeZones;
 use crate::config::Config;
 use crate::db::hrana::Hrana;
+use crate::ports::database::DatabaseObject;
 use crate::ports::file_store::FileStore;
 use crate::ports::memory::Memory;
 use crate::ports::proxy::Proxy;
@@ -22,6 +27,7 @@ use crate::ports::{AlarmSink, World};
 /// Everything that a path asks of the Worker.
 pub(super) struct EdgeWorld {
     database: Hrana<DatabaseTransport, EdgeClock>,
+    object: Option<Rc<Object>>,
     mailer: ProviderMailer,
     zones: EdgeZones,
     gate: EdgeGate,
@@ -41,13 +47,25 @@ impl EdgeWorld {
 
     /// A world for one invocation.
     pub(super) fn new(config: &Config, env: &Env) -> Self {
-        let database = DatabaseTransport {
-            url: config.database_url.clone(),
-            token: config.credentials.database.clone(),
-            timeout: config.timing.database_timeout,
+        Self::with_object(config, env, env)
+    }
+
+    /// The same, where `object` leads to the Durable Object: see `object/calls.ts`.
+    pub(super) fn with_object(config: &Config, env: &Env, object: &JsValue) -> Self {
+        let timeout = config.timing.database_timeout;
+        let (database, object) = match config.database_url.clone() {
+            Some(url) => {
+                let token = config.credentials.database.clone();
+                (DatabaseTransport::Server(DatabaseServer { url, token, timeout }), None)
+            }
+            None => {
+                let object = Rc::new(Object::new(object.clone(), timeout));
+                (DatabaseTransport::Object(Rc::clone(&object)), Some(object))
+            }
         };
         Self {
             database: Hrana::new(database, EdgeClock),
+            object,
             mailer: ProviderMailer {
                 access: config.credentials.providers.clone(),
                 bindings: env.clone(),
@@ -97,6 +115,10 @@ impl World for EdgeWorld {
 
     fn gate(&self) -> &Self::Gate {
         &self.gate
+    }
+
+    fn database_object(&self) -> Option<&dyn DatabaseObject> {
+        self.object.as_deref().map(|object| object as _)
     }
 
     fn file_store(&self) -> Option<&impl FileStore> {

@@ -40,8 +40,14 @@ use crate::render::Sender;
 pub struct Config {
     /// Who the mails are from, and the environment that every mail is tagged with.
     pub sender: Sender,
-    /// Where the database is, as an `http(s)` address without a trailing slash.
-    pub database_url: String,
+    /// Where the database is, as an `http(s)` address without a trailing slash; `None` for the Durable Object `DATABASE`.
+    pub database_url: Option<String>,
+    /// `DATABASE_ALARM_MB`: the size of the Durable Object that raises an alarm.
+    pub database_alarm_mb: u64,
+    /// `AWAITED_BACKUP`: the backup that a move has yet to restore into this database. Until then the Worker does no other work.
+    pub awaited_backup: Option<String>,
+    /// The same setting where it begins with `none_`: the deployment has left mails behind, so no earlier backup is complete.
+    pub left_behind: Option<String>,
     /// Where recipients reach this Worker, without a trailing slash. It is set whenever a family that is sent has unsubscribe links.
     pub public_url: Option<String>,
     /// Which provider sends what.
@@ -118,6 +124,12 @@ const ENVIRONMENT_BYTES_MAX: usize = 64;
 const PUBLIC_URL_BYTES_MAX: usize = 512;
 /// The highest `PARKED_ALARM_AT`: `/health` counts no further.
 const PARKED_ALARM_AT_MAX: u64 = 1_000;
+/// The largest Durable Object.
+const OBJECT_MB_MAX: u64 = 10_000;
+/// The default of `DATABASE_ALARM_MB`. It also comes before the 5 GB of an account on the free plan.
+const DATABASE_ALARM_MB: u64 = 4_000;
+/// How `AWAITED_BACKUP` begins after `sealpost deploy --leave-mails`.
+const LEFT_BEHIND: &str = "none_";
 
 impl Config {
     /// Reads and checks everything.
@@ -133,9 +145,12 @@ impl Config {
                 "must be 1 to 64 letters, digits, - or _",
             ));
         }
-        let database_url = read::address(lookup, "DATABASE_URL")?;
+        let is_object = read::optional(lookup, "DATABASE_URL").is_none() && lookup.get("DATABASE").is_some();
+        let database_url = (!is_object)
+            .then(|| read::address(lookup, "DATABASE_URL"))
+            .transpose()?;
         let database = read::optional(lookup, "DATABASE_TOKEN");
-        if database.is_none() && !read::is_loopback(&database_url) {
+        if database.is_none() && database_url.as_deref().is_some_and(|url| !read::is_loopback(url)) {
             return Err(SettingError::Missing("DATABASE_TOKEN"));
         }
         let policy = Policy::built_in();
@@ -152,11 +167,15 @@ impl Config {
         let (providers, access) = providers::read(lookup, policy, &timing)?;
         let producers = TokenList::parse("PRODUCER_TOKENS", read::list(lookup, "PRODUCER_TOKENS"))?;
         let apps = apps::read(lookup, &producers, policy)?;
+        let backup = read::optional(lookup, "AWAITED_BACKUP");
         Ok(Self {
             forms: Forms::read(lookup, &sender)?,
             sender,
             public_url,
             database_url,
+            database_alarm_mb: read::number(lookup, "DATABASE_ALARM_MB", DATABASE_ALARM_MB, (1, OBJECT_MB_MAX))?,
+            awaited_backup: backup.clone().filter(|id| !id.starts_with(LEFT_BEHIND)),
+            left_behind: backup.filter(|id| id.starts_with(LEFT_BEHIND)),
             providers,
             provider_scope: read::optional(lookup, "PROVIDER_SCOPE").unwrap_or_else(|| "main".to_owned()),
             queue_name: read::required(lookup, "QUEUE_NAME")?,

@@ -62,6 +62,15 @@ fn table() -> BTreeMap<String, (String, String)> {
 }
 
 #[test]
+fn the_object_is_the_database_unless_an_address_is_set() {
+    let (object, no_url) = (("DATABASE", "a binding"), ("DATABASE_URL", ""));
+    let url = |changes: &[(&str, &str)]| read(changes).map(|config| config.database_url);
+    assert_eq!(url(&[object, no_url, ("DATABASE_TOKEN", "")]), Ok(None));
+    assert_eq!(url(&[object]), Ok(Some("https://db.example.com".to_owned())));
+    assert_eq!(url(&[no_url]), Err(SettingError::Missing("DATABASE_URL")));
+}
+
+#[test]
 fn the_documents_name_every_setting_and_no_other() {
     let described: BTreeSet<String> = table().into_keys().collect();
     assert_eq!(described, names_read());

@@ -69,6 +69,10 @@ fn deed(entry: &LogEntry) -> (String, Markup) {
         "parking_replayed" => ("Had unreadable input read again", input()),
         "parking_discarded" => ("Discarded unreadable input", input()),
         "missing_accepted" => ("Accepted that mails are missing", plain(&date(subject))),
+        "backed_up" if result == "closed" => ("Closed the database, to move it", plain("All data")),
+        "backed_up" => ("Began a backup", plain("All data")),
+        "restored" if result == "reopened" => ("Opened the database again", plain("All data")),
+        "restored" => ("Restored a backup", plain("All data")),
         other => return (phrase(other), plain(subject)),
     };
     (text.to_owned(), about)

@@ -239,7 +239,11 @@ fn other(code: &str) -> Markup {
             title,
             "Sealpost has set it aside. Look at it, and have it read again or discard it.",
         ),
-        _ if code.starts_with("database_") => (
+        "database_closed" => (
+            "The database is closed",
+            "It takes no mail during a move or a restore. Finish that with sealpost restore.",
+        ),
+        _ if alarm.is_none() && code.starts_with("database_") => (
             "The database fails",
             "What is recorded is safe. Check DATABASE_URL and DATABASE_TOKEN, and the database's own status and usage.",
         ),
@@ -280,6 +284,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::RowsMissing => ("Mails are missing from the database", "reconciliation"),
         Alarm::WebhookFails => ("The app does not accept events", "undelivered_events"),
         Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
+        Alarm::DatabaseLarge => ("The database is filling up", ""),
         Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),
     }
 }

@@ -133,6 +133,7 @@ pub(super) fn phrase(code: &str) -> String {
         "canceled_by_producer" => "Canceled by the app",
         "purged" => "Canceled by an operator, with other mails",
         "provider_window_closed" => "The provider's answer was lost",
+        "restored" => "The database was restored from a backup",
         "claims_exhausted" => "It crashed its Worker several times",
         "outbox_id_unclaimed" => "This version does not know its family",
         "verdict_not_sent" => "An operator found that it was not sent",

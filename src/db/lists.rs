@@ -3,8 +3,8 @@
 use libsql::Value;
 use serde::Serialize;
 
-/// Bytes of one list at most, unless a single item is longer. The server refuses values over 5 MB.
-const LIST_BYTES_MAX: usize = 2 * 1024 * 1024;
+/// Bytes of one list at most. A Durable Object refuses values over 2 MB, except `:long_text`, which it stores in parts.
+pub const LIST_BYTES_MAX: usize = 1_800_000;
 
 /// The longest text that travels inside a list, in bytes. There it is escaped once more, and may become twice as long.
 const LISTED_TEXT_BYTES_MAX: usize = 512 * 1024;

@@ -1,4 +1,4 @@
-//! The schema's history, and how a database is brought up to date. The Worker never migrates.
+//! The schema's history, and how a database is brought up to date. `deploy` migrates Turso, and the Worker its Durable Object.
 //!
 //! Each migration is one script that runs in one transaction together with the row that records it, so that a failure
 //! anywhere leaves nothing of it, and of two runners one waits for the other and then finds the row. The server's own
@@ -110,6 +110,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0013_refusals.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 14,
+        name: "0014_backups",
+        script: include_str!("../../migrations/0014_backups.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.
@@ -219,6 +225,12 @@ pub async fn migrate<T: Transport, C: Clock>(
         migrated.version = migration.version;
     }
     Ok(migrated)
+}
+
+/// The scripts that make the schema in a backup's file, each at the place of the version that it leads to.
+pub fn scripts(now: Millis) -> Vec<String> {
+    let of = |migration: &Migration| script(migration, &hex::encode(Sha256::digest(migration.script)), now);
+    Vec::from_iter([LEDGER.to_owned()].into_iter().chain(MIGRATIONS.iter().map(of)))
 }
 
 /// Only Turso's new engine has the function `turso_version`.

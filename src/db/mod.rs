@@ -6,9 +6,11 @@
 #[macro_use]
 mod query;
 
+pub use lists::LIST_BYTES_MAX;
 pub use query::statement_text;
 
 pub mod app_events;
+pub mod backup;
 pub mod consume;
 pub mod emails;
 pub mod extras;

@@ -9,7 +9,7 @@ macro_rules! query {
         const BYTES: [u8; $crate::db::query::expanded_length(FILE)] = $crate::db::query::expanded(FILE);
         const SQL: &str = $crate::db::query::as_text(&BYTES);
         $crate::ports::database::Statement {
-            sql: SQL,
+            sql: std::borrow::Cow::Borrowed(SQL),
             names: &[$(stringify!($name)),*],
             args: vec![$($crate::ports::database::Argument::to_value($value)),*],
             guard: None,
@@ -27,6 +27,7 @@ macro_rules! fragments {
 const FRAGMENTS: &[(&str, &str)] = fragments![
     "accounts",
     "app_event",
+    "bulk_by_domain",
     "call_off",
     "cancel",
     "counted_events",
@@ -38,6 +39,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "formerly_named",
     "found_mail",
     "high_rates",
+    "holds_data",
     "in_its_place",
     "is_beside_live_copy",
     "is_callers",

@@ -125,6 +125,14 @@ impl Results {
         Ok(self.rows(handle.position)?.affected)
     }
 
+    /// Takes its rows out, with the names of their columns.
+    pub(in crate::db) fn take(&mut self, handle: &Handle<()>) -> Result<Rows, DatabaseError> {
+        self.0
+            .get_mut(handle.position)
+            .map(core::mem::take)
+            .ok_or(DatabaseError::Shape)
+    }
+
     fn rows(&self, position: usize) -> Result<&Rows, DatabaseError> {
         self.0.get(position).ok_or(DatabaseError::Shape)
     }

@@ -46,11 +46,13 @@ pub enum Alarm {
     BouncesHigh,
     /// The same for complaints.
     ComplaintsHigh,
+    /// The Durable Object has grown to so many megabytes.
+    DatabaseLarge,
 }
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -65,6 +67,7 @@ impl Alarm {
         Self::WebhookFails,
         Self::BouncesHigh,
         Self::ComplaintsHigh,
+        Self::DatabaseLarge,
     ];
 
     /// The alarm of this name.
@@ -89,6 +92,7 @@ impl Alarm {
             Self::WebhookFails => "webhook_fails",
             Self::BouncesHigh => "bounces_high",
             Self::ComplaintsHigh => "complaints_high",
+            Self::DatabaseLarge => "database_large",
         }
     }
 
@@ -136,6 +140,9 @@ impl Alarm {
             }
             Self::ComplaintsHigh => {
                 "At least 0.06% of the recent mails were marked as spam, and Resend may stop an account at 0.08%. Run sealpost rates to see which family it is, and pause it if its mails are unwanted."
+            }
+            Self::DatabaseLarge => {
+                "The database has this many megabytes. A Durable Object takes no more mail at 10,000, and on the free plan sooner. Lower RETENTION_MS, or move to Turso."
             }
         }
     }

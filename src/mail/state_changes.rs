@@ -193,6 +193,12 @@ pub const ALL: &[StateChange] = &[
         ]),
     ),
     change(
+        "A backup is restored in which it was still to be sent",
+        OPEN_OR_DEAD,
+        Unknown,
+        Causes::Of(&[Cause::Restored]),
+    ),
+    change(
         "An operator purges what waits",
         &[Pending, Enqueued, Retry, DeadLetter],
         Canceled,

@@ -242,6 +242,10 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
             "Settle the account's bill at the provider, and then lift the pause.",
         ),
         "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
+        "restored" => (
+            "Sending is paused: the database was restored from a backup",
+            "It lacks what happened since: mails, cancellations and suppressions. Make up for those that you know of, and then lift the pause.",
+        ),
         reason if ends_by_itself(reason) => (
             "Sending is paused: the provider fails",
             "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",

@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use crate::config::Config;
+use crate::db::backup::CLOSED;
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::operate::inspect;
 use crate::db::operate::pauses::Pause;
@@ -69,7 +70,9 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
     if let Some(health) = &health {
         let too_old = health.schema_version.is_none_or(|version| version < SCHEMA_VERSION);
         let too_new = health.schema_serves_from.is_none_or(|oldest| oldest > SCHEMA_VERSION);
-        if too_old || too_new {
+        if health.schema_serves_from == Some(CLOSED) || config.awaited_backup.is_some() {
+            troubles.push(Trouble::DatabaseClosed);
+        } else if too_old || too_new {
             troubles.push(Trouble::SchemaMismatch);
         }
         let silence = config.timing.tick.saturating_mul(TICKS_MISSED_MAX);

@@ -114,7 +114,7 @@ fn file(row: &FileRow, view: Option<&MailView<'_>>) -> ShownFile {
     ShownFile {
         name: view.map(|view| view.hide(&row.name)).unwrap_or_default(),
         content_type: row.content_type.clone(),
-        bytes: row.bytes,
+        bytes: row.bytes(),
         inline: row.inline,
     }
 }

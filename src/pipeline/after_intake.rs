@@ -14,8 +14,24 @@ use crate::ports::{Broker, World};
 /// Publishes the mails, and meanwhile sends those that go at once.
 pub async fn publish_and_send<W: World>(world: &W, broker: &impl Broker, config: &Config, mails: &[Reservation]) {
     let publication = publish_new(world, broker, config, mails);
+    if world.database_object().is_some_and(|object| object.has_taken()) {
+        return publication.await;
+    }
     let (retried, ()) = join(send_at_once(world, config, mails), publication).await;
     publish_again(world, broker, &retried).await;
+}
+
+/// Runs in the database's object, for a mail that it was offered. If the mail was a duplicate, the claim finds no row.
+pub async fn send_offered<W: World>(world: &W, broker: &impl Broker, config: &Config, id: String, is_urgent: bool) {
+    let mail = Reservation {
+        id,
+        publish_count: 1,
+        claim_count: 0,
+        due_at: 0,
+        admitted: false,
+        haste: if is_urgent { Haste::Urgent } else { Haste::IfRoom },
+    };
+    publish_again(world, broker, &send_at_once(world, config, &[mail]).await).await;
 }
 
 /// Whether there are mails, and none has haste. Then the consumer of their messages starts the webhook.

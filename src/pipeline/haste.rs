@@ -6,10 +6,13 @@ use crate::config::Config;
 use crate::db::intake::record::NewIntent;
 use crate::db::publish::Haste;
 use crate::mail::time::Millis;
+use crate::ports::World;
 use crate::ports::subrequests::{CONSUMER, INTAKE, REQUEST};
 
 /// The largest mail that leaves at once, in bytes with its files (1 MiB). The work after an answer has little time.
 const BYTES_MAX: usize = 1024 * 1024;
+/// The largest mail that is offered to the database's object, in bytes with its files (128 KiB). All mails share its one thread.
+const OFFERED_BYTES_MAX: usize = 128 * 1024;
 /// The longest claim: the platform ends the invocation 30 s after its answer. No call begins that could end after the claim, and a
 /// mail whose slot is too late for that goes through the queue.
 pub(super) const CLAIM_TIME_MAX: Duration = Duration::from_secs(25);
@@ -32,5 +35,18 @@ pub(super) fn haste(intent: &NewIntent, mails: usize, config: &Config, now: Mill
         Haste::Urgent
     } else {
         Haste::IfRoom
+    }
+}
+
+/// Offers a request's only mail to the database's object, if it leaves at once. There its claim and its frozen request cost no
+/// round trip. The object cannot tell whether its file store is the Worker's, so it gets no mail with a file in there.
+pub(super) fn offer<W: World>(world: &W, intents: &[NewIntent], config: &Config, now: Millis) {
+    if let (Some(object), [intent]) = (world.database_object(), intents) {
+        let haste = haste(intent, 1, config, now);
+        let is_small =
+            intent.letter_bytes <= OFFERED_BYTES_MAX && intent.attachments.iter().all(|file| file.object.is_none());
+        if haste >= Haste::IfRoom && intent.publish_count == 1 && is_small {
+            object.offer(&intent.id, haste == Haste::Urgent);
+        }
     }
 }

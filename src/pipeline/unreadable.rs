@@ -25,9 +25,8 @@ const EVENT_ID_BYTES_MAX: usize = 256;
 const WRITTEN_BYTES_MAX: usize = 6;
 /// Bytes of an entry beside its body: hash, codes, names and punctuation, rounded up.
 const ENTRY_BYTES: usize = 512;
-/// Bytes of one statement's argument. The server takes no value over 5 MB, and would refuse a whole batch of the longest
-/// bodies for ever.
-const STATEMENT_BYTES_MAX: usize = 4 * 1024 * 1024;
+/// Bytes of one statement's argument. The database would refuse a whole batch of the longest bodies for ever.
+const STATEMENT_BYTES_MAX: usize = crate::db::LIST_BYTES_MAX;
 
 /// The messages of one batch of a queue, and what becomes of each. A message is retried unless something else is decided.
 pub(super) struct Batch<'a> {

@@ -1,5 +1,7 @@
 //! The database port: one transaction in one round trip.
 
+use std::borrow::Cow;
+
 use az::SaturatingAs;
 use libsql::Value;
 
@@ -9,8 +11,8 @@ use crate::mail::time::Millis;
 /// One SQL statement with its arguments.
 #[derive(Clone, Debug)]
 pub struct Statement {
-    /// The SQL. It is constant, so that a server may cache its plan.
-    pub sql: &'static str,
+    /// The SQL. It is constant, so that a server may cache its plan; only backups make theirs, from the names of tables.
+    pub sql: Cow<'static, str>,
     /// The names of the arguments (`:ids` is `ids`); none where they are positional (`?1`, `?2`, ...).
     pub names: &'static [&'static str],
     /// The arguments, in the order of their names.
@@ -224,11 +226,23 @@ pub trait Database {
     async fn run(&self, transaction: Transaction) -> Result<Vec<Rows>, DatabaseError>;
 }
 
+/// A database in a Durable Object, which runs this program beside its data.
+pub trait DatabaseObject {
+    /// Offers it a mail that the next transaction records. If it takes the mail, it runs the consumer for it right after the commit.
+    fn offer(&self, id: &str, is_urgent: bool);
+
+    /// Whether it has taken the mail that was offered.
+    fn has_taken(&self) -> bool;
+
+    /// Its size in bytes, as of its last answer.
+    fn bytes(&self) -> u64;
+}
+
 impl Statement {
     /// A statement with its positional arguments.
-    pub fn new(sql: &'static str, args: Vec<Value>) -> Self {
+    pub fn new(sql: impl Into<Cow<'static, str>>, args: Vec<Value>) -> Self {
         Self {
-            sql,
+            sql: sql.into(),
             names: &[],
             args,
             guard: None,
@@ -248,7 +262,7 @@ impl Statement {
     /// Such a statement is never sent.
     pub(crate) fn ends_a_transaction(&self) -> bool {
         const WORDS: [&str; 6] = ["begin", "commit", "end", "release", "rollback", "savepoint"];
-        let text = after_comments(self.sql);
+        let text = after_comments(&self.sql);
         let end = text
             .find(|character: char| !character.is_ascii_alphabetic())
             .unwrap_or(text.len());

@@ -303,6 +303,11 @@ pub trait World {
     /// The protection of forms.
     fn gate(&self) -> &Self::Gate;
 
+    /// What the database offers beside transactions, if it is a Durable Object.
+    fn database_object(&self) -> Option<&dyn database::DatabaseObject> {
+        None
+    }
+
     /// Where alarms are posted.
     fn alarm_sink(&self) -> &impl AlarmSink {
         &NoAlarmSink

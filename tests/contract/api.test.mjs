@@ -11,7 +11,7 @@ import { until } from '../e2e/harness.mjs';
 import { arrived, call, notices, record, recordUnwritable, refusal, renewal, settled, states } from './calls.mjs';
 import { paths, routeOf, routes } from './document.mjs';
 import { assertReleased, shape } from './released.mjs';
-import { drained, stack } from './stack.mjs';
+import { drained, isObject, stack } from './stack.mjs';
 import { signed } from './steps.mjs';
 
 const LATER = '2099-01-01T00:00:00Z';
@@ -31,6 +31,7 @@ const ELSEWHERE = {
   'settings.test.mjs': 'not_allowed door_closed receipt_door_closed receipt_secret_invalid setting_missing setting_invalid setting_out_of_bounds settings_contradict',
   'they need other settings: tests/paths/passed_on.rs': 'resend_rule_missing resend_key_missing resend_closed resend_would_send resend_pace_full resend_unreachable',
   'the app is down: tests/paths/resend_handlers.rs': 'event_not_forwarded',
+  'tests/object and tests/paths/backups.rs': 'no_letterbox backup_replaced database_in_use restore_incomplete',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
   'events are kept for an hour at least: tests/paths/feed.rs': 'cursor_expired',
   'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable already_sent_again',
@@ -252,6 +253,7 @@ describe('the HTTP surface', () => {
     const { key, data, businessAt: chargeAt } = renewal('surface', 100);
     const notice = { subscriptionId: key.subscriptionId, periodStart: 'p2', email: known.to, name: 'Ada', chargeAt, plan: data.plan, amount: data.amount, manageUrl: data.manageUrl };
     await done('POST /v1/flows/renewal-notices', { notices: [notice] }, 202);
+    if (isObject) return;
     const letter = randomUUID();
     await stack.sql('INSERT INTO letterbox (id, intent, created_at) VALUES (?, ?, ?)', [letter, JSON.stringify({ ...known, idempotencyKey: letter }), Date.now()]);
     await done('POST /v1/wake', { ids: [letter] });
@@ -460,6 +462,7 @@ describe('the HTTP surface', () => {
       }
       const said = answers.get(route.name);
       const success = Object.keys(route.described.responses).filter((status) => status < 400);
+      if (isObject && route.path === '/v1/wake') continue;
       // Rows are missing only where somebody removed them from the database.
       assert.ok(success.length === 0 || success.some((status) => status in said) || route.path.endsWith('/{day}/accept'), `${route.name} was not called with success`);
       const members = membersOf(route);
@@ -470,6 +473,6 @@ describe('the HTTP surface', () => {
         answers: Object.fromEntries(Object.entries(said).sort().map(([kind, { type, said }]) => [kind, { 'content-type': type, ...shape(...said) }])),
       };
     }
-    assertReleased('api', tree);
+    assertReleased('api', tree, isObject ? ['POST /v1/wake'] : []);
   });
 });

@@ -13,7 +13,7 @@ import { resultOf, stories } from '../client/stories.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { startRuntime } from '../e2e/runtime.mjs';
 import { failure, program } from './client/program.ts';
-import { stack } from './stack.mjs';
+import { isObject, stack } from './stack.mjs';
 
 /** The client's declarations at cb611be, b0b31cb and 1770e08. */
 const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
@@ -80,7 +80,8 @@ describe('the client package', () => {
     await compile([`import type { Client } from 'sealpost-client';\n${lines.join('\n')}`]);
   }
 
-  test('a program that uses every function runs, and the types of the answers have each member that came, and no other', async () => {
+  // The program writes into the letterbox.
+  if (!isObject) test('a program that uses every function runs, and the types of the answers have each member that came, and no other', async () => {
     const database = openDatabase({ url: stack.settings.databaseUrl, authToken: stack.secrets.databaseToken });
     const { answers, isMoving, refused } = await program(client, settings, (letters) => database.batch(letters, 'write'));
     database.close();
@@ -118,8 +119,11 @@ describe('the client package', () => {
     const [forecast, replay] = [await sealpost.forecast(backlog), await sealpost.replay(backlog)];
     assert.deepEqual([forecast.known.count, replay.intents.map((each) => [each.id, each.outcome])], [2, [[id, 'known'], [id, 'known'], [id, 'changed']]]);
     const letters = client.outboxStatements([withFile(pdf)]);
-    await stack.sql(letters[0].sql, letters[0].args);
-    assert.equal((await sealpost.wake(letters))[0].id, id);
+    if (isObject) await assert.rejects(sealpost.wake(letters), { code: 'no_letterbox' });
+    else {
+      await stack.sql(letters[0].sql, letters[0].args);
+      assert.equal((await sealpost.wake(letters))[0].id, id);
+    }
 
     const story = await sealpost.intent(id);
     assert.deepEqual([story.recipients, story.recipientsLeftOut], [4, 0]);

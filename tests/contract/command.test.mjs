@@ -10,7 +10,7 @@ import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { until } from '../e2e/harness.mjs';
 import { call, notices, record } from './calls.mjs';
 import { assertReleased } from './released.mjs';
-import { stack } from './stack.mjs';
+import { isObject, stack } from './stack.mjs';
 
 const environment = () => ({ SEALPOST_URL: stack.settings.workerUrl, SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken });
 const LATER = { notBefore: '2099-01-01T00:00:00Z' };
@@ -122,9 +122,12 @@ const STEPS = [
   ['audit --first newest --limit 5', 0, /pause_lifted/],
   ['replays', 0, /\w/],
   ['replay none', 3, /\(no_such_replay\)/],
-  ['migrate --url {database}', 0, /up to date/],
-  ['migrate status --url {database}', 0, /applied/],
-  ['migrate status --url "ws://{host}"', 0, /applied/],
+  // A Durable Object has no address, and migrates itself.
+  ...(isObject ? [] : [
+    ['migrate --url {database}', 0, /up to date/],
+    ['migrate status --url {database}', 0, /applied/],
+    ['migrate status --url "ws://{host}"', 0, /applied/],
+  ]),
   ['completions bash', 0, /lift-pause/],
   ['purge --scope everything', 2, /--scope/],
   ['nothing-of-ours', 2, /nothing-of-ours/],
@@ -147,8 +150,8 @@ describe('the command', () => {
     const verbs = [...out.matchAll(/^ {2}([a-z][\w-]*) {2}/gm)].map(([, verb]) => verb).filter((verb) => verb !== 'help');
     const all = await Promise.all(verbs.map(async (verb) => [verb, argumentsOf((await sealpost(`${verb} --help`, {})).out)]));
     assertReleased('command', Object.fromEntries(all));
-    // The stack runs the servers with this command; tests/package has a project's verbs.
-    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', ...STEPS.map(([words]) => words.split(' ')[0])]);
+    // The stack runs the servers with this command; tests/package has a project's verbs, and tests/object the backups.
+    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'backup', 'restore', ...(isObject ? ['migrate'] : []), ...STEPS.map(([words]) => words.split(' ')[0])]);
     assert.deepEqual(verbs.filter((verb) => !used.has(verb)), [], 'each verb is used here');
   });
 

@@ -6,7 +6,7 @@ import { after, before, beforeEach, describe, test } from 'node:test';
 import { createClient } from '@libsql/client';
 import { buildClient, clientModule } from '../../scripts/lib/client-build.mjs';
 import { assertReleased } from './released.mjs';
-import { stack } from './stack.mjs';
+import { isObject, stack } from './stack.mjs';
 import { app, ended, notice, operator, received, somebody, standing } from './steps.mjs';
 
 /** As docs/flows.md has it. */
@@ -29,7 +29,8 @@ const REFUSED = {
   'no content': [notice('a@example.org', { content: undefined }), 'content_required'],
 };
 
-describe('the letterbox', () => {
+// An app cannot write into a Durable Object: tests/object has the refusal.
+if (!isObject) describe('the letterbox', () => {
   let db;
   let outboxStatements;
   before(async () => {

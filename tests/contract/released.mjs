@@ -11,13 +11,15 @@ const RECORDS = process.env.SEALPOST_RECORD === '1';
 
 /**
  * Fails where `current` lacks or changes anything of the recorded surface `name`. A surface is a tree of objects whose
- * members have names that people know; leaves are compared as they are, and a list is a set.
+ * members have names that people know; leaves are compared as they are, and a list is a set. `leftOut` are members that
+ * this run cannot have.
  */
-export function assertReleased(name, current) {
+export function assertReleased(name, current, leftOut = []) {
   const path = join(FOLDER, `${name}.json`);
   const released = existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
   const now = JSON.parse(JSON.stringify(current));
-  assert.deepEqual(broken(released, now), [], `the released ${name} must go on working`);
+  const expected = Object.fromEntries(Object.entries(released).filter(([member]) => !leftOut.includes(member)));
+  assert.deepEqual(broken(expected, now), [], `the released ${name} must go on working`);
   if (RECORDS) writeFileSync(path, `${JSON.stringify(merged(released, now), null, 1)}\n`);
   else assert.ok(existsSync(path), `${path} is not there: record it with SEALPOST_RECORD=1`);
 }

@@ -14,7 +14,7 @@ import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { startRuntime } from '../e2e/runtime.mjs';
 import { assertReleased } from './released.mjs';
-import { stack } from './stack.mjs';
+import { isObject, stack } from './stack.mjs';
 import { app, ended, mailed, notice, operator, received, restart, signed, somebody, standing } from './steps.mjs';
 
 const base64 = (bytes) => randomBytes(bytes).toString('base64');
@@ -42,6 +42,7 @@ const TEXTS = {
   ENVIRONMENT: [['x'.repeat(64), 'a-B_1'], [undefined, 'a b', 'x'.repeat(65)]],
   DATABASE_URL: [[databaseUrl, `${databaseUrl}/`, databaseUrl.replace('http', 'libsql')], [undefined, NO_SCHEME, FTP, `${databaseUrl}/?a=b`]],
   DATABASE_TOKEN: [['a token', undefined, 'a token'], []],
+  AWAITED_BACKUP: [[undefined], []],
   PROVIDER: [[undefined, 'resend', 'resend, notice:resend'], ['cloudflare, notice', 'post', 'resend, nothing:resend']],
   EMAIL: [[undefined], []],
   EVENTS_QUEUE_NAME: [[undefined, 'events'], []],
@@ -106,6 +107,8 @@ const SHOWN = {
 
 /** Settings whose effect no test of this file shows, and why. */
 const NOT_SEEN = {
+  AWAITED_BACKUP: 'tests/object/backup.test.mjs',
+  DATABASE_ALARM_MB: 'tests/object/object.test.mjs',
   PROVIDER: 'cloudflare.test.mjs',
   EMAIL: 'cloudflare.test.mjs',
   EVENTS_QUEUE_NAME: 'cloudflare.test.mjs',
@@ -133,7 +136,8 @@ const SECRETS = stack.secrets;
 const bearer = (token) => ({ authorization: `Bearer ${token}` });
 const asOperator = { headers: bearer(SECRETS.operatorToken) };
 
-describe('settings', () => {
+// These tests give a Worker of their own the address of the database.
+if (!isObject) describe('settings', () => {
   /** A server that takes questions and never answers, for what waits; it keeps the tokens. */
   const tokens = [];
   const silent = createServer(({ headers }) => tokens.push(headers.authorization));
@@ -347,6 +351,8 @@ describe('settings of a running Worker', () => {
       ...{ PROVIDER_WINDOW_MS: 60_000, PROVIDER_WINDOW_MARGIN_MS: 60_000, PROVIDER_TIMEOUT_MS: 300 },
       ...{ RESEND_API_KEY: 're_sending_only', RESEND_READ_KEY: 're_reads', ALARM_URL: `http://127.0.0.1:${listener.address().port}/` },
     });
+    await stack.knock('send', [{ type: 'json', body: { something: 'to raise an alarm about' } }]);
+    await until(async () => (await stack.sql('SELECT 1 FROM parking WHERE closed_at IS NULL')).length > 0, { what: 'input is parked' });
     const people = [somebody('unknown'), somebody('unknown')];
     await stack.faults.provider(people.map((to) => ({ kind: 'accept_then_stall', match: { to } })));
     const ids = await record(stack, people.map((to) => notice(to)));
@@ -397,7 +403,7 @@ describe('settings of a running Worker', () => {
     await ended([id]);
   });
 
-  test('each setting has an effect here, or the reason why not', () => {
+  if (!isObject) test('each setting has an effect here, or the reason why not', () => {
     assert.deepEqual(Object.keys(DESCRIBED).filter((name) => !seen.has(name)), []);
   });
 });

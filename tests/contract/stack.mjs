@@ -5,8 +5,11 @@ import { startStack, until } from '../e2e/harness.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { buildUsual } from './builds.mjs';
 
+/** The stage `object` runs these tests a second time, on the Durable Object. */
+export const isObject = process.env.SEALPOST_TEST_DATABASE === 'object';
+
 /** The stack: the built Worker in workerd, the database and the provider model. See tests/e2e/harness.mjs. */
-export const stack = await startStack({ vars: STEADY, build: buildUsual() });
+export const stack = await startStack({ vars: STEADY, build: buildUsual(), isObject });
 
 /** Mails that were changed since a time, and are on their way into the queue, in it, or with the consumer. */
 const UNDER_WAY = `SELECT id, status, cause FROM outbox

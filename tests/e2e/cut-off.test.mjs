@@ -107,6 +107,16 @@ for (const [way, cut] of Object.entries(WAYS)) {
   }
 }
 
+test('a new instance repeats no warm-up', async () => {
+  const before = replacements();
+  await Object.values(WAYS)[0](EVENTS.fetch);
+  // The warm-up asks for the clock, and the answer to a request without settings does not.
+  const now = mock.method(Date, 'now');
+  await EVENTS.fetch({});
+  assert.deepEqual([replacements(), now.mock.callCount()], [before + 1, 0]);
+  now.mock.restore();
+});
+
 test('events that overlap keep their instance', async () => {
   const before = replacements();
   const started = [];

@@ -2,7 +2,7 @@
 // queue that refuses, other settings, and a consumer that takes no more batches. It stands beside the build's own modules; the Worker behind
 // it is the one that is deployed.
 import { onThisMachine } from './binding.mjs';
-import Worker from './index.js';
+import Worker, { SealpostDatabase as Database } from './index.js';
 
 const PATH = '/__test/';
 
@@ -26,6 +26,49 @@ class WorkerQueue {
   }
 }
 
+/** What Cloudflare documents for one value of a Durable Object, in bytes. The local runtime takes more. */
+const VALUE_BYTES_MAX = 2_000_000;
+
+function refuseLong(values) {
+  const isLong = (value) => (typeof value === 'string' && value.length > VALUE_BYTES_MAX / 3 ? new Blob([value]).size : value?.byteLength) > VALUE_BYTES_MAX;
+  if (values.some(isLong)) throw new Error('string or blob too big: SQLITE_TOOBIG');
+  return values;
+}
+
+/** The object, with that limit for what goes in and out. With `TEST_GATE`, its requests pass object-gate.mjs. */
+export class SealpostDatabase extends onThisMachine(Database) {
+  constructor(context, env) {
+    super(context, env);
+    const { sql } = context.storage;
+    const exec = sql.exec.bind(sql);
+    sql.exec = (text, ...values) => {
+      const cursor = exec(text, ...refuseLong(values));
+      const raw = cursor.raw.bind(cursor);
+      return Object.assign(cursor, { raw: () => ({ toArray: () => raw().toArray().map(refuseLong) }) });
+    };
+  }
+
+  async run(body, version, offer) {
+    const answer = await super.run(body, version, offer);
+    if (offer) console.log(JSON.stringify({ offered: offer.id, hasTaken: answer.hasTaken }));
+    return answer;
+  }
+
+  async transact(body, version) {
+    if (!this.env.TEST_GATE) return super.transact(body, version);
+    const response = await fetch(`${this.env.TEST_GATE}/v3/pipeline`, { method: 'POST', body: `{"version":${version},${body.slice(1)}` });
+    const text = await response.text();
+    const { isLost, isBehind, isCommitted } = JSON.parse(text);
+    if (isLost) throw new Error('Network connection lost.');
+    return isBehind ? undefined : [text, isCommitted];
+  }
+
+  async pastTheGate(body, version) {
+    const [text, isCommitted] = (await super.transact(body, version)) ?? ['{"isBehind":true}', false];
+    return `{"isCommitted":${isCommitted},${text.slice(1)}`;
+  }
+}
+
 export default class extends onThisMachine(Worker) {
   constructor(context, env) {
     super(context, { ...env, ...settings, ...(refusing && { OUTBOX_QUEUE: new WorkerQueue() }) });
@@ -45,6 +88,7 @@ export default class extends onThisMachine(Worker) {
     const { pathname } = new URL(request.url);
     if (!pathname.startsWith(PATH)) return super.fetch(request);
     const order = await request.json();
+    if (pathname === `${PATH}transact`) return new Response(await this.env.DATABASE.getByName('sealpost').pastTheGate(JSON.stringify(order), order.version));
     if (pathname === `${PATH}queue`) refusing = order.refuse;
     else if (pathname === `${PATH}settings`) settings = order;
     else if (pathname === `${PATH}stop`) consumer.stopped = true;

@@ -10,6 +10,7 @@ import { readSettings, workerVariables } from '../../npm/lib/settings.mjs';
 import { connectWebhook, fireSchedule, migrate, startDatabase, startProvider } from '../../npm/lib/stack.mjs';
 import { endpointsOf, webhookVariables } from '../../npm/lib/webhook.mjs';
 import { databaseControl, fromHrana, providerControl, request, toHrana } from './control.mjs';
+import { startGate } from './object-gate.mjs';
 import { freePort } from './ports.mjs';
 import { startRuntime } from './runtime.mjs';
 
@@ -49,7 +50,8 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, what = check.
  * variables; a value of undefined takes one away. `consumer` is laid over both queue consumers (`{ maxRetries: 2 }`).
  * `databaseUrl` is an empty database that runs already: it has no faults. `build` is the folder of another build.
  * With `files: false` the Worker has no R2 binding. `webhookUrl` is its `APP_WEBHOOK_URL`, signed with `secrets.appWebhookSecret`;
- * `services` are its service bindings, each a function from a request to a response.
+ * `services` are its service bindings, each a function from a request to a response. With `isObject` the database is the Durable
+ * Object, behind the same faults and counts unless `isGated` is false.
  */
 export async function startStack(options = {}) {
   const stack = new Stack(mkdtempSync(join(tmpdir(), 'sealpost-e2e-')));
@@ -75,23 +77,27 @@ class Stack {
   }
 
   /** Starts everything; `startStack` calls it. */
-  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services }) {
+  async open({ vars = {}, consumer = {}, databaseUrl, build = buildDir, files = true, webhookUrl, services, isObject = false, isGated = true }) {
     this.secrets = loadSecrets(this.home);
     const { home } = this;
-    if (!databaseUrl) this.parts.unshift(await startDatabase({ home }));
+    const local = readSettings({ SEALPOST_PORT: String(await freePort()) });
+    if (!databaseUrl) this.parts.unshift(await (isObject ? startGate(local.workerUrl) : startDatabase({ home })));
     databaseUrl ??= this.parts[0].url;
-    await migrate(databaseUrl);
+    if (!isObject) await migrate(databaseUrl);
     this.parts.unshift(await startProvider({ home, ratePerSecond: 0 }));
     const providerUrl = this.parts[0].url;
-    this.settings = { ...readSettings({ SEALPOST_PORT: String(await freePort()) }), databaseUrl, providerUrl, inboxUrl: `${providerUrl}/` };
+    this.settings = { ...local, databaseUrl, providerUrl, inboxUrl: `${providerUrl}/` };
     this.database = databaseControl(databaseUrl);
     this.provider = providerControl(providerUrl);
     /** The faults of both servers, as their `/_/faults` takes them. */
     this.faults = { database: this.database.faults, provider: this.provider.faults };
     const endpoints = endpointsOf({ vars: { APP_WEBHOOK_URL: webhookUrl }, services: Object.keys(services ?? {}).map((binding) => ({ binding })) });
     const webhook = endpoints.length > 0 && webhookVariables(endpoints, this.secrets.appWebhookSecret);
-    this.profile = { vars, consumer, build, files, webhook, services };
+    const object = isObject && { DATABASE_URL: undefined, TEST_GATE: isGated ? databaseUrl : undefined };
+    this.profile = { vars, consumer, build, files, webhook, services, object };
     await this.startWorker();
+    // The first request migrates the object.
+    if (isObject) await this.fetch('/health');
   }
 
   /**
@@ -108,7 +114,8 @@ class Stack {
       main: join(build, 'index.js'),
       front: join(import.meta.dirname, 'front.mjs'),
       port: this.settings.workerPort,
-      variables: { ...workerVariables(this.settings, this.secrets), ...this.profile.webhook, ...vars },
+      variables: { ...workerVariables(this.settings, this.secrets), ...this.profile.webhook, ...this.profile.object, ...vars },
+      hasObject: Boolean(this.profile.object),
       services: this.profile.services,
       consumer: { maxBatchTimeout: BATCH_TIMEOUT_S, ...this.profile.consumer },
       files,
@@ -210,6 +217,11 @@ class Stack {
   /** Everything the provider accepted so far. */
   async accepted() {
     return this.provider.accepted();
+  }
+
+  /** One of those mails with its HTML and text. */
+  async content({ id }) {
+    return (await request(`${this.settings.providerUrl}/emails/${id}`, { headers: { authorization: `Bearer ${this.secrets.providerKey}`, 'user-agent': 'test' } })).body;
   }
 
   /** Every request the provider saw so far. */

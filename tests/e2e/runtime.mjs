@@ -16,8 +16,9 @@ process.env.WRANGLER_LOG ??= 'error';
  * place there. `variables` are laid over those of the file, `consumer` over every queue consumer. Workers with the same
  * `home` find each other by their names. At `inspectorPort`, if there is one, V8's inspector can be reached. R2 objects stay
  * in `home`, and `bucket()` is the binding `FILES`; with `files: false` the Worker has no bucket. `services` are further service bindings.
+ * With `hasObject` it has the Durable Object `DATABASE`, whose data stays in `home`.
  */
-export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true }) {
+export async function startRuntime({ home, name, config, main, front, port, variables, consumer, services = {}, inspectorPort, files: hasFiles = true, hasObject }) {
   // The types of modules are given with each of them, below.
   const { modulesRules, queueConsumers, ...options } = readOptions(config, '').workerOptions;
   const folder = dirname(main);
@@ -45,6 +46,7 @@ export async function startRuntime({ home, name, config, main, front, port, vari
         {
           ...options,
           ...(!hasFiles && { r2Buckets: {} }),
+          ...(hasObject && { durableObjects: { DATABASE: { className: 'SealpostDatabase', useSQLite: true } } }),
           name,
           serviceBindings: { ...options.serviceBindings, ...services },
           modules,

@@ -167,7 +167,7 @@ proptest! {
     fn a_configured_address_leads_to_one_host(database in url(), provider in url()) {
         for (name, value) in [("DATABASE_URL", database), ("PROVIDER_URL", provider.clone()), ("PUBLIC_URL", provider)] {
             if let Ok(config) = read(&[(name, value)].into()) {
-                is_sound_url(&config.database_url)?;
+                is_sound_url(config.database_url.as_deref().unwrap_or_default())?;
                 is_sound_url(&config.credentials.providers["resend"].url)?;
                 is_sound_url(config.public_url.as_deref().unwrap_or_default())?;
             }
@@ -180,7 +180,7 @@ proptest! {
     ) {
         match read(&changes) {
             Ok(config) => {
-                is_sound_url(&config.database_url)?;
+                is_sound_url(config.database_url.as_deref().unwrap_or_default())?;
                 is_sound_url(&config.credentials.providers["resend"].url)?;
                 is_sound_url(config.public_url.as_deref().unwrap_or_default())?;
                 prop_assert!(config.timing.check().is_ok() && config.timing.rows_per_invocation() <= BATCH_MAX);

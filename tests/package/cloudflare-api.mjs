@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 
 const FREE_RETENTION_S = 86_400;
 const VERSION = '11111111-1111-1111-1111-111111111111';
+const ZONE = '2'.repeat(32);
 
 export const API_TOKEN = 'cloudflare-token';
 
@@ -16,11 +17,11 @@ class Refusal extends Error {
 }
 
 /**
- * Starts an account and returns it. Tests may change `isFree`, `hasR2`, `mayUseR2` (the token), `accounts` (their number), `subdomain` and
- * `failsUploads` at any time, and read `queues`, `buckets`, `workers`, `subscriptions` and `writes` (every request that was no GET).
+ * Starts an account and returns it. Tests may change `isFree`, `hasR2`, `mayUseR2` (the token), `accounts` (their number), `subdomain`, `zones`,
+ * `sendingDomains` and `failsUploads` at any time, and read `queues`, `buckets`, `workers`, `subscriptions` and `writes` (every request that was no GET).
  */
 export async function startAccount(given = {}) {
-  const account = { queues: {}, buckets: [], workers: {}, subscriptions: [], writes: [] };
+  const account = { queues: {}, buckets: [], workers: {}, subscriptions: [], writes: [], zones: [], sendingDomains: [] };
   Object.assign(account, { isFree: false, hasR2: true, mayUseR2: true, accounts: 1, subdomain: 'acme', failsUploads: false }, given);
   const server = createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(request.url, 'http://127.0.0.1');
@@ -69,6 +70,13 @@ async function answer(account, method, path, query, body) {
     case 'POST /event_subscriptions/subscriptions':
       account.subscriptions.push({ id: 'subscription', ...(await body.json()) });
       return account.subscriptions.at(-1);
+    case 'GET /zones':
+      return account.zones.filter((name) => name === query.get('name')).map((name) => ({ id: ZONE, name }));
+    case `GET /zones/${ZONE}/email/sending/subdomains`:
+      return account.sendingDomains.map((name) => ({ name, enabled: true }));
+    case `POST /zones/${ZONE}/email/sending/subdomains`:
+      account.sendingDomains.push((await body.json()).name);
+      return { name: account.sendingDomains.at(-1), enabled: true };
     case 'GET /workers/subdomain':
       if (!account.subdomain) throw new Refusal(404, 10007, 'This account has no workers.dev subdomain');
       return { subdomain: account.subdomain };
@@ -105,10 +113,15 @@ async function aboutWorker(account, method, { kind, name, rest }, body) {
   if (rest === '/subdomain' && method === 'POST') worker.isPublic = (await body.json()).enabled;
   if (rest === '/schedules' && method === 'PUT') worker.schedules = await body.json();
   const subdomain = { enabled: Boolean(worker.isPublic), previews_enabled: Boolean(worker.isPublic) };
-  if (kind === 'services') return { default_environment: { environment: 'production', script: { tag: 'tag', tags: [], last_deployed_from: 'wrangler' } } };
+  if (kind === 'services')
+    return {
+      default_environment: { environment: 'production', script: { tag: 'tag', tags: [], last_deployed_from: 'wrangler', migration_tag: worker.migrationTag } },
+    };
   if (kind === 'workers') return { name, subdomain: { ...subdomain, ...(account.subdomain && { url: `https://${name}.${account.subdomain}.workers.dev` }) } };
   const secrets = Object.keys(worker.secrets).map((secret) => ({ name: secret, type: 'secret_text' }));
-  return { '/secrets': secrets, '/subdomain': subdomain, '/deployments': { id: 'deployment', deployments: [] }, '/settings': { bindings: [] } }[rest] ?? {};
+  const bindings = worker.metadata.bindings.filter(({ type }) => ['plain_text', 'durable_object_namespace'].includes(type));
+  if (rest === '/settings' && account.hidesSettings) throw new Refusal(500, 10013, 'An unknown error has occurred');
+  return { '/secrets': secrets, '/subdomain': subdomain, '/deployments': { id: 'deployment', deployments: [] }, '/settings': { bindings } }[rest] ?? {};
 }
 
 /** Keeps the modules, their bindings and the secrets. */
@@ -122,6 +135,13 @@ async function upload(account, name, form) {
   const before = account.workers[name];
   const uploaded = Object.fromEntries(metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]));
   const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && before?.secrets), ...uploaded };
-  account.workers[name] = { ...before, metadata, modules: [...form].filter(([each]) => each !== 'metadata'), uploaded, secrets };
+  account.workers[name] = {
+    ...before,
+    metadata,
+    migrationTag: metadata.migrations?.new_tag ?? before?.migrationTag,
+    modules: [...form].filter(([each]) => each !== 'metadata'),
+    uploaded,
+    secrets,
+  };
   return { id: VERSION, etag: 'etag', deployment_id: VERSION.replaceAll('-', ''), startup_time_ms: 10, resources: { script: { etag: 'etag' } }, metadata: {} };
 }

@@ -30,7 +30,7 @@ suite('a deployment', { concurrency: 2 }, () => {
       const edge = await project.edge(worker);
       project.set({ DATABASE_URL: (await project.database()).url, PUBLIC_URL: edge.url, MAIL_FROM }, table);
       const said = await says(`DATABASE_TOKEN=database-token npx sealpost deploy ${name}`, 0, /^plan +free/m, /email sending enable acme\.example/, lack);
-      assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([10])]);
+      assert.deepEqual([new Set(retentions(account)), new Set(batchSizes(account))], [new Set([86_400]), new Set([5])]);
       assert.equal('RESEND_API_KEY' in account.workers[worker].secrets, false);
       assert.deepEqual([bucketOf(account.workers[worker]), readdirSync(project.home).filter((each) => each.startsWith('.wrangler-'))], [undefined, []]);
       account.subscriptions.length = 0;
@@ -65,14 +65,14 @@ suite('a deployment', { concurrency: 2 }, () => {
       assert.equal(checked.code, 0);
     }
     assert.equal(Object.keys(account.queues).length, 6);
-    assert.deepEqual(new Set(batchSizes(account)), new Set([10]), 'a later deployment still fits');
+    assert.deepEqual(new Set(batchSizes(account)), new Set([5]), 'a later deployment still fits');
   });
 
   test('names each mistake, and uploads nothing', async (context) => {
     const project = await newProject(context, { init: '' });
     const { account, says } = project;
     const refuses = (line, ...patterns) => says(line, 1, ...patterns);
-    await refuses('npx sealpost deploy', /DATABASE_URL: /, /PUBLIC_URL: /, /MAIL_FROM: /);
+    await refuses('npx sealpost deploy', /DATABASE_URL: .*init --database cloudflare/, /MAIL_FROM: /);
     await refuses('npx sealpost deploy stagign', /no environment "stagign".*production, staging/);
     await refuses('npx sealpost check', /npx sealpost deploy` first/);
 
@@ -100,6 +100,10 @@ suite('a deployment', { concurrency: 2 }, () => {
       project.set({ ...right, ...wrong });
       await refuses('CLOUDFLARE_API_TOKEN= npx sealpost deploy', pattern);
     }
+    project.set({ ...right, PUBLIC_URL: 'https://change-me.invalid' });
+    account.subdomain = undefined;
+    await refuses('npx sealpost deploy', /no workers\.dev subdomain yet.*Otherwise set PUBLIC_URL/);
+    account.subdomain = 'acme';
     project.set(right);
 
     await refuses('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);

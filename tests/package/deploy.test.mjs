@@ -39,14 +39,7 @@ test('a deployment through Resend on the paid plan, of the project that b0b31cb 
   await says('npx sealpost check production', 0, FOLLOWED, /to delivered@resend\.dev/);
 
   const asDeployed = account.workers.sealpost;
-  const hints = await says(
-    'npx sealpost deploy staging',
-    1,
-    /\[env\.staging\.vars\]/,
-    /turso db create sealpost-staging`/,
-    /https:\/\/sealpost-staging\.SUBDOMAIN/,
-    /deploy staging` again/,
-  );
+  const hints = await says('npx sealpost deploy staging', 1, /\[env\.staging\.vars\]/, /turso db create sealpost-staging`/, /deploy staging` again/);
   assert.doesNotMatch(hints, /db (create|show) sealpost[ `]|\/sealpost\./);
   project.set({ DATABASE_URL: `${database.url}/`, PUBLIC_URL: staging.url, MAIL_FROM }, STAGING);
   await says('npx sealpost deploy staging', 1, /DATABASE_URL is the database of production/);

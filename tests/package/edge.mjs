@@ -15,15 +15,20 @@ const TIMEOUT_MS = 60_000;
  * Gives the Worker `name` an address, which answers 404 until it is uploaded and always runs its newest upload. Requests to Resend go to
  * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`.
  */
-export async function startEdge({ account, name, home, resendUrl }) {
+export async function startEdge({ account, name, home, resendUrl, hosts }) {
   const edge = { toResend: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
   let running;
 
   async function outbound(request) {
-    const url = request.url.replace('https://api.resend.com', resendUrl);
+    const { host, origin } = new URL(request.url);
+    const isInZone = host.endsWith(`.${account.subdomain}.workers.dev`);
+    // Cloudflare's answer to a Worker that calls another of its zone without this flag.
+    if (isInZone && !account.workers[name].metadata.compatibility_flags?.includes('global_fetch_strictly_public'))
+      return new Response('error code: 1042', { status: 404 });
+    const url = request.url.replace(origin, (isInZone && hosts[host]) || (host === 'api.resend.com' && resendUrl) || origin);
     if (!url.startsWith('http://127.0.0.1:')) return new Response(null, { status: 502 });
     const body = Buffer.from(await request.arrayBuffer());
-    if (url !== request.url) edge.toResend.push(JSON.parse(body));
+    if (host === 'api.resend.com') edge.toResend.push(JSON.parse(body));
     const answer = await exchange(url, { method: request.method, headers: Object.fromEntries(request.headers), body, timeoutMs: TIMEOUT_MS });
     return new Response(answer.bytes, { status: answer.status });
   }
@@ -94,6 +99,7 @@ async function workerOptions(account, name, { metadata, modules, secrets }) {
     ),
     bindings: { ...byName('plain_text', ({ text }) => text), ...byName('json', ({ json }) => json), ...secrets },
     ratelimits: byName('ratelimit', ({ namespace_id, simple }) => ({ namespace_id, simple })),
+    durableObjects: byName('durable_object_namespace', ({ class_name: className }) => ({ className, useSQLite: true })),
     r2Buckets: byName('r2_bucket', ({ bucket_name }) => bucket_name),
     email: { send_email: bound('send_email').map((binding) => ({ name: binding.name })) },
     queueProducers: byName('queue', ({ queue_name }) => ({ queueName: queue_name })),

@@ -20,7 +20,9 @@ const UNSET = Object.fromEntries(
     .map((name) => [name, undefined]),
 );
 
-/** A new project. `init` is what follows that verb; without it, the project is a copy of the folder `released`. All ends with the test. */
+const HOSTS = join(import.meta.dirname, 'quick', 'hosts.cjs');
+
+/** A new project. `init` is what follows that verb, or false for an empty folder; without it, the project is a copy of the folder `released`. All ends with the test. */
 export async function newProject(context, { init, released = 'released', ...accountOptions }) {
   const home = mkdtempSync(join(folder, 'project-'));
   const ending = async (starting) => {
@@ -37,12 +39,16 @@ export async function newProject(context, { init, released = 'released', ...acco
     ending,
     /** With false, every call goes to the real wrangler. */
     isQuick: true,
+    /** For each host that a command may call, the address on this machine that answers in its place. */
+    hosts: {},
 
     /** Runs a line as a shell does; resolves with `{ code, said }`. `hear` gets what was said so far. */
     async sh(line, hear) {
+      const quick = project.isQuick ? quickWrangler(path) : {};
+      const hosts = { NODE_OPTIONS: `--require "${HOSTS}" ${quick.NODE_OPTIONS ?? ''}`, SEALPOST_TEST_HOSTS: JSON.stringify(project.hosts) };
       const child = spawn('sh', ['-c', `exec 2>&1; ${line}`], {
         cwd: home,
-        env: overlay({ ...UNSET, ...env, ...cloudflare, ...(project.isQuick && quickWrangler(path)) }),
+        env: overlay({ ...UNSET, ...env, ...cloudflare, ...quick, ...hosts }),
         stdio: ['ignore', 'pipe', 'inherit'],
       });
       let said = '';
@@ -76,7 +82,11 @@ export async function newProject(context, { init, released = 'released', ...acco
 
     kept: (name = 'deployed') => JSON.parse(readFileSync(join(home, '.sealpost', `${name}.json`), 'utf8')),
 
-    edge: (name, resendUrl) => ending(startEdge({ account, name, home, resendUrl })),
+    async edge(name, resendUrl) {
+      const edge = await ending(startEdge({ account, name, home, resendUrl, hosts: project.hosts }));
+      project.hosts[`${name}.${account.subdomain}.workers.dev`] = edge.url;
+      return edge;
+    },
 
     /** A real sqld; where none can be had, the development database, and a skipped test that says so. */
     async database() {
@@ -90,7 +100,7 @@ export async function newProject(context, { init, released = 'released', ...acco
     },
   };
   if (init === undefined) cpSync(join(import.meta.dirname, released), home, { recursive: true });
-  else await project.says(`npx sealpost init ${init}`, 0);
+  else if (init !== false) await project.says(`npx sealpost init ${init}`, 0);
   return project;
 }
 

@@ -15,6 +15,7 @@ mod admission;
 mod answers;
 mod apps;
 mod attachments;
+mod backups;
 mod batches;
 mod cancel;
 mod causes;

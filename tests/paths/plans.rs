@@ -493,7 +493,8 @@ async fn no_statement_walks_a_table_that_grows() {
     let seen: Vec<&str> = tour.seen.keys().map(|sql| sql.trim_end()).collect();
     let unseen = statements()
         .into_iter()
-        .filter(|(_, sql)| !seen.contains(&sql.trim_end()));
+        // A backup reads whole tables on purpose; tests/object/backup.test.mjs runs its statements.
+        .filter(|(name, sql)| !seen.contains(&sql.trim_end()) && !name.contains("/backup/"));
     assert_eq!(unseen.map(|(name, _)| name).collect::<Vec<_>>(), Vec::<String>::new());
     // The check itself sees a walk.
     for sql in [

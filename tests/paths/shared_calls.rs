@@ -231,3 +231,20 @@ async fn a_forgotten_mail_leaves_a_shared_call_as_soon_as_that_is_not_repeated_a
         ("", 3)
     );
 }
+
+#[tokio::test]
+async fn a_claim_whose_templates_render_to_many_megabytes_leaves_the_rest_to_the_next() {
+    let world = world().await;
+    let invitation = |number: usize| {
+        json!({
+            "family": "invitation", "key": { "invitationId": format!("long-{number}") }, "to": format!("{number}@example.org"),
+            "data": { "company": "A", "inviterName": "Ada", "programme": "P", "acceptUrl": "https://example.org/", "note": "&".repeat(30_000) },
+        })
+    };
+    world.record(&Vec::from_iter((0..40).map(invitation))).await;
+    world.deliver().await;
+    assert!((1..40).contains(&calls_and_mails(&world).1));
+    assert_eq!(world.count("processing").await, 0);
+    run_to_the_end(&world).await;
+    assert_eq!(calls_and_mails(&world), (40, 40));
+}

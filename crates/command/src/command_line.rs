@@ -7,8 +7,8 @@ use serde_json::{Map, Value};
 
 use super::exit::EXIT_CODES;
 use super::groups::grouped;
-use super::tools::{TOKEN, URL, tools};
-use super::values;
+use super::tools::tools;
+use super::{settings, values};
 use sealpost::mail::time::Millis;
 use sealpost::operate::catalogue::{Argument, ArgumentType, Effect, Need, OPERATIONS, Operation};
 
@@ -17,8 +17,6 @@ pub(super) const NAME: &str = "sealpost";
 pub(super) const JSON: &str = "json";
 pub(super) const DRY: &str = "dry-run";
 pub(super) const YES: &str = "yes";
-pub(super) const CONFIG: &str = "config";
-pub(super) const ENV: &str = "env";
 const WATCH: &str = "watch";
 /// The operation whose answers can be verified, and the arguments for that.
 const AUDIT: &str = "audit";
@@ -51,34 +49,7 @@ fn verb(operation: &'static Operation) -> Command {
     let mut command = Command::new(kebab_case(operation.name))
         .about(operation.about.trim_end_matches('.'))
         .after_help(EXIT_CODES)
-        .arg(
-            Arg::new(URL)
-                .long(URL)
-                .value_name("URL")
-                .env("SEALPOST_URL")
-                .help("Address of the Worker [default: http://127.0.0.1:8787]"),
-        )
-        .arg(
-            Arg::new(TOKEN)
-                .long(TOKEN)
-                .value_name("TOKEN")
-                .env("SEALPOST_OPERATOR_TOKEN")
-                .hide_env_values(true)
-                .help("Operator token; better in the environment or in the file than here"),
-        )
-        .arg(
-            Arg::new(CONFIG)
-                .long(CONFIG)
-                .env("SEALPOST_CONFIG")
-                .value_name("FILE")
-                .help("TOML file with url and token [default: ~/.config/sealpost/config.toml]"),
-        )
-        .arg(
-            Arg::new(ENV)
-                .long(ENV)
-                .value_name("ENVIRONMENT")
-                .help("Ask what `sealpost deploy` deployed from this folder, such as production or staging; outranks url and token"),
-        )
+        .args(settings::arguments())
         .arg(
             Arg::new(JSON)
                 .long(JSON)

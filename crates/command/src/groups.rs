@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use clap::Command;
 
 /// Each group's heading and verbs, in the order of the help.
-const GROUPS: [(&str, &str); 8] = [
+const GROUPS: [(&str, &str); 9] = [
     ("Set up and deploy", "init dev build deploy check migrate"),
     (
         "Find and read mails",
@@ -26,6 +26,7 @@ const GROUPS: [(&str, &str); 8] = [
         "Check the records",
         "audit reconciliation differences accept-missing replays replay",
     ),
+    ("Back up and move", "backup restore"),
     ("Tools", "database provider completions"),
 ];
 

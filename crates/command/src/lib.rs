@@ -61,9 +61,15 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
                 let value = given.get_raw(id.as_str())?.next()?.to_str()?;
                 Some((id.to_string(), value.into()))
             };
-            Ok(host
-                .run(verb, given.ids().filter_map(typed).collect::<Map<_, _>>())
-                .await)
+            let mut options: Map<_, _> = given.ids().filter_map(typed).collect();
+            if let tools::BACKUP | tools::RESTORE = verb {
+                let worker = settings::read(host, given)?;
+                options.extend([
+                    (tools::URL.to_owned(), worker.url.into()),
+                    (tools::TOKEN.to_owned(), worker.token.into()),
+                ]);
+            }
+            Ok(host.run(verb, options).await)
         }
     }
 }

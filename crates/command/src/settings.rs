@@ -2,12 +2,14 @@
 //! the local stack of the current folder.
 
 use anyhow::Context as _;
-use clap::ArgMatches;
+use clap::{Arg, ArgMatches};
 use serde::Deserialize;
 
-use super::command_line::{CONFIG, ENV};
 use super::host::Host;
 use super::tools::{TOKEN, URL};
+
+const CONFIG: &str = "config";
+const ENV: &str = "env";
 
 /// The Worker's address under `npm start`.
 const LOCAL: &str = "http://127.0.0.1:8787";
@@ -34,6 +36,32 @@ pub(super) struct Settings {
     pub(super) url: String,
     /// The operator's token.
     pub(super) token: String,
+}
+
+/// The arguments that name the Worker and the token.
+pub(super) fn arguments() -> [Arg; 4] {
+    [
+            Arg::new(URL)
+                .long(URL)
+                .value_name("URL")
+                .env("SEALPOST_URL")
+                .help("Address of the Worker [default: http://127.0.0.1:8787]"),
+            Arg::new(TOKEN)
+                .long(TOKEN)
+                .value_name("TOKEN")
+                .env("SEALPOST_OPERATOR_TOKEN")
+                .hide_env_values(true)
+                .help("Operator token; better in the environment or in the file than here"),
+            Arg::new(CONFIG)
+                .long(CONFIG)
+                .env("SEALPOST_CONFIG")
+                .value_name("FILE")
+                .help("TOML file with url and token [default: ~/.config/sealpost/config.toml]"),
+            Arg::new(ENV)
+                .long(ENV)
+                .value_name("ENVIRONMENT")
+                .help("Ask what `sealpost deploy` deployed from this folder, such as production or staging; outranks url and token"),
+]
 }
 
 /// Reads the settings; the command line outranks the environment, and both the file.

@@ -5,9 +5,14 @@ use std::net::SocketAddr;
 use clap::{Arg, ArgAction, Command, value_parser};
 use clap_complete::Shell;
 
+use super::settings;
+
 /// Options of `migrate` and of every operation.
 pub(super) const URL: &str = "url";
 pub(super) const TOKEN: &str = "token";
+/// The subcommands that the host runs against a Worker.
+pub(super) const BACKUP: &str = "backup";
+pub(super) const RESTORE: &str = "restore";
 pub(super) const MIGRATE: &str = "migrate";
 /// The argument of `migrate`, and its value that changes nothing.
 pub(super) const VERB: &str = "verb";
@@ -22,25 +27,31 @@ const PROVIDER_LATENCY_MS_MAX: u64 = 600_000;
 const WAIT_SECONDS_MAX: u64 = 3_600;
 
 /// The subcommands. The host runs all of them but `migrate` and `completions`.
-pub(super) fn tools() -> [Command; 9] {
+pub(super) fn tools() -> [Command; 11] {
     [
-        Command::new("init")
-            .about("Writes wrangler.toml, families.toml and templates/ into this folder")
-            .arg(
-                Arg::new("provider")
-                    .long("provider")
-                    .value_name("PROVIDER")
-                    .default_value("resend")
-                    .value_parser(["resend", "cloudflare"])
-                    .help("What the mails go out through; Cloudflare Email Service needs no other account"),
-            ),
+        init(),
         Command::new("dev").about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C"),
         Command::new("build").about("Checks families, templates and samples, and writes the Worker and their types"),
         Command::new("deploy")
             .about("Leads through a deployment to Cloudflare; run it again at any point")
             .arg(environment())
-            .arg(wait("30").help("How long the new Worker may take to answer at PUBLIC_URL")),
+            .arg(wait("30").help("How long the new Worker may take to answer at PUBLIC_URL"))
+            .arg(flag("leave-mails").help("Change the database although the mails of the present one stay behind")),
         check(),
+        Command::new(BACKUP)
+            .about("Writes the whole database and its files into a SQLite file, while mails flow")
+            .arg(file().required(true).help("The file to write; it holds personal data"))
+            .arg(flag("close").help("Close the database at the end, for a move or a restore: it then takes no mail"))
+            .args(settings::arguments()),
+        Command::new(RESTORE)
+            .about("Loads a backup into an empty or closed database")
+            .arg(file().required_unless_present("reopen").help("The backup"))
+            .arg(
+                flag("reopen")
+                    .conflicts_with("file")
+                    .help("Load nothing, and open a database that `backup --close` has closed"),
+            )
+            .args(settings::arguments()),
         migrate(),
         database(),
         provider(),
@@ -54,6 +65,40 @@ pub(super) fn tools() -> [Command; 9] {
                     .help("The shell"),
             ),
     ]
+}
+
+fn init() -> Command {
+    Command::new("init")
+        .about("Writes wrangler.toml, families.toml and templates/ into this folder")
+        .after_help("On a terminal it asks for what is not given.")
+        .arg(
+            Arg::new("database")
+                .long("database")
+                .value_name("DATABASE")
+                .value_parser(["cloudflare", "turso"])
+                .help("Where the mails are stored; cloudflare is a Durable Object and needs no other account [default: turso]"),
+        )
+        .arg(
+            Arg::new("provider")
+                .long("provider")
+                .value_name("PROVIDER")
+                .value_parser(["resend", "cloudflare"])
+                .help("What the mails go out through; Cloudflare Email Service needs no other account [default: resend]"),
+        )
+        .arg(
+            Arg::new("from")
+                .long("from")
+                .value_name("SENDER")
+                .help("Who the mails are from, such as 'Acme <mail@acme.example>'"),
+        )
+}
+
+fn flag(name: &'static str) -> Arg {
+    Arg::new(name).long(name).action(ArgAction::SetTrue)
+}
+
+fn file() -> Arg {
+    Arg::new("file").long("file").value_name("FILE")
 }
 
 fn environment() -> Arg {
@@ -138,12 +183,7 @@ fn latency(most: u64) -> Arg {
 fn database() -> Command {
     Command::new("database")
         .about("Runs the development database: Turso's protocol over HTTP in front of a file")
-        .arg(
-            Arg::new("file")
-                .long("file")
-                .value_name("FILE")
-                .help("The database file; it is made where it does not exist. Without it, a temporary one"),
-        )
+        .arg(file().help("The database file; it is made where it does not exist. Without it, a temporary one"))
         .arg(listen("127.0.0.1:8080"))
         .arg(latency(u64::MAX))
         .arg(
@@ -160,12 +200,7 @@ fn provider() -> Command {
     Command::new("provider")
         .about("Runs the provider model: answers like Resend and shows an inbox page")
         .arg(listen("127.0.0.1:8025"))
-        .arg(
-            Arg::new("file")
-                .long("file")
-                .value_name("FILE")
-                .help("Where the inbox keeps its mails; without it, they are gone when the server ends"),
-        )
+        .arg(file().help("Where the inbox keeps its mails; without it, they are gone when the server ends"))
         .arg(
             Arg::new("project")
                 .long("project")

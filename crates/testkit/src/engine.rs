@@ -20,6 +20,9 @@ const KEPT_STATEMENTS_MAX: usize = 500;
 /// The longest row or value that a real server takes.
 const ROW_BYTES_MAX: i32 = 5_000_000;
 
+/// The longest argument that a Durable Object takes, except `:long_text`.
+const ARGUMENT_BYTES_MAX: usize = 2_000_000;
+
 /// The texts and blobs that a real server gives in one answer.
 const ANSWER_BYTES_MAX: usize = 10_000_000;
 
@@ -163,6 +166,13 @@ fn run(connection: &Connection, step: &Value, cost: &mut Cost) -> rusqlite::Resu
     let names: Vec<&str> = given("named_args").iter().map(|one| text(&one["name"])).collect();
     let values = given("named_args").iter().map(|one| &one["value"]);
     let args: Vec<Sql> = given("args").iter().chain(values).map(argument).collect();
+    for (name, value) in names.iter().zip(&args).filter(|(name, _)| **name != "long_text") {
+        let bytes = borrowed(value).as_bytes().map_or(0, <[u8]>::len);
+        assert!(
+            bytes <= ARGUMENT_BYTES_MAX,
+            "a Durable Object refuses so long a :{name}: {sql}"
+        );
+    }
     let places = places(&statement, sql, &names, args.len());
     let rows = rows(&mut statement, &places, &args)?.into_iter();
     let rows = list(rows.map(|row| list(row.into_iter().map(|one| cell(one, cost)))));

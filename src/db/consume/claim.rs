@@ -9,7 +9,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
-use crate::mail::order::Gather;
+use crate::mail::order::{Gather, Order};
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::{Database, DatabaseError};
@@ -142,6 +142,11 @@ pub async fn claim<'a>(
         token = token,
         isolated_crashes_max = program.isolated_crashes_max
     ));
+    let files = transaction.fetch(query!(
+        "consume/attachments",
+        token = token,
+        isolated_crashes_max = program.isolated_crashes_max
+    ));
     let requests = transaction.fetch(query!(
         "consume/requests",
         token = token,
@@ -157,9 +162,31 @@ pub async fn claim<'a>(
     Ok(Claimed {
         mails,
         surroundings,
-        letters: results.all(&letters)?,
+        letters: with_attachments(results.all(&letters)?, results.all(&files)?),
         requests: results.all(&requests)?,
         free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).gather(),
         standings: results.all(&standings)?,
     })
+}
+
+#[derive_with(row)]
+struct StoredAttachment {
+    outbox_id: String,
+    position: i64,
+    body: String,
+}
+
+/// Attachments are stored as JSON, so joining them with commas makes a JSON list.
+fn with_attachments(mut letters: Vec<StoredLetter>, mut files: Vec<StoredAttachment>) -> Vec<StoredLetter> {
+    files.order_by_key(|file| file.position);
+    for letter in &mut letters {
+        let own = files.iter().filter(|file| file.outbox_id == letter.id);
+        let mut parts = Vec::from_iter(own.flat_map(|file| [",", file.body.as_str()]));
+        if let Some(first) = parts.first_mut() {
+            *first = "[";
+            parts.push("]");
+            letter.attachments = Some(parts.concat());
+        }
+    }
+    letters
 }

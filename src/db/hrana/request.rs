@@ -135,7 +135,7 @@ fn statement_to_wire(statement: &Statement) -> WireStatement<'_> {
         (Vec::new(), named.map(|(name, value)| Named { name, value }).collect())
     };
     WireStatement {
-        sql: statement.sql,
+        sql: &statement.sql,
         args,
         named_args,
         want_rows: true,

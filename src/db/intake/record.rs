@@ -173,7 +173,7 @@ pub(super) const EMAILS_KEY_TIME: Duration = Duration::from_secs(24 * 3_600);
 const OTHER_MEANING: Guard = Guard("other_meaning");
 
 /// Records the intents. The number of statements does not depend on the number of intents, except for one more for
-/// every two megabytes of letters or of attachments.
+/// about every two megabytes of letters or of attachments.
 ///
 /// Repeatable: the ids are chosen beforehand, mails and keys are inserted only if no key is known, and the answer is
 /// read back by key. A second run so finds the mails of the first under the same ids.

@@ -59,14 +59,24 @@ pub struct CopyRow {
     pub created_at: i64,
 }
 
-/// A file without its content. It has no `Debug`, because it is personal data.
+/// A file of a mail. It has no `Debug`, because it is personal data.
 #[allow(missing_docs, reason = "the fields are the columns of operate/files")]
 #[derive_with(row)]
 pub struct FileRow {
     pub name: String,
     pub content_type: Option<String>,
-    pub bytes: Option<i64>,
+    stored_bytes: Option<i64>,
+    content: Option<String>,
     pub inline: bool,
+}
+
+impl FileRow {
+    /// Its size, unless the provider fetches it. Four characters of base64 are three bytes.
+    pub fn bytes(&self) -> Option<i64> {
+        let base64 = self.content.as_deref().map(|json| json.trim_matches(['"', '=']));
+        let bytes = base64.map(|text| az::saturating_cast(text.len().saturating_mul(3) / 4));
+        self.stored_bytes.or(bytes)
+    }
 }
 
 /// An event for the app, and how far the webhook has come with it.

@@ -2,6 +2,7 @@
 
 use super::kept_back::{self, Sender};
 use super::prune;
+use crate::db::backup;
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
 use crate::db::receipts::{events, reconciliations};
@@ -46,6 +47,8 @@ pub struct TickSeen {
     pub over: Vec<Alarm>,
     /// Lines of the operators' log that are not linked yet.
     pub unlinked: Vec<Linked>,
+    /// A backup that was begun and is no longer read. Each write still pays for it.
+    pub abandoned_backup: Option<String>,
 }
 
 /// Overwrites the relay's health row. It also links waiting receipts, counts the rates, prunes old mails and idle buckets,
@@ -85,6 +88,7 @@ pub async fn record_tick(
     samples::take(&mut transaction, now);
     let alarms = AlarmCheck::add(&mut transaction, now, tick.watch);
     let unlinked = transaction.fetch(operator_log::unlinked());
+    let abandoned = transaction.fetch(backup::read::abandoned(now));
     let results = transaction.run(database).await?;
     let (alarms, over) = alarms.read(&results)?;
     Ok(TickSeen {
@@ -94,6 +98,7 @@ pub async fn record_tick(
         alarms,
         over,
         unlinked: results.all(&unlinked)?,
+        abandoned_backup: results.first(&abandoned)?,
     })
 }
 

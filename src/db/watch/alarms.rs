@@ -72,6 +72,8 @@ pub struct Watch {
     pub several_providers: bool,
     /// Messages that the queue holds, where the oldest of them is late; 0 otherwise.
     pub stuck: i64,
+    /// The size of the Durable Object in MB, once it has reached `DATABASE_ALARM_MB`; 0 otherwise.
+    pub large_mb: i64,
 }
 
 /// An alarm whose reason is gone.
@@ -105,6 +107,7 @@ impl AlarmCheck {
             failing_since = now.minus(FAILING_FOR),
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,
+            large_mb = watch.large_mb,
             rate_rules = json(&alarm_rules(now)),
             no_queue = BrokerError::NotConfigured.code(),
             passing = passing(),

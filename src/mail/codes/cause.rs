@@ -85,6 +85,8 @@ codes! {
             VerdictSent = "verdict_sent",
             VerdictNotSent = "verdict_not_sent",
             VerdictDisproved = "verdict_disproved";
+        /// It was still to be sent when a backup was taken, and that backup was [restored](backups.md#restore). It may have gone out in between.
+        CauseGroup::General => Restored = "restored";
         /// An operator had an unknown mail sent again. The recipient may get it twice.
         CauseGroup::General => SentAgain = "sent_again";
         /// The mail's stored content, files or request are missing or damaged. Restore them from a backup, or cancel the mail.

@@ -21,6 +21,8 @@ codes! {
         "alarm" => MessageIdConflict = "message_id_conflict", PayloadConflict = "payload_conflict";
         /// A bounce or complaint does not say which of several recipients it is about. Nobody was suppressed; look it up at the provider.
         "alarm" => ReceiptRecipientUnclear = "receipt_recipient_unclear";
+        /// The Worker could not bring its Durable Object's schema up to date. It tries again with each request; `error` says what failed.
+        "alarm" => MigrationFailed = "migration_failed";
         /// A message came from a queue that no setting names.
         "alarm" => QueueUnknown = "queue_unknown";
         /// Cloudflare refused to acknowledge or retry a queue message. The relay will queue the mail again if needed.

@@ -54,6 +54,10 @@ codes! {
         409 => FormKnownWithOtherWords = "form_known_with_other_words";
         /// The application has another `decision` already. To change it, pass the `mailId` of this error as `replaces`.
         409 => DecidedOtherwise = "decided_otherwise";
+        /// The [letterbox](flows.md#the-letterbox) needs Turso, because no app can write into a Durable Object. Send the intents to `/v1/intents`.
+        409 => NoLetterbox = "no_letterbox";
+        /// A step of a [backup or restore](backups.md) does not fit the state of the database. `detail` says what to do.
+        409 => BackupReplaced = "backup_replaced", DatabaseInUse = "database_in_use", RestoreIncomplete = "restore_incomplete";
         /// The mail is being sent at this moment. Ask again in a few minutes.
         409 => BeingSent = "being_sent";
         /// The mail's state no longer allows this. `intentStatus` and `cause` say where it stands.

@@ -29,6 +29,8 @@ codes! {
         ReceiptDoorClosed = "receipt_door_closed", ReceiptSecretInvalid = "receipt_secret_invalid";
         /// The database's schema does not fit this Worker. Run `sealpost migrate`, or deploy the newer Worker if the database is ahead.
         SchemaMismatch = "schema_mismatch";
+        /// The database is closed for a [move or a restore](backups.md), and takes no mail. Finish that with `sealpost restore`.
+        DatabaseClosed = "database_closed";
         /// The database is busy or did not answer, which usually passes. If it does not, check the database's status and latency, and `DATABASE_TIMEOUT_MS`.
         DatabaseBusy = "database_busy", DatabaseAmbiguous = "database_ambiguous";
         /// The database refuses requests. Check `DATABASE_URL`, `DATABASE_TOKEN` and the usage of your Turso plan.

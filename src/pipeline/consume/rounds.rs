@@ -6,7 +6,11 @@ use crate::mail::order::Order;
 use crate::mail::time::Millis;
 use crate::mail::time::window::Repetition;
 
-/// The rounds in their order, and the requests for which the invocation has no subrequests left.
+/// The most bytes of the requests of one claim, beyond the first. Templates can render far more than the claim has read, and a call
+/// to the Durable Object takes 32 MiB, in which a byte may be escaped twice.
+const BODIES_BYTES_MAX: usize = 6 * 1024 * 1024;
+
+/// The rounds in their order, and the requests for which the invocation has no subrequests or no room left.
 #[derive(Debug, Default)]
 pub(super) struct RoundPlan {
     pub(super) rounds: Vec<Vec<ProviderRequest>>,
@@ -19,6 +23,13 @@ pub(super) struct RoundPlan {
 pub(super) fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let (config, timing) = (run.config, &run.config.timing);
     let lease_end = now.plus(run.claim_time);
+    let mut bytes = 0usize;
+    let (ready, too_long): (Vec<_>, Vec<_>) = ready.into_iter().partition(|request| {
+        let together = bytes.saturating_add(request.body().len());
+        let fits = bytes == 0 || together <= BODIES_BYTES_MAX;
+        bytes = if fits { together } else { bytes };
+        fits
+    });
     let (mut repeatable, risky): (Vec<ProviderRequest>, Vec<ProviderRequest>) =
         ready.into_iter().partition(|request| {
             let key_first_seen_at = request.key_first_seen_at().unwrap_or(now);
@@ -49,7 +60,7 @@ pub(super) fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis
         requests_left = requests_left.saturating_sub(own_request.saturating_add(round.len()));
         plan.rounds.push(round);
     }
-    plan.left_over = risky.chain(too_many).collect();
+    plan.left_over = risky.chain(too_many).chain(too_long).collect();
     plan
 }
 

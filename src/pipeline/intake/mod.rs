@@ -35,7 +35,7 @@ use crate::mail::problem::{FieldError, Problem};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files;
-use crate::pipeline::haste::haste;
+use crate::pipeline::haste::{haste, offer};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
@@ -106,6 +106,7 @@ pub(crate) async fn record_parsed<W: World>(
     let first_of = first_positions(&new);
     let unique = distinct_intents(&new, &first_of);
     files::write(world, &unique).await?;
+    offer(world, &new, config, now);
     let recorded = match record(world.database(), &unique, revisions, now).await? {
         Recorded::Committed(recorded) => recorded,
 

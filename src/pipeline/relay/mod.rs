@@ -31,6 +31,7 @@ use serde_json::json;
 
 use crate::config::Config;
 use crate::config::timing::BATCH_MAX;
+use crate::db::backup;
 use crate::db::operate::operator_log::link_lines;
 use crate::db::publish::{PageRequest, reserve_page};
 use crate::db::receipts::reconciliations::reconcile;
@@ -227,6 +228,8 @@ async fn finish_tick<W: World>(
     };
     let now = world.clock().now();
     let stuck = backlog.filter(|backlog| backlog.oldest_at.is_some_and(|oldest| now.since(oldest) > LATE_MAX));
+    let megabytes = world.database_object().map(|object| object.bytes() / 1_000_000);
+    let large_mb = megabytes.filter(|size| *size >= config.database_alarm_mb);
     let record = TickRecord {
         published: tick.published,
         moved: tick.moved,
@@ -241,6 +244,7 @@ async fn finish_tick<W: World>(
             parked_alarm_at: config.parked_alarm_at,
             several_providers: config.providers.are_several(),
             stuck: stuck.map_or(0, |backlog| backlog.messages),
+            large_mb: large_mb.map_or(0, az::saturating_cast),
         },
         has_webhook: !config.app_endpoints.is_empty(),
     };
@@ -260,6 +264,12 @@ async fn finish_tick<W: World>(
         world.log().write(Level::Info, LogCode::AlarmOver, &fields);
     }
     alarms::post(world, config, subrequests, &seen.alarms).await;
+    if let Some(id) = &seen.abandoned_backup
+        && subrequests.try_take(REQUEST)
+        && let Err(error) = backup::read::end(world.database(), id).await
+    {
+        world.log().warn(LogCode::DatabaseFailed, error.code());
+    }
     // For the operator log, which is also linked if a reconciliation fails.
     subrequests.take(usize::from(seen.day_is_over || !seen.unlinked.is_empty()));
     if seen.day_is_over {

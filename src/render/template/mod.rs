@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 
 use crate::mail::message::locale;
-use crate::mail::order::Gather;
+use crate::mail::order::{Gather, Order};
 use crate::ports::intl::Intl;
 use crate::render::Context;
 use crate::render::blame::blame;
@@ -22,6 +22,9 @@ use crate::render::{marks, plain_text};
 
 /// The language of a family that names none.
 const DEFAULT_LOCALE: &str = "en";
+
+/// The most renderings of the warm-up. It is a count, because the clock stands still while a Worker starts.
+const WARM_UP_RENDERINGS_MAX: usize = 30;
 
 const PARTS: [Part; 3] = [Part::Subject, Part::Html, Part::Text];
 
@@ -210,18 +213,24 @@ impl Templates {
         (pages.get(&key), lang)
     }
 
-    /// Renders each template once. That parses its files and loads the platform's formats, which would otherwise cost the first
-    /// mail its time.
-    pub fn warm_up(&self) {
+    /// Renders templates, which parses their files and loads the platform's formats. That would otherwise cost a first mail its
+    /// time. Each template comes in one language before any comes in a second, and the `urgent` ones lead. Returns how many it rendered.
+    pub fn warm_up(&self, urgent: &[&str]) -> usize {
+        let mut wanted = Vec::new();
         for template in &self.compiled.templates {
-            for language in template.languages.keys() {
-                let context = Context {
-                    locale: Some(language.as_str()).filter(|language| !language.is_empty()),
-                    ..Context::of_family(None, "a")
-                };
-                core::hint::black_box(self.fill(&template.name, &template.placeholder, &context).is_ok());
-            }
+            let languages = template.languages.keys().enumerate();
+            wanted.extend(languages.map(|(place, language)| (place, template, language)));
         }
+        wanted.order_by_key(|(place, template, _)| (*place, !urgent.contains(&template.name.as_str())));
+        wanted.truncate(WARM_UP_RENDERINGS_MAX);
+        for (_, template, language) in &wanted {
+            let context = Context {
+                locale: Some(language.as_str()).filter(|language| !language.is_empty()),
+                ..Context::of_family(None, "a")
+            };
+            core::hint::black_box(self.fill(&template.name, &template.placeholder, &context).is_ok());
+        }
+        wanted.len()
     }
 }
 

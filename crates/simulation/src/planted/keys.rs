@@ -109,8 +109,8 @@ static WITHOUT_A_FILE: Planted = Planted {
     breaks: Invariant::I1,
     sql: &[
         (
-            "WHERE outbox_id = o.id ORDER BY position) a)",
-            "WHERE outbox_id = o.id AND position = 0) a)",
+            "CROSS JOIN attachments a ON a.outbox_id = o.id\nWHERE o.claim_token",
+            "CROSS JOIN attachments a ON a.outbox_id = o.id AND a.position = 0\nWHERE o.claim_token",
         ),
         (
             "iif(o.request_sha256 IS NULL, l.body, NULL) AS letter",

@@ -99,7 +99,7 @@ fn shape(transaction: &Transaction) -> String {
     let mut shapes: Vec<String> = transaction
         .statements
         .iter()
-        .map(|statement| words(statement.sql))
+        .map(|statement| words(&statement.sql))
         .filter(|words| words != "INSERT INTO guards")
         .collect();
     shapes.dedup();

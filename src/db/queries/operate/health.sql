@@ -1,6 +1,6 @@
 -- The pipeline's health, read from indexes and single rows only.
 WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM bulk_waiting)
-  UNION ALL SELECT (SELECT min(family) FROM bulk_waiting WHERE family > waiting.family) FROM waiting
+  UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family) FROM waiting
   WHERE waiting.family IS NOT NULL)
 SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,
   (SELECT max(serves_from) FROM schema_migrations) AS schema_serves_from,
@@ -13,7 +13,7 @@ SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,
   (SELECT owed_since FROM owed_mails WHERE owed_since <= :now ORDER BY owed_since LIMIT 1) AS oldest_due_at,
   (SELECT min((SELECT min(relay_at) FROM bulk_waiting WHERE family = waiting.family AND relay_at <= :now))
       FROM waiting) AS bulk_due_at,
-  (SELECT count(*) FROM (SELECT 1 FROM bulk_waiting WHERE family > '' LIMIT 1000)) AS bulk_waiting,
+  (SELECT count(*) FROM (SELECT 1 FROM {bulk_by_domain} WHERE family > '' LIMIT 1000)) AS bulk_waiting,
   (SELECT reason FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_reason,
   (SELECT until FROM pauses WHERE scope = '*' AND until > :now AND strikes > 0) AS pause_until,
   (SELECT count(*) FROM alarms WHERE unheard = 1) AS alarms_unheard,

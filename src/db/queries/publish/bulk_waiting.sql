@@ -2,7 +2,7 @@
 -- caller starts at another domain each time, so a busy domain cannot hide the others.
 WITH RECURSIVE families (family) AS (
   SELECT min(family) FROM bulk_waiting
-  UNION ALL SELECT (SELECT min(family) FROM bulk_waiting WHERE family > families.family) FROM families
+  UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > families.family) FROM families
     WHERE family IS NOT NULL),
 domains (family, domain) AS (
   SELECT family, :first_domain FROM families WHERE family IS NOT NULL
@@ -13,9 +13,9 @@ domains (family, domain) AS (
 next (seq) AS (
   SELECT one.value FROM families JOIN json_each((SELECT json_group_array(seq) FROM (SELECT seq FROM bulk_waiting
     WHERE family = families.family AND relay_at <= :now ORDER BY relay_at, seq LIMIT :rows_max))) one
-  UNION SELECT one.value FROM domains JOIN json_each((SELECT json_group_array(seq) FROM (SELECT seq FROM bulk_waiting
-    WHERE family = domains.family AND domain_hash = domains.domain AND relay_at <= :now
-    ORDER BY relay_at, seq LIMIT :rows_max / :domains_max))) one)
+  UNION SELECT one.value FROM domains JOIN json_each((SELECT json_group_array(seq)
+    FROM (SELECT seq FROM {bulk_by_domain} WHERE family = domains.family AND domain_hash = domains.domain
+      AND relay_at <= :now ORDER BY relay_at, seq LIMIT :rows_max / :domains_max))) one)
 SELECT o.id, o.seq, o.priority, o.family, o.domain_hash, o.goes_alone, o.publish_count, o.claim_count,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0)) AS due_at
 FROM next JOIN outbox o ON o.seq = next.seq

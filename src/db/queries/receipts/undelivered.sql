@@ -1,6 +1,6 @@
 -- Mails that were accepted before a time and are not known to have arrived, the oldest first.
 SELECT id, seq, family, settled_at, delivery, provider_message_id
-FROM outbox
+FROM outbox INDEXED BY outbox_undelivered
 WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
   AND settled_at <= :taken_until AND (settled_at, seq) > (:after_at, :after_seq)
 ORDER BY settled_at, seq

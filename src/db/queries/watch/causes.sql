@@ -1,6 +1,6 @@
 -- What keeps mails from going out, by cause. Each part reads at most :rows_max rows of one index. A mail that met an
 -- error of the provider counts under that error, whatever it waits for now; any other mail counts once it is late. A
--- pause without strikes was lifted, and is left out.
+-- pause without strikes was lifted, and is left out. A Durable Object takes five terms in one compound SELECT.
 WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) AS (
   SELECT iif(fails, 'failing', 'late'), iif(fails, last_error, cause), NULL, NULL, NULL, family, id,
     iif(fails, coalesce(window_anchor_at, owed_since), owed_since), iif(cause = last_error, updated_at, NULL)
@@ -17,11 +17,11 @@ WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) 
   WHERE cause = 'held'
   UNION ALL SELECT dead_class, cause, NULL, NULL, NULL, family, id, updated_at, NULL
   FROM (SELECT * FROM outbox WHERE status = 'dead_letter' AND seq > 0 ORDER BY seq LIMIT :rows_max)
-  UNION ALL SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
+  UNION ALL SELECT * FROM (SELECT 'unknown', cause, NULL, NULL, NULL, family, id, updated_at, NULL
   FROM (SELECT * FROM outbox WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 ORDER BY seq LIMIT :rows_max)
   UNION ALL SELECT 'webhook', 'webhook_fails', NULL, NULL, NULL, NULL, e.outbox_id, min(failing.since), NULL
   FROM ({failing_deliveries} LIMIT :rows_max) AS failing CROSS JOIN events e ON e.seq = failing.event_seq
-  GROUP BY e.outbox_id)
+  GROUP BY e.outbox_id))
 SELECT standing, cause, scope, reason, until, count(id) AS mails, min(since) AS since, min(id) AS example,
   iif(min(family) = max(family), min(family), NULL) AS family,
   max(failed_at) < (SELECT at FROM events INDEXED BY events_settled

@@ -1,6 +1,6 @@
 -- The figures for a monitoring system. Each reads at most :rows_max rows.
 WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM bulk_waiting)
-  UNION ALL SELECT (SELECT min(family) FROM bulk_waiting WHERE family > waiting.family) FROM waiting
+  UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family) FROM waiting
   WHERE waiting.family IS NOT NULL),
   page AS MATERIALIZED (SELECT s.at - (SELECT claimed.at FROM events claimed
       WHERE claimed.outbox_id = s.outbox_id AND claimed.seq < s.seq AND claimed.to_status = 'processing'

@@ -1,11 +1,12 @@
--- Raises and updates alarms. `AlarmCheck::add` in src/db/watch/alarms.rs explains the rules.
+-- Raises and updates alarms. `AlarmCheck::add` in src/db/watch/alarms.rs explains the rules. The terms are
+-- nested, because a Durable Object takes at most five in one compound SELECT.
 WITH found (code, figure) AS MATERIALIZED (
   SELECT 'rows_late', :now - (SELECT owed_since FROM owed_mails WHERE owed_since <= :late_since
     ORDER BY owed_since LIMIT 1)
-  UNION ALL SELECT 'letters_late',
-    (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0 ORDER BY seq LIMIT 1)
-  UNION ALL SELECT 'queue_stuck', :stuck UNION ALL {high_rates}
-  UNION ALL SELECT 'queue_refuses', (SELECT 1 FROM relay_health WHERE broker_error IS NOT NULL AND EXISTS (
+  UNION ALL SELECT 'letters_late', (SELECT :now - created_at FROM letterbox WHERE closed_at IS NULL AND seq > 0
+    ORDER BY seq LIMIT 1) UNION ALL SELECT 'queue_stuck', :stuck UNION ALL {high_rates}
+  UNION ALL SELECT * FROM (SELECT 'database_large', :large_mb UNION ALL SELECT 'queue_refuses',
+    (SELECT 1 FROM relay_health WHERE broker_error IS NOT NULL AND EXISTS (
     SELECT 1 FROM (SELECT status, cause, due_since FROM open_mails ORDER BY relay_at, seq LIMIT 1000) AS open
     WHERE status IN ('pending', 'retry') AND cause <> 'held' AND due_since <= :now))
   UNION ALL SELECT 'provider_fails', (SELECT count(*) FROM (SELECT 1 FROM outbox INDEXED BY outbox_failing
@@ -16,7 +17,7 @@ WITH found (code, figure) AS MATERIALIZED (
         ORDER BY seq DESC LIMIT 1), 0) < :now - 60000)
   UNION ALL SELECT 'sending_paused', (SELECT count(*) FROM pauses WHERE set_by = 'system' AND strikes > 0
     AND until > :late_since AND (created_at <= :late_since OR reason NOT IN (SELECT value FROM json_each(:passing))))
-  UNION ALL SELECT 'outcomes_unknown', (SELECT count(*) FROM (SELECT 1 FROM outbox
+  UNION ALL SELECT * FROM (SELECT 'outcomes_unknown', (SELECT count(*) FROM (SELECT 1 FROM outbox
     WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000))
   UNION ALL SELECT 'input_parked', (SELECT count(*) FROM (SELECT 1 FROM parking
     WHERE state = 'parked' AND source <> 'outbox' AND :parked_alarm_at > 0 LIMIT 1000))
@@ -24,9 +25,10 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '' LIMIT 1000))
   UNION ALL SELECT 'mails_dropped', (SELECT count(*) FROM (SELECT 1 FROM unreached_mails
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
-  UNION ALL SELECT 'webhook_fails', (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
+  UNION ALL SELECT * FROM (SELECT 'webhook_fails',
+    (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
   UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
-    WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1))
+    WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1)))))
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)
 SELECT code, figure, :now, :now, iif(waits, NULL, :now), figure, iif(waits, 0, 2)
 FROM (SELECT *, code = 'queue_refuses' AND (SELECT broker_error FROM relay_health) IS NOT :no_queue AS waits FROM found)

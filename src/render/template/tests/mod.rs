@@ -382,3 +382,13 @@ fn what_is_not_there_is_missing() {
         assert_eq!(render("invitation", &data).err(), Some(RenderError::DataIncomplete));
     }
 }
+
+#[test]
+fn the_warm_up_of_a_large_project_is_bounded() {
+    let mut compiled: Compiled = serde_json::from_str(BUILT_IN).unwrap();
+    for _ in 0..WARM_UP_RENDERINGS_MAX {
+        let more: Compiled = serde_json::from_str(BUILT_IN).unwrap();
+        compiled.templates.extend(more.templates);
+    }
+    assert_eq!(Templates::of(compiled, None).warm_up(&[]), WARM_UP_RENDERINGS_MAX);
+}

@@ -1,0 +1,142 @@
+// `sealpost backup`: copies every table, and then the rows that have changed meanwhile, until one answer has brought the last of them.
+import { randomBytes } from 'node:crypto';
+import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Failure, say, sayPart } from '../lib/say.mjs';
+import { BackupFile } from './file.ts';
+import { type Cell, counted, type Rows, type State, Worker } from './worker.ts';
+
+/** Time between two looks at a closed database whose last mails are still being sent. */
+const POLL_MS = 250;
+/** Reads in a row after which more changes are left than ever before, until the backup gives up. */
+const LOSING_READS_MAX = 200;
+
+const STAYS_CLOSED = 'The database is closed, and takes no mail. Run this command again, or `npx sealpost restore --reopen`.';
+
+interface Changes {
+  next: number;
+  remaining: number;
+  claimed: number;
+  isFinal: boolean;
+  sequences: string;
+  keys: Rows;
+  tables: Record<string, Rows>;
+}
+
+export async function backup({ file: path = '', close, url = '', token = '' }: Record<string, string>): Promise<void> {
+  if (existsSync(path)) throw new Failure(`${path} is there already, and a backup replaces no file. Choose another name, or remove it.`);
+  const worker = new Worker(url, token);
+  const state = await worker.step<State>('state');
+  worker.backup = `bkp_${randomBytes(12).toString('hex')}`;
+  const part = `${path}.${worker.backup}.part`;
+  try {
+    writeFileSync(part, '', { mode: 0o600 });
+  } catch (error) {
+    throw new Failure(`${path} cannot be written (${(error as { code?: string }).code}).`);
+  }
+  const discard = (): void => rmSync(part, { force: true });
+  const copy = new Copy(worker, state, new BackupFile(part));
+  const stop = (): never => {
+    if (copy.mayHaveClosed) say(`\n${STAYS_CLOSED}`);
+    process.exit(130);
+  };
+  process.once('exit', discard).once('SIGINT', stop).once('SIGTERM', stop);
+  try {
+    await copy.run(close === 'true');
+    renameSync(part, path);
+  } catch (error) {
+    if (!copy.mayHaveClosed) throw error;
+    throw new Failure(`${(error as Error).message}\n${STAYS_CLOSED}`);
+  } finally {
+    // If this fails, the relay ends the backup after an hour.
+    await worker.step('end').catch(() => {});
+  }
+  sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
+  if (copy.lackingFiles > 0) sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
+  if (close === 'true')
+    say(`\nThe database is closed: apps get 503 until this backup is restored. To move, name the other database in wrangler.toml and run \`npx sealpost deploy\`.
+To stay, run \`npx sealpost restore --reopen\`, with the same --env or --url as now.`);
+}
+
+class Copy {
+  mayHaveClosed = false;
+  summary = '';
+  lackingFiles = 0;
+  readonly #worker: Worker;
+  readonly #state: State;
+  readonly #file: BackupFile;
+  #lastChange = 0;
+
+  constructor(worker: Worker, state: State, file: BackupFile) {
+    this.#worker = worker;
+    this.#state = state;
+    this.#file = file;
+  }
+
+  async run(closes: boolean): Promise<void> {
+    const [worker, file, { migrations, keySecrets, recipientSecret }] = [this.#worker, this.#file, this.#state];
+    file.begin(migrations);
+    await worker.step('begin');
+    sayPart('backup', `reading ${worker.url}`);
+    await this.#tables();
+    // Most of the work is done while mails still flow.
+    await this.#files();
+    let last = await this.#changes(({ remaining }) => remaining === 0);
+    if (closes) {
+      this.mayHaveClosed = true;
+      await worker.step('close');
+      sayPart('database', 'is closed');
+      last = await this.#changes(({ isFinal }) => isFinal);
+    }
+    await this.#files();
+    file.finish({ id: worker.backup, takenAt: new Date().toISOString(), isFinal: last.isFinal, keySecrets, recipientSecret }, last.sequences);
+    this.summary = `${counted(file.count('outbox'), 'mail')} and ${counted(file.count('backup_files'), 'large file')}`;
+    this.lackingFiles = file.lackingFiles().length;
+    file.close();
+  }
+
+  async #tables(): Promise<void> {
+    const { tables } = this.#state;
+    for (const [place, [table, key]] of tables.entries()) {
+      for (let after: Cell[] = [], count = 0; ; ) {
+        const page: Rows = await this.#worker.step('page', () => ({ table, after }));
+        if (page.length === 1) break;
+        this.#file.write(table, page);
+        after = key.split(',').map((column) => page.at(-1)?.[page[0].indexOf(column)] ?? null);
+        count += page.length - 1;
+        this.#worker.progress('backup', `table ${place + 1} of ${tables.length}, ${table}: ${counted(count, 'row')}`);
+      }
+    }
+  }
+
+  /** Applies changes until an answer is the last. */
+  async #changes(isLast: (changes: Changes) => boolean): Promise<Changes> {
+    for (let fewest = Infinity, losing = 0; losing < LOSING_READS_MAX; ) {
+      const changes = await this.#worker.step<Changes>('changes', () => ({ after: this.#lastChange }));
+      for (const [table, key] of this.#state.tables) {
+        const keys = changes.keys.slice(1).flatMap(([name, values]) => (name === table ? [JSON.parse(String(values))] : []));
+        if (keys.length > 0) this.#file.delete(table, key, keys);
+        if (changes.tables[table]) this.#file.write(table, changes.tables[table]);
+      }
+      this.#lastChange = changes.next;
+      if (isLast(changes)) return changes;
+      const { remaining, claimed } = changes;
+      this.#worker.progress(
+        'backup',
+        remaining > 0 ? `${counted(remaining, 'change')} to catch up with` : `waiting for ${counted(claimed, 'mail')} being sent`,
+      );
+      if (remaining === 0) await sleep(POLL_MS);
+      else [fewest, losing] = remaining < fewest ? [remaining, 0] : [fewest, losing + 1];
+    }
+    throw new Failure('The database changes faster than the backup can read it. Try again at a quieter time, or pause sending meanwhile.');
+  }
+
+  async #files(): Promise<void> {
+    const keys = this.#state.hasFileStore ? this.#file.lackingFiles() : [];
+    for (const [place, key] of keys.entries()) {
+      const content = await this.#worker.file('GET', key);
+      if (content) this.#file.writeFile(key, content);
+      this.#worker.progress('backup', `file ${place + 1} of ${keys.length}`);
+    }
+  }
+}

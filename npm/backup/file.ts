@@ -1,0 +1,110 @@
+// A backup's file: a SQLite database with Sealpost's schema and rows, and two tables of its own.
+import Database from 'libsql';
+import type { Cell, Rows } from './worker.ts';
+
+/** What a backup says of itself, in its table `backup_info`. */
+export interface Info {
+  id: string;
+  takenAt: string;
+  /** Whether it closed its database, and has all that happened there. */
+  isFinal: boolean;
+  keySecrets: string[];
+  recipientSecret: string;
+}
+
+/** The `serves_from` of src/db/backup/mod.rs. A Worker that is given the file itself would send its waiting mails again. */
+const CLOSED = 1_000_000;
+
+export class BackupFile {
+  readonly #engine: Database.Database;
+  #triggers: string[] = [];
+
+  constructor(path: string) {
+    this.#engine = new Database(path);
+  }
+
+  all(sql: string, ...values: (Cell | Buffer)[]): Cell[][] {
+    return this.#engine.prepare(sql).raw().all(values) as Cell[][];
+  }
+
+  /** The first column of a query's rows. */
+  column(sql: string): Cell[] {
+    return this.all(sql).map(([value = null]) => value);
+  }
+
+  has(table: string): boolean {
+    return this.all("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?", table).length > 0;
+  }
+
+  count(table: string): number {
+    return Number(this.column(`SELECT count(*) FROM ${table}`)[0]);
+  }
+
+  run(script: string): void {
+    this.#engine.exec(script);
+  }
+
+  /** Makes the schema. Its triggers would take the copied rows for new ones, so they wait until `finish`. */
+  begin(migrations: string[]): void {
+    this.run('PRAGMA journal_mode = OFF; PRAGMA secure_delete = ON; PRAGMA foreign_keys = OFF');
+    for (const script of migrations) this.run(script);
+    const triggers = this.all("SELECT name, sql FROM sqlite_schema WHERE type = 'trigger' ORDER BY rowid");
+    this.#triggers = triggers.map(([, sql]) => String(sql));
+    this.run(`BEGIN; ${triggers.map(([name]) => `DROP TRIGGER ${name};`).join('')}
+      CREATE TABLE backup_info (info TEXT NOT NULL); CREATE TABLE backup_files (key TEXT NOT NULL PRIMARY KEY, content BLOB NOT NULL)`);
+  }
+
+  write(table: string, [columns, ...rows]: Rows): void {
+    const insert = this.#engine.prepare(`INSERT OR REPLACE INTO ${table} (${columns}) VALUES (${columns.map(() => '?')})`);
+    for (const row of rows) insert.run(row);
+  }
+
+  delete(table: string, key: string, keys: Cell[][]): void {
+    const remove = this.#engine.prepare(`DELETE FROM ${table} WHERE (${key}) = (${key.replace(/\w+/g, '?')})`);
+    for (const values of keys) remove.run(values);
+  }
+
+  /** The keys of the files in R2 that its mails name, and that it does not hold. */
+  lackingFiles(): string[] {
+    const held = this.has('backup_files') ? 'AND object NOT IN (SELECT key FROM backup_files)' : '';
+    return this.column(`SELECT DISTINCT object FROM attachments WHERE object IS NOT NULL ${held}`).map(String);
+  }
+
+  writeFile(key: string, content: Buffer): void {
+    this.#engine.prepare('INSERT INTO backup_files (key, content) VALUES (?, ?)').run([key, content]);
+  }
+
+  readFile(key: string): Buffer {
+    const [[content]] = this.all('SELECT content FROM backup_files WHERE key = ?', key) as unknown as [[ArrayBuffer]];
+    return Buffer.from(content);
+  }
+
+  /** `sequences` is a JSON object with the last number that each table has given out. */
+  finish(info: Info, sequences: string): void {
+    this.run(`DELETE FROM backup_files WHERE key NOT IN (SELECT object FROM attachments WHERE object IS NOT NULL);
+      DELETE FROM sqlite_sequence; UPDATE schema_migrations SET serves_from = ${CLOSED} WHERE version = 1`);
+    this.#engine.prepare('INSERT INTO sqlite_sequence SELECT key, value FROM json_each(?) WHERE key IN (SELECT name FROM sqlite_schema)').run([sequences]);
+    this.#engine.prepare('INSERT INTO backup_info (info) VALUES (?)').run([JSON.stringify(info)]);
+    this.run(`${this.#triggers.join(';')}; COMMIT`);
+  }
+
+  /** Nothing for a database that was copied in another way. */
+  info(): Info | undefined {
+    return this.has('backup_info') ? JSON.parse(String(this.column('SELECT info FROM backup_info')[0])) : undefined;
+  }
+
+  /** The names of a table's columns, and its rows one by one. */
+  read(table: string): [string[], Iterable<Cell[]>] {
+    const columns = this.column(`SELECT name FROM pragma_table_info('${table}')`).map(String);
+    // As JSON, because the library ends a text at a NUL.
+    const rows = this.#engine.prepare(`SELECT json_array(${columns}) FROM ${table}`).raw().iterate([]) as IterableIterator<[string]>;
+    function* parsed(): Generator<Cell[]> {
+      for (const [row] of rows) yield JSON.parse(row);
+    }
+    return [columns, parsed()];
+  }
+
+  close(): void {
+    this.#engine.close();
+  }
+}

@@ -1,0 +1,111 @@
+// The steps of src/api/backup/, asked over HTTP. Each may be repeated.
+import { setTimeout as sleep } from 'node:timers/promises';
+import { exchange } from '../lib/http.mjs';
+import { Failure, sayPart } from '../lib/say.mjs';
+
+/** How long one step may take. */
+const ANSWER_MS = 120_000;
+/** Tries of one step, and the pause before the second, which doubles. */
+const TRIES_MAX = 8;
+const PAUSE_MS = 250;
+/** Rows of one step. A failure halves them, because the free plan ends a request that takes too much CPU time. */
+const ROWS = { most: 1_000, least: 10 };
+/** How often a line tells how far the work has come. */
+const PROGRESS_MS = 2_000;
+
+/** What trying again does not change. */
+const LASTING: Record<string, string> = {
+  no_such_door: 'The Worker is of a release without backups. Run `npx sealpost deploy` first.',
+  schema_mismatch: 'The schema of the database does not fit the Worker. Run `npx sealpost deploy` first.',
+  token_required: 'The Worker refuses the operator token.',
+};
+
+export type Cell = string | number | null;
+
+/** The names of the columns, and then the rows. */
+export type Rows = [string[], ...Cell[][]];
+
+export interface State {
+  holdsData: boolean;
+  isClosed: boolean;
+  /** The backup that a move has yet to bring. */
+  awaits: string | null;
+  hasFileStore: boolean;
+  /** Hashes that are equal where the secrets are. */
+  keySecrets: string[];
+  recipientSecret: string;
+  /** Each name with the columns of its key, separated by commas. A table comes after those that it refers to. */
+  tables: [string, string][];
+  /** The script that leads to each version of the schema. */
+  migrations: string[];
+}
+
+interface Answer {
+  status: number;
+  bytes: Buffer;
+  text: string;
+}
+
+export class Worker {
+  /** The backup that the steps are about. */
+  backup = '';
+  rowsMax = ROWS.most;
+  readonly url: string;
+  readonly #token: string;
+  #toldAt = Date.now();
+
+  constructor(url: string, token: string) {
+    this.url = url;
+    this.#token = token;
+  }
+
+  /** `given` is asked anew for each try, so that it can follow `rowsMax`. */
+  async step<Result>(name: string, given: () => object = () => ({})): Promise<Result> {
+    const body = (): string => JSON.stringify({ backup: this.backup, limit: this.rowsMax, ...given() });
+    return JSON.parse((await this.#ask('POST', name, body, [200])).text);
+  }
+
+  /** Reads a file of the store, asks for it, or writes it. Nothing if it is not there. */
+  async file(method: 'GET' | 'HEAD' | 'PUT', key: string, bytes?: Buffer): Promise<Buffer | undefined> {
+    const answer = await this.#ask(method, `file?${new URLSearchParams({ backup: this.backup, key })}`, () => bytes, method === 'PUT' ? [200] : [200, 404]);
+    return answer.status === 200 ? answer.bytes : undefined;
+  }
+
+  /** Says how far the work has come, now and then. */
+  progress(part: string, text: string): void {
+    if (Date.now() - this.#toldAt < PROGRESS_MS) return;
+    this.#toldAt = Date.now();
+    sayPart(part, text);
+  }
+
+  async #ask(method: string, path: string, body: () => string | Buffer | undefined, wanted: number[]): Promise<Answer> {
+    for (let tries = 1; ; tries += 1) {
+      const request = { method, headers: { authorization: `Bearer ${this.#token}`, 'content-type': 'application/json' }, body: body(), timeoutMs: ANSWER_MS };
+      const answer = await (exchange(`${this.url}/v1/backup/${path}`, request) as Promise<Answer>).catch(({ code }) => ({
+        status: 0,
+        text: JSON.stringify({ code }),
+      }));
+      if (wanted.includes(answer.status)) return answer as Answer;
+      const { code = String(answer.status), detail = '' } = problemOf(answer.text);
+      const mayPass = answer.status === 0 || answer.status === 429 || answer.status >= 500;
+      // Before its first answer, the address is more likely wrong than the Worker busy.
+      if (code in LASTING || !mayPass || tries === TRIES_MAX || (answer.status === 0 && path === 'state'))
+        throw new Failure(LASTING[code] ?? `The Worker at ${this.url} ${mayPass ? 'fails' : 'refuses'} (${code}). ${detail}`.trimEnd());
+      this.rowsMax = Math.max(ROWS.least, Math.floor(this.rowsMax / 2));
+      this.progress('worker', `fails (${code}); trying again`);
+      await sleep(PAUSE_MS * 2 ** (tries - 1));
+    }
+  }
+}
+
+function problemOf(text: string): { code?: string; detail?: string } {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return {};
+  }
+}
+
+export function counted(count: number, thing: string): string {
+  return `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`;
+}

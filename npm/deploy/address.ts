@@ -1,0 +1,44 @@
+// The Worker's address, for a project whose PUBLIC_URL still has its placeholder.
+import { Failure, sayPart } from '../lib/say.mjs';
+import { PLACEHOLDER } from '../lib/settings.mjs';
+import type { Account } from './account.ts';
+import { Environment } from './environment.ts';
+import { replaceIn } from './toml.ts';
+
+export function lacksAddress(environment: Environment): boolean {
+  return environment.variable('PUBLIC_URL')?.includes(PLACEHOLDER) ?? false;
+}
+
+function domainOf({ config: { routes = [], route } }: Environment): string | undefined {
+  return [...routes, route].flatMap((each) => (typeof each === 'object' && each.custom_domain ? each.pattern : []))[0];
+}
+
+/** Writes the Worker's own domain, or else its address at workers.dev, into wrangler.toml. Returns the environment as it is then. */
+export async function withAddress(environment: Environment, account: Account): Promise<Environment> {
+  const { name, routes = [], route, workers_dev: isAtWorkersDev = routes.length === 0 && !route } = environment.config;
+  const domain = domainOf(environment);
+  if (domain && environment.name && environment.others().some((other) => domainOf(other) === domain))
+    throw new Failure(`${environment.title} would take the domain ${domain} from another environment: it inherits \`routes\`. Nothing was uploaded.
+Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, or set \`routes = []\`.`);
+  const subdomain = !domain && isAtWorkersDev && (await (await account.api()).subdomain());
+  const host = domain ?? (subdomain && `${name}.${subdomain}.workers.dev`);
+  if (host) replaceIn(environment.table('vars'), /^(\s*PUBLIC_URL\s*=\s*).*/, (_, before) => `${before}"https://${host}"`);
+  const changed = new Environment(environment.name);
+  if (lacksAddress(changed)) {
+    const register = 'If your Cloudflare account has no workers.dev subdomain yet, open Workers at dash.cloudflare.com to register one. Otherwise set';
+    throw new Failure(`The Worker's address was not found. ${isAtWorkersDev ? register : 'Set'} PUBLIC_URL under [${environment.table('vars')}] in wrangler.toml.
+Nothing was uploaded. Then run \`${environment.command('deploy')}\` again.`);
+  }
+  sayPart('address', `https://${host}; wrangler.toml now has it as PUBLIC_URL. Commit that change.`);
+  return changed;
+}
+
+/** The compatibility flags that an upload adds, where events or alarms could not reach a Worker of the same workers.dev subdomain. */
+export function addedFlags(environment: Environment): string[] | undefined {
+  const { compatibility_flags: flags = [] } = environment.config;
+  const zoneOf = (url = ''): string | undefined => /[^.]+\.workers\.dev$/.exec(URL.parse(url)?.hostname ?? '')?.[0];
+  const own = zoneOf(environment.variable('PUBLIC_URL'));
+  const zones = [environment.variable('ALARM_URL'), ...environment.endpoints.map(({ url }) => url)].map(zoneOf);
+  const isInZone = zones.some((zone) => zone && zone === (own ?? zone));
+  return isInZone && !flags.some((flag) => flag.startsWith('global_fetch_')) ? [...flags, 'global_fetch_strictly_public'] : undefined;
+}

@@ -1,0 +1,13 @@
+// Changes one line of wrangler.toml. wrangler's own editor would drop the file's comments.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { projectConfig } from '../lib/wrangler.mjs';
+
+/** Replaces what `pattern` finds in each line of the tables with this name. */
+export function replaceIn(table: string, pattern: RegExp, replacement: (found: string, ...groups: string[]) => string): void {
+  let current = '';
+  const text = readFileSync(projectConfig, 'utf8').replace(/[^\r\n]+/g, (line) => {
+    current = /^\s*\[+([^\]]+)\]/.exec(line)?.[1]?.replace(/[\s"']/g, '') ?? current;
+    return current === table ? line.replace(pattern, replacement) : line;
+  });
+  writeFileSync(projectConfig, text);
+}

@@ -1,0 +1,207 @@
+//! `/v1/backup/{step}`: the steps that `sealpost backup` and `sealpost restore` take (`npm/backup/`). They are no public API.
+
+mod restore;
+mod take;
+
+use serde::Deserialize;
+use serde_json::{Value as Json, json};
+
+use crate::config::Config;
+use crate::db::backup::{self, REPLACED, State, TABLES, Table, load};
+use crate::db::guard::SCHEMA_VERSION;
+use crate::db::migrations::scripts;
+use crate::db::operate::operator_log::Attribution;
+use crate::http::auth::{self, Operator};
+use crate::http::message::{Request, Response};
+use crate::mail::codes::RefusalCode;
+use crate::mail::id::is_outbox_id;
+use crate::mail::proof::keys::{Secret, emails_fingerprint};
+use crate::operate::handler::Failure;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, World};
+
+/// The longest request (10 MiB): a row of 5 MB, each of whose characters is escaped.
+pub(super) const BODY_BYTES_MAX: usize = 10 * 1024 * 1024;
+
+/// The path of the files in the store. Their bytes pass the core by.
+const FILE_PATH: &str = "/v1/backup/file";
+
+/// The arguments of all steps. Each reads those that it needs.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Arguments {
+    /// The backup's id.
+    backup: String,
+    table: String,
+    /// The key of the last row that was read, or the number of the last change.
+    after: Json,
+    limit: usize,
+    columns: Vec<String>,
+    rows: Vec<Vec<Json>>,
+    /// Whether the backup closed its database and was then read to its end.
+    is_final: bool,
+    /// The backup's number of rows in each table, and the last number that each has given out.
+    counts: Json,
+    sequences: Json,
+}
+
+/// What a step works with.
+struct Step<'a, W> {
+    world: &'a W,
+    config: &'a Config,
+    by: Attribution<'a>,
+    arguments: Arguments,
+}
+
+impl<W: World> Step<'_, W> {
+    fn table(&self) -> Result<&'static Table, Failure> {
+        Table::named(&self.arguments.table).ok_or_else(invalid)
+    }
+
+    /// Where the database stands. A newer schema could have tables and columns that this program would leave out.
+    async fn state(&self) -> Result<State, Failure> {
+        let state = backup::state(self.world.database()).await?;
+        if state.version == SCHEMA_VERSION {
+            Ok(state)
+        } else {
+            Err(DatabaseError::SchemaMismatch.into())
+        }
+    }
+
+    /// The backup that a move has yet to bring.
+    fn awaited(&self, state: &State) -> Option<&String> {
+        self.config
+            .awaited_backup
+            .as_ref()
+            .filter(|id| !state.restored.contains(id))
+    }
+
+    /// The only backup that can have all that has happened so far.
+    fn expected<'a>(&'a self, state: &'a State) -> Option<&'a String> {
+        let closed_by = state.closed_by.as_ref().filter(|_| self.left_behind(state).is_none());
+        self.awaited(state).or(closed_by)
+    }
+
+    /// The mark of a deployment that has left mails behind, unless the database has been open since. Whatever closed it before,
+    /// another database may have sent its mails meanwhile.
+    fn left_behind(&self, state: &State) -> Option<&String> {
+        let mark = self.config.left_behind.as_ref();
+        mark.filter(|mark| !state.restored.contains(mark))
+    }
+}
+
+fn invalid() -> Failure {
+    Failure::refused(RefusalCode::OrderInvalid, "Use sealpost backup or sealpost restore.")
+}
+
+/// Runs one step.
+pub(super) async fn answer<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    operator: &Operator,
+    name: &str,
+) -> Result<Response, Failure> {
+    let arguments: Arguments = serde_json::from_slice(request.body.unwrap_or_default()).map_err(|_| invalid())?;
+    if !is_outbox_id(&arguments.backup) && !matches!(name, "state" | "reopen") {
+        return Err(invalid());
+    }
+    let by = operator.attribution(None, world.clock().now());
+    let step = Step {
+        world,
+        config,
+        by,
+        arguments,
+    };
+    let answer = match name {
+        "state" => describe(&step).await,
+        "begin" => take::begin(&step).await,
+        "page" => take::page(&step).await,
+        "changes" => take::changes(&step).await,
+        "close" => take::close(&step).await,
+        "end" => take::end(&step).await,
+        "begin-restore" => restore::begin(&step).await,
+        "clear" => restore::clear(&step).await,
+        "insert" => restore::insert(step).await,
+        "finish" => restore::finish(&step).await,
+        "reopen" => restore::reopen(&step).await,
+        _ => Err(Response::no_such_endpoint().into()),
+    };
+    let mut response = Response::json(200, ()).with_header("cache-control", "no-store");
+    response.body = answer.map_err(explained)?;
+    // What has become due while the database was closed need not wait for a tick.
+    response.sweeps = response.body.get("isOpen") == Some(&Json::Bool(true));
+    Ok(response)
+}
+
+/// If the request is for a file of a backup: the file's key in the store, or the refusal. GET reads it; HEAD and PUT restore it.
+pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Option<Result<String, Response>> {
+    if request.path != FILE_PATH || !matches!(request.method, "GET" | "HEAD" | "PUT") {
+        return None;
+    }
+    let key = async {
+        auth::operator(&config.operators, request)?;
+        let [id, key] = ["backup", "key"].map(|name| request.parameter(name).unwrap_or_default());
+        if world.file_store().is_none() {
+            return Err(Failure::refused(
+                RefusalCode::FilesUnavailable,
+                "The Worker has no binding FILES.",
+            ));
+        }
+        match backup::has_file(
+            world.database(),
+            &id,
+            request.method != "GET",
+            &key,
+            world.clock().now(),
+        )
+        .await?
+        {
+            true => Ok(key),
+            false => Err(Failure::refused(RefusalCode::NoSuchEntry, "No mail has this file.")),
+        }
+    };
+    Some(key.await.map_err(|failure| explained(failure).answer(world)))
+}
+
+/// Where the database stands, and what a backup of it is made of.
+async fn describe<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let (state, config) = (step.state().await?, step.config);
+    // A restore compares these. With other secrets, no stored key and no suppression would be found.
+    let proof = |secret: &Secret| emails_fingerprint(secret, FILE_PATH);
+    let tables = TABLES.iter().map(|table| [table.name, table.key]);
+    Ok(json!({
+        "holdsData": state.holds_data,
+        "holdsFiles": state.holds_files,
+        "isClosed": state.is_closed || step.awaited(&state).is_some(),
+        "expects": step.expected(&state),
+        "awaits": step.awaited(&state),
+        "hasFileStore": step.world.file_store().is_some(),
+        "keySecrets": Vec::from_iter(config.keys.accepted().map(proof)),
+        "recipientSecret": proof(&config.recipient_secret),
+        "tables": Vec::from_iter(tables),
+        "migrations": scripts(step.by.now),
+    }))
+}
+
+/// Turns the refusal of a guard into its answer.
+fn explained(failure: Failure) -> Failure {
+    let Failure::Database(error) = &failure else {
+        return failure;
+    };
+    match error.refused_by() {
+        Some(REPLACED) => Failure::refused(
+            RefusalCode::BackupReplaced,
+            "Another backup or restore has begun, or this one was idle for an hour. Begin again.",
+        ),
+        Some(load::IN_USE) => Failure::refused(
+            RefusalCode::DatabaseInUse,
+            "The database holds mails, which a restore would delete. Save them first with sealpost backup --close.",
+        ),
+        Some(load::INCOMPLETE) => Failure::refused(
+            RefusalCode::RestoreIncomplete,
+            "The database has other rows than the backup, and stays closed. Run sealpost restore again.",
+        ),
+        _ => failure,
+    }
+}

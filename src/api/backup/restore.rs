@@ -1,0 +1,84 @@
+//! The steps of a restore.
+
+use serde_json::{Value as Json, json};
+
+use super::{Step, invalid};
+use crate::db::backup::{REPLACED, State, load};
+use crate::mail::codes::RefusalCode;
+use crate::operate::handler::Failure;
+use crate::ports::World;
+use crate::ports::database::DatabaseError;
+
+/// In the operator log: the backup may lack something, so sending is paused.
+const PAUSED: &str = "paused";
+
+pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    load::begin(step.world.database(), &step.state().await?, &step.arguments.backup).await?;
+    Ok(json!({}))
+}
+
+pub(super) async fn clear<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let deleted = load::clear(step.world.database(), &step.arguments.backup, step.table()?).await?;
+    Ok(json!({ "deleted": deleted }))
+}
+
+pub(super) async fn insert<W: World>(step: Step<'_, W>) -> Result<Json, Failure> {
+    let (table, given) = (step.table()?, step.arguments);
+    // The names go into a statement.
+    let is_plain = |name: &String| {
+        name.bytes()
+            .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'_'))
+    };
+    if !given.columns.iter().all(is_plain) {
+        return Err(invalid());
+    }
+    load::insert(step.world.database(), &given.backup, table, &given.columns, given.rows).await?;
+    Ok(json!({}))
+}
+
+/// Opens the database. Unless the backup has all that has happened, its waiting mails become unknown first, which may take
+/// several of these steps.
+pub(super) async fn finish<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let (state, given, database) = (step.state().await?, &step.arguments, step.world.database());
+    let id = &given.backup;
+    if state.loading.is_none() && !state.is_closed && state.restored.last() == Some(id) {
+        // The answer to the last step was lost.
+        return Ok(json!({ "isOpen": true, "isPaused": state.is_paused }));
+    }
+    if state.loading.as_ref() != Some(id) {
+        return Err(DatabaseError::Constraint { guard: Some(REPLACED) }.into());
+    }
+    load::complete(database, &state, id, &given.counts, &given.sequences).await?;
+    let is_complete = given.is_final && step.expected(&state) == Some(id) && !state.restored.contains(id);
+    if !is_complete {
+        let unknown = load::doubt(database, id, step.by.now, step.config.timing.skew).await?;
+        if unknown > 0 {
+            return Ok(json!({ "unknown": unknown }));
+        }
+    }
+    open(step, &state, id, if is_complete { "complete" } else { PAUSED }).await
+}
+
+/// Opens a database that a backup has closed, as it is.
+pub(super) async fn reopen<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let state = step.state().await?;
+    match step.expected(&state) {
+        None if !state.is_closed => Ok(json!({ "isOpen": true })),
+        Some(id) if state.loading.is_none() && state.closed_by.as_ref() == Some(id) => {
+            open(step, &state, id, "reopened").await
+        }
+        _ => Err(Failure::refused(
+            RefusalCode::RestoreIncomplete,
+            "The database lacks mails, or another may have sent them since it was closed. Run sealpost restore with the newest backup.",
+        )),
+    }
+}
+
+async fn open<W: World>(step: &Step<'_, W>, state: &State, id: &String, result: &str) -> Result<Json, Failure> {
+    let passed = [step.awaited(state), step.left_behind(state), state.closed_by.as_ref()];
+    let passed = passed.into_iter().flatten();
+    let earlier = state.restored.iter().chain(passed).filter(|other| *other != id);
+    let restored = Vec::from_iter(earlier.chain([id]).cloned());
+    load::open(step.world.database(), state, &restored, (id, result), &step.by).await?;
+    Ok(json!({ "isOpen": true, "isPaused": state.is_paused || result == PAUSED }))
+}

@@ -1,0 +1,101 @@
+//! The steps of a backup.
+
+use libsql::Value;
+use serde_json::{Map, Value as Json, json};
+
+use super::{Step, invalid};
+use crate::db::backup::TABLES;
+use crate::db::backup::read::{self, Reading};
+use crate::mail::codes::RefusalCode;
+use crate::operate::handler::Failure;
+use crate::ports::World;
+use crate::ports::database::Rows;
+
+/// The most rows of one answer.
+const ROWS_MAX: usize = 2_000;
+
+pub(super) async fn begin<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let state = step.state().await?;
+    if state.loading.is_some() || step.awaited(&state).is_some() {
+        let detail = "The database waits for a backup to be restored. Run sealpost restore first.";
+        return Err(Failure::refused(RefusalCode::RestoreIncomplete, detail));
+    }
+    let passed = step.left_behind(&state).filter(|_| !state.is_closed);
+    read::begin(step.world.database(), &state, &step.arguments.backup, passed, &step.by).await?;
+    Ok(json!({}))
+}
+
+pub(super) async fn page<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let table = step.table()?;
+    let value = |part: &Json| {
+        let text = part.as_str().map(|text| Value::Text(text.to_owned()));
+        text.or(part.as_i64().map(Value::Integer))
+    };
+    let after = Vec::from_iter(step.arguments.after.as_array().into_iter().flatten().filter_map(value));
+    if !after.is_empty() && after.len() != table.key.split(',').count() {
+        return Err(invalid());
+    }
+    Ok(shown(
+        read::page(step.world.database(), reading(step), table, after).await?,
+    ))
+}
+
+pub(super) async fn changes<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    let after = step.arguments.after.as_i64().unwrap_or_default();
+    let changes = read::changes(step.world.database(), reading(step), after, step.config.timing.skew).await?;
+    let progress = changes.progress;
+    let mut tables = Map::new();
+    for (table, rows) in TABLES
+        .iter()
+        .zip(changes.rows)
+        .filter(|(_, rows)| !rows.rows.is_empty())
+    {
+        tables.insert(table.name.to_owned(), shown(rows));
+    }
+    let mut answer = Map::new();
+    for (name, value) in [
+        ("next", progress.next.into()),
+        ("remaining", progress.remaining.into()),
+        ("claimed", progress.claimed.into()),
+        (
+            "isFinal",
+            (progress.has_closed && progress.remaining == 0 && progress.claimed == 0).into(),
+        ),
+        ("sequences", progress.sequences.into()),
+        ("keys", shown(changes.keys)),
+        ("tables", tables.into()),
+    ] {
+        answer.insert(name.to_owned(), value);
+    }
+    Ok(answer.into())
+}
+
+pub(super) async fn close<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    read::close(step.world.database(), &step.arguments.backup, &step.by).await?;
+    Ok(json!({}))
+}
+
+pub(super) async fn end<W: World>(step: &Step<'_, W>) -> Result<Json, Failure> {
+    read::end(step.world.database(), &step.arguments.backup).await?;
+    Ok(json!({}))
+}
+
+fn reading<'a, W>(step: &'a Step<'_, W>) -> Reading<'a> {
+    Reading {
+        backup: &step.arguments.backup,
+        rows_max: step.arguments.limit.clamp(1, ROWS_MAX),
+        now: step.by.now,
+    }
+}
+
+/// The names of the columns, and then the rows. The schema has only texts and integers; a text that may be no UTF-8 is read as bytes.
+fn shown(Rows { columns, rows, .. }: Rows) -> Json {
+    let cell = |value| match value {
+        Value::Integer(number) => number.into(),
+        Value::Text(text) => text.into(),
+        Value::Blob(bytes) => String::from_utf8_lossy(&bytes).into(),
+        Value::Null | Value::Real(_) => Json::Null,
+    };
+    let rows = rows.into_iter().map(|row| Json::from_iter(row.into_iter().map(cell)));
+    Json::from_iter([Json::from(columns)].into_iter().chain(rows))
+}

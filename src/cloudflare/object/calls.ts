@@ -1,0 +1,63 @@
+// How the Worker calls the object. A new Worker can meet the object of the version before, so what is sent here may only grow.
+
+/** A mail that the transaction records, and that leaves at once. */
+export interface Offer {
+  id: string;
+  isUrgent: boolean;
+  /** The caller's `stampOf`. */
+  stamp: string;
+}
+
+export interface Answer {
+  /** Nothing if the schema is older than the caller needs; the request has not run then. */
+  body: Uint8Array | undefined;
+  /** The size of the database. */
+  bytes: number;
+  hasTaken: boolean;
+}
+
+export interface Database {
+  /** Runs a request of Turso's protocol, if the schema has at least this version. RPC would count a string's characters twice. */
+  run(body: string | Uint8Array, version: number, offer?: Offer): Promise<Answer>;
+}
+
+interface Env {
+  DATABASE: { idFromName(name: string): unknown; get(id: unknown): Database };
+}
+
+/** The name of the one object. Another name would be another, empty database. */
+const NAME = 'sealpost';
+
+const stamps = new WeakMap<object, string>();
+
+/** A hash of the program, the project and the settings. For some minutes after a deployment, the object can have the earlier ones. */
+export async function stampOf(env: object): Promise<string> {
+  const known = stamps.get(env);
+  if (known) return known;
+  const settings = Object.entries(env).filter(([, value]) => Array.isArray(value) || ['string', 'number', 'boolean'].includes(typeof value));
+  const text = JSON.stringify([sealpost.stamp, settings.sort(([one], [other]) => (one < other ? -1 : 1))]);
+  const stamp = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text))).toBase64();
+  stamps.set(env, stamp);
+  return stamp;
+}
+
+/** For src/cloudflare/database.rs. `target` is the Worker's bindings, or within the object the object itself. */
+export async function callObject(
+  target: Env | Database,
+  body: string,
+  version: number,
+  timeoutMs: number,
+  id: string | undefined,
+  isUrgent: boolean,
+): Promise<Answer> {
+  if (!('DATABASE' in target)) return target.run(body, version);
+  const offer = id ? { id, isUrgent, stamp: await stampOf(target) } : undefined;
+  const { promise: late, reject } = Promise.withResolvers<never>();
+  const timer = setTimeout(reject, timeoutMs);
+  try {
+    // A stub that has failed stays broken, so each call takes a new one.
+    return await Promise.race([target.DATABASE.get(target.DATABASE.idFromName(NAME)).run(new TextEncoder().encode(body), version, offer), late]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

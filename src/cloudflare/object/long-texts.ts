@@ -1,0 +1,109 @@
+// A Durable Object allows 2 MB for a value or a row, and a letter, an attachment or a frozen request may have 5. Such a body is JSON.
+// Its long parts go into a table of their own, and a small JSON object takes the place of each. Statements can thus read and change
+// the body as on Turso, and every text that they return gets its parts back. Triggers count how many rows name each part.
+import type { SqlStorage } from 'cloudflare:workers';
+
+/** What Cloudflare documents for one value, in bytes. */
+const VALUE_BYTES_MAX = 2_000_000;
+/** The longest body that stays whole, in bytes. The rest is room for the other columns of its row. */
+const BODY_BYTES_MAX = 1_800_000;
+/** A shorter string stays in its body, in UTF-16 units: statements read names, addresses and secrets. */
+const STRING_UNITS_MIN = 16_384;
+/** UTF-16 units in one row; each has up to three bytes. */
+const PIECE_UNITS_MAX = 500_000;
+
+const TABLES = ['letters', 'attachments', 'provider_requests'];
+
+export function isTooLong(text: string, bytesMax = VALUE_BYTES_MAX): boolean {
+  return text.length * 3 > bytesMax && (text.length > bytesMax || new TextEncoder().encode(text).length > bytesMax);
+}
+
+export class LongTexts {
+  readonly #sql: SqlStorage;
+  /** The one member of an object that stands for a part. It is random and never leaves the database, so no mail can contain it. */
+  readonly #mark: string;
+  readonly #references: RegExp;
+
+  constructor(sql: SqlStorage) {
+    this.#sql = sql;
+    sql.exec(`CREATE TABLE IF NOT EXISTS object_mark (mark TEXT NOT NULL);
+      INSERT INTO object_mark SELECT lower(hex(randomblob(16))) WHERE NOT EXISTS (SELECT 1 FROM object_mark);
+      CREATE TABLE IF NOT EXISTS object_parts (id TEXT NOT NULL PRIMARY KEY, uses INTEGER NOT NULL) WITHOUT ROWID;
+      CREATE INDEX IF NOT EXISTS object_parts_unused ON object_parts (id) WHERE uses = 0;
+      CREATE TABLE IF NOT EXISTS object_pieces (id TEXT NOT NULL REFERENCES object_parts (id) ON DELETE CASCADE,
+        start INTEGER NOT NULL, text TEXT NOT NULL, PRIMARY KEY (id, start))`);
+    this.#mark = String(sql.exec('SELECT mark FROM object_mark').one().mark);
+    this.#references = new RegExp(`\\{"${this.#mark}":"([\\w-]+)"\\}`, 'g');
+  }
+
+  /** Makes the triggers, once the migrations have made the tables. */
+  watchTables(): void {
+    const has = (row: string): string => `instr(${row}.body, '${this.#mark}')`;
+    const named = (row: string): string => `id IN (SELECT atom FROM json_tree(${row}.body) WHERE key = '${this.#mark}')`;
+    const use = `UPDATE object_parts SET uses = uses + 1 WHERE ${named('NEW')};`;
+    const release = `UPDATE object_parts SET uses = uses - 1 WHERE ${named('OLD')}; DELETE FROM object_parts WHERE uses = 0 AND ${named('OLD')};`;
+    for (const table of TABLES) {
+      this.#sql.exec(`CREATE TRIGGER IF NOT EXISTS object_${table}_inserted AFTER INSERT ON ${table} WHEN ${has('NEW')} BEGIN ${use} END;
+        CREATE TRIGGER IF NOT EXISTS object_${table}_updated AFTER UPDATE OF body ON ${table} WHEN ${has('OLD')} OR ${has('NEW')} BEGIN ${use} ${release} END;
+        CREATE TRIGGER IF NOT EXISTS object_${table}_deleted AFTER DELETE ON ${table} WHEN ${has('OLD')} BEGIN ${release} END`);
+    }
+  }
+
+  /** Stores the parts of a body that is too long, and returns what is left of it. */
+  shortened(body: string): string {
+    if (!isTooLong(body, BODY_BYTES_MAX)) return body;
+    let [short, done] = ['', 0];
+    for (const [start, end] of partsOf(body)) {
+      short += `${body.slice(done, start)}{"${this.#mark}":"${this.#store(body.slice(start, end))}"}`;
+      done = end;
+    }
+    return short + body.slice(done);
+  }
+
+  /** Deletes the parts that no row has taken, such as those of a duplicate. */
+  deleteUnused(): void {
+    this.#sql.exec('DELETE FROM object_parts WHERE uses = 0');
+  }
+
+  /** A text with the parts that it names. */
+  whole(text: string): string {
+    if (!text.includes(this.#mark)) return text;
+    return text.replace(this.#references, (_, id: string) => {
+      const pieces = this.#sql.exec('SELECT text FROM object_pieces WHERE id = ? ORDER BY start', id);
+      return pieces.raw().toArray().join('');
+    });
+  }
+
+  #store(part: string): string {
+    const id = crypto.randomUUID();
+    this.#sql.exec('INSERT INTO object_parts (id, uses) VALUES (?, 0)', id);
+    for (let start = 0, end = 0; start < part.length; start = end) {
+      end = start + PIECE_UNITS_MAX;
+      // Not between the halves of a character.
+      if (/[\udc00-\udfff]/.test(part.charAt(end))) end -= 1;
+      this.#sql.exec('INSERT INTO object_pieces (id, start, text) VALUES (?, ?, ?)', id, start, part.slice(start, end));
+    }
+    return id;
+  }
+}
+
+/** Where the parts of a JSON text begin and end: of a list, which is a shared request, each mail; otherwise each long string. */
+function* partsOf(json: string): Generator<[number, number]> {
+  const isList = json.startsWith('[');
+  let [depth, itemStart] = [0, 0];
+  for (let at = 0; at < json.length; at += 1) {
+    const character = json[at];
+    if (character === '"') {
+      const start = at;
+      for (at += 1; at < json.length && json[at] !== '"'; at += 1) if (json[at] === '\\') at += 1;
+      if (!isList && at - start >= STRING_UNITS_MIN && json[at + 1] !== ':') yield [start, at + 1];
+    } else if (character === '{' || character === '[') {
+      depth += 1;
+      if (depth === 2) itemStart = at;
+    } else if (character === '}' || character === ']') {
+      depth -= 1;
+      // An empty object stands for a mail that was erased, and statements look for that.
+      if (isList && depth === 1 && at > itemStart + 1) yield [itemStart, at + 1];
+    }
+  }
+}

@@ -1,0 +1,12 @@
+//! Calls the functions that `entry.ts` offers. Imports of `wasm_bindgen` would switch off the lints against panics.
+
+use js_sys::{Array, Function, Promise, Reflect};
+use wasm_bindgen::{JsCast as _, JsValue};
+use wasm_bindgen_futures::JsFuture;
+
+/// Calls an asynchronous function by its name.
+pub(super) async fn call(name: &str, arguments: &[JsValue]) -> Result<JsValue, JsValue> {
+    let function: Function = Reflect::get(&js_sys::global(), &name.into())?.dyn_into()?;
+    let promise = function.apply(&JsValue::UNDEFINED, &Array::from_iter(arguments))?;
+    JsFuture::from(promise.unchecked_into::<Promise>()).await
+}

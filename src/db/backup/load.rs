@@ -1,0 +1,173 @@
+//! Loads a backup. The database is closed from the first step to the last, so a restore that dies is simply begun again.
+
+use core::time::Duration;
+
+use libsql::Value;
+use serde::Serialize;
+use serde_json::Value as Json;
+
+use super::read::stop_noting;
+use super::{CLOSED, State, TABLES, Table, step_from, step_of};
+use crate::db::lists::lists;
+use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::read_all;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Guard, Statement};
+
+/// Refuses to replace what an open database holds.
+pub const IN_USE: Guard = Guard("database_in_use");
+/// Refuses to end a restore whose tables have other numbers of rows than the backup's.
+pub const INCOMPLETE: Guard = Guard("restore_incomplete");
+
+/// The most rows that one transaction deletes or changes.
+const ROWS_MAX: u32 = 2_000;
+/// The same for the long bodies of mails.
+const BODIES_MAX: u32 = 200;
+/// How long the pause after a restore lasts: until an operator lifts it.
+const PAUSE: Duration = Duration::from_secs(3_650 * 86_400);
+/// The `serves_from` of the first migration.
+const OPEN: i64 = 1;
+
+fn table_names() -> Value {
+    json(&Vec::from_iter(TABLES.iter().map(|table| table.name)))
+}
+
+/// Closes the database and drops its triggers. Two round trips.
+pub async fn begin(database: &impl Database, state: &State, backup: &str) -> Result<(), DatabaseError> {
+    #[derive_with(row)]
+    struct Trigger {
+        name: String,
+        sql: String,
+    }
+    let triggers: Vec<Trigger> = read_all(database, query!("backup/triggers", tables = table_names())).await?;
+    let mut transaction = step_from(state);
+    transaction.guard(IN_USE, query!("backup/may_be_replaced", closed = CLOSED));
+    transaction.add(query!("backup/serve_from", serves_from = CLOSED));
+    let definitions = json(&Vec::from_iter(triggers.iter().map(|trigger| trigger.sql.as_str())));
+    transaction.add(query!("backup/begin_loading", backup = backup, triggers = definitions));
+    stop_noting(&mut transaction);
+    for Trigger { name, .. } in &triggers {
+        let sql = format!("DROP TRIGGER IF EXISTS \"{}\"", name.replace('"', "\"\""));
+        transaction.add(Statement::new(sql, Vec::new()));
+    }
+    transaction.run(database).await.map(drop)
+}
+
+/// Deletes rows of a table, and returns how many. Repeatable: a second run deletes the next ones.
+pub async fn clear(database: &impl Database, backup: &str, table: &Table) -> Result<u64, DatabaseError> {
+    let Table { name, key, .. } = table;
+    let rows_max = if table.has_long_bodies() { BODIES_MAX } else { ROWS_MAX };
+    let sql = format!("DELETE FROM {name} WHERE ({key}) IN (SELECT {key} FROM {name} LIMIT {rows_max})");
+    let mut transaction = step_of(backup, true);
+    let deleted = transaction.fetch(Statement::new(sql, Vec::new()));
+    transaction.run(database).await?.affected(&deleted)
+}
+
+/// Inserts rows. `columns` must be plain names. Repeatable: a row that is there stays as it is.
+pub async fn insert(
+    database: &impl Database,
+    backup: &str,
+    table: &Table,
+    columns: &[String],
+    mut rows: Vec<Vec<Json>>,
+) -> Result<(), DatabaseError> {
+    #[derive(Serialize)]
+    struct Item<'a> {
+        row: &'a [Json],
+    }
+    let body_at = columns
+        .iter()
+        .position(|column| column == "body" && table.has_long_bodies());
+    let bodies = Vec::from_iter(rows.iter_mut().map(|row| Some(row.get_mut(body_at?)?.take())));
+    let items = rows.iter().zip(&bodies);
+    let items = items.map(|(row, body)| (Item { row }, body.as_ref().and_then(Json::as_str).unwrap_or_default()));
+    let value = |at: usize| match body_at {
+        Some(body) if body == at => "coalesce(value ->> 'text', :long_text)".to_owned(),
+        _ => format!("value ->> '$.row[{at}]'"),
+    };
+    let sql = format!(
+        "WITH item AS MATERIALIZED (SELECT value FROM json_each(:items)) \
+         INSERT INTO {} ({}) SELECT {} FROM item WHERE true ON CONFLICT DO NOTHING",
+        table.name,
+        columns.join(", "),
+        Vec::from_iter((0..columns.len()).map(value)).join(", ")
+    );
+    let mut transaction = step_of(backup, true);
+    // The letterbox of a closed database refuses every row.
+    transaction.add(query!("backup/serve_from", serves_from = OPEN));
+    for list in lists(items) {
+        let mut statement = Statement::new(sql.clone(), vec![list.items]);
+        statement.names = &["items"];
+        if body_at.is_some() {
+            statement.names = &["items", "long_text"];
+            statement.args.push(list.long_text.map_or(Value::Null, Value::Text));
+        }
+        transaction.add(statement);
+    }
+    transaction.add(query!("backup/serve_from", serves_from = CLOSED));
+    transaction.run(database).await.map(drop)
+}
+
+/// Checks that each table has the backup's number of rows, and brings back the triggers and the tables' last numbers. Repeatable:
+/// a second run fails on a trigger that exists, and the caller's next try finds none dropped.
+pub async fn complete(
+    database: &impl Database,
+    state: &State,
+    backup: &str,
+    counts: &Json,
+    sequences: &Json,
+) -> Result<(), DatabaseError> {
+    if state.triggers.is_empty() {
+        return Ok(());
+    }
+    let mut transaction = step_of(backup, true);
+    for Table { name, .. } in TABLES {
+        let sql = format!("INSERT INTO guards (broken) SELECT 'rows' WHERE (SELECT count(*) FROM {name}) <> ?");
+        let count = counts.get(name).and_then(Json::as_i64).unwrap_or(-1);
+        transaction.guard(INCOMPLETE, Statement::new(sql, vec![Value::Integer(count)]));
+    }
+    transaction.add(query!("backup/forget_sequences", tables = table_names()));
+    transaction.add(query!(
+        "backup/keep_sequences",
+        sequences = json(sequences),
+        tables = table_names()
+    ));
+    for definition in &state.triggers {
+        transaction.add(Statement::new(definition.clone(), Vec::new()));
+    }
+    transaction.add(query!("backup/triggers_are_back"));
+    transaction.run(database).await.map(drop)
+}
+
+/// Pauses everything, and makes the next mails unknown that may have gone out since the backup. Returns how many. Repeatable: a
+/// second run takes the next ones.
+pub async fn doubt(database: &impl Database, backup: &str, now: Millis, skew: Duration) -> Result<u64, DatabaseError> {
+    let mut transaction = step_of(backup, true);
+    transaction.add(query!("backup/pause", now = now, until = now.plus(PAUSE)));
+    transaction.add(query!("backup/doubt_letters", now = now));
+    let mails = query!(
+        "backup/doubt_mails",
+        now = now,
+        due_until = now.plus(skew),
+        rows_max = ROWS_MAX
+    );
+    let mails = transaction.fetch(mails);
+    transaction.run(database).await?.affected(&mails)
+}
+
+/// Opens the database, and logs that with this backup and result. `restored` takes the place of [`State::restored`].
+pub async fn open(
+    database: &impl Database,
+    state: &State,
+    restored: &[String],
+    (backup, result): (&str, &str),
+    by: &Attribution<'_>,
+) -> Result<(), DatabaseError> {
+    let mut transaction = step_from(state);
+    transaction.add(query!("backup/serve_from", serves_from = OPEN));
+    transaction.add(query!("backup/opened", restored = json(&restored)));
+    transaction.add(line(by, "restored", backup, result));
+    transaction.run(database).await.map(drop)
+}

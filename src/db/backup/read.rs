@@ -1,0 +1,217 @@
+//! Reads a backup while mails flow. The reader copies each table page by page, and triggers note which rows change meanwhile. It
+//! then reads those rows again. Once one transaction has returned the last of them, its copy is the database of that moment.
+//!
+//! If the reader dies, the triggers stay until the next backup, or until the relay finds the backup abandoned.
+
+use core::time::Duration;
+
+use libsql::Value;
+
+use super::{CLOSED, REPLACED, State, TABLES, Table, step_from, step_of};
+use crate::db::operate::operator_log::{Attribution, line};
+use crate::db::query::json;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::TransactionBuilder;
+use crate::mail::time::Millis;
+use crate::ports::database::{Database, DatabaseError, Rows, Statement};
+
+/// A page ends with the row that takes its long texts beyond this many bytes (1 MiB).
+const PAGE_BYTES_MAX: usize = 1024 * 1024;
+/// How long a backup may go unread before the relay ends it.
+const ABANDONED_AFTER: Duration = Duration::from_secs(3_600);
+
+/// The events of a table that have a trigger, each with the rows whose keys it notes.
+const EVENTS: [(&str, &[&str]); 3] = [
+    ("INSERT", &["NEW."]),
+    ("UPDATE", &["NEW.", "OLD."]),
+    ("DELETE", &["OLD."]),
+];
+
+/// Begins a backup in the place of any other, and logs it. `passed` is added to [`State::restored`] of an open database.
+pub async fn begin(
+    database: &impl Database,
+    state: &State,
+    backup: &str,
+    passed: Option<&String>,
+    by: &Attribution<'_>,
+) -> Result<(), DatabaseError> {
+    let mut transaction = step_from(state);
+    if let Some(passed) = passed {
+        let restored = Vec::from_iter(state.restored.iter().chain([passed]));
+        transaction.add(query!("backup/opened", restored = json(&restored)));
+    }
+    stop_noting(&mut transaction);
+    transaction.add(query!("backup/begin_reading", backup = backup, now = by.now));
+    transaction.add(line(by, "backed_up", backup, "begun"));
+    for table in TABLES {
+        transaction.add_all(Vec::from_iter(EVENTS.map(|(event, rows)| trigger(table, event, rows))));
+    }
+    transaction.run(database).await.map(drop)
+}
+
+fn trigger(table: &Table, event: &str, rows: &[&str]) -> Statement {
+    let name = table.name;
+    let bytes = table.bytes.replace("t.", rows.first().unwrap_or(&""));
+    let key = |row: &&str| {
+        format!(
+            "SELECT json_array({}) AS key",
+            table.of_key(&|_, column| format!("{row}{column}"))
+        )
+    };
+    let keys = Vec::from_iter(rows.iter().map(key)).join(" UNION ");
+    let sql = format!(
+        "CREATE TRIGGER outbox_backup_{name}_{event} AFTER {event} ON {name} BEGIN \
+         INSERT INTO outbox_changes (name, key, bytes) SELECT '{name}', key, coalesce({bytes}, 0) FROM ({keys}); END"
+    );
+    Statement::new(sql, Vec::new())
+}
+
+/// Adds the statements that drop a backup's triggers, and what they have noted.
+pub(super) fn stop_noting(transaction: &mut TransactionBuilder) {
+    for table in TABLES {
+        for (event, _) in EVENTS {
+            let sql = format!("DROP TRIGGER IF EXISTS outbox_backup_{}_{event}", table.name);
+            transaction.add(Statement::new(sql, Vec::new()));
+        }
+    }
+    transaction.add(query!("backup/forget_changes"));
+}
+
+/// What a reader asks for.
+#[derive(Clone, Copy, Debug)]
+pub struct Reading<'a> {
+    /// The backup.
+    pub backup: &'a str,
+    /// The most rows.
+    pub rows_max: usize,
+    /// Now.
+    pub now: Millis,
+}
+
+/// Reads the rows of a table that follow the key `after`, or its first rows if that is empty. Repeatable: it notes only the time.
+pub async fn page(
+    database: &impl Database,
+    reading: Reading<'_>,
+    table: &Table,
+    after: Vec<Value>,
+) -> Result<Rows, DatabaseError> {
+    let Table {
+        name,
+        key,
+        bytes,
+        columns,
+    } = table;
+    let places = table.of_key(&|_, _| "?".to_owned());
+    let condition = if after.is_empty() {
+        "true".to_owned()
+    } else {
+        format!("({key}) > ({places})")
+    };
+    let next = format!(
+        "FROM {name} t WHERE {condition} ORDER BY {key} LIMIT {}",
+        reading.rows_max
+    );
+    let sql = match *bytes {
+        "0" => format!("SELECT * {next}"),
+        _ => format!(
+            "SELECT {columns} FROM (SELECT {key}, sum(bytes) OVER (ORDER BY {key}) - bytes AS bytes_before \
+             FROM (SELECT {key}, coalesce({bytes}, 0) AS bytes {next})) AS page \
+             CROSS JOIN {name} t USING ({key}) WHERE page.bytes_before < {PAGE_BYTES_MAX} ORDER BY {}",
+            table.of_key(&|_, column| format!("page.{column}"))
+        ),
+    };
+    let mut transaction = step_of(reading.backup, false);
+    transaction.add(query!("backup/touch", now = reading.now));
+    let rows = transaction.fetch(Statement::new(sql, after));
+    transaction.run(database).await?.take(&rows)
+}
+
+/// How far a reader has come with the changes.
+#[derive(Clone, Debug)]
+#[derive_with(row)]
+pub struct Progress {
+    /// The `after` of the next read.
+    pub next: i64,
+    /// The changes after that. With none, the reader has the database of this moment.
+    pub remaining: i64,
+    /// The mails whose consumer may still call the provider. A closed database lets it finish.
+    pub claimed: i64,
+    /// Whether this backup has closed the database.
+    pub has_closed: bool,
+    /// The last number that each table has given out, as a JSON object.
+    pub sequences: String,
+}
+
+/// Rows that have changed.
+#[derive(Clone, Debug)]
+pub struct Changes {
+    /// How far they go.
+    pub progress: Progress,
+    /// The table and the key of each.
+    pub keys: Rows,
+    /// Those that still exist, for each of [`TABLES`].
+    pub rows: Vec<Rows>,
+}
+
+/// Reads the rows that the next changes are about, as they are now. Repeatable: it notes only the time, and how far it reads.
+pub async fn changes(
+    database: &impl Database,
+    reading: Reading<'_>,
+    after: i64,
+    skew: Duration,
+) -> Result<Changes, DatabaseError> {
+    let mut transaction = step_of(reading.backup, false);
+    transaction.add(query!(
+        "backup/next_changes",
+        now = reading.now,
+        after = after,
+        rows_max = reading.rows_max,
+        bytes_max = PAGE_BYTES_MAX
+    ));
+    let progress = transaction.fetch(query!("backup/progress", expired_until = reading.now.minus(skew)));
+    let keys = transaction.fetch(query!("backup/changed_keys", after = after));
+    let mut handles = Vec::new();
+    for table @ Table { name, columns, .. } in TABLES {
+        let sql = format!(
+            "SELECT {columns} FROM (SELECT DISTINCT key FROM outbox_changes WHERE name = '{name}' \
+             AND seq > ? AND seq <= (SELECT read_until FROM outbox_backup)) AS changed CROSS JOIN {name} t ON ({}) = ({})",
+            table.of_key(&|_, column| format!("t.{column}")),
+            table.of_key(&|at, _| format!("changed.key ->> {at}"))
+        );
+        handles.push(transaction.fetch(Statement::new(sql, vec![Value::Integer(after)])));
+    }
+    let mut results = transaction.run(database).await?;
+    Ok(Changes {
+        progress: results.one(&progress)?,
+        keys: results.take(&keys)?,
+        rows: handles
+            .iter()
+            .map(|rows| results.take(rows))
+            .collect::<Result<_, _>>()?,
+    })
+}
+
+/// Closes the database, so that the backup will have all that ever happened in it. Repeatable: only the log gets a second line.
+pub async fn close(database: &impl Database, backup: &str, by: &Attribution<'_>) -> Result<(), DatabaseError> {
+    let mut transaction = step_of(backup, false);
+    transaction.add(query!("backup/serve_from", serves_from = CLOSED));
+    transaction.add(query!("backup/closed_by", backup = backup));
+    transaction.add(line(by, "backed_up", backup, "closed"));
+    transaction.run(database).await.map(drop)
+}
+
+/// Ends a backup. Repeatable: a second run finds it ended.
+pub async fn end(database: &impl Database, backup: &str) -> Result<(), DatabaseError> {
+    let mut transaction = step_of(backup, false);
+    stop_noting(&mut transaction);
+    transaction.add(query!("backup/begin_reading", backup = Value::Null, now = Value::Null));
+    match transaction.run(database).await {
+        Err(error) if error.refused_by() != Some(REPLACED) => Err(error),
+        _ => Ok(()),
+    }
+}
+
+/// The statement that finds a backup whose reader is gone.
+pub(in crate::db) fn abandoned(now: Millis) -> Statement {
+    query!("backup/abandoned", read_until = now.minus(ABANDONED_AFTER))
+}

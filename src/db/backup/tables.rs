@@ -1,0 +1,93 @@
+//! The tables of a backup.
+
+/// One table.
+#[derive(Clone, Copy, Debug)]
+pub struct Table {
+    /// Its name.
+    pub name: &'static str,
+    /// The columns of its primary key, separated by commas.
+    pub key: &'static str,
+    /// An expression for the bytes of the long texts in its row `t`.
+    pub(super) bytes: &'static str,
+    /// What is read of its row `t`.
+    pub(super) columns: &'static str,
+}
+
+/// A Durable Object keeps a long body outside its row, so the mail has to tell the size.
+const OF_MAIL: &str = "(SELECT letter_bytes FROM outbox WHERE id = t.outbox_id)";
+const OF_REQUEST: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_id = t.id)";
+
+/// Every table with data, each after those that it refers to.
+pub const TABLES: &[Table] = &[
+    table("outbox", "seq"),
+    table("intent_keys", "key"),
+    table("letters", "outbox_id").with_bytes(OF_MAIL),
+    table("attachments", "outbox_id,position").with_bytes(OF_MAIL),
+    table("provider_requests", "id").with_bytes(OF_REQUEST),
+    table("attempts", "id"),
+    table("events", "seq"),
+    table("receipts", "event_id").with_bytes("length(t.details)"),
+    table("outbox_recipients", "outbox_id,position"),
+    table("letter_secrets", "fact,outbox_id"),
+    table("suppressions", "recipient_hash,family"),
+    table("suppression_history", "seq"),
+    table("pauses", "scope"),
+    table("pauses_behind", "scope,reason"),
+    table("pace", "name"),
+    table("parking", "hash").with_bytes("length(t.body)"),
+    table("relay_health", "id"),
+    table("operator_log", "seq"),
+    table("operator_orders", "id"),
+    table("replays", "seq"),
+    table("tallies", "name,family"),
+    table("leads", "email"),
+    table("form_submissions", "id").with_bytes("length(t.fields)"),
+    table("applications", "seq").with_bytes("length(t.message)"),
+    table("invitations", "seq"),
+    table("pledges", "id"),
+    // Apps write it, so a text may be no UTF-8.
+    Table {
+        columns: "t.seq, t.id, CAST(t.intent AS BLOB) AS intent, t.created_at, t.closed_at, t.outbox_id, t.secret, t.refused, t.edits",
+        ..table("letterbox", "seq").with_bytes("length(t.intent)")
+    },
+    table("alarms", "code"),
+    table("reconciliations", "day"),
+    table("samples", "at"),
+    table("outbox_file_sweep", "id"),
+    table("outbox_feed", "id"),
+    table("outbox_deliveries", "event_seq"),
+    table("outbox_rates", "day,family"),
+    table("outbox_rates_position", "id"),
+    table("outbox_refusals", "app,code"),
+];
+
+const fn table(name: &'static str, key: &'static str) -> Table {
+    Table {
+        name,
+        key,
+        bytes: "0",
+        columns: "t.*",
+    }
+}
+
+impl Table {
+    const fn with_bytes(self, bytes: &'static str) -> Self {
+        Self { bytes, ..self }
+    }
+
+    /// The table of this name.
+    pub fn named(name: &str) -> Option<&'static Self> {
+        TABLES.iter().find(|table| table.name == name)
+    }
+
+    /// Whether its column `body` can be longer than a Durable Object allows for one value.
+    pub(super) fn has_long_bodies(&self) -> bool {
+        [OF_MAIL, OF_REQUEST].contains(&self.bytes)
+    }
+
+    /// One expression for each column of the key, separated by commas.
+    pub(super) fn of_key(&self, expression: &dyn Fn(usize, &str) -> String) -> String {
+        let columns = self.key.split(',').enumerate();
+        Vec::from_iter(columns.map(|(at, column)| expression(at, column))).join(", ")
+    }
+}

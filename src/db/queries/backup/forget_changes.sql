@@ -1,0 +1,2 @@
+-- Forgets which rows have changed.
+DELETE FROM outbox_changes

@@ -1,0 +1,156 @@
+// The port `Database` on both engines, libSQL and the SQLite of a Durable Object: the same requests get the same answers, and every
+// statement has the same plan. tests/paths/plans.rs judges those plans.
+import assert from 'node:assert/strict';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, describe, test } from 'node:test';
+import { root } from '../../npm/lib/paths.mjs';
+import { startDatabase } from '../../npm/local/database.ts';
+import { fromHrana, request, toHrana } from '../e2e/control.mjs';
+import { startObject } from './object-server.mjs';
+import { statements } from './statements.mjs';
+
+const home = mkdtempSync(join(tmpdir(), 'sealpost-engines-'));
+const [libsql, object] = [await startDatabase({ listen: '127.0.0.1:0', file: join(home, 'a.db'), latencyMs: 0 }), await startObject()];
+after(async () => {
+  await Promise.all([libsql.close(), object.stop()]);
+  rmSync(home, { recursive: true });
+});
+
+const post = async ({ url }, first, version = 0) =>
+  (await request(`${url}/v3/pipeline`, { method: 'POST', headers: { version }, body: { requests: [first, { type: 'close' }] } })).body?.results[0];
+const script = (engine, sql) => post(engine, { type: 'sequence', sql: `BEGIN IMMEDIATE;\n${sql}\n;\nSELECT 1;\nCOMMIT;\n` });
+
+/** A transaction as src/db/hrana/request.rs writes it. Each statement is `[sql, arguments by name]`. */
+async function run(engine, list, { end = 'COMMIT', version } = {}) {
+  const named = ([sql, args = {}]) => ({ sql, named_args: Object.entries(args).map(([name, value]) => ({ name, value: toHrana(value) })) });
+  const steps = [{ sql: 'BEGIN IMMEDIATE' }, ...list.map(named), { sql: end }].map((stmt, at) => ({
+    stmt,
+    condition: at > 0 ? { type: 'ok', step: at - 1 } : null,
+  }));
+  steps.push({ stmt: { sql: 'ROLLBACK' }, condition: { type: 'not', cond: { type: 'is_autocommit' } } });
+  const { step_results: results, step_errors: errors } = (await post(engine, { type: 'batch', batch: { steps } }, version)).response.result;
+  const failed = errors.findIndex(Boolean);
+  if (failed >= 0) return { failed: failed - 1, ...errors[failed] };
+  return results
+    .slice(1, -2)
+    .map(({ cols, rows, affected_row_count: affected }) => ({ columns: cols.map(({ name }) => name), rows: rows.map((row) => row.map(fromHrana)), affected }));
+}
+const rows = async (engine, sql, args) => (await run(engine, [[sql, args]], { end: 'ROLLBACK' }))[0].rows;
+
+for (const engine of [libsql, object]) {
+  await script(engine, 'CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, serves_from); INSERT INTO schema_migrations VALUES (1, 1)');
+  for (const name of readdirSync(join(root, 'migrations')).filter((each) => /^\d/.test(each))) {
+    assert.equal((await script(engine, readFileSync(join(root, 'migrations', name), 'utf8'))).type, 'ok', name);
+  }
+}
+
+for (const [name, engine] of Object.entries({ libsql, object })) {
+  describe(`the port on ${name}`, () => {
+    const insert = (bucket) => ['INSERT INTO pace (name, next_free_at) VALUES (:bucket, 1) RETURNING name', { bucket }];
+    const has = async (bucket) => (await rows(engine, 'SELECT 1 FROM pace WHERE name = :bucket', { bucket })).length > 0;
+
+    test('a transaction takes effect whole or not at all, and names the statement that failed', async () => {
+      const refused = await run(engine, [insert('a'), ["INSERT INTO guards VALUES ('x')"], insert('b')]);
+      assert.deepEqual([refused.failed, refused.code], [1, 'SQLITE_CONSTRAINT']);
+      const broken = await run(engine, [insert('a'), insert('b'), ['SELECT nothing FROM pace']]);
+      assert.deepEqual([broken.failed, broken.code === 'SQLITE_CONSTRAINT', await has('a'), await has('b')], [2, false, false, false]);
+      await run(engine, [insert('a'), insert('b')]);
+      assert.deepEqual([await has('a'), await has('b')], [true, true]);
+    });
+
+    test('a dry run returns its rows and keeps nothing', async () => {
+      assert.deepEqual((await run(engine, [insert('dry')], { end: 'ROLLBACK' }))[0].rows, [['dry']]);
+      assert.equal(await has('dry'), false);
+    });
+
+    test('a script that fails leaves nothing', async () => {
+      assert.equal((await script(engine, "INSERT INTO pace VALUES ('script', 1); SELECT nothing")).type, 'error');
+      assert.equal(await has('script'), false);
+    });
+
+    test('changed rows are counted without triggers, and the next statement sees that count', async () => {
+      const suppress = "INSERT INTO suppressions (recipient_hash, family, reason, created_at) VALUES ('a', '*', 'manual', 1)";
+      const [made, next, none] = await run(engine, [[suppress], ['SELECT changes()'], ['DELETE FROM pace WHERE next_free_at < 0']]);
+      assert.deepEqual([made.affected, next.rows, next.affected, none.affected], [1, [[1]], 0, 0]);
+    });
+
+    test('values come back as they went in, and an integer is one', async () => {
+      for (const value of [null, 0, -1, 1_798_275_600_000, 2n ** 63n - 1n, -(2n ** 63n), 0.5, '', '12', ":a ? '-- é😀", Buffer.from([0, 255])]) {
+        assert.deepEqual(await rows(engine, 'SELECT :value', { value }), [[value]]);
+      }
+      const sql = "SELECT typeof(:a), :a / :b, 'key.' || :a, :big - 9223372036854775806, CAST(7 AS TEXT) = :a, ':a' -- :c\nLIMIT :a / :b";
+      assert.deepEqual(await rows(engine, sql, { a: 7, b: 2, big: 2n ** 63n - 1n }), [['integer', 3, 'key.7', 1, 1, ':a']]);
+      assert.deepEqual((await run(engine, [['SELECT name AS a, 1 AS a FROM pace WHERE 0']]))[0].columns, ['a', 'a']);
+    });
+  });
+}
+
+test('the object takes every statement, and uses the indexes that libSQL uses', async () => {
+  const differing = [];
+  for (const { file, sql, names } of statements()) {
+    const args = Object.fromEntries(names.map((name) => [name.slice(1), 1]));
+    const plan = async (engine) => {
+      const lines = (await rows(engine, `EXPLAIN QUERY PLAN ${sql}`, args)).map((row) => row[3].replace(/COVERING |EXISTS | LEFT-JOIN|-\d+/g, ''));
+      return new Set(lines.filter((line) => /USING|^SCAN/.test(line) && !/VIRTUAL|CONSTANT|B-TREE/.test(line)));
+    };
+    const { code, message } = await run(object, [[sql, args]], { end: 'ROLLBACK' });
+    if (code && code !== 'SQLITE_CONSTRAINT') differing.push(`${file}: ${message}`);
+    const [own, other] = [await plan(object), await plan(libsql)];
+    differing.push(...[...own.symmetricDifference(other)].map((line) => `${file}, only in ${own.has(line) ? 'the object' : 'libSQL'}: ${line}`));
+  }
+  assert.deepEqual(differing, []);
+});
+
+describe('a body over 2 MB in the object', () => {
+  const write = (id, body) => ['INSERT INTO provider_requests VALUES (:id, 1, :long_text, 1) ON CONFLICT DO NOTHING', { id, long_text: body }];
+  const change = (sql, args, more) => run(object, [[sql, args]], { version: 1, ...more });
+  const read = async (id) => (await rows(object, 'SELECT body FROM provider_requests WHERE id = :id', { id }))[0][0];
+  const stored = async () => (await rows(object, 'SELECT (SELECT count(*) FROM object_parts), count(*) FROM object_pieces'))[0];
+
+  test('comes back whole, whatever its strings hold', async () => {
+    const pieces = ['"', '\\', '\\"', '😀', 'é', '{}', '[', '":', '$&', '\0', 'a'];
+    for (let seed = 1; seed <= 6; seed += 1) {
+      let state = seed;
+      const next = (count) => {
+        state = (state * 48_271) % 2_147_483_647;
+        return state % count;
+      };
+      const text = (repeats) =>
+        Array.from({ length: 7 }, () => pieces[next(pieces.length)])
+          .join('')
+          .repeat(repeats);
+      const mail = (repeats) => ({ subject: text(1), html: text(repeats), more: [{ text: text(repeats) }] });
+      const body = JSON.stringify(seed % 2 ? mail(150_000) : [{}, ...Array.from({ length: 99 }, () => mail(1_500))]);
+      assert.ok(Buffer.byteLength(body) > 2_000_000);
+      await change(...write('whole', body));
+      assert.ok((await read('whole')) === body, `seed ${seed}`);
+      await change('DELETE FROM provider_requests');
+    }
+    assert.deepEqual(await stored(), [0, 0]);
+  });
+
+  test('keeps its parts exactly as long as a row names them', async () => {
+    const [one, other] = ['a', 'b'].map((letter) => ({ html: letter.repeat(1_200_000) }));
+    await change(...write('first', JSON.stringify([one, other])), { end: 'ROLLBACK' });
+    assert.deepEqual(await stored(), [0, 0]);
+    for (const _duplicate of [false, true]) await change(...write('first', JSON.stringify([one, other])));
+    await change("INSERT INTO provider_requests SELECT 'copy', 1, json_replace(body, '$[0]', json_object()), 1 FROM provider_requests");
+    assert.deepEqual(await stored(), [2, 6]);
+    await change("UPDATE provider_requests SET body = json_replace(body, '$[0]', json_object())");
+    await change("DELETE FROM provider_requests WHERE id = 'first'");
+    assert.deepEqual(await stored(), [1, 3]);
+    assert.ok((await read('copy')) === JSON.stringify([{}, other]));
+    assert.ok((await rows(object, 'SELECT substr(body, 1, 200) AS body_start FROM provider_requests'))[0][0].length <= 200);
+  });
+
+  test('is refused as any other argument', async () => {
+    assert.equal((await change('SELECT length(:text)', { text: 'é'.repeat(1_000_001) })).code, 'SQLITE_TOOBIG');
+  });
+});
+
+test('the object runs nothing for a program whose schema it lacks', async () => {
+  assert.equal(await post(object, { type: 'sequence', sql: 'CREATE TABLE early (a)' }, 2), undefined);
+  assert.deepEqual(await rows(object, "SELECT 1 FROM sqlite_schema WHERE name = 'early'"), []);
+});

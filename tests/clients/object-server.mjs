@@ -1,0 +1,24 @@
+// The Durable Object's engine in workerd, without the Worker: it takes the requests of Turso's protocol that Sealpost sends.
+import { join } from 'node:path';
+import { build } from 'esbuild';
+import { convertV4MiniflareOptions, Miniflare } from 'miniflare';
+import { root } from '../../npm/lib/paths.mjs';
+
+const SOURCE = `import { DurableObject } from 'cloudflare:workers';
+import { Engine } from './engine.ts';
+export class Database extends DurableObject {
+  engine = new Engine(this.ctx.storage);
+  run(body, version) { return this.engine.hasVersion(version) ? this.engine.run(body)[0] : 'null'; }
+}
+export default { async fetch(request, { DATABASE }) {
+  return new Response(await DATABASE.getByName('a').run(await request.text(), Number(request.headers.get('version'))));
+} };`;
+
+export async function startObject() {
+  const stdin = { contents: SOURCE, resolveDir: join(root, 'src', 'cloudflare', 'object') };
+  const { outputFiles } = await build({ stdin, bundle: true, format: 'esm', external: ['cloudflare:*'], write: false });
+  const durableObjects = { DATABASE: { className: 'Database', useSQLite: true } };
+  const worker = { modules: true, script: outputFiles[0].text, compatibilityDate: '2026-11-01', durableObjects };
+  const runtime = new Miniflare(convertV4MiniflareOptions({ host: '127.0.0.1', cf: false, logRequests: false, workers: [worker] }));
+  return { url: (await runtime.ready).origin, stop: () => runtime.dispose() };
+}

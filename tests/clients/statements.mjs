@@ -1,0 +1,20 @@
+// The statements of src/db/queries as the Worker sends them: with their fragments.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../../npm/lib/paths.mjs';
+
+const QUERIES = join(root, 'src', 'db', 'queries');
+
+function textOf(path) {
+  const text = readFileSync(path, 'utf8').replace(/^(--.*\n)+/, '');
+  return text.replace(/\{(\w+)\}/g, (_, name) => textOf(join(QUERIES, '..', 'fragments', `${name}.sql`)));
+}
+
+/** Each with its file, and the names of its parameters with their colons. */
+export function statements() {
+  const files = readdirSync(QUERIES, { recursive: true }).filter((name) => name.endsWith('.sql'));
+  return files.map((file) => {
+    const sql = textOf(join(QUERIES, file));
+    return { file, sql, names: [...new Set(sql.replace(/--.*|'[^']*'/g, '').match(/:[a-z_]\w*/g))] };
+  });
+}

@@ -1,0 +1,236 @@
+// `sealpost backup` and `sealpost restore` between the Durable Object and a real sqld. SEALPOST_MOVED_MAILS sets the number of mails.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import Database from 'libsql';
+import { pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
+import { run } from '../../npm/lib/run.mjs';
+import { migrate, startDatabase } from '../../npm/lib/stack.mjs';
+import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
+import { notices, record, STEADY } from '../e2e/checks.mjs';
+import { startStack, until } from '../e2e/harness.mjs';
+
+const MAILS = Number(process.env.SEALPOST_MOVED_MAILS ?? 300);
+
+const stack = await startStack({ vars: STEADY, isObject: true, isGated: false });
+after(() => stack.stop());
+const sqld = await startSqld().catch((error) => {
+  if (!(error instanceof Unavailable)) throw error;
+  test('the other database is a real sqld', { skip: error.message });
+  return startDatabase({ home: stack.home });
+});
+after(() => sqld.stop());
+await migrate(sqld.url);
+
+const operator = (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
+const statusOf = async (id) => (await stack.intent(id)).status;
+const reaches = (id, status) => until(async () => (await statusOf(id)) === status, { what: `${id} is ${status}` });
+const received = async (to) => (await stack.accepted()).filter((mail) => mail.to[0] === to);
+const pause = (scope = '*') => operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
+const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
+
+async function sealpost(code, line, token = stack.secrets.operatorToken) {
+  const words = ['--disable-warning=ExperimentalWarning', sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', token];
+  const result = await run(pinnedNode, words, { cwd: stack.home });
+  assert.equal(result.code, code, result.stdout + result.stderr);
+  return result.stdout + result.stderr;
+}
+
+function inFile(name, sql) {
+  const file = new Database(join(stack.home, name));
+  const rows = file.prepare(sql).raw().all([]);
+  file.close();
+  return rows;
+}
+
+/** A hash of each table's rows, but for the log that a move adds to. */
+function digests(name) {
+  const tables = inFile(
+    name,
+    "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('operator_log', 'backup_info', 'schema_migrations', 'sqlite_sequence')",
+  );
+  const digest = (table) =>
+    inFile(name, `SELECT * FROM ${table} ORDER BY 1`).reduce(
+      (hash, row) => hash.update(JSON.stringify(row.map((cell) => (cell?.byteLength ? Buffer.from(cell).toString('base64') : cell)))),
+      createHash('sha256'),
+    );
+  return {
+    ...Object.fromEntries(tables.map(([table]) => [table, digest(table).digest('hex')])),
+    sequences: inFile(name, "SELECT * FROM sqlite_sequence WHERE name <> 'operator_log' ORDER BY 1"),
+  };
+}
+
+/** What `deploy` does after a closing backup: it names the other database, and the backup that the Worker waits for. */
+const deploy = (url, file) => stack.configure({ DATABASE_URL: url, AWAITED_BACKUP: JSON.parse(inFile(file, 'SELECT info FROM backup_info')[0][0]).id });
+
+const old = notices('old', MAILS);
+const ids = [];
+
+test('a backup that is taken while mails flow is the database of one moment, and is logged', async () => {
+  for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
+  await until(async () => (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0, {
+    timeoutMs: 30_000 + MAILS * 10,
+  });
+  assert.match(await sealpost(1, 'backup --file flowing.db', stack.secrets.producerToken), /refuses the operator token/);
+  let isOver = false;
+  const flow = (async () => {
+    for (let round = 0; !isOver; round += 1) await reaches((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
+  })();
+  await sealpost(0, 'backup --file flowing.db').finally(() => {
+    isOver = true;
+  });
+  await flow;
+
+  const [[mails, recorded, keys, letters, stale]] = inFile(
+    'flowing.db',
+    `SELECT count(*), (SELECT seq FROM sqlite_sequence WHERE name = 'outbox'), (SELECT count(DISTINCT outbox_id) FROM intent_keys), (SELECT count(*) FROM letters),
+      sum(status <> (SELECT to_status FROM events WHERE outbox_id = o.id ORDER BY seq DESC LIMIT 1)) FROM outbox o`,
+  );
+  assert.ok(mails > MAILS);
+  assert.deepEqual([recorded, keys, letters, stale], [mails, mails, mails, 0]);
+  assert.deepEqual([inFile('flowing.db', 'PRAGMA integrity_check'), inFile('flowing.db', 'PRAGMA foreign_key_check')], [[['ok']], []]);
+  assert.equal(statSync(join(stack.home, 'flowing.db')).mode & 0o777, 0o600);
+  assert.equal((await operator('/v1/audit')).body.items[0].action, 'backed_up');
+  assert.deepEqual(await stack.sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%INTO outbox_changes%'"), []);
+  assert.match(await sealpost(1, 'backup --file flowing.db'), /is there already/);
+  assert.match(await sealpost(1, 'restore --file flowing.db'), /holds mails.*backup --close/);
+});
+
+test('a closed database takes no mail until it is reopened', async () => {
+  await sealpost(0, 'backup --close --file unused.db');
+  assert.equal((await stack.intents(notices('closed', 1))).status, 503);
+  assert.ok((await stack.fetch('/health')).body.troubles.includes('database_closed'));
+  await sealpost(0, 'restore --reopen');
+  await reaches((await record(stack, notices('closed', 1)))[0], 'sent');
+});
+
+test('a deployment moves to sqld and back with its keys, suppressions, waiting mails and files', async (context) => {
+  await operator('/v1/suppressions', { address: 'gone@example.org' });
+  await stack.sql("INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)", [
+    'ab\0cd',
+    Date.now(),
+  ]);
+  const [file, html] = [randomBytes(3 * 2 ** 20), 'é"'.repeat(690_000)];
+  await pause('report');
+  const attachments = [{ filename: 'a.pdf', content: file.toString('base64') }];
+  const waiting = [
+    ...(await record(stack, [{ family: 'report', idempotencyKey: 'file', to: 'file@example.org', content: { subject: 'a', text: 'a' }, attachments }])),
+    ...(await record(stack, [{ ...notices('long', 1)[0], family: 'report', content: { subject: 'a', html } }])),
+  ];
+  for (const id of waiting) await reaches(id, 'retry');
+  await stack.provider.faults({ kind: 'hold' });
+  const [inFlight] = await record(stack, notices('flight', 1));
+  await until(async () => (await stack.provider.faultsNow()).held === 1);
+
+  // The backup waits for the call that is under way.
+  let began = Date.now();
+  const closing = sealpost(0, 'backup --close --file there.db');
+  await until(async () => (await stack.fetch('/health')).body.troubles.includes('database_closed'), { timeoutMs: 30_000 + MAILS * 10 });
+  await stack.provider.release();
+  await closing;
+  assert.equal(inFile('there.db', `SELECT status FROM outbox WHERE id = '${inFlight}'`)[0][0], 'sent');
+  context.diagnostic(`backup of the object: ${Date.now() - began} ms`);
+
+  const bucket = await stack.worker.bucket();
+  for (const { key } of await stack.files()) await bucket.delete(key);
+  await deploy(sqld.url, 'there.db');
+  assert.deepEqual([(await stack.intents([old[0]])).status, (await operator(`/v1/intents/${ids[0]}`)).status], [503, 503]);
+  assert.match(await sealpost(1, 'restore --reopen'), /lacks mails/);
+  assert.match(await sealpost(1, 'restore --file unused.db'), /is not the backup that closed/);
+  began = Date.now();
+  assert.match(await sealpost(0, 'restore --file there.db'), /waiting mails go on/);
+  context.diagnostic(`restore into sqld: ${Date.now() - began} ms`);
+  const areDuplicates = async () => {
+    for (let at = 0; at < MAILS; at += Math.max(100, MAILS / 10)) {
+      const { body } = await stack.intents(old.slice(at, at + 100));
+      assert.deepEqual(
+        body.intents.map(({ id, duplicate, status }) => [id, duplicate, status]),
+        ids.slice(at, at + 100).map((id) => [id, true, 'sent']),
+      );
+    }
+  };
+  began = Date.now();
+  await sealpost(0, 'backup --file check.db');
+  context.diagnostic(`backup of sqld: ${Date.now() - began} ms`);
+  assert.deepEqual(digests('check.db'), digests('there.db'));
+  await areDuplicates();
+
+  await sealpost(0, 'backup --close --file back.db');
+  await deploy('', 'back.db');
+  began = Date.now();
+  assert.match(await sealpost(0, 'restore --file back.db'), /waiting mails go on/);
+  context.diagnostic(`restore into the object: ${Date.now() - began} ms`);
+  await areDuplicates();
+  assert.deepEqual(await stack.sql("SELECT hex(body) AS body FROM parking WHERE hash = 'nul'"), [{ body: '6162006364' }]);
+  await lift('report');
+  for (const id of waiting) await reaches(id, 'sent');
+  assert.deepEqual(
+    (await received('file@example.org')).map((mail) => mail.attachments[0].sha256),
+    [createHash('sha256').update(file).digest('hex')],
+  );
+  assert.ok((await stack.content((await received('long-0@example.org'))[0])).html === html);
+  await reaches((await record(stack, notices('suppressed', 1, { to: 'gone@example.org' })))[0], 'suppressed');
+});
+
+test('a backup that lacks what happened since sends nothing a second time, and nothing unasked', async () => {
+  await pause();
+  const [waited] = await record(stack, notices('since', 1));
+  const [scheduled] = await record(stack, notices('later', 1, { notBefore: new Date(Date.now() + 86_400_000).toISOString() }));
+  await reaches(waited, 'retry');
+  await sealpost(0, 'backup --close --file once.db');
+  assert.match(await sealpost(0, 'restore --file once.db'), /waiting mails go on/);
+  await lift();
+  await reaches(waited, 'sent');
+
+  // The same file again, although it closed its database and the Worker was told to wait for it.
+  await deploy('', 'once.db');
+  await sealpost(0, 'backup --close --file present.db');
+  assert.match(await sealpost(0, 'restore --file once.db'), /all sending is paused/);
+  const [fresh] = await record(stack, notices('fresh', 1));
+  await until(async () => (await stack.intent(fresh)).cause === 'paused');
+  await stack.tick();
+  const { status, cause } = await stack.intent(waited);
+  assert.deepEqual([status, cause, await statusOf(scheduled)], ['unknown', 'restored', 'pending']);
+  await lift();
+  await reaches(fresh, 'sent');
+  assert.deepEqual([await statusOf(waited), (await received('since-0@example.org')).length], ['unknown', 1]);
+  const verdict = { verdict: 'sent', messageId: (await received('since-0@example.org'))[0].id, note: 'seen at the provider' };
+  assert.equal((await operator(`/v1/unknown/${waited}/resolve`, verdict)).status, 200);
+});
+
+test('a database that was closed before mails were left behind may lack what another has sent', async () => {
+  await sealpost(0, 'backup --close --file former.db');
+  await stack.configure({ AWAITED_BACKUP: 'none_first' });
+  assert.match(await sealpost(1, 'restore --reopen'), /another may have sent them/);
+  assert.match(await sealpost(0, 'restore --file former.db'), /all sending is paused/);
+  await lift();
+  // One that was open then is complete when it is closed later.
+  await stack.configure({ AWAITED_BACKUP: 'none_second' });
+  await sealpost(0, 'backup --close --file later.db');
+  await sealpost(0, 'restore --reopen');
+});
+
+test('a file that does not fit is refused before anything is changed, and one of an older schema is migrated', async () => {
+  await sealpost(0, 'backup --close --file last.db');
+  writeFileSync(join(stack.home, 'cut.db'), readFileSync(join(stack.home, 'last.db')).subarray(0, 200_000));
+  assert.match(await sealpost(1, 'restore --file cut.db'), /is damaged/);
+  assert.match(await sealpost(1, 'restore --file none.db'), /is no file/);
+  await stack.configure({ RECIPIENT_SECRET: randomBytes(32).toString('base64') });
+  assert.match(await sealpost(1, 'restore --file last.db'), /other values of RECIPIENT_SECRET/);
+  await stack.configure({});
+  assert.equal(await statusOf(ids[0]), 'sent');
+
+  for (const version of [5, 7, 11]) {
+    const file = new Database(join(stack.home, `${version}.db`));
+    file.exec(readFileSync(join(root, 'tests', 'stored', `schema-${version}.sql`), 'utf8'));
+    file.close();
+    assert.match(await sealpost(0, `restore --file ${version}.db`), /was not written by sealpost backup.*all sending is paused/s);
+    assert.deepEqual(
+      (await stack.sql('SELECT id FROM outbox ORDER BY seq')).map(({ id }) => [id]),
+      inFile(`${version}.db`, 'SELECT id FROM outbox ORDER BY seq'),
+    );
+    await sealpost(0, `backup --close --file after-${version}.db`);
+  }
+});

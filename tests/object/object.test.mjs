@@ -1,0 +1,178 @@
+// What only the Durable Object does: it migrates itself, sends urgent mails within itself, and keeps bodies over 2 MB in parts.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, describe, test } from 'node:test';
+import { root } from '../../npm/lib/paths.mjs';
+import { notices, record, SHORT, STEADY } from '../e2e/checks.mjs';
+import { startStack, until } from '../e2e/harness.mjs';
+
+const counts = async (stack) =>
+  Object.fromEntries((await stack.sql('SELECT status, count(*) AS mails FROM outbox GROUP BY 1')).map(({ status, mails }) => [status, mails]));
+
+describe('the object', async () => {
+  // A mail leaves at once only if its call fits into the time after an answer.
+  const stack = await startStack({ vars: { ...STEADY, PROVIDER_TIMEOUT_MS: 20_000 }, isObject: true, isGated: false, files: false });
+  after(() => stack.stop());
+  const operator = (path, body) => stack.fetch(path, { method: body ? 'POST' : 'GET', token: stack.secrets.operatorToken, body });
+  const sent = (id) => until(async () => (await stack.intent(id)).status === 'sent', { what: `${id} is sent` });
+  const email = async (to) => {
+    const { body } = await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: { to, subject: 'Code', text: '1234' } });
+    return body.id;
+  };
+  const wasTaken = async (id) => JSON.parse(await until(() => new RegExp(`\\{"offered":"${id}".*`).exec(stack.workerLog())?.[0])).hasTaken;
+
+  test('sends a mail that leaves at once by itself, and only once', async () => {
+    await stack.knock('queue', { refuse: true });
+    const id = await email('inside@example.org');
+    await sent(id);
+    await stack.knock('queue', { refuse: false });
+    assert.deepEqual([await wasTaken(id), (await stack.requests()).length], [true, 1]);
+  });
+
+  test('leaves that to the Worker while its own settings are other ones', async () => {
+    await stack.configure({ MAIL_FROM: 'new@example.org' });
+    const id = await email('outside@example.org');
+    await sent(id);
+    await stack.configure({});
+    assert.deepEqual([await wasTaken(id), (await stack.accepted()).at(-1).from], [false, 'new@example.org']);
+
+    await stack.configure({ ALLOWED_RECIPIENTS: ['listed@example.org'] });
+    const unlisted = await email('unlisted@example.org');
+    await until(async () => (await stack.intent(unlisted)).status === 'suppressed');
+    await stack.configure({});
+  });
+
+  test('takes a batch whose text would be too long for RPC as a string', async () => {
+    const body = Array.from({ length: 100 }, (_, at) => ({ to: `quoted-${at}@example.org`, subject: 'Total', html: `€${'"'.repeat(39_000)}` }));
+    const answer = await stack.fetch('/emails/batch', { method: 'POST', token: stack.secrets.producerToken, body });
+    assert.equal(answer.status, 200);
+    for (const { id } of answer.body.data) await sent(id);
+  });
+
+  test('leaves it to the Worker while three calls hang, so that none waits for a connection', async () => {
+    await stack.provider.faults({ kind: 'stall', count: 3 });
+    const held = [];
+    for (const number of [1, 2, 3]) {
+      held.push(await email(`held-${number}@example.org`));
+      await until(async () => (await stack.provider.faultsNow()).stalled === number);
+    }
+    const id = await email('fourth@example.org');
+    await sent(id);
+    assert.deepEqual(await Promise.all([...held, id].map(wasTaken)), [true, true, true, false]);
+    await stack.provider.release();
+  });
+
+  test('takes the largest mails, shows them, and forgets all of them', async () => {
+    const [html, file] = [`<p>${'é"'.repeat(699_000)}</p>`, randomBytes(2 * 2 ** 20)];
+    const files = (contents) => contents.map((content, at) => ({ filename: `${at}.pdf`, content: content.toString('base64') }));
+    const report = (id, attachments) => ({ family: 'report', idempotencyKey: id, to: 'large@example.org', content: { subject: id, text: 'a' }, attachments });
+    const intents = [
+      {
+        ...notices('text', 1)[0],
+        to: 'large@example.org',
+        content: { subject: 'text', html: 'h'.repeat(2 * 2 ** 20 - 500), text: 't'.repeat(2 * 2 ** 20 - 500) },
+      },
+      { ...notices('quotes', 1)[0], to: 'large@example.org', content: { subject: 'quotes', html } },
+      report('one', files([file])),
+      report('several', files([0, 1, 2, 3].map((at) => file.subarray(at * 2 ** 19, (at + 1) * 2 ** 19)))),
+    ];
+    const ids = [];
+    for (const intent of intents) ids.push(...(await record(stack, [intent])));
+    for (const id of ids) await sent(id);
+    const mails = (await stack.accepted()).filter(({ to }) => to[0] === 'large@example.org');
+    const of = (subject) => mails.find((mail) => mail.subject === subject);
+    const [text, quotes] = [await stack.content(of('text')), await stack.content(of('quotes'))];
+    assert.ok(text.html === intents[0].content.html && text.text === intents[0].content.text && quotes.html === html);
+    assert.deepEqual(
+      [of('one').attachments.map(({ sha256 }) => sha256), of('several').attachments.length],
+      [[createHash('sha256').update(file).digest('hex')], 4],
+    );
+    assert.equal((await operator(`/v1/intents/${ids[2]}/message`, {})).body.files[0].bytes, file.length);
+
+    const again = await operator(`/v1/intents/${ids[1]}/send-again`, {});
+    await sent(again.body.id);
+    assert.ok((await stack.content((await stack.accepted()).at(-1))).html === html);
+    const [{ longest, parts }] = await stack.sql(`SELECT (SELECT count(*) FROM object_parts) AS parts, max(length(CAST(body AS BLOB))) AS longest
+      FROM (SELECT body FROM letters UNION ALL SELECT body FROM attachments UNION ALL SELECT text FROM object_pieces)`);
+    assert.ok(longest < 1_900_000 && parts > 0);
+    await operator('/v1/recipients/forget', { address: 'large@example.org' });
+    assert.deepEqual(await stack.sql('SELECT id FROM object_pieces'), []);
+  });
+
+  test('says that it has no letterbox', async () => {
+    const { status, body } = await stack.fetch('/v1/wake', { method: 'POST', token: stack.secrets.producerToken, body: { ids: ['a-letter'] } });
+    assert.deepEqual([status, body.code], [409, 'no_letterbox']);
+  });
+
+  test('raises an alarm at DATABASE_ALARM_MB', async () => {
+    await record(stack, [{ ...notices('alarm', 1)[0], content: { subject: 'a', text: 'a'.repeat(1_000_000) } }]);
+    const alarms = async () => (await stack.tick().then(() => operator('/v1/alarms'))).body.items.filter(({ alarm }) => alarm === 'database_large');
+    assert.equal((await alarms()).length, 0);
+    await stack.configure({ DATABASE_ALARM_MB: 1 });
+    assert.equal((await alarms()).length, 1);
+  });
+});
+
+test('a Worker migrates an object that has an older schema, and its mails go out', async (context) => {
+  const stack = await startStack({ vars: { ...STEADY, DATABASE_URL: 'http://127.0.0.1:1' }, isObject: true, isGated: false });
+  context.after(() => stack.stop());
+  await stack.sql('CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, name TEXT, sha256 TEXT, serves_from INTEGER, applied_at INTEGER)');
+  const names = readdirSync(join(root, 'migrations')).filter((name) => /^\d/.test(name));
+  for (const [at, name] of names.slice(0, -2).entries()) {
+    const text = readFileSync(join(root, 'migrations', name), 'utf8');
+    const row = `INSERT INTO schema_migrations VALUES (${at + 1}, '', '${createHash('sha256').update(text).digest('hex')}', 1, 1)`;
+    await stack.knock('transact', { requests: [{ type: 'sequence', sql: `${text};${row}` }], version: 0 });
+  }
+  await stack.sql("INSERT INTO pace VALUES ('earlier', 9000000000000)");
+  await stack.configure({ DATABASE_URL: '' });
+  const answers = await Promise.all(notices('first', 5).map((intent) => stack.intents([intent])));
+  assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([202]));
+  await until(async () => (await counts(stack)).sent === 5);
+  assert.deepEqual(await stack.sql("SELECT max(version) AS version, (SELECT count(*) FROM pace WHERE name = 'earlier') AS kept FROM schema_migrations"), [
+    { version: names.length, kept: 1 },
+  ]);
+});
+
+test('of 1,000 mails none is lost, doubled or misreported while the runtime is killed and the object loses answers', async (context) => {
+  const stack = await startStack({ vars: SHORT, isObject: true, consumer: { maxBatchSize: 20, retryDelay: 0 } });
+  context.after(() => stack.stop());
+  await stack.faults.database(
+    [7, 11, 17, 23].flatMap((skip) => Array.from({ length: 20 }, (_, at) => ({ kind: at % 4 ? 'drop_after_commit' : 'refuse', skip }))),
+  );
+  const intents = notices('killed', 1_000);
+  // Single mails through Resend's API are sent within the object.
+  const requests = [...Array.from({ length: 80 }, (_, at) => intents.slice(at * 10, at * 10 + 10)), ...intents.slice(800)].sort((one, other) =>
+    (one[0] ?? one).to.at(-13).localeCompare((other[0] ?? other).to.at(-13)),
+  );
+  const ids = [];
+  let kills = 0;
+  const post = async (mails) => {
+    if (Array.isArray(mails)) return (await stack.intents(mails)).body.intents.map(({ id }) => id);
+    const headers = { 'idempotency-key': mails.idempotencyKey };
+    const { body } = await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, headers, body: { to: mails.to, ...mails.content } });
+    return body.id && [body.id];
+  };
+  const app = async () => {
+    for (let mails = requests.pop(); mails; mails = requests.pop()) ids.push(...(await until(() => post(mails), { what: 'the request is answered' })));
+  };
+  const killer = async () => {
+    for (const recorded of [150, 400, 650, 900]) {
+      await until(() => ids.length >= recorded, { timeoutMs: 120_000 });
+      await stack.killWorker();
+      await stack.startWorker();
+      kills += 1;
+    }
+  };
+  await Promise.all([killer(), app(), app(), app(), app()]);
+  await until(async () => (await stack.tick().then(() => counts(stack))).sent === 1_000, { timeoutMs: 180_000, what: 'every mail is sent' });
+
+  const hits = (await stack.database.faultsNow()).rules.reduce((sum, rule) => sum + rule.hits, 0);
+  await stack.database.clearFaults();
+  const [rows, accepted] = [await stack.sql('SELECT id, provider_message_id FROM outbox'), await stack.accepted()];
+  assert.deepEqual(rows.map(({ id }) => id).sort(), ids.sort());
+  assert.deepEqual(accepted.map(({ to }) => to[0]).sort(), intents.map(({ to }) => to).sort());
+  assert.deepEqual(rows.map((row) => row.provider_message_id).sort(), accepted.map(({ id }) => id).sort());
+  assert.ok(kills === 4 && hits >= 40 && /"hasTaken":true/.test(stack.workerLog()), `${kills} kills, ${hits} faults`);
+});
