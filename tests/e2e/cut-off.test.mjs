@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { buildDir } from '../../npm/lib/paths.mjs';
 
-const ENTRYPOINT = 'export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
+const ENTRYPOINT = 'export class DurableObject {} export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
 
 registerHooks({
   resolve: (specifier, context, next) => (specifier === 'cloudflare:workers' ? { url: specifier, shortCircuit: true } : next(specifier, context)),
