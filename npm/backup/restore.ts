@@ -27,7 +27,8 @@ export async function restore({ file: path = '', reopen, url = '', token = '' }:
   const info = file.info();
   if (state.awaits && state.awaits !== info?.id)
     throw new Failure(`${path} is not the backup that closed the former database, so it lacks mails. Nothing was changed.
-Restore the file of your last \`backup --close\`. If that is lost, run \`npx sealpost deploy --leave-mails\` first.`);
+Restore the file of your last \`backup --close\`. If that is lost, put wrangler.toml back, deploy, run \`restore --reopen\`, and begin the move again.
+If the former database is lost too, see "A lost database" in docs/backups.md.`);
   if (info) checkSecrets(info, state);
   else sayPart('warning', `${path} was not written by sealpost backup, so nothing shows whether it was made with this deployment's secrets`);
   const keys = file.has('backup_files') ? file.column('SELECT key FROM backup_files').map(String) : [];

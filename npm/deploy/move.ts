@@ -76,10 +76,13 @@ ${leave}`);
   if (state?.expects && turso?.hasMails && turso.isOpen)
     throw new Failure(`${environment.database} has mails of its own, so no backup can be restored into it. Take a new database. Nothing was uploaded.`);
   if (state?.expects) return state.expects;
+  if (state?.isClosed)
+    throw new Failure(`The database ${database} is closed, and may lack mails. Restore the newest backup into it before you move. Nothing was uploaded.
+${leave}`);
   if (turso?.isKnown && turso.hasMails && !isObject(database))
     throw new Failure(`${environment.database} is ${database} under another address, or a copy of it. Nothing was uploaded.
 If it is the same database, run \`${deploy} --leave-mails\`; no mail is left behind then.
-A copy would send its waiting mails a second time. Export it to a file, and load that into a new database with \`npx sealpost restore\`.`);
+A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.`);
   const where = `--env ${environment.title}`;
   const what = state ? 'has mails' : 'may have mails; the running Worker does not tell, or SEALPOST_OPERATOR_TOKEN is missing';
   throw new Failure(`wrangler.toml changes the database from ${database} to ${environment.database}, and the first ${what}. Nothing was uploaded.
