@@ -13,6 +13,9 @@ export interface Build {
   main: string;
   config: string;
   consumer: Consumer;
+  hasObject: boolean;
+  /** Builds the Worker for the project in a folder, and returns its first module. */
+  forProject(folder: string): string;
   migrate(databaseUrl: string): Promise<unknown>;
   /** The file that has a statement, or else its first words. */
   nameOf(sql: string): string;
@@ -51,6 +54,12 @@ export async function loadBuild(checkout: string, home: string): Promise<Build> 
     main: join(folder, 'index.js'),
     config,
     consumer: readRawConfig({ config }).rawConfig.queues?.consumers?.[0] as Consumer,
+    hasObject: readFileSync(join(folder, 'index.js'), 'utf8').includes('SealpostDatabase'),
+    forProject: (project) => {
+      for (const file of WORKER_FILES) cpSync(join(folder, file), join(project, 'build', file));
+      writeProject(compileProject(project), join(project, 'build'));
+      return join(project, 'build', 'index.js');
+    },
     migrate: (await library('stack.mjs')).migrate,
     nameOf: (sql) => names.get(squeezed(sql)) ?? squeezed(sql).slice(0, 40),
   };

@@ -5,7 +5,7 @@ const DELIVERY_PATH = '/__bench/queue';
 const STATE_PATH = '/__bench/state';
 
 /** As much of `WebAssembly` as is needed: Node's types have less. */
-declare const WebAssembly: { Instance: new (module: unknown, imports: unknown) => { exports: { memory: { buffer: ArrayBuffer } } } };
+declare const WebAssembly: { RuntimeError: new () => Error; Instance: new (module: unknown, imports: unknown) => { exports: { memory: { buffer: ArrayBuffer } } } };
 
 let memory: { buffer: ArrayBuffer } | undefined;
 /** Work that goes on after its answer. */
@@ -19,7 +19,7 @@ WebAssembly.Instance = class extends WebAssembly.Instance {
   }
 };
 
-const { default: Worker } = await import('./index.js');
+const { default: Worker, SealpostDatabase: Database = Worker } = await import('./index.js');
 
 function setClockAhead(ms: number): void {
   const now = (): number => RealDate.now() + ms;
@@ -31,6 +31,8 @@ function setClockAhead(ms: number): void {
 
 interface Env {
   QUEUE_URL: string;
+  LATENCY_MS: number;
+  DATABASE?: { idFromName(name: string): unknown; get(id: unknown): { run(...given: unknown[]): Promise<unknown> } };
 }
 
 interface Context {
@@ -51,20 +53,45 @@ class WorkerQueue {
   }
 }
 
+/** The platform gives every invocation the same object, and Sealpost reads its settings once for each. */
+const bindings = new WeakMap<Env, object>();
+
+/** The bindings with the bench's queue, and with the Durable Object as far away as the other database. */
+function withStandIns(context: Context, env: Env): object {
+  const waitUntil = context.waitUntil.bind(context);
+  context.waitUntil = (work) => {
+    unfinished += 1;
+    waitUntil(work.finally(() => (unfinished -= 1)));
+  };
+  const near = env.DATABASE;
+  const far = near && {
+    idFromName: (name: string) => near.idFromName(name),
+    get: (id: unknown) => ({
+      run: (...given: unknown[]) => new Promise((resolve) => setTimeout(resolve, env.LATENCY_MS)).then(() => near.get(id).run(...given)),
+    }),
+  };
+  const known = bindings.get(env) ?? { ...env, DATABASE: far, OUTBOX_QUEUE: new WorkerQueue(env.QUEUE_URL) };
+  bindings.set(env, known);
+  return known;
+}
+
+export class SealpostDatabase extends Database {
+  constructor(context: Context, env: Env) {
+    super(context, withStandIns(context, env));
+  }
+}
+
 export default class extends Worker {
   constructor(context: Context, env: Env) {
-    const waitUntil = context.waitUntil.bind(context);
-    context.waitUntil = (work) => {
-      unfinished += 1;
-      waitUntil(work.finally(() => (unfinished -= 1)));
-    };
-    super(context, { ...env, OUTBOX_QUEUE: new WorkerQueue(env.QUEUE_URL) });
+    super(context, withStandIns(context, env));
   }
 
   override async fetch(request: Request): Promise<Response> {
     const { pathname } = new URL(request.url);
     if (pathname === STATE_PATH) {
-      const { aheadMs, visit } = (await request.json()) as { aheadMs: number; visit?: string };
+      const { aheadMs, visit, breaks } = (await request.json()) as { aheadMs: number; visit?: string; breaks?: true };
+      // The Worker then makes a new Wasm instance, as it does after an invocation that was ended for its CPU time.
+      if (breaks) (globalThis as unknown as EventTarget).dispatchEvent(Object.assign(new Event('error'), { error: new WebAssembly.RuntimeError() }));
       if (aheadMs > 0) setClockAhead(aheadMs);
       // The local runtime loads a formatter with the first line that it prints.
       if (visit) console.log((await fetch(visit)).status);

@@ -7,14 +7,16 @@ import { main, minutes, say, sayPart } from '../npm/lib/say.mjs';
 import { Unavailable } from '../tests/clients/sqld-server.mjs';
 import { loadBuild } from './build.ts';
 import { databaseEnd, rows } from './database.ts';
+import { first, start } from './invocations.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
 import { Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
-import { answers, backlog, burst, code, death } from './waits.ts';
-import { first, growth, memory, sending } from './work.ts';
+import { answers, backlog, beside, burst, code, death } from './waits.ts';
+import { growth, memory, sending } from './work.ts';
 
 const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   code,
+  beside,
   backlog: (stack) => backlog(stack, 'single', 'with a call each'),
   'backlog-shared': (stack) => backlog(stack, 'ordinary', 'that share calls'),
   burst,
@@ -22,6 +24,7 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   answers,
   sending,
   first,
+  start,
   rows,
   database: databaseEnd,
   memory,

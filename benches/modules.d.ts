@@ -10,6 +10,9 @@ declare module 'cloudflare:workers' {
 
 /** The Worker that stands beside the module. */
 declare module '*/index.js' {
+  /** Only Sealpost has it. */
+  export const SealpostDatabase: (new (context: unknown, env: object) => object) | undefined;
+
   export default class {
     constructor(context: unknown, env: object);
     fetch(request: Request): Promise<Response>;

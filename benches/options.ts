@@ -5,14 +5,16 @@ import { Failure } from '../npm/lib/say.mjs';
 
 /** The measures in the order of the table, with the time that each takes on two cores (s). */
 export const ABOUT_SECONDS = {
-  code: 30,
-  backlog: 45,
-  'backlog-shared': 45,
+  code: 35,
+  beside: 35,
+  backlog: 90,
+  'backlog-shared': 90,
   burst: 10,
   death: 10,
   answers: 30,
-  sending: 40,
-  first: 30,
+  sending: 60,
+  first: 60,
+  start: 20,
   rows: 10,
   database: 25,
   memory: 25,

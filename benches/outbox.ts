@@ -16,6 +16,8 @@ import { type Consumer, type Deliver, Queue } from './queue.ts';
 /** How often the schedule fires, and the longest that one run of it may take (ms). */
 export const TICK_MS = 60_000;
 const TICK_MS_MAX = 15 * 60_000;
+/** What a request to the database and one to the provider take before they are worked on (ms). */
+export const LATENCY_MS = 20;
 /** Mails of one request where many are sent at once. */
 export const REQUEST_MAILS = 100;
 
@@ -26,7 +28,8 @@ export interface Options {
   /** The Worker's first module, and its wrangler.toml. */
   main: string;
   config: string;
-  databaseUrl: string;
+  /** Without it, the database is the Durable Object. */
+  databaseUrl: string | undefined;
   providerUrl: string;
   /** Laid over the Worker's variables. */
   variables: Record<string, string>;
@@ -39,7 +42,7 @@ export class Outbox {
   readonly name: string;
   readonly queue: Queue;
   readonly #options: Options;
-  readonly #secrets: { producerToken: string; webhookSecret: string };
+  readonly #secrets: { producerToken: string; operatorToken: string; webhookSecret: string };
   #port = 0;
   #inspectorPort = 0;
   #queueServer: Running | undefined;
@@ -82,9 +85,15 @@ export class Outbox {
     const settings = { ...readSettings({}), workerUrl: this.#url, databaseUrl, providerUrl };
     const before = new Set(runtimes());
     this.#worker = await startRuntime({
-      ...{ home, name, config, main, port: this.#port, consumer: {} },
+      ...{ home, name, config, main, port: this.#port, consumer: {}, hasObject: !databaseUrl },
       front: join(home, 'front.mjs'),
-      variables: { ...workerVariables(settings, this.#secrets), PRODUCER_TOKEN: this.#secrets.producerToken, QUEUE_URL: this.#queueServer?.url, ...variables },
+      variables: {
+        ...workerVariables(settings, this.#secrets),
+        PRODUCER_TOKEN: this.#secrets.producerToken,
+        QUEUE_URL: this.#queueServer?.url,
+        LATENCY_MS,
+        ...variables,
+      },
       inspectorPort: isInspected ? this.#inspectorPort : undefined,
     });
     this.#pid = runtimes().find((pid) => !before.has(pid));
@@ -112,6 +121,22 @@ export class Outbox {
     }
   }
 
+  /** Asks for a path that does not exist, which takes the Worker next to no time. */
+  async knock(): Promise<void> {
+    await request(`${this.#url}/nothing`);
+  }
+
+  /** Signs in to the dashboard, and returns what loads its overview. */
+  async dashboard(): Promise<() => Promise<void>> {
+    const headers = { origin: this.#url, 'content-type': 'application/x-www-form-urlencoded' };
+    const signedIn = await request(`${this.#url}/dashboard/sign-in`, { method: 'POST', headers, body: `token=${this.#secrets.operatorToken}` });
+    const cookie = signedIn.headers.get('set-cookie')?.split(';')[0] ?? '';
+    return async () => {
+      const { status } = await request(`${this.#url}/dashboard`, { headers: { cookie } });
+      if (status !== 200) throw new Error(`the dashboard answered ${status}`);
+    };
+  }
+
   /** Runs the schedule once. */
   async tick(): Promise<void> {
     const worker = this.#worker;
@@ -131,7 +156,7 @@ export class Outbox {
   }
 
   /** Asks the module in front of the Worker (front.ts), which may first set the clock or fetch an address. The Worker does not run. */
-  async state(order: { aheadMs?: number; visit?: string } = {}): Promise<{ unfinished: number; memoryBytes: number }> {
+  async state(order: { aheadMs?: number; visit?: string; breaks?: true } = {}): Promise<{ unfinished: number; memoryBytes: number }> {
     return (await request(`${this.#url}/__bench/state`, { method: 'POST', body: order })).body;
   }
 

@@ -5,12 +5,10 @@ import { createClient } from '@libsql/client';
 import { startDatabase } from '../npm/lib/stack.mjs';
 import { startSqld } from '../tests/clients/sqld-server.mjs';
 import type { Build } from './build.ts';
-import { bundled, Outbox } from './outbox.ts';
+import { bundled, LATENCY_MS, Outbox } from './outbox.ts';
 import { Provider } from './provider.ts';
 import type { Consumer } from './queue.ts';
 
-/** What a request to the database and one to the provider take before they are worked on (ms). */
-const LATENCY_MS = 20;
 /** Requests a second that Resend allows. */
 export const PROVIDER_LIMIT = 10;
 /** Without a pace, and with the requests that a paid plan allows. */
@@ -33,6 +31,9 @@ interface Changes {
   consumer?: Partial<Consumer>;
   databaseUrl?: string;
   isInspected?: boolean;
+  isObject?: boolean;
+  /** The first module of another project's Worker. */
+  main?: string;
 }
 
 export class Stack {
@@ -48,16 +49,25 @@ export class Stack {
     return this.ending(Provider.start(this.#folder(), ratePerSecond, LATENCY_MS));
   }
 
-  async sealpost(provider: Provider, { variables, consumer, databaseUrl, isInspected = this.run.isProfiled }: Changes = {}): Promise<Outbox> {
+  async sealpost(
+    provider: Provider,
+    { variables, consumer, databaseUrl, isInspected = this.run.isProfiled, isObject, main = this.run.build.main }: Changes = {},
+  ): Promise<Outbox> {
     const { build } = this.run;
     return this.ending(
       Outbox.start({
-        ...{ name: 'sealpost', home: this.#folder(), main: build.main, config: build.config, providerUrl: provider.url, isInspected },
-        databaseUrl: databaseUrl ?? (await this.#database(build.migrate)),
+        ...{ name: 'sealpost', home: this.#folder(), main, config: build.config, providerUrl: provider.url, isInspected },
+        databaseUrl: isObject ? undefined : (databaseUrl ?? (await this.#database(build.migrate))),
         variables: { ...variables, ...this.run.variables },
         consumer: { ...build.consumer, ...consumer },
       }),
     );
+  }
+
+  /** Sealpost on each database that the build has: Turso's first. */
+  async both(provider: Provider, changes: Changes = {}): Promise<Outbox[]> {
+    const turso = await this.sealpost(provider, changes);
+    return this.run.build.hasObject ? [turso, await this.sealpost(provider, { ...changes, isObject: true })] : [turso];
   }
 
   /** The tuned peer, with the same queue as Sealpost. */

@@ -1,4 +1,5 @@
 // What people and apps wait for. Sealpost has a new project's settings here, and the provider Resend's limit.
+import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sayPart } from '../npm/lib/say.mjs';
 import { type Outbox, REQUEST_MAILS, TICK_MS } from './outbox.ts';
@@ -14,6 +15,7 @@ const BACKLOG_MAILS = 10_000;
 const BACKLOG_CODES = 100;
 const CODE_INTERVAL_MS = 290;
 const LAST_CODE_MS = 3_000;
+const FILE_BYTES = 20 * 2 ** 20;
 const BURST_MAILS = 300;
 /** Mails of the consumer that is killed; the steps in which the clock then moves on, and when the bench gives up (ms). */
 const ORPHANED_MAILS = 20;
@@ -36,22 +38,60 @@ async function warmUp(provider: Provider, outboxes: Outbox[]): Promise<void> {
 
 export async function code(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(PROVIDER_LIMIT);
-  const outboxes = [await stack.sealpost(provider), await stack.peer(provider)];
+  const outboxes = [await stack.peer(provider), ...(await stack.both(provider))];
   await warmUp(provider, outboxes);
-  const times = await inTurns(LONE_CODES, [...outboxes, provider], async (way) => {
-    await sleep(REST_MS);
-    const [mails, began] = [provider.mails(1, 'sign_in'), Date.now()];
-    await way.post(mails);
-    return (await provider.lastAt(mails)) - began;
-  });
-  const [sealpost = Number.NaN, peer, direct] = times.map(median);
-  return [{ what: 'A sign-in code, from the request to the provider, median', unit: 'ms', sealpost, peer, direct }];
+  const times = await inTurns(LONE_CODES, [provider, ...outboxes], (way) => codeMs(provider, way));
+  const [direct, peer, sealpost = Number.NaN, object] = times.map(median);
+  return [{ what: 'A sign-in code, from the request to the provider, median', unit: 'ms', sealpost, object, peer, direct }];
+}
+
+async function codeMs(provider: Provider, way: Provider | Outbox): Promise<number> {
+  await sleep(REST_MS);
+  const [mails, began] = [provider.mails(1, 'sign_in'), Date.now()];
+  await way.post(mails);
+  return (await provider.lastAt(mails)) - began;
+}
+
+/** Codes while the same Worker takes and sends one largest file after the other, or shows its dashboard again and again. */
+export async function beside(stack: Stack): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const outboxes = await stack.both(provider);
+  await warmUp(provider, outboxes);
+  const attachments = [{ filename: 'large.pdf', content: randomBytes(FILE_BYTES).toString('base64') }];
+  const line = async (what: string, workOf: (outbox: Outbox) => Promise<() => Promise<unknown>>): Promise<Line> => {
+    const times = await inTurns(1, outboxes, async (outbox) => {
+      let isOver = false;
+      const work = await workOf(outbox);
+      const busy = (async () => {
+        while (!isOver) await work();
+      })();
+      const codes = await inTurns(LONE_CODES, [outbox], () => codeMs(provider, outbox));
+      isOver = true;
+      await busy;
+      return median(codes.flat());
+    });
+    const [sealpost = Number.NaN, object] = times.flat();
+    return { what: `A sign-in code beside ${what}, median`, unit: 'ms', sealpost, object };
+  };
+  const sendFile = async (outbox: Outbox): Promise<unknown> => {
+    const mails = provider.mails(1, 'single');
+    await outbox.post(mails.map((mail) => ({ ...mail, attachments })));
+    return provider.lastAt(mails);
+  };
+  return [await line('pages of the dashboard', (outbox) => outbox.dashboard()), await line('files of 20 MiB', async (outbox) => () => sendFile(outbox))];
 }
 
 /** Codes while a backlog of this family drains. What leaves of it is replaced. */
 export async function backlog(stack: Stack, family: Family, what: string): Promise<Line[]> {
+  const sealpost = await codeBehind(stack, family, false);
+  await stack.stop();
+  const object = stack.run.build.hasObject ? await codeBehind(stack, family, true) : undefined;
+  return [{ what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`, unit: 'ms', sealpost, object }];
+}
+
+async function codeBehind(stack: Stack, family: Family, isObject: boolean): Promise<number> {
   const provider = await stack.provider(PROVIDER_LIMIT);
-  const outbox = await stack.sealpost(provider);
+  const outbox = await stack.sealpost(provider, { isObject });
   await warmUp(provider, [outbox]);
   outbox.schedule();
   await outbox.post(provider.mails(BACKLOG_MAILS, family));
@@ -75,7 +115,7 @@ export async function backlog(stack: Stack, family: Family, what: string): Promi
   const sent = times.filter(Number.isFinite);
   const others = (await provider.control.accepted()).length - sent.length;
   sayPart('', `${sent.length} of ${times.length} codes and ${others} other mails went out; median ${rounded(median(times))} ms`);
-  return [{ what: `A sign-in code behind ${rounded(BACKLOG_MAILS)} mails ${what}, 99th percentile`, unit: 'ms', sealpost: quantile(times, 0.99) }];
+  return quantile(times, 0.99);
 }
 
 export async function burst(stack: Stack): Promise<Line[]> {
@@ -123,7 +163,7 @@ export async function death(stack: Stack): Promise<Line[]> {
 /** Nothing is sent meanwhile: on one machine, the consumers of one outbox would delay the answers of the other. */
 export async function answers(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const outboxes = [await stack.sealpost(provider), await stack.peer(provider)];
+  const outboxes = [await stack.peer(provider), ...(await stack.both(provider))];
   await warmUp(provider, outboxes);
   for (const outbox of outboxes) await outbox.queue.hold(true);
   const line = async (what: string, requests: number, mailsEach: number): Promise<Line> => {
@@ -132,8 +172,8 @@ export async function answers(stack: Stack): Promise<Line[]> {
       await outbox.post(mails);
       return performance.now() - began;
     });
-    const [sealpost = Number.NaN, peer] = times.map(median);
-    return { what: `202 for ${what}, median`, unit: 'ms', sealpost, peer };
+    const [peer, sealpost = Number.NaN, object] = times.map(median);
+    return { what: `202 for ${what}, median`, unit: 'ms', sealpost, object, peer };
   };
   return [await line('one mail', SMALL_REQUESTS, 1), await line(`${LARGE_REQUEST_MAILS} mails`, LARGE_REQUESTS, LARGE_REQUEST_MAILS)];
 }

@@ -1,5 +1,4 @@
 // What the Worker gets done, and the CPU time and memory that it takes for it.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { say, sayPart } from '../npm/lib/say.mjs';
 import type { Outbox } from './outbox.ts';
 import { type Stack, UNPACED } from './stack.ts';
@@ -8,14 +7,6 @@ import { inTurns, type Line, median, quantile, rounded } from './table.ts';
 /** Rounds of so many mails, which fill whole batches. One more comes first and does not count. */
 const SENDING_ROUNDS = 5;
 const SENDING_MAILS = 1_000;
-/** New isolates for each kind of invocation. */
-const ISOLATES = 3;
-/** Requests that warm the runtime, but not the Worker. */
-const EMPTY_REQUESTS = 20;
-/** How long an invocation is left alone to finish its work (ms): asking would cost CPU time. */
-const FINISH_MS = 250;
-/** The `max_batch_size` for Cloudflare's free plan (docs/deployment.md). */
-const FREE_PLAN_BATCH = 10;
 /** As many of the largest mails as a request may bring. What a claim leaves of them, the relay brings back. */
 const LARGEST = { mails: 16, textBytes: 250_000, tickMs: 5_000 };
 const CAMPAIGN_MAILS = 100_000;
@@ -23,7 +14,8 @@ const CAMPAIGN_MAILS = 100_000;
 /** The mails are recorded before the queue delivers any, so that its batches are full. CPU time counts both parts. */
 export async function sending(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
-  const [own, other] = [await stack.sealpost(provider, { variables: UNPACED }), await stack.peer(provider)];
+  const outboxes = [await stack.peer(provider), ...(await stack.both(provider, { variables: UNPACED }))];
+  const own = outboxes.at(-1) as Outbox;
   const round = async (outbox: Outbox): Promise<{ perSecond: number; cpuMs: number }> => {
     const [mails, cpuBefore] = [provider.mails(SENDING_MAILS, 'single'), outbox.cpuMs()];
     await outbox.queue.hold(true);
@@ -35,77 +27,17 @@ export async function sending(stack: Stack): Promise<Line[]> {
     await outbox.untilIdle();
     return { perSecond, cpuMs: (outbox.cpuMs() - cpuBefore) / SENDING_MAILS };
   };
-  await inTurns(1, [own, other], round);
+  await inTurns(1, outboxes, round);
   if (stack.run.isProfiled) say((await own.profile('sending', () => round(own))).join('\n'));
-  const rounds = await inTurns(SENDING_ROUNDS, [own, other], round);
+  const rounds = await inTurns(SENDING_ROUNDS, outboxes, round);
   const medians = (figure: 'perSecond' | 'cpuMs') => {
-    const [sealpost = Number.NaN, peer] = rounds.map((each) => median(each.map((figures) => figures[figure])));
-    return { sealpost, peer };
+    const [peer, sealpost = Number.NaN, object] = rounds.map((each) => median(each.map((figures) => figures[figure])));
+    return { sealpost, object, peer };
   };
   return [
     { what: 'Mails a second, one call each, no pace', unit: '', isRate: true, ...medians('perSecond') },
     { what: 'CPU time for a mail', unit: 'ms', ...medians('cpuMs') },
   ];
-}
-
-/** Each kind of invocation as the first of an isolate, less what the runtime takes for a request that does nothing. */
-export async function first(stack: Stack): Promise<Line[]> {
-  const provider = await stack.provider(0);
-  const [own, other] = [await stack.sealpost(provider, { variables: { PACE_PER_SECOND: '0' } }), await stack.peer(provider)];
-  const kinds = [
-    { name: 'request', what: 'a request for one mail', outboxes: [own, other], invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'ordinary')) },
-    { name: 'code', what: 'a request for a sign-in code', outboxes: [own], invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'sign_in')) },
-    {
-      name: 'delivery',
-      what: `a delivery of ${FREE_PLAN_BATCH} mails`,
-      outboxes: [own, other],
-      prepare: (outbox: Outbox) => outbox.post(provider.mails(FREE_PLAN_BATCH, 'ordinary')),
-      invoke: async (outbox: Outbox) => {
-        await outbox.queue.hold(false);
-        await outbox.queue.flush();
-      },
-    },
-    { name: 'tick', what: 'an idle tick', outboxes: [own], invoke: (outbox: Outbox) => outbox.tick() },
-  ];
-  const lines: Line[] = [];
-  for (const { name, what, outboxes, prepare, invoke } of kinds) {
-    const once = async (outbox: Outbox, isProfiled = false): Promise<number> => {
-      await outbox.queue.hold(true);
-      await prepare?.(outbox);
-      await outbox.untilFinished();
-      await outbox.restart();
-      const emptyMs = await emptyRequestMs(outbox, `${provider.url}/_/state`);
-      const before = outbox.cpuMs();
-      let after = before;
-      const run = async (): Promise<void> => {
-        await invoke(outbox);
-        do {
-          await sleep(FINISH_MS);
-          after = outbox.cpuMs();
-        } while ((await outbox.state()).unfinished > 0);
-      };
-      if (isProfiled) say((await outbox.profile(`first-${name}`, run)).join('\n'));
-      else await run();
-      await outbox.queue.hold(false);
-      await outbox.untilIdle();
-      return after - before - emptyMs;
-    };
-    if (stack.run.isProfiled) await once(own, true);
-    const [sealpost = Number.NaN, peer] = (await inTurns(ISOLATES, outboxes, once)).map(median);
-    lines.push({ what: `CPU time of an isolate's first invocation: ${what}`, unit: 'ms', sealpost, peer });
-  }
-  await provider.untilAll();
-  return lines;
-}
-
-async function emptyRequestMs(outbox: Outbox, visit: string): Promise<number> {
-  await outbox.state({ visit });
-  const times = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
-    const before = outbox.cpuMs();
-    await outbox.state();
-    return outbox.cpuMs() - before;
-  });
-  return median(times.flat());
 }
 
 export async function memory(stack: Stack): Promise<Line[]> {

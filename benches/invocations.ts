@@ -1,0 +1,133 @@
+// The CPU time of single invocations and of the start-up, which Cloudflare limits.
+import { appendFileSync, cpSync, mkdtempSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { root } from '../npm/lib/paths.mjs';
+import { say } from '../npm/lib/say.mjs';
+import type { Outbox } from './outbox.ts';
+import type { Stack } from './stack.ts';
+import { inTurns, type Line, median } from './table.ts';
+
+/** New isolates for each kind of invocation, and the invocations after the first in each. */
+const ISOLATES = 3;
+const LATER = 3;
+/** Requests that warm the runtime, but not the Worker. */
+const EMPTY_REQUESTS = 20;
+/** How long an invocation is left alone to finish its work (ms): asking would cost CPU time. */
+const FINISH_MS = 200;
+/** The `max_batch_size` for Cloudflare's free plan (docs/deployment.md). */
+const FREE_PLAN_BATCH = 5;
+/** A large project has so many copies of the starter's receipt, each in these languages beside English and German. */
+const LARGE_TEMPLATES = 40;
+const LANGUAGES = 'cs da el es fi fr hu it ja ko nb nl pl pt ro sv tr uk'.split(' ');
+
+/** Each kind of invocation as the first of an isolate and as a later one, less what the runtime takes for a request that does nothing. */
+export async function first(stack: Stack): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const own = await stack.both(provider, { variables: { PACE_PER_SECOND: '0' } });
+  const all = [...own, await stack.peer(provider)];
+  const kinds = [
+    { name: 'request', what: 'a request for one mail', outboxes: all, invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'ordinary')) },
+    { name: 'code', what: 'a request for a sign-in code', outboxes: own, invoke: (outbox: Outbox) => outbox.post(provider.mails(1, 'sign_in')) },
+    {
+      name: 'delivery',
+      what: `a delivery of ${FREE_PLAN_BATCH} mails`,
+      outboxes: all,
+      prepare: (outbox: Outbox) => outbox.post(provider.mails(FREE_PLAN_BATCH, 'ordinary')),
+      invoke: async (outbox: Outbox) => {
+        await outbox.queue.hold(false);
+        await outbox.queue.flush();
+      },
+    },
+    { name: 'tick', what: 'an idle tick', outboxes: own, invoke: (outbox: Outbox) => outbox.tick() },
+  ];
+  // The object migrates itself with its first request.
+  for (const outbox of own) await outbox.tick();
+  const lines: Line[] = [];
+  for (const { name, what, outboxes, prepare, invoke } of kinds) {
+    const once = async (outbox: Outbox, { isFirst = false, isProfiled = false } = {}): Promise<number> => {
+      await outbox.queue.hold(true);
+      await prepare?.(outbox);
+      await outbox.untilFinished();
+      if (isFirst) await outbox.restart();
+      const emptyMs = await emptyRequestMs(outbox, `${provider.url}/_/state`);
+      const before = outbox.cpuMs();
+      let after = before;
+      const run = async (): Promise<void> => {
+        await invoke(outbox);
+        do {
+          await sleep(FINISH_MS);
+          after = outbox.cpuMs();
+        } while ((await outbox.state()).unfinished > 0);
+      };
+      if (isProfiled) say((await outbox.profile(`first-${name}`, run)).join('\n'));
+      else await run();
+      await outbox.queue.hold(false);
+      await outbox.untilIdle();
+      return after - before - emptyMs;
+    };
+    if (stack.run.isProfiled && own[0]) await once(own[0], { isFirst: true, isProfiled: true });
+    const line = (when: string, times: number[][]): Line => {
+      const of = (outbox: Outbox | undefined): number | undefined =>
+        outbox && outboxes.includes(outbox) ? median(times[outboxes.indexOf(outbox)] ?? []) : undefined;
+      return { what: `CPU time for ${what}: ${when}`, unit: 'ms', sealpost: of(own[0]) ?? Number.NaN, object: of(own[1]), peer: of(all.at(-1)) };
+    };
+    lines.push(line("an isolate's first invocation", await inTurns(ISOLATES, outboxes, (outbox) => once(outbox, { isFirst: true }))));
+    lines.push(line('a later one', await inTurns(LATER, outboxes, once)));
+  }
+  await provider.untilAll();
+  return lines;
+}
+
+/** The start-up of the starter and of a large project, and the new Wasm instance after an invocation was ended for its CPU time. */
+export async function start(stack: Stack): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const lines: Line[] = [];
+  for (const [what, templates] of [
+    ['a new project', 0],
+    [`${LARGE_TEMPLATES} more templates in ${LANGUAGES.length + 2} languages`, LARGE_TEMPLATES],
+  ] as const) {
+    const outbox = await stack.sealpost(provider, { main: stack.run.build.forProject(project(stack.run.home, templates)) });
+    const starts = await inTurns(ISOLATES, [outbox], async () => {
+      await outbox.restart();
+      await outbox.knock();
+      return outbox.cpuMs();
+    });
+    const emptyMs = await emptyRequestMs(outbox, `${provider.url}/_/state`);
+    const recoveries = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
+      await outbox.state({ breaks: true });
+      const before = outbox.cpuMs();
+      await outbox.knock();
+      return outbox.cpuMs() - before - emptyMs;
+    });
+    lines.push({ what: `CPU time until the first answer, workerd's own start included: ${what}`, unit: 'ms', sealpost: median(starts.flat()) });
+    lines.push({ what: `CPU time for a new Wasm instance after a CPU kill: ${what}`, unit: 'ms', sealpost: median(recoveries.flat()) });
+  }
+  return lines;
+}
+
+/** The starter with so many copies of its receipt. */
+function project(home: string, copies: number): string {
+  const folder = mkdtempSync(join(home, 'project-'));
+  cpSync(join(root, 'npm', 'starter'), folder, { recursive: true });
+  for (let number = 0; number < copies; number += 1) {
+    const copy = join(folder, 'templates', `receipt_${number}`);
+    cpSync(join(folder, 'templates', 'receipt'), copy, { recursive: true });
+    for (const name of readdirSync(copy).filter((each) => each.includes('.de.'))) {
+      for (const language of LANGUAGES) cpSync(join(copy, name), join(copy, name.replace('.de.', `.${language}.`)));
+    }
+    const prefix = `rc${String.fromCharCode(97 + (number % 26), 97 + Math.floor(number / 26))}`;
+    appendFileSync(join(folder, 'families.toml'), `\n[family.receipt_${number}]\nprefix = "${prefix}"\nkey = ["orderId"]\ntemplate = "receipt_${number}"\n`);
+  }
+  return folder;
+}
+
+async function emptyRequestMs(outbox: Outbox, visit: string): Promise<number> {
+  await outbox.state({ visit });
+  const times = await inTurns(EMPTY_REQUESTS, [outbox], async () => {
+    const before = outbox.cpuMs();
+    await outbox.state();
+    return outbox.cpuMs() - before;
+  });
+  return median(times.flat());
+}
