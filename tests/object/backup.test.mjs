@@ -68,6 +68,20 @@ const deploy = (url, file) => stack.configure({ DATABASE_URL: url, AWAITED_BACKU
 const old = notices('old', MAILS);
 const ids = [];
 
+test('a closing backup waits for the call that is under way, and its database takes no mail until it is reopened', async () => {
+  await stack.provider.faults({ kind: 'hold' });
+  const [inFlight] = await record(stack, notices('flight', 1));
+  await until(async () => (await stack.provider.faultsNow()).held === 1);
+  const closing = sealpost(0, 'backup --close --file unused.db');
+  await until(async () => (await stack.fetch('/health')).body.troubles.includes('database_closed'));
+  await stack.provider.release();
+  await closing;
+  assert.deepEqual(inFile('unused.db', 'SELECT id, status FROM outbox'), [[inFlight, 'sent']]);
+  assert.equal((await stack.intents(notices('closed', 1))).status, 503);
+  await sealpost(0, 'restore --reopen');
+  await reaches((await record(stack, notices('closed', 1)))[0], 'sent');
+});
+
 test('a backup that is taken while mails flow is the database of one moment, and is logged', async () => {
   for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
   await until(async () => (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0, {
@@ -98,14 +112,6 @@ test('a backup that is taken while mails flow is the database of one moment, and
   assert.match(await sealpost(1, 'restore --file flowing.db'), /holds mails.*backup --close/);
 });
 
-test('a closed database takes no mail until it is reopened', async () => {
-  await sealpost(0, 'backup --close --file unused.db');
-  assert.equal((await stack.intents(notices('closed', 1))).status, 503);
-  assert.ok((await stack.fetch('/health')).body.troubles.includes('database_closed'));
-  await sealpost(0, 'restore --reopen');
-  await reaches((await record(stack, notices('closed', 1)))[0], 'sent');
-});
-
 test('a deployment moves to sqld and back with its keys, suppressions, waiting mails and files', async (context) => {
   await operator('/v1/suppressions', { address: 'gone@example.org' });
   await stack.sql("INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES ('nul', 'queue', 'json', ?, 5, ?2, ?2)", [
@@ -120,17 +126,8 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
     ...(await record(stack, [{ ...notices('long', 1)[0], family: 'report', content: { subject: 'a', html } }])),
   ];
   for (const id of waiting) await reaches(id, 'retry');
-  await stack.provider.faults({ kind: 'hold' });
-  const [inFlight] = await record(stack, notices('flight', 1));
-  await until(async () => (await stack.provider.faultsNow()).held === 1);
-
-  // The backup waits for the call that is under way.
   let began = Date.now();
-  const closing = sealpost(0, 'backup --close --file there.db');
-  await until(async () => (await stack.fetch('/health')).body.troubles.includes('database_closed'), { timeoutMs: 30_000 + MAILS * 10 });
-  await stack.provider.release();
-  await closing;
-  assert.equal(inFile('there.db', `SELECT status FROM outbox WHERE id = '${inFlight}'`)[0][0], 'sent');
+  await sealpost(0, 'backup --close --file there.db');
   context.diagnostic(`backup of the object: ${Date.now() - began} ms`);
 
   const bucket = await stack.worker.bucket();
