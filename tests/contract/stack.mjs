@@ -5,7 +5,7 @@ import { startStack, until } from '../e2e/harness.mjs';
 import { STEADY } from '../e2e/checks.mjs';
 import { buildUsual } from './builds.mjs';
 
-/** The stage `object` runs these tests a second time, on the Durable Object. */
+/** The stage `contract-object` runs these tests a second time, on the Durable Object. */
 export const isObject = process.env.SEALPOST_TEST_DATABASE === 'object';
 
 /** The stack: the built Worker in workerd, the database and the provider model. See tests/e2e/harness.mjs. */
