@@ -15,7 +15,7 @@ const CAMPAIGN_MAILS = 100_000;
 export async function sending(stack: Stack): Promise<Line[]> {
   const provider = await stack.provider(0);
   const outboxes = [await stack.peer(provider), ...(await stack.both(provider, { variables: UNPACED }))];
-  const own = outboxes.at(-1) as Outbox;
+  const [, turso] = outboxes as [Outbox, Outbox];
   const round = async (outbox: Outbox): Promise<{ perSecond: number; cpuMs: number }> => {
     const [mails, cpuBefore] = [provider.mails(SENDING_MAILS, 'single'), outbox.cpuMs()];
     await outbox.queue.hold(true);
@@ -28,7 +28,7 @@ export async function sending(stack: Stack): Promise<Line[]> {
     return { perSecond, cpuMs: (outbox.cpuMs() - cpuBefore) / SENDING_MAILS };
   };
   await inTurns(1, outboxes, round);
-  if (stack.run.isProfiled) say((await own.profile('sending', () => round(own))).join('\n'));
+  if (stack.run.isProfiled) say((await turso.profile('sending', () => round(turso))).join('\n'));
   const rounds = await inTurns(SENDING_ROUNDS, outboxes, round);
   const medians = (figure: 'perSecond' | 'cpuMs') => {
     const [peer, sealpost = Number.NaN, object] = rounds.map((each) => median(each.map((figures) => figures[figure])));

@@ -127,15 +127,14 @@ async function follow(deployment: Deployment, id: string, waitMs: number): Promi
   }
 }
 
-/** Waits until the app's endpoint has accepted the mail's events. Only the timeline's sentences tell that. */
+/** Waits until the app's endpoint has accepted the mail's events. */
 async function followEvents({ environment, url, operatorToken }: Deployment, id: string, waitMs: number): Promise<void> {
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await ask<{ timeline: { step: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
-    const texts = (body.timeline ?? []).filter(({ step }) => step === 'app_event').map(({ text }) => text);
-    const refused = texts.find((text) => /not accept/.test(text));
+    const { status, body } = await ask<{ timeline: { outcome?: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
+    const textOf = (outcome: string): string | undefined => body.timeline?.findLast((step) => step.outcome === outcome)?.text;
+    const refused = textOf('given_up') ?? textOf('refused');
     if (refused) throw stop(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);
-    const waits = status !== 200 || texts.some((text) => /on its way/.test(text));
-    if (!waits) return sayPart('app', texts.findLast((text) => /accepted/.test(text)) ?? "no endpoint takes this mail's events");
+    if (status === 200 && !textOf('on_its_way')) return sayPart('app', textOf('accepted') ?? "no endpoint takes this mail's events");
     if (Date.now() - started > waitMs)
       throw stop(environment, 'app', "The mail's events have not reached the app's endpoint. `npx sealpost undelivered-events` says why.");
   }

@@ -33,7 +33,10 @@ const TOOLS = [
   ...['src/cloudflare', 'src/config', 'src/provider/cloudflare', 'tests/package', 'tests/e2e', 'tests/clients'],
 ];
 /** What the Durable Object and the backups depend on. */
-const OBJECT_INPUTS = ['src/db', 'src/cloudflare', 'src/api/backup', 'migrations', 'npm/backup', 'package-lock.json', 'tests/object', 'tests/contract', 'tests/e2e'];
+const OBJECT_INPUTS = [
+  ...['src/db', 'src/pipeline', 'src/cloudflare', 'src/api/backup', 'migrations', 'npm/backup'],
+  ...['package-lock.json', 'tests/object', 'tests/contract', 'tests/e2e'],
+];
 const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'examples/react-router/package-lock.json', 'tests/browser'];
 
 /**

@@ -104,6 +104,7 @@ fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
         step,
         text: text.to_owned(),
         code: code.map(str::to_owned),
+        outcome: None,
     };
     (at, shown)
 }
@@ -231,18 +232,27 @@ fn app_event(event: &AppEventRow, story: &Story, config: &Config) -> Option<Time
     let name = AppEventType::of(&event.word, event.is_news)?.as_str();
     let endpoint = endpoint_of(config, story.intent.app.as_deref(), &story.intent.app_tokens);
     let has_endpoint = endpoint.is_some_and(|endpoint| endpoint.wants(name));
-    let text = match &event.last_error {
-        Some(error) if event.is_given_up => {
-            format!("The app's endpoint did not accept the event {name} ({error}), and it is not tried again.")
-        }
-        Some(error) => format!("The app's endpoint has not accepted the event {name} ({error}). It is tried again."),
+    let (outcome, text) = match &event.last_error {
+        Some(error) if event.is_given_up => (
+            "given_up",
+            format!("The app's endpoint did not accept the event {name} ({error}), and it is not tried again."),
+        ),
+        Some(error) => (
+            "refused",
+            format!("The app's endpoint has not accepted the event {name} ({error}). It is tried again."),
+        ),
         None if !(has_endpoint && event.is_for_webhook) => {
-            format!("The app can read the event {name} in its feed.")
+            ("in_feed", format!("The app can read the event {name} in its feed."))
         }
-        None if event.is_done => format!("The app's endpoint accepted the event {name}."),
-        None => format!("The event {name} is on its way to the app's endpoint."),
+        None if event.is_done => ("accepted", format!("The app's endpoint accepted the event {name}.")),
+        None => (
+            "on_its_way",
+            format!("The event {name} is on its way to the app's endpoint."),
+        ),
     };
-    Some(step(event.at, "app_event", &text, Some(name)))
+    let (at, mut shown) = step(event.at, "app_event", &text, Some(name));
+    shown.outcome = Some(outcome);
+    Some((at, shown))
 }
 
 answers! {
@@ -256,6 +266,9 @@ answers! {
         text: String,
         /// The cause, the provider's code, the kind of a bounce, or the type of an event for the app.
         code: Option<String>,
+        /// Only of an `app_event`: `in_feed` where no endpoint takes it, or else `on_its_way`, `accepted`, `refused` or `given_up`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        outcome: Option<&'static str>,
     }
 
     /// What is known of one recipient.

@@ -65,17 +65,17 @@ pub struct CopyRow {
 pub struct FileRow {
     pub name: String,
     pub content_type: Option<String>,
-    stored_bytes: Option<i64>,
-    content: Option<String>,
+    bytes: Option<i64>,
+    long_content: Option<String>,
     pub inline: bool,
 }
 
 impl FileRow {
     /// Its size, unless the provider fetches it. Four characters of base64 are three bytes.
     pub fn bytes(&self) -> Option<i64> {
-        let base64 = self.content.as_deref().map(|json| json.trim_matches(['"', '=']));
+        let base64 = self.long_content.as_deref().map(|json| json.trim_matches(['"', '=']));
         let bytes = base64.map(|text| az::saturating_cast(text.len().saturating_mul(3) / 4));
-        self.stored_bytes.or(bytes)
+        self.bytes.or(bytes)
     }
 }
 
