@@ -13,13 +13,18 @@ function domainOf({ config: { routes = [], route } }: Environment): string | und
   return [...routes, route].flatMap((each) => (typeof each === 'object' && each.custom_domain ? each.pattern : []))[0];
 }
 
-/** Writes the Worker's own domain, or else its address at workers.dev, into wrangler.toml. Returns the environment as it is then. */
-export async function withAddress(environment: Environment, account: Account): Promise<Environment> {
-  const { name, routes = [], route, workers_dev: isAtWorkersDev = routes.length === 0 && !route } = environment.config;
+/** Fails where an upload would take a domain away from another environment, whatever PUBLIC_URL says: wrangler only warns. */
+export function checkDomain(environment: Environment): void {
   const domain = domainOf(environment);
   if (domain && environment.name && environment.others().some((other) => domainOf(other) === domain))
     throw new Failure(`${environment.title} would take the domain ${domain} from another environment: it inherits \`routes\`. Nothing was uploaded.
 Under [env.${environment.name}] in wrangler.toml, give it a domain of its own, or set \`routes = []\`.`);
+}
+
+/** Writes the Worker's own domain, or else its address at workers.dev, into wrangler.toml. Returns the environment as it is then. */
+export async function withAddress(environment: Environment, account: Account): Promise<Environment> {
+  const { name, routes = [], route, workers_dev: isAtWorkersDev = routes.length === 0 && !route } = environment.config;
+  const domain = domainOf(environment);
   const subdomain = !domain && isAtWorkersDev && (await (await account.api()).subdomain());
   const host = domain ?? (subdomain && `${name}.${subdomain}.workers.dev`);
   if (host) replaceIn(environment.table('vars'), /^(\s*PUBLIC_URL\s*=\s*).*/, (_, before) => `${before}"https://${host}"`);

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
-import { lacksAddress, withAddress } from './address.ts';
+import { checkDomain, lacksAddress, withAddress } from './address.ts';
 import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';
@@ -23,6 +23,7 @@ const POLL_MS = 2_000;
 export async function deploy({ environment: name = '', wait = '0', 'leave-mails': leavesMails }: Record<string, string>): Promise<void> {
   let environment = findEnvironment(name);
   checkPlaceholders(environment);
+  checkDomain(environment);
   if (lacksAddress(environment)) {
     const account = new Account(environment);
     await account.checkLogin();
