@@ -1,13 +1,16 @@
 // `sealpost backup` and `sealpost restore` between the Durable Object and a real sqld. SEALPOST_MOVED_MAILS sets the number of mails.
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { promisify } from 'node:util';
 import Database from 'libsql';
 import { pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { run } from '../../npm/lib/run.mjs';
 import { migrate, startDatabase } from '../../npm/lib/stack.mjs';
+import { serve } from '../../npm/local/serve.ts';
 import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
@@ -80,6 +83,16 @@ test('a closing backup waits for the call that is under way, and its database ta
   assert.equal((await stack.intents(notices('closed', 1))).status, 503);
   await sealpost(0, 'restore --reopen');
   await reaches((await record(stack, notices('closed', 1)))[0], 'sent');
+});
+
+test('Ctrl-C says that the database stays closed, even before the Worker has confirmed the closing', async (context) => {
+  const worker = await serve('127.0.0.1:0', async ({ url }, answer) =>
+    url.endsWith('/close') ? closing.child.kill('SIGINT') : answer.end(JSON.stringify({ migrations: [], tables: [], remaining: 0 })),
+  );
+  context.after(worker.close);
+  const words = [sealpostCommand, 'backup', '--close', '--file', 'stopped.db', '--url', worker.url, '--token', 'token'];
+  const closing = promisify(execFile)(pinnedNode, words, { cwd: stack.home });
+  await assert.rejects(closing, { code: 130, stdout: /The database is closed, and takes no mail.*restore --reopen/ });
 });
 
 test('a backup that is taken while mails flow is the database of one moment, and is logged', async () => {

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { Webhook } from 'svix';
+import { awaitedBackup } from '../../npm/deploy/move.ts';
 import { startProvider } from '../../npm/lib/stack.mjs';
 import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
@@ -126,7 +127,21 @@ suite('a deployment', { concurrency: 2 }, () => {
     await refuses(`${BROUGHT} npx sealpost deploy`, /the database refuses the token/, /DATABASE_TOKEN=… npx sealpost deploy/);
     project.set({ DATABASE_URL: (await project.ending(startNewEngine())).url });
     await refuses(`${BROUGHT} npx sealpost deploy`, /Turso's new engine/);
+    project.edit(/^/, 'routes = [{ pattern = "mail.acme.example", custom_domain = true }]\n');
+    for (const PUBLIC_URL of ['https://change-me.invalid', 'https://sealpost-staging.acme.workers.dev']) {
+      project.set({ DATABASE_URL: database.url, PUBLIC_URL, MAIL_FROM }, STAGING);
+      await refuses('npx sealpost deploy staging', /staging would take the domain mail\.acme\.example/);
+      assert.doesNotMatch(project.config(), /https:\/\/mail\.acme\.example/);
+    }
     assert.deepEqual(account.writes, []);
+  });
+
+  test('refuses a copy of its database, and the same one under another address', () => {
+    const environment = { database: 'copy.turso.io', config: { name: 'sealpost' }, command: () => 'deploy' };
+    const running = { name: 'sealpost', database: 'mail.turso.io', state: { holdsData: true, isClosed: false, expects: null } };
+    const deploy = (isKnown) => () => awaitedBackup(environment, running, { turso: { isKnown, hasMails: true, isOpen: true } });
+    assert.throws(deploy(true), /copy\.turso\.io is mail\.turso\.io under another address, or a copy of it/);
+    assert.throws(deploy(false), /changes the database/);
   });
 
   test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {

@@ -7,12 +7,15 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { runInThisContext } from 'node:vm';
 import { withoutWebhookBindings } from '../../npm/lib/binding.mjs';
+import { writeProject } from '../../npm/lib/project.mjs';
 import { loadSecrets, secretBindings } from '../../npm/lib/secrets.mjs';
 import { projectVariables, readSettings } from '../../npm/lib/settings.mjs';
 import { connectWebhook } from '../../npm/lib/stack.mjs';
 import { localEndpoints, webhookVariables } from '../../npm/lib/webhook.mjs';
 import { writeEnvFile, writeLocalConfig } from '../../npm/lib/wrangler.mjs';
+import { stampOf } from '../../src/cloudflare/object/calls.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-files-'));
 after(() => rmSync(folder, { recursive: true }));
@@ -24,6 +27,22 @@ test('the local configuration builds nothing', () => {
   assert.match(text, /^main = ".*\/worker\.mjs"$/m);
   assert.doesNotMatch(text, /\[build\]|scripts\/build\.mjs/);
   assert.match(text, /^\[triggers\]$/m);
+});
+
+test('the stamp by which an object declines the mails of another program changes with the Wasm', async () => {
+  // workerd has it, and Node 22 does not.
+  Uint8Array.prototype.toBase64 ??= function () {
+    return Buffer.from(this).toString('base64');
+  };
+  const stampWith = (wasm) => {
+    writeFileSync(join(folder, 'index_bg.wasm'), wasm);
+    writeProject({ families: [], templates: [] }, folder);
+    runInThisContext(readFileSync(join(folder, 'project.js'), 'utf8'));
+    return stampOf({});
+  };
+  const stamp = await stampWith('one');
+  assert.equal(await stampWith('one'), stamp);
+  assert.notEqual(await stampWith('two'), stamp);
 });
 
 test('the env file is private and refuses what it cannot hold', () => {
