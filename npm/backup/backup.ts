@@ -4,14 +4,12 @@ import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { BackupFile } from './file.ts';
-import { type Cell, counted, type Rows, type State, Worker } from './worker.ts';
+import { type Cell, commandsFor, counted, type Rows, type State, Worker } from './worker.ts';
 
 /** Time between two looks at a closed database whose last mails are still being sent. */
 const POLL_MS = 250;
 /** Reads in a row after which more changes are left than ever before, until the backup gives up. */
 const LOSING_READS_MAX = 200;
-
-const STAYS_CLOSED = 'The database is closed, and takes no mail. Run this command again, or `npx sealpost restore --reopen`.';
 
 interface Changes {
   next: number;
@@ -23,7 +21,10 @@ interface Changes {
   tables: Record<string, Rows>;
 }
 
-export async function backup({ file: path = '', close, url = '', token = '' }: Record<string, string>): Promise<void> {
+export async function backup(options: Record<string, string>): Promise<void> {
+  const { file: path = '', close, url = '', token = '' } = options;
+  const { command, deploy } = commandsFor(options);
+  const staysClosed = `The database is closed, and takes no mail. Run this command again, or ${command('restore --reopen')}.`;
   if (existsSync(path)) throw new Failure(`${path} is there already, and a backup replaces no file. Choose another name, or remove it.`);
   const worker = new Worker(url, token);
   const state = await worker.step<State>('state');
@@ -37,7 +38,7 @@ export async function backup({ file: path = '', close, url = '', token = '' }: R
   const discard = (): void => rmSync(part, { force: true });
   const copy = new Copy(worker, state, new BackupFile(part));
   const stop = (): never => {
-    if (copy.mayHaveClosed) say(`\n${STAYS_CLOSED}`);
+    if (copy.mayHaveClosed) say(`\n${staysClosed}`);
     process.exit(130);
   };
   process.once('exit', discard).once('SIGINT', stop).once('SIGTERM', stop);
@@ -46,7 +47,7 @@ export async function backup({ file: path = '', close, url = '', token = '' }: R
     renameSync(part, path);
   } catch (error) {
     if (!copy.mayHaveClosed) throw error;
-    throw new Failure(`${(error as Error).message}\n${STAYS_CLOSED}`);
+    throw new Failure(`${(error as Error).message}\n${staysClosed}`);
   } finally {
     // If this fails, the relay ends the backup after an hour.
     await worker.step('end').catch(() => {});
@@ -54,8 +55,8 @@ export async function backup({ file: path = '', close, url = '', token = '' }: R
   sayPart('backup', `${path} has ${copy.summary}. It holds personal data: keep it safe.`);
   if (copy.lackingFiles > 0) sayPart('warning', `${counted(copy.lackingFiles, 'file')} of its mails could not be found in R2`);
   if (close === 'true')
-    say(`\nThe database is closed: apps get 503 until this backup is restored. To move, name the other database in wrangler.toml and run \`npx sealpost deploy\`.
-To stay, run \`npx sealpost restore --reopen\`, with the same --env or --url as now.`);
+    say(`\nThe database is closed: apps get 503 until this backup is restored. To move, name the other database in wrangler.toml and run ${deploy}.
+To stay, run ${command('restore --reopen')}.`);
 }
 
 class Copy {

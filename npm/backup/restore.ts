@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { BackupFile, type Info } from './file.ts';
-import { type Cell, counted, type State, Worker } from './worker.ts';
+import { type Cell, commandsFor, counted, type State, Worker } from './worker.ts';
 
 /** Characters of the texts in one request, unless a single row has more. */
 const REQUEST_CHARS_MAX = 500_000;
@@ -16,18 +16,20 @@ const AFTER_A_GAP = `The database lacks whatever happened after the backup, so a
   3. A request that an app first made after the backup is not known as a duplicate. Apps that read the feed must start it anew.
 Then run \`npx sealpost lift-pause '*'\`. Give these commands the same --env or --url as now.`;
 
-export async function restore({ file: path = '', reopen, url = '', token = '' }: Record<string, string>): Promise<void> {
+export async function restore(options: Record<string, string>): Promise<void> {
+  const { file: path = '', reopen, url = '', token = '' } = options;
+  const { command, deploy } = commandsFor(options);
   const worker = new Worker(url, token);
   if (reopen === 'true') {
     await worker.step('reopen');
-    return sayPart('database', 'is open, and takes mail');
+    return sayPart('database', `of ${url} is open, and takes mail`);
   }
   const state = await worker.step<State>('state');
   const file = checked(path, state);
   const info = file.info();
   if (state.awaits && state.awaits !== info?.id)
     throw new Failure(`${path} is not the backup that closed the former database, so it lacks mails. Nothing was changed.
-Restore the file of your last \`backup --close\`. If that is lost, put wrangler.toml back, deploy, run \`restore --reopen\`, and begin the move again.
+Restore the file of your last \`backup --close\`. If that is lost, put wrangler.toml back, run ${deploy} and ${command('restore --reopen')}, and begin the move again.
 If the former database is lost too, see "A lost database" in docs/backups.md.`);
   if (info) checkSecrets(info, state);
   else sayPart('warning', `${path} was not written by sealpost backup, so nothing shows whether it was made with this deployment's secrets`);

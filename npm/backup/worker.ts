@@ -13,10 +13,12 @@ const ROWS = { most: 1_000, least: 10 };
 /** How often a line tells how far the work has come. */
 const PROGRESS_MS = 2_000;
 
+const DEPLOY_FIRST = 'Run `npx sealpost deploy` first, with the present database in wrangler.toml. Name another one only after that.';
+
 /** What trying again does not change. */
 const LASTING: Record<string, string> = {
-  no_such_door: 'The Worker is of a release without backups. Run `npx sealpost deploy` first.',
-  schema_mismatch: 'The schema of the database does not fit the Worker. Run `npx sealpost deploy` first.',
+  no_such_door: `The Worker is of a release without backups. ${DEPLOY_FIRST}`,
+  schema_mismatch: `The schema of the database does not fit the Worker. ${DEPLOY_FIRST}`,
   token_required: 'The Worker refuses the operator token.',
 };
 
@@ -104,6 +106,11 @@ function problemOf(text: string): { code?: string; detail?: string } {
   } catch {
     return {};
   }
+}
+
+/** Commands for the Worker that these options name. Without its option, each would reach the local stack or production. */
+export function commandsFor({ env, url }: Record<string, string>): { command(words: string): string; deploy: string } {
+  return { command: (words) => `\`npx sealpost ${words} ${env ? `--env ${env}` : `--url ${url}`}\``, deploy: `\`npx sealpost deploy${env ? ` ${env}` : ''}\`` };
 }
 
 export function counted(count: number, thing: string): string {

@@ -107,10 +107,13 @@ export class Account {
     return 'made';
   }
 
-  /** Whether the events of Cloudflare Email Service are brought into this queue. */
-  async hasEmailSubscription(queue: string): Promise<boolean> {
+  /** Whether the events of Cloudflare Email Service for this domain are brought into this queue. */
+  async hasEmailSubscription(queue: string, domain: string): Promise<boolean> {
     const { code, stdout } = await this.#wrangler(['queues', 'subscription', 'list', queue, '--json']);
-    return code === 0 && stdout.includes('email.sending');
+    // Without subscriptions, wrangler may print a sentence instead of a list.
+    if (code !== 0 || !stdout.includes('email.sending')) return false;
+    const subscriptions = JSON.parse(stdout.slice(stdout.indexOf('['))) as { source: { type: string; domain?: string } }[];
+    return subscriptions.some(({ source }) => source.type === 'email.sending' && (source.domain?.toLowerCase() ?? domain) === domain);
   }
 
   /** Whether wrangler carries out a command that a person could run instead. */
@@ -129,7 +132,10 @@ export class Account {
       if (changed) writeFileSync(otherConfig, JSON.stringify(changed));
       writeFileSync(secretsPath, JSON.stringify(secrets), { mode: 0o600 });
       const args = Object.keys(secrets).length > 0 ? ['--secrets-file', secretsPath] : [];
-      if (awaited) args.push('--var', `AWAITED_BACKUP:${awaited}`);
+      // With `keep_vars`, a variable that is left out keeps its value. The Worker takes an empty one for unset.
+      const keepsVars = this.#environment.config.keep_vars;
+      if (awaited || keepsVars) args.push('--var', `AWAITED_BACKUP:${awaited ?? ''}`);
+      if (keepsVars && this.#environment.object) args.push('--var', 'DATABASE_URL:');
       const result = await this.#wrangler(['deploy', ...args], { WRANGLER_OUTPUT_FILE_PATH: outputPath }, changed && otherConfig);
       this.#must('The upload failed.', result, BUCKET_NOT_BOUND.test(result.said) ? BucketNotBound : Failure);
       const entries = readFileSync(outputPath, 'utf8').trim().split('\n');

@@ -3,14 +3,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure, say, sayPart } from '../lib/say.mjs';
 import { Account } from './account.ts';
-import { checkDomain, lacksAddress, withAddress } from './address.ts';
+import { checkDomain, checkNameIsFree, checkSubdomain, lacksAddress, withAddress } from './address.ts';
 import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
 import { type Environment, findEnvironment } from './environment.ts';
 import { appSteps, resendSteps } from './events.ts';
 import { awaitedBackup, checkObjectStays, findRunning, isBackup } from './move.ts';
 import { sayPlacement } from './placement.ts';
-import { connectCloudflare, connectResend } from './providers.ts';
+import { connectCloudflare, connectResend, moveResend, resendEndpoint } from './providers.ts';
 import { ensureQueues } from './queues.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
@@ -27,8 +27,7 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   if (lacksAddress(environment)) {
     const account = new Account(environment);
     await account.checkLogin();
-    // It fails with the advice for a login that reaches several accounts.
-    await account.secretNames();
+    await checkNameIsFree(environment, account);
     environment = await withAddress(environment, account);
   }
   const settings = readSettings(environment);
@@ -38,6 +37,7 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   const account = new Account(environment);
   await account.checkLogin();
   const deployed = await account.secretNames();
+  await checkSubdomain(environment, await account.api(), settings.publicUrl);
   const secrets = new Secrets(environment, deployed, uses(settings, 'resend'));
   await secrets.bring();
   readSettings(environment, secrets.toUpload(), deployed);
@@ -47,7 +47,9 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   await checkObjectStays(environment, await account.api(), running, awaited);
   const hasFiles = turso?.hasFiles || (running.hasFiles && leavesMails !== 'true');
   if (hasFiles) checkFilesStay(environment, secrets.kept);
-  secrets.make(turso?.hasMails ?? false);
+  secrets.make(turso?.hasMails ?? running.hasObject);
+  // A webhook that a person has added leads to the address of that time.
+  if (deployed.includes('WEBHOOK_SECRETS') && secrets.kept.workerUrl) secrets.kept.webhookEndpoint ??= resendEndpoint(secrets.kept.workerUrl);
   if (uses(settings, 'resend') && settings.publicUrl && !secrets.has('WEBHOOK_SECRETS')) await connectResend(environment, secrets, settings.publicUrl);
   // Before anything is uploaded: a deployment that was stopped goes on with the same secrets.
   secrets.save();
@@ -70,10 +72,12 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   const waits = isBackup(awaited);
   const fault = await faultAt(url, { hosts, waitMs: Number(wait) * 1_000, newToken: upload.OPERATOR_TOKENS && secrets.kept.operatorToken, waits });
   if (fault) throw new Failure(`The Worker was uploaded, but ${fault}.\nMend that, and run \`${environment.command('deploy')}\` again.`);
-  if (waits)
-    return say(
-      `\nIt takes no mail until the backup that closed the former database is restored. With the name of that file, run:\n  npx sealpost restore --file mail.db --env ${environment.title}`,
-    );
+  if (waits) {
+    const restore = (how: string): string => `\n  npx sealpost restore ${how} --env ${environment.title}`;
+    say(`\nIt takes no mail until the backup that closed the former database is restored. With the name of that file, run:${restore('--file mail.db')}`);
+    if (awaited === running.awaited) say(`If you have put the former database back to give up the move, run this instead:${restore('--reopen')}`);
+    return;
+  }
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
   const key = secrets.kept.producerToken ? `producerToken of ${keptPath(environment)}` : "the app's token";
@@ -130,6 +134,6 @@ async function anotherWorker(url: string, newToken: string | undefined): Promise
 
 async function stepsLeft(environment: Environment, account: Account, secrets: Secrets, settings: Settings, url: string): Promise<string[]> {
   const atCloudflare = uses(settings, 'cloudflare') && (await connectCloudflare(environment, account, settings.from));
-  const atResend = uses(settings, 'resend') && !secrets.has('WEBHOOK_SECRETS') && resendSteps(environment, url);
+  const atResend = uses(settings, 'resend') && (secrets.has('WEBHOOK_SECRETS') ? await moveResend(environment, secrets, url) : resendSteps(environment, url));
   return [atCloudflare, atResend].flatMap((steps) => steps || []);
 }

@@ -30,6 +30,7 @@ export interface Config {
   route?: Route;
   routes?: Route[];
   workers_dev?: boolean;
+  keep_vars?: boolean;
   durable_objects: { bindings: { name: string; class_name: string; script_name?: string }[] };
   migrations?: { tag: string; new_sqlite_classes?: string[]; deleted_classes?: string[]; renamed_classes?: { from: string }[] }[];
   exports?: Record<string, { state?: string }>;

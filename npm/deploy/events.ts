@@ -13,7 +13,7 @@ with all events that begin with "email.", and run this with the signing secret t
 }
 
 export function domainOf(from: string): string {
-  return from.replace(/.*@|>.*/g, '');
+  return from.replace(/.*@|>.*/g, '').toLowerCase();
 }
 
 function configOf({ name }: Environment): string {

@@ -27,6 +27,8 @@ export interface Running {
   state: Partial<State> | undefined;
   /** Whether its mails may have files in R2. */
   hasFiles: boolean;
+  /** Whether it has the binding of a Durable Object. */
+  hasObject: boolean;
 }
 
 /** How `AWAITED_BACKUP` begins where mails were left behind. The Worker then takes no earlier backup for complete. */
@@ -50,12 +52,12 @@ If your login reaches several accounts, set account_id in wrangler.toml.`);
   // Under another name, the Worker is not deployed and its former object is still there.
   const remembered = isDeployed || isObject(kept.database) ? kept.database : undefined;
   const database = url?.trim() || object ? databaseName(url, object?.script_name ?? name) : remembered;
-  const awaited = bindings.length > 0 ? bound('AWAITED_BACKUP')?.text : isDeployed ? kept.awaitedBackup : undefined;
+  const awaited = bindings.length > 0 ? bound('AWAITED_BACKUP')?.text || undefined : isDeployed ? kept.awaitedBackup : undefined;
   const [address, token] = [kept.workerUrl ?? environment.variable('PUBLIC_URL'), kept.operatorToken ?? process.env.SEALPOST_OPERATOR_TOKEN];
   const needsState = database && (isObject(database) || database !== environment.database || awaited);
   const answer = needsState && address && token ? await ask<State>(`${address}/v1/backup/state`, token, {}) : undefined;
   const state = answer?.status === 200 ? answer.body : undefined;
-  return { name, database, awaited, state, hasFiles: Boolean(needsState) && (state?.holdsFiles ?? Boolean(bound('FILES'))) };
+  return { name, database, awaited, state, hasFiles: Boolean(needsState) && (state?.holdsFiles ?? Boolean(bound('FILES'))), hasObject: Boolean(object) };
 }
 
 /** Fails where the new Worker would lack the mails of the running one. Returns its `AWAITED_BACKUP`. */
@@ -90,7 +92,7 @@ To move them, run:
   npx sealpost backup --close --file mail.db ${where}
   ${deploy}
   npx sealpost restore --file mail.db ${where}
-${leave}`);
+${state ? '' : `A Worker of a release before 0.4.0 cannot be backed up: put the present database back, and run \`${deploy}\` first.\n`}${leave}`);
 }
 
 /** Fails where wrangler.toml has Cloudflare delete or give away an object whose mails are in no other database. */

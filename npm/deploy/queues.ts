@@ -7,7 +7,7 @@ import { replaceIn } from './toml.ts';
 /** The longest that a queue keeps a message on each plan, in seconds. */
 const RETENTION_S = { paid: 1_209_600, free: 86_400 };
 
-/** The most that fits the free plan: messages for a consumer's 10 ms of CPU time, and requests of one invocation. */
+/** The free plan's limits: a batch that stays near a consumer's 10 ms of CPU time (5 mails take 14 to 23), and the requests of one invocation. */
 const FREE_MAX = { max_batch_size: 5, SUBREQUEST_BUDGET: 50 };
 
 /** Makes the queues that are missing. On the free plan, it lowers in wrangler.toml what that plan cannot run. */

@@ -10,7 +10,7 @@ import { producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Environment } from './environment.ts';
 
-/** What this machine keeps of a deployment: its secrets, `workerUrl`, `database`, `databaseCreatedAt`, `awaitedBackup`, `filesAt` and `appWebhookSha256`. */
+/** What this machine keeps of a deployment: its secrets, `workerUrl`, `database`, `databaseCreatedAt`, `awaitedBackup`, `filesAt`, `webhookId`, `webhookEndpoint` and `appWebhookSha256`. */
 export type Kept = Record<string, string | undefined>;
 
 interface Made {
@@ -105,7 +105,8 @@ export class Secrets {
     const missing = Object.entries(MADE).filter(([binding, { name }]) => !this.#deployed.includes(binding) && !this.kept[name]);
     const lost = missing.filter(([, { isLasting }]) => isLasting).map(([, { name }]) => name);
     if (lost.length > 0 && databaseHasMails) {
-      throw new Failure(`The database has mails already, and the secrets that they were recorded with are neither at Cloudflare nor in ${keptPath(this.#environment)}: ${lost.join(', ')}.
+      const what = this.#environment.object ? "The Worker's Durable Object may have" : 'The database has';
+      throw new Failure(`${what} mails already, and the secrets that they were recorded with are neither at Cloudflare nor in ${keptPath(this.#environment)}: ${lost.join(', ')}.
 If it is the database of another environment, take a new one. Otherwise write the old secrets into that file, as {"${lost[0]}": "…"}: with new ones, a repeated request would be a second mail. Then run \`${this.#environment.command('deploy')}\` again.`);
     }
     for (const [, { name, create }] of missing) this.kept[name] = create();

@@ -27,14 +27,14 @@ const FATAL: Record<string, string> = {
   database_ambiguous: 'the database does not answer it: check the status of Cloudflare or Turso, and for Turso DATABASE_URL',
   database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
   schema_mismatch: "its database's schema belongs to another version",
-  database_closed: 'its database is closed: run `npx sealpost restore`, with --file for a backup or with --reopen',
+  database_closed: 'its database is closed: run `npx sealpost restore` with --env, and with --file for a backup or with --reopen',
   producer_door_closed: 'it has no PRODUCER_TOKENS',
 };
 
-/** One request, a POST where it has a body. It never fails. */
-export async function ask<Body>(url: string, token?: string, body?: unknown): Promise<Answer<Body>> {
+/** One request, by default a POST where it has a body. It never fails. */
+export async function ask<Body>(url: string, token?: string, body?: unknown, method = body ? 'POST' : 'GET'): Promise<Answer<Body>> {
   const headers = { 'content-type': 'application/json', 'user-agent': 'sealpost', ...(token && { authorization: `Bearer ${token}` }) };
-  const request = { method: body ? 'POST' : 'GET', headers, body: body ? JSON.stringify(body) : undefined, timeoutMs: ANSWER_MS, bytesMax: ANSWER_BYTES_MAX };
+  const request = { method, headers, body: body ? JSON.stringify(body) : undefined, timeoutMs: ANSWER_MS, bytesMax: ANSWER_BYTES_MAX };
   try {
     const { status, text } = (await exchange(url, request)) as { status: number; text: string };
     return { status, body: parsed(text) };

@@ -7,10 +7,11 @@ import { join } from 'node:path';
 import { after, test } from 'node:test';
 import { promisify } from 'node:util';
 import Database from 'libsql';
+import { exchange } from '../../npm/lib/http.mjs';
 import { pinnedNode, root, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { run } from '../../npm/lib/run.mjs';
 import { migrate, startDatabase } from '../../npm/lib/stack.mjs';
-import { serve } from '../../npm/local/serve.ts';
+import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { startSqld, Unavailable } from '../clients/sqld-server.mjs';
 import { notices, record, STEADY } from '../e2e/checks.mjs';
 import { startStack, until } from '../e2e/harness.mjs';
@@ -34,8 +35,8 @@ const received = async (to) => (await stack.accepted()).filter((mail) => mail.to
 const pause = (scope = '*') => operator('/v1/pauses', { scope, until: new Date(Date.now() + 86_400_000).toISOString(), reason: 'manual' });
 const lift = (scope = '*') => operator(`/v1/pauses/${scope}/lift`, {});
 
-async function sealpost(code, line, token = stack.secrets.operatorToken) {
-  const words = ['--disable-warning=ExperimentalWarning', sealpostCommand, ...line.split(' '), '--url', stack.settings.workerUrl, '--token', token];
+async function sealpost(code, line, { token = stack.secrets.operatorToken, url = stack.settings.workerUrl } = {}) {
+  const words = ['--disable-warning=ExperimentalWarning', sealpostCommand, ...line.split(' '), '--url', url, '--token', token];
   const result = await run(pinnedNode, words, { cwd: stack.home });
   assert.equal(result.code, code, result.stdout + result.stderr);
   return result.stdout + result.stderr;
@@ -92,23 +93,45 @@ test('Ctrl-C says that the database stays closed, even before the Worker has con
   context.after(worker.close);
   const words = [sealpostCommand, 'backup', '--close', '--file', 'stopped.db', '--url', worker.url, '--token', 'token'];
   const closing = promisify(execFile)(pinnedNode, words, { cwd: stack.home });
-  await assert.rejects(closing, { code: 130, stdout: /The database is closed, and takes no mail.*restore --reopen/ });
+  await assert.rejects(closing, { code: 130, stdout: /The database is closed, and takes no mail.*restore --reopen --url http/ });
 });
 
-test('a backup that is taken while mails flow is the database of one moment, and is logged', async () => {
+test('a Worker of a release without backups is to be deployed with its present database first', async (context) => {
+  const worker = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(404).end('{"code":"no_such_door"}'));
+  context.after(worker.close);
+  assert.match(await sealpost(1, 'backup --file early.db', { url: worker.url }), /deploy` first, with the present database/);
+});
+
+test('a backup that is taken while mails flow is the database of one moment, and is logged', async (context) => {
   for (let at = 0; at < MAILS; at += 100) ids.push(...(await record(stack, old.slice(at, at + 100))));
   await until(async () => (await stack.sql('SELECT 1 FROM outbox INDEXED BY outbox_due WHERE relay_at IS NOT NULL LIMIT 1')).length === 0, {
     timeoutMs: 30_000 + MAILS * 10,
   });
-  assert.match(await sealpost(1, 'backup --file flowing.db', stack.secrets.producerToken), /refuses the operator token/);
+  assert.match(await sealpost(1, 'backup --file flowing.db', { token: stack.secrets.producerToken }), /refuses the operator token/);
   let isOver = false;
   const flow = (async () => {
     for (let round = 0; !isOver; round += 1) await reaches((await record(stack, notices(`flow-${round}`, 3)))[0], 'sent');
   })();
-  await sealpost(0, 'backup --file flowing.db').finally(() => {
+  // Once every table has been copied, a copied row changes and a new mail goes out.
+  let late;
+  const between = await serve('127.0.0.1:0', async (call, answer) => {
+    if (call.url.endsWith('/changes') && !late) {
+      await stack.sql('UPDATE outbox SET claim_count = 77 WHERE id = ?', [ids[0]]);
+      [late] = await record(stack, notices('late', 1));
+      await reaches(late, 'sent');
+    }
+    const { method, headers } = call;
+    const { status, bytes } = await exchange(stack.settings.workerUrl + call.url, { method, headers, body: await bodyOf(call), timeoutMs: 60_000 });
+    answer.writeHead(status).end(bytes);
+  });
+  context.after(between.close);
+  await sealpost(0, 'backup --file flowing.db', { url: between.url }).finally(() => {
     isOver = true;
   });
   await flow;
+  assert.deepEqual(inFile('flowing.db', `SELECT claim_count, (SELECT status FROM outbox WHERE id = '${late}') FROM outbox WHERE id = '${ids[0]}'`), [
+    [77, 'sent'],
+  ]);
 
   const [[mails, recorded, keys, letters, stale]] = inFile(
     'flowing.db',
@@ -148,7 +171,7 @@ test('a deployment moves to sqld and back with its keys, suppressions, waiting m
   await deploy(sqld.url, 'there.db');
   assert.deepEqual([(await stack.intents([old[0]])).status, (await operator(`/v1/intents/${ids[0]}`)).status], [503, 503]);
   assert.match(await sealpost(1, 'restore --reopen'), /lacks mails/);
-  assert.match(await sealpost(1, 'restore --file unused.db'), /is not the backup that closed/);
+  assert.match(await sealpost(1, 'restore --file unused.db'), /is not the backup that closed.*restore --reopen --url http/s);
   began = Date.now();
   assert.match(await sealpost(0, 'restore --file there.db'), /waiting mails go on/);
   context.diagnostic(`restore into sqld: ${Date.now() - began} ms`);

@@ -115,7 +115,7 @@ describe('the object', async () => {
   });
 });
 
-test('a Worker migrates an object that has an older schema, and its mails go out', async (context) => {
+test('a Worker migrates an object that has an older schema, keeps its rows, and sends new mails', async (context) => {
   const stack = await startStack({ vars: { ...STEADY, DATABASE_URL: 'http://127.0.0.1:1' }, isObject: true, isGated: false });
   context.after(() => stack.stop());
   await stack.sql('CREATE TABLE schema_migrations (version INTEGER PRIMARY KEY, name TEXT, sha256 TEXT, serves_from INTEGER, applied_at INTEGER)');

@@ -135,6 +135,8 @@ async function upload(account, name, form) {
   const before = account.workers[name];
   const uploaded = Object.fromEntries(metadata.bindings.filter(({ type }) => type === 'secret_text').map((secret) => [secret.name, secret.text]));
   const secrets = { ...(metadata.keep_bindings?.includes('secret_text') && before?.secrets), ...uploaded };
+  const isKept = (old) => old.type === 'plain_text' && metadata.keep_bindings?.includes(old.type) && !metadata.bindings.some((each) => each.name === old.name);
+  metadata.bindings.push(...(before?.metadata.bindings.filter(isKept) ?? []));
   account.workers[name] = {
     ...before,
     metadata,

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { Webhook } from 'svix';
 import { awaitedBackup } from '../../npm/deploy/move.ts';
+import { newSigningSecret } from '../../npm/lib/secrets.mjs';
 import { startProvider } from '../../npm/lib/stack.mjs';
 import { startDatabase as startGuardedDatabase } from '../../npm/local/database.ts';
 import { bodyOf, serve } from '../../npm/local/serve.ts';
@@ -105,6 +106,10 @@ suite('a deployment', { concurrency: 2 }, () => {
     account.subdomain = undefined;
     await refuses('npx sealpost deploy', /no workers\.dev subdomain yet.*Otherwise set PUBLIC_URL/);
     account.subdomain = 'acme';
+    const withTable = project.config();
+    writeFileSync(join(project.home, 'wrangler.toml'), 'name = "sealpost"\nvars = { PUBLIC_URL = "https://change-me.invalid" }\n');
+    await refuses('npx sealpost deploy', /could not be written.*\n {2}PUBLIC_URL = "https:\/\/sealpost\.acme\.workers\.dev"/);
+    writeFileSync(join(project.home, 'wrangler.toml'), withTable);
     project.set(right);
 
     await refuses('unset CLOUDFLARE_API_TOKEN; npx sealpost deploy', /Nobody is logged in/);
@@ -142,6 +147,8 @@ suite('a deployment', { concurrency: 2 }, () => {
     const deploy = (isKnown) => () => awaitedBackup(environment, running, { turso: { isKnown, hasMails: true, isOpen: true } });
     assert.throws(deploy(true), /copy\.turso\.io is mail\.turso\.io under another address, or a copy of it/);
     assert.throws(deploy(false), /changes the database/);
+    running.state = undefined;
+    assert.throws(deploy(false), /release before 0\.4\.0 cannot be backed up: put the present database back/);
   });
 
   test('goes on where it was stopped, and never takes from mails their files or the secrets that they were recorded with', async (context) => {
@@ -158,7 +165,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     });
     context.after(() => app.close());
     project.edit('\n[vars]', `\n[vars]\nAPP_WEBHOOK_URL = "${app.url}/hook"`);
-    await says(`${BROUGHT} npx sealpost deploy`, 1, /The upload failed/, /goes on from here/);
+    await says(`${BROUGHT} WEBHOOK_SECRETS=${newSigningSecret()} npx sealpost deploy`, 1, /The upload failed/, /goes on from here/);
     const { keySecrets, recipientSecret, APP_WEBHOOK_SECRETS: appSecret } = project.kept();
 
     account.failsUploads = false;
@@ -175,6 +182,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     // A further endpoint gets a secret of its own, and the first keeps its secret.
     project.set({ PUBLIC_URL: edge.url, APP_WEBHOOK_URL: `${app.url}/hook, app:${app.url}/own` });
     const said = await says('npx sealpost deploy', 0, /Events go to .*\/own\. .*deployed\.json: in APP_WEBHOOK_SECRETS, the whsec_… after "app:"/);
+    assert.ok(said.includes(`its webhook to ${nothing.url}/v1/receipts/resend must now lead to\n  ${edge.url}/v1/receipts/resend`), said);
     const [common, own] = account.workers.sealpost.uploaded.APP_WEBHOOK_SECRETS.split(',app:');
     assert.deepEqual([common, own === common, said.includes(own), project.kept().APP_WEBHOOK_SECRETS], [appSecret, false, false, `${common},app:${own}`]);
 

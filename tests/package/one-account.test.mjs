@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { connectWebhook, startProvider } from '../../npm/lib/stack.mjs';
@@ -12,6 +12,7 @@ import { bodyOf, serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
+import { API_TOKEN } from './cloudflare-api.mjs';
 import { addReports, FOLLOWED, MAIL_FROM, sendFile } from './deployed.mjs';
 import { env } from './installed.mjs';
 import { newProject, printed } from './project.mjs';
@@ -21,6 +22,17 @@ function typing(project, answers, line) {
   writeFileSync(join(project.home, 'terminal.cjs'), 'process.stdin.isTTY = process.stdout.isTTY = true;');
   return `printf '${answers.join('\\n')}\\n' | NODE_OPTIONS="$NODE_OPTIONS --require ./terminal.cjs" ${line}`;
 }
+
+/** Leaves what `wrangler login` leaves. Returns the start of a line that has no other way into the account. */
+function loggedIn({ home }) {
+  const folder = join(home, '.wrangler', 'config');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'default.toml'), `oauth_token = "${API_TOKEN}"\nexpiration_time = "2999-01-01T00:00:00.000Z"\nscopes = ["account:read"]\n`);
+  return `unset CLOUDFLARE_API_TOKEN; export HOME="${home}" WRANGLER_AUTH_DOMAIN=127.0.0.1:1;`;
+}
+
+/** Runs a line as on a machine that has kept nothing. */
+const elsewhere = (line) => `mv .sealpost away; ${line}; ended=$?; rm -rf .sealpost; mv away .sealpost; exit $ended`;
 
 async function server(context, answer) {
   const { url, close } = await serve('127.0.0.1:0', async (call, response) => {
@@ -45,13 +57,16 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       0,
       /be stored\?.*send them\?.*The sender must be/s,
     );
+    project.edit(/^PUBLIC_URL( = .*)$/m, '"PUBLIC_URL"$1 # ours');
+    const fresh = project.config();
     const said = await says(
-      typing(project, ['y'], 'npx sealpost deploy'),
+      loggedIn(project) + typing(project, ['y'], 'npx sealpost deploy'),
       0,
       /^address +https:\/\/sealpost\.acme\.workers\.dev/m,
       /answers, and reaches its database/,
     );
     assert.doesNotMatch(said, /Left to do|TOKEN/);
+    assert.match(project.config(), /^"PUBLIC_URL" = "https:\/\/sealpost\.acme\.workers\.dev" # ours$/m);
     assert.deepEqual(account.workers.sealpost.metadata.migrations.steps, [{ new_sqlite_classes: ['SealpostDatabase'] }]);
     assert.deepEqual([account.sendingDomains, account.subscriptions.map(({ source }) => source.domain)], [['news.acme.example'], ['news.acme.example']]);
     let told;
@@ -62,6 +77,19 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     await told;
     assert.match(checked.said, FOLLOWED);
     assert.equal(checked.code, 0);
+
+    project.isQuick = true;
+    project.set({ MAIL_FROM: 'mail@Shop.acme.example' });
+    await says('npx sealpost deploy', 0, /^events +those of shop\.acme\.example/m);
+    const deployed = account.workers.sealpost;
+    delete deployed.secrets.KEY_SECRETS;
+    await says(elsewhere('npx sealpost deploy'), 1, /Durable Object may have mails already.*: keySecrets/);
+    writeFileSync(join(project.home, 'wrangler.toml'), fresh);
+    await says(elsewhere('npx sealpost deploy'), 1, /has a Worker sealpost already, and this project would replace it.*other names.*set PUBLIC_URL/s);
+    assert.equal(project.config(), fresh);
+    project.edit(/^name = .*$/m, 'name = "shop"');
+    await says(elsewhere('npx sealpost deploy'), 1, /would take its queue sealpost-outbox/);
+    assert.deepEqual(account.workers, { sealpost: deployed });
   });
 
   test('runs under sealpost dev and under a plain wrangler dev', async (context) => {
@@ -90,10 +118,11 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const resend = await project.ending(startProvider({ home: project.home, ratePerSecond: 0 }));
     const edge = await project.edge('sealpost', resend.url);
     const [webhooks, secret] = [[], `whsec_${randomBytes(32).toString('base64')}`];
-    project.hosts['api.resend.com'] = await server(context, ({ method, headers }, body) => {
+    project.hosts['api.resend.com'] = await server(context, ({ method, url, headers }, body) => {
       if (headers.authorization !== 'Bearer re_full') return [401, { name: 'restricted_api_key' }];
-      if (method === 'POST') webhooks.push(JSON.parse(body));
-      return [method === 'POST' ? 201 : 200, method === 'POST' ? { id: 'a', signing_secret: secret } : { data: [] }];
+      if (method === 'POST') webhooks.push({ id: 'a', signing_secret: secret, ...JSON.parse(body) });
+      if (method === 'PATCH' && url === '/webhooks/a') Object.assign(webhooks[0], JSON.parse(body));
+      return [method === 'POST' ? 201 : 200, url.includes('?') ? { data: webhooks } : webhooks[0]];
     });
     let appStatus = 401;
     project.hosts['app.acme.workers.dev'] = await server(context, () => [appStatus, {}]);
@@ -102,6 +131,9 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.edit(/^compatibility_flags.*$/m, '');
     project.edit('\n[vars]', '\n[vars]\nAPP_WEBHOOK_URL = "https://app.acme.workers.dev/hook"');
     await says('RESEND_API_KEY=re_sends npx sealpost deploy', 0, /Left to do.*resend\.com\/webhooks/);
+    project.set({ PUBLIC_URL: 'https://sealpost.acmee.workers.dev' });
+    await says('RESEND_API_KEY=re_full npx sealpost deploy', 1, /that is https:\/\/sealpost\.acme\.workers\.dev\. Nothing was uploaded/);
+    project.set({ PUBLIC_URL: 'https://sealpost.acme.workers.dev' });
     assert.doesNotMatch(await says('RESEND_API_KEY=re_full npx sealpost deploy', 0, /^events +Resend's webhook .* was made/m), /Left to do/);
     assert.deepEqual(
       [webhooks.map(({ endpoint }) => endpoint), account.workers.sealpost.secrets.WEBHOOK_SECRETS],
@@ -115,6 +147,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const { id } = (await post(edge.url, project.kept())).body.intents[0];
     await sendFile(edge.url, project.kept(), randomBytes(100_000));
 
+    // Cloudflare then keeps each variable that an upload leaves out.
+    project.edit(/^/, 'keep_vars = true\n');
     const [onObject, deployed] = [project.config(), account.workers.sealpost];
     const restoreConfig = () => writeFileSync(join(project.home, 'wrangler.toml'), onObject);
     const deleteObject = () => appendFileSync(join(project.home, 'wrangler.toml'), '\n[[migrations]]\ntag = "v2"\ndeleted_classes = ["SealpostDatabase"]\n');
@@ -123,8 +157,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     project.edit(/^name = .*$/m, 'name = "mail"');
     project.set({ PUBLIC_URL: 'https://mail.acme.workers.dev' });
     await says('npx sealpost deploy', 1, /another name, and its mails are in the Durable Object of sealpost/);
-    // As on another machine.
-    await says('mv .sealpost away; RESEND_API_KEY=re_full npx sealpost deploy; ended=$?; rm -rf .sealpost; mv away .sealpost; exit $ended', 1, /another name/);
+    await says(elsewhere('RESEND_API_KEY=re_full npx sealpost deploy'), 1, /another name/);
     restoreConfig();
     deleteObject();
     await says('npx sealpost deploy', 1, /deletes or renames the class/);
@@ -136,9 +169,19 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     const refused = await says('DATABASE_TOKEN=token npx sealpost deploy', 1, /the first has mails\. Nothing was uploaded/);
     assert.deepEqual([account.workers.sealpost === deployed, Object.keys(account.workers)], [true, ['sealpost']]);
 
-    const move = async (file) => {
-      await says(printed(refused, 'backup').replace('mail.db', file), 0, /1 large file/);
+    const beginMove = async (file) => {
+      await says(printed(refused, 'backup').replace('mail.db', file), 0, /1 large file/, /restore --reopen --env production/);
       const said = await says('DATABASE_TOKEN=token npx sealpost deploy', 0, /takes no mail until/);
+      assert.doesNotMatch(said, /--reopen/);
+      return said;
+    };
+    await beginMove('lost.db');
+    restoreConfig();
+    await says(printed(await says('npx sealpost deploy', 0), '--reopen'), 0, /of https:\/\/sealpost\.acme\.workers\.dev is open/);
+    nameTurso();
+
+    const move = async (file) => {
+      const said = await beginMove(file);
       assert.equal((await post(edge.url, project.kept())).status, 503);
       await says(printed(said, 'restore').replace('mail.db', file), 0, /waiting mails go on/);
       const [again] = (await post(edge.url, project.kept())).body.intents;
@@ -149,7 +192,18 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
     restoreConfig();
     await says('npx sealpost deploy', 1, /the first has mails/);
     await move('back.db');
-    assert.doesNotMatch(await says('npx sealpost deploy', 0), /takes no mail/);
-    assert.equal(JSON.stringify(account.workers.sealpost.metadata.bindings).includes('AWAITED_BACKUP'), false);
+    project.hosts['mail.acme.example'] = edge.url;
+    project.set({ PUBLIC_URL: 'https://mail.acme.example' });
+    assert.doesNotMatch(await says('npx sealpost deploy', 0), /takes no mail|Left to do/);
+    const textOf = (name) => account.workers.sealpost.metadata.bindings.find((binding) => binding.name === name).text;
+    assert.deepEqual([textOf('AWAITED_BACKUP'), textOf('DATABASE_URL')], ['', '']);
+    assert.deepEqual([webhooks.length, webhooks[0].endpoint], [1, 'https://mail.acme.example/v1/receipts/resend']);
+
+    // A webhook that a person has added, with too few events.
+    const { events } = webhooks[0];
+    webhooks[0].events = ['contact.created', 'email.sent'];
+    delete account.workers.sealpost.secrets.WEBHOOK_SECRETS;
+    await says(elsewhere('RESEND_API_KEY=re_full npx sealpost deploy'), 0, /is there, and now also has email\.delivered/);
+    assert.deepEqual([webhooks.map((each) => each.events), account.workers.sealpost.secrets.WEBHOOK_SECRETS], [[['contact.created', ...events]], secret]);
   });
 });
