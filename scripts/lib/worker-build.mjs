@@ -13,7 +13,7 @@ import { buildDir, nodeModule, programDir, root, wasmTargetDir } from '../../npm
 import { compileProject, writeProject } from '../../npm/lib/project.mjs';
 
 /** Wasm and JavaScript together, gzipped: every isolate that starts downloads them. The platform's own limit is far higher. */
-export const SIZE_GZIPPED_BYTES_MAX = 1_500_000;
+export const SIZE_GZIPPED_BYTES_MAX = 2_000_000;
 
 /** Everything that the compiled Worker depends on. */
 const INPUTS = ['src', 'crates/command', 'crates/in-memory', 'crates/languages', 'crates/node', 'crates/provider-model', 'crates/templates', 'migrations', 'Cargo.toml', 'Cargo.lock', 'build.rs', 'scripts/lib/worker-build.mjs', 'package-lock.json'];

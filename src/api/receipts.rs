@@ -7,14 +7,19 @@ use crate::mail::codes::{LogCode, RefusalCode};
 use crate::operate::failure::database_failed;
 use crate::pipeline::app_events::forward::forward;
 use crate::pipeline::receipts::receive;
-use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::ports::{Clock as _, Field, Level, Log as _, MailAnswer, Mailer as _, World};
 use crate::provider::Provider;
-use crate::provider::webhook::Webhook;
+use crate::provider::webhook::{Trust, Verified, Webhook, WebhookRefusal};
 
 /// Bytes of an event that are read; a real one has a few thousand.
 const EVENT_BYTES_MAX: usize = 256 * 1024;
 
-/// Answers a webhook. The provider checks headers and raw bytes before anything is parsed. A refused sender is told
+const NOT_REACHED: WebhookRefusal = WebhookRefusal {
+    code: RefusalCode::ProviderNotReached,
+    detail: "The provider's certificate or its address for the confirmation could not be reached. Send the event again later.",
+};
+
+/// Answers a webhook. The provider checks it before its event is read. A refused sender is told
 /// why, and nothing is written.
 pub(crate) async fn answer<W: World>(
     world: &W,
@@ -29,8 +34,9 @@ pub(crate) async fn answer<W: World>(
         headers: request.headers,
         body,
     };
-    let event = match provider.verify_webhook(&config.webhooks, webhook, world.clock().now()) {
-        Ok(event) => event,
+    let event = match verify(world, config, provider, webhook).await {
+        Ok(Some(event)) => event,
+        Ok(None) => return Response::json(200, Received { result: "confirmed" }),
         Err(refusal) => {
             let fields = [("error", Field::Code(refusal.code.as_str()))];
             world.log().write(Level::Warn, LogCode::ReceiptRefused, &fields);
@@ -49,6 +55,38 @@ pub(crate) async fn answer<W: World>(
         }
     }
     Response::json(200, Received { result: outcome.code() })
+}
+
+/// Checks a webhook. `None` if it asks whether we want the events, which is confirmed then.
+async fn verify<'a, W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    webhook: Webhook<'a>,
+) -> Result<Option<Verified<'a>>, WebhookRefusal> {
+    let get = async |url: String| match world.mailer().get(&url).await {
+        MailAnswer::Response {
+            status: 200,
+            body: Some(body),
+            ..
+        } => Ok(body),
+        MailAnswer::Response { .. } | MailAnswer::TimedOut | MailAnswer::Disconnected => Err(NOT_REACHED),
+    };
+    let access = config.credentials.providers.get(provider.name());
+    let certificate = match provider.certificate_url(access, webhook)? {
+        Some(url) => get(url).await?,
+        None => Vec::new(),
+    };
+    let trust = Trust {
+        secrets: &config.webhooks,
+        access,
+        certificate: &certificate,
+    };
+    let event = provider.verify_webhook(trust, webhook, world.clock().now())?;
+    match provider.confirmation_url(webhook.body) {
+        Some(url) => get(url).await.map(|_| None),
+        None => Ok(Some(event)),
+    }
 }
 
 answers! {

@@ -77,7 +77,7 @@ fn text(object: &JsValue, member: &str) -> Option<String> {
 fn answer(status: u16, body: String) -> MailAnswer {
     MailAnswer::Response {
         status,
-        retry_after: None,
+        headers: Vec::new(),
         body: Some(body.into_bytes()),
     }
 }

@@ -2,12 +2,13 @@
 import { WorkerEntrypoint } from 'cloudflare:workers';
 import { wholeInstance } from './instance.ts';
 import { callObject } from './object/calls.ts';
+import { connectSocket } from './socket.ts';
 import { transferFile } from './transfer.ts';
 
 export { SealpostDatabase } from './object/index.ts';
 
 // For script.rs.
-Object.assign(globalThis, { callObject, transferFile });
+Object.assign(globalThis, { callObject, connectSocket, transferFile });
 
 export default class extends WorkerEntrypoint {
   async fetch(request: Request): Promise<Response> {

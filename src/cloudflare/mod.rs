@@ -16,6 +16,7 @@ mod project;
 mod queue;
 mod script;
 mod settings;
+mod socket;
 mod stream;
 mod warm_up;
 mod webhook;

@@ -32,6 +32,19 @@ declare module 'cloudflare:workers' {
   }
 }
 
+declare module 'cloudflare:sockets' {
+  export interface Socket {
+    readable: ReadableStream<Uint8Array>;
+    writable: WritableStream<Uint8Array>;
+    opened: Promise<unknown>;
+    closed: Promise<void>;
+    startTls(): Socket;
+    close(): Promise<void>;
+  }
+
+  export function connect(address: { hostname: string; port: number }, options: { secureTransport: string; allowHalfOpen: boolean }): Socket;
+}
+
 /** What the project's module leaves for the Worker. */
 declare const sealpost: { stamp: string };
 

@@ -10,12 +10,14 @@ use web_sys::{RequestInit, RequestRedirect, Response, WorkerGlobalScope};
 use worker::{AbortSignal, Env, Headers};
 
 use super::binding;
+use super::clock::EdgeClock;
+use super::socket::EdgeSockets;
 use super::stream::{Chunks, with_stream};
 use crate::db::hrana::{Reply, Transport, TransportError};
 use crate::mail::proof::frozen::Assembled;
 use crate::ports::proxy::{Passed, Proxy, Returned};
-use crate::ports::{LookUp, MailAnswer, MailRequest, Mailer};
-use crate::provider::{self, Access, Call};
+use crate::ports::{Clock as _, LookUp, MailAnswer, MailRequest, Mailer};
+use crate::provider::{self, Access, Call, smtp};
 
 /// Bytes of a provider answer that are read; a real one has a few hundred.
 const PROVIDER_ANSWER_BYTES_MAX: usize = 64 * 1024;
@@ -36,11 +38,11 @@ pub(super) struct DatabaseServer {
     pub(super) timeout: Duration,
 }
 
-/// The providers: those that are reached over HTTP, and those that are bindings of this Worker.
-#[derive(Clone, Debug)]
+/// The providers: over HTTP, by SMTP, or as bindings of this Worker.
 pub(super) struct ProviderMailer {
     pub(super) access: BTreeMap<&'static str, Access>,
     pub(super) bindings: Env,
+    pub(super) smtp: smtp::Client<EdgeSockets>,
     pub(super) timeout: Duration,
 }
 
@@ -71,7 +73,7 @@ impl Mailer for ProviderMailer {
     async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
         let call = provider::named(request.provider)
             .zip(self.access.get(request.provider))
-            .map(|(provider, access)| provider.sending(access, &request));
+            .and_then(|(provider, access)| provider.sending(access, &request, EdgeClock.now()));
         self.make(call, Some(request.body), PROVIDER_ANSWER_BYTES_MAX).await
     }
 
@@ -81,13 +83,32 @@ impl Mailer for ProviderMailer {
             .and_then(|(provider, access)| provider.looking_up(access, &query));
         self.make(call, None, LOOK_UP_ANSWER_BYTES_MAX).await
     }
+
+    async fn get(&self, url: &str) -> MailAnswer {
+        let (url, headers) = (url.to_owned(), Vec::new());
+        let call = Call::Http {
+            method: "GET",
+            url,
+            headers,
+        };
+        self.make(Some(call), None, PROVIDER_ANSWER_BYTES_MAX).await
+    }
 }
 
 impl ProviderMailer {
     /// Makes a call, exactly once. One that cannot be made has no answer.
-    async fn make(&self, call: Option<Call>, body: Option<Assembled<'_>>, bytes_max: usize) -> MailAnswer {
-        let (method, url, further) = match call {
-            Some(Call::Http { method, url, headers }) => (method, url, headers),
+    async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> MailAnswer {
+        let (method, url, further, own_body) = match call {
+            Some(Call::Http { method, url, headers }) => (method, url, headers, None),
+            Some(Call::Post {
+                url,
+                headers,
+                bytes,
+                pieces,
+            }) => ("POST", url, headers, Some((bytes, pieces))),
+            Some(Call::Smtp(server, mail)) => {
+                return self.smtp.send(&server, &mail, EdgeClock.sleep(self.timeout)).await;
+            }
             Some(Call::Binding(name)) => {
                 let body = body.map(|body| body.whole()).unwrap_or_default();
                 return binding::send(&self.bindings, name, &body, self.timeout).await;
@@ -100,14 +121,15 @@ impl ProviderMailer {
         let signal = time_limit(self.timeout);
         let call =
             async |body| mail_answer(fetch(&url, method, headers, body, &signal).await, &signal, bytes_max).await;
-        match body {
-            Some(body) if body.has_files() => {
-                let pieces = body.pieces().map(|piece| piece.into_owned());
-                let answer = with_stream(body.size(), pieces, async |stream| call(Some(stream.into())).await);
-                answer.await.unwrap_or(MailAnswer::Disconnected)
-            }
-            _ => call(body.map(|body| JsValue::from(&*body.whole()))).await,
-        }
+        let (bytes, pieces): (_, Box<dyn Iterator<Item = String>>) = match (own_body, body.filter(Assembled::has_files))
+        {
+            (None, None) => return call(body.map(|body| JsValue::from(&*body.whole()))).await,
+            (Some((_, pieces)), None) => return call(Some(pieces.collect::<String>().into())).await,
+            (None, Some(body)) => (body.size(), Box::new(body.pieces().map(|piece| piece.into_owned()))),
+            (Some(own), Some(_)) => own,
+        };
+        let answer = with_stream(bytes, pieces, async |stream| call(Some(stream.into())).await);
+        answer.await.unwrap_or(MailAnswer::Disconnected)
     }
 }
 
@@ -137,7 +159,11 @@ async fn mail_answer(response: worker::Result<Response>, signal: &AbortSignal, b
     match response {
         Ok(response) => MailAnswer::Response {
             status: response.status(),
-            retry_after: response.headers().get("retry-after").ok().flatten(),
+            headers: if response.ok() {
+                Vec::new()
+            } else {
+                Headers(response.headers()).entries().collect()
+            },
             body: read(response, bytes_max).await,
         },
         Err(_) if signal.aborted() => MailAnswer::TimedOut,

@@ -13,6 +13,7 @@ use super::gate::EdgeGate;
 use super::log::EdgeLog;
 use super::memory;
 use super::net::{DatabaseServer, ProviderMailer};
+use super::socket::EdgeSockets;
 use super::webhook::EdgeWebhookSender;
 use super::zones::EdgeZones;
 use crate::config::Config;
@@ -23,6 +24,7 @@ use crate::ports::memory::Memory;
 use crate::ports::proxy::Proxy;
 use crate::ports::webhook::WebhookSender;
 use crate::ports::{AlarmSink, World};
+use crate::provider::smtp;
 
 /// Everything that a path asks of the Worker.
 pub(super) struct EdgeWorld {
@@ -69,6 +71,7 @@ impl EdgeWorld {
             mailer: ProviderMailer {
                 access: config.credentials.providers.clone(),
                 bindings: env.clone(),
+                smtp: smtp::Client::new(EdgeSockets),
                 timeout: config.timing.provider_timeout,
             },
             zones: EdgeZones::default(),

@@ -31,6 +31,7 @@ use crate::mail::family::Family;
 use crate::mail::message::recipients::AllowList;
 use crate::mail::proof::keys::{KeyRing, Secret};
 use crate::mail::providers::Providers;
+use crate::provider::webhook::EventWays;
 use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::provider::{self, Access};
 use crate::render::Sender;
@@ -244,11 +245,23 @@ impl Config {
         }
     }
 
-    /// The times as they hold for one provider.
+    /// The times and the pace as they hold for one provider.
     pub fn timing_of(&self, provider: &str) -> Timing {
-        Timing {
+        let timing = Timing {
             window: self.providers.window(provider),
             ..self.timing
+        };
+        match self
+            .providers
+            .account(provider)
+            .and_then(|account| account.pace_per_second)
+        {
+            Some(pace_per_second) => Timing {
+                pace_per_second,
+                ..timing
+            }
+            .for_families(self.policy),
+            None => timing,
         }
     }
 
@@ -264,16 +277,16 @@ impl Config {
 
     /// Whether events can arrive from every provider in use.
     pub fn gets_events(&self) -> bool {
-        let by_webhook = |name: &str| provider::named(name).is_some_and(|provider| provider.settings().url.is_some());
-        let has_events = |name: &str| {
-            if by_webhook(name) {
-                !matches!(self.webhooks, WebhookSecrets::Closed)
-            } else {
-                self.events_queue_name.is_some()
-            }
+        let ways = EventWays {
+            has_webhook_secrets: !matches!(self.webhooks, WebhookSecrets::Closed),
+            has_queue: self.events_queue_name.is_some(),
+        };
+        let is_heard = |name| {
+            let provider = provider::named(name).zip(self.credentials.providers.get(name));
+            provider.is_some_and(|(provider, access)| provider.is_heard(access, ways))
         };
         let mut families = self.policy.families();
-        families.all(|family| has_events(self.providers.of_family(family.name)))
+        families.all(|family| self.providers.ways_of(family.name).all(is_heard))
     }
 
     /// JSON array of the families whose mails go out in batch calls.

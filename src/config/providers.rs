@@ -1,14 +1,16 @@
-//! `PROVIDER`: through which provider mails go out, all or those of some families; and how each is reached.
+//! `PROVIDER` and `FALLBACK_PROVIDER`: through which provider mails go out, all or those of some families; and how each is reached.
 
 use std::collections::BTreeMap;
 
 use super::policy::Policy;
 use super::read::{self, Lookup, SettingError};
-use super::timing::Timing;
+use super::timing::{PACE_PER_SECOND_MAX, Timing};
 use crate::mail::providers::{Account, Providers};
+use crate::provider::settings::{BadSetting, Settings};
 use crate::provider::{self, Access, Provider};
 
 const NAME: &str = "PROVIDER";
+const FALLBACK: &str = "FALLBACK_PROVIDER";
 /// The provider where `PROVIDER` is not set.
 const DEFAULT: &str = "resend";
 
@@ -20,7 +22,7 @@ pub(super) fn read(
     timing: &Timing,
 ) -> Result<(Providers, BTreeMap<&'static str, Access>), SettingError> {
     let wrong = || {
-        let rule = "must name a provider, such as resend or cloudflare, and may go on with family:provider for families that go out through another, comma separated";
+        let rule = "must name a provider (resend, cloudflare, ses or smtp), and may go on with family:provider for families that go out through another, comma separated";
         SettingError::invalid(NAME, rule)
     };
     let text = read::list(lookup, NAME).unwrap_or_else(|| DEFAULT.to_owned());
@@ -37,19 +39,33 @@ pub(super) fn read(
         }
         of_families.insert(family.to_owned(), named(provider)?);
     }
+    let fallback = read::optional(lookup, FALLBACK).map(|name| {
+        let is_another = |fallback: &&str| of_families.values().chain([&usual]).any(|own| own != fallback);
+        let rule = "must name one provider (resend, cloudflare, ses or smtp), and another one than PROVIDER";
+        named(&name)
+            .ok()
+            .filter(is_another)
+            .ok_or(SettingError::invalid(FALLBACK, rule))
+    });
+    let fallback = fallback.transpose()?;
     let (mut accounts, mut ways) = (Vec::new(), BTreeMap::new());
     for provider in provider::ALL {
         let name = provider.name();
-        let is_needed = usual == name || of_families.values().any(|other| *other == name);
-        let access = match access(lookup, provider) {
-            Err(error) if is_needed => return Err(error),
+        let is_needed = usual == name || of_families.values().chain(&fallback).any(|other| *other == name);
+        let access = match provider.access(&ProviderSettings(lookup)) {
+            Err(BadSetting::Missing(name)) if is_needed => return Err(SettingError::Missing(name)),
+            Err(BadSetting::Invalid(name, rule)) if is_needed => return Err(SettingError::invalid(name, rule)),
             access => access.ok(),
         };
+        let pace = provider.pace_setting();
+        let pace = read::optional(lookup, pace).map(|_| read::number(lookup, pace, 0, (0, PACE_PER_SECOND_MAX)));
         accounts.push(Account {
             provider: name,
             is_open: access.is_some(),
             window: timing.window_of(provider.honours_keys_for()),
             takes_batches: provider.takes_batches(),
+            reports_delivery: provider.reports_delivery(),
+            pace_per_second: pace.transpose()?.map(az::saturating_cast),
         });
         ways.extend(access.map(|access| (name, access)));
     }
@@ -57,17 +73,20 @@ pub(super) fn read(
         accounts,
         usual,
         of_families,
+        fallback,
     };
     Ok((providers, ways))
 }
 
-fn access(lookup: &dyn Lookup, provider: &dyn Provider) -> Result<Access, SettingError> {
-    let names = provider.settings();
-    let url = names.url.map(|name| read::address(lookup, name)).transpose();
-    let key = read::required(lookup, names.key);
-    Ok(Access {
-        url: url?.unwrap_or_default(),
-        key: key?,
-        reading_key: names.reading_key.and_then(|name| read::optional(lookup, name)),
-    })
+struct ProviderSettings<'a>(&'a dyn Lookup);
+
+impl Settings for ProviderSettings<'_> {
+    fn optional(&self, name: &str) -> Option<String> {
+        read::optional(self.0, name)
+    }
+
+    fn address(&self, name: &'static str) -> Result<String, BadSetting> {
+        self.required(name)?;
+        read::address(self.0, name).map_err(|_| BadSetting::Invalid(name, read::ADDRESS_RULE))
+    }
 }

@@ -111,6 +111,8 @@ pub(super) fn required(lookup: &dyn Lookup, name: &'static str) -> Result<String
     optional(lookup, name).ok_or(SettingError::Missing(name))
 }
 
+pub(super) const ADDRESS_RULE: &str = "must be an https:// (locally http://) address";
+
 /// An address to call; `libsql://` means `https://`.
 pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {
     let text = required(lookup, name)?;
@@ -123,10 +125,7 @@ pub(super) fn address(lookup: &dyn Lookup, name: &'static str) -> Result<String,
         Some(host) if is_plain(host) && (text.starts_with("https://") || is_loopback(&text)) => {
             Ok(text.trim_end_matches('/').to_owned())
         }
-        _ => Err(SettingError::invalid(
-            name,
-            "must be an https:// (locally http://) address",
-        )),
+        _ => Err(SettingError::invalid(name, ADDRESS_RULE)),
     }
 }
 

@@ -26,7 +26,7 @@ pub(super) fn read(lookup: &dyn Lookup) -> Result<ResendApi, SettingError> {
         Ok::<_, SettingError>(Access {
             url: url.transpose()?.unwrap_or_else(|| URL_DEFAULT.to_owned()),
             key,
-            reading_key: None,
+            ..Access::default()
         })
     });
     Ok(ResendApi {

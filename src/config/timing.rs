@@ -26,6 +26,8 @@ const PACE_MARGIN_SHARE: i64 = 50;
 /// A claim's reserve for scheduling and rendering, beyond calls, pace and database.
 const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 
+/// The highest pace, in calls a second.
+pub(super) const PACE_PER_SECOND_MAX: u64 = 10_000;
 /// The calls that are kept for urgent mails are the pace divided by this: four of eight, so a code waits a quarter of a second.
 const URGENT_SHARE: u32 = 2;
 
@@ -87,7 +89,7 @@ impl Timing {
             provider_timeout: ms("PROVIDER_TIMEOUT_MS", 10_000, (100, 60_000))?,
             database_timeout: ms("DATABASE_TIMEOUT_MS", 10_000, (100, 60_000))?,
             calls_at_once: count("CALLS_AT_ONCE", 5, (1, 100))?.saturating_as(),
-            pace_per_second: count("PACE_PER_SECOND", 8, (0, 10_000))?,
+            pace_per_second: count("PACE_PER_SECOND", 8, (0, PACE_PER_SECOND_MAX))?,
             urgent_per_second: 0,
             pace_per_domain: count("PACE_PER_DOMAIN_PER_MINUTE", 300, (0, 60_000))?,
             pace_wait: ms("PACE_WAIT_MS", 30_000, (0, 300_000))?,

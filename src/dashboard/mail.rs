@@ -66,7 +66,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let again = again(context, id).await;
     let mut actions = Vec::new();
-    for (name, fields, text) in candidates(visit, explained, again) {
+    for (name, fields, text) in candidates(visit, explained, story, again) {
         // The answers above do not tell whether these would work, and a dry run does.
         let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
         if !is_doubtful || context.would_work(name, &fields).await {
@@ -77,7 +77,12 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
 }
 
 /// Returns the actions that a mail's state allows: the operation, its fields, and the text of the button.
-fn candidates(visit: &Visit<'_>, explained: &Explained, again: Again) -> Vec<(&'static str, Fields, &'static str)> {
+fn candidates(
+    visit: &Visit<'_>,
+    explained: &Explained,
+    story: &Story,
+    again: Again,
+) -> Vec<(&'static str, Fields, &'static str)> {
     let id = explained.id.as_str();
     let (mail, mails) = (Fields::of(&[("id", id)]), Fields::of(&[("ids", id)]));
     let suppressed = or_empty(&explained.suppressed_for);
@@ -96,7 +101,7 @@ fn candidates(visit: &Visit<'_>, explained: &Explained, again: Again) -> Vec<(&'
             May::Cancel => all.push(("cancel", mail.clone(), "Cancel the mail")),
             May::TryNow => all.push(("try_now", mails.clone(), "Try now")),
             May::RetryDead => all.push(("retry_dead", mails.clone(), "Retry")),
-            May::LookUp if can_be_asked(visit, &explained.family) => {
+            May::LookUp if can_be_asked(visit, story) => {
                 all.push(("look_up", mail.clone(), "Ask the provider"));
             }
             May::Resolve => all.extend(
@@ -121,9 +126,9 @@ fn candidates(visit: &Visit<'_>, explained: &Explained, again: Again) -> Vec<(&'
     all
 }
 
-/// Whether the provider of a family has a list of its mails.
-fn can_be_asked(visit: &Visit<'_>, family: &str) -> bool {
-    let provider = provider::named(visit.config.providers.of_family(family));
+/// Whether the provider of a mail has a list of its mails.
+fn can_be_asked(visit: &Visit<'_>, story: &Story) -> bool {
+    let provider = provider::named(visit.config.providers.of_mail(&story.family, story.provider.as_deref()));
     provider.is_some_and(|provider| {
         let any = LookUp::Page { after: None };
         provider.looking_up(&Access::default(), &any).is_some()
@@ -202,6 +207,11 @@ fn render(
                 h2 { "Details" }
                 div.card { (facts(&[
                     ("Id", html! { span.id { (id) } }),
+                    (if story.status == Status::Sent { "Sent through" } else { "Tried through" }, html! {
+                        @if let Some(name) = story.provider.as_ref().filter(|_| !story.attempts.is_empty()) {
+                            (name) @if visit.config.providers.is_fallback_of(family, name) { ", the fallback" }
+                        }
+                    }),
                     ("Provider's id", html! {
                         @if let Some(id) = &story.provider_message_id { span.id { (id) } }
                     }),

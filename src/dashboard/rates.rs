@@ -11,6 +11,8 @@ use crate::operate::rates::{DayRates, FamilyRates, RateCounts, RateLimits, Rates
 
 /// The figure where no mail was sent.
 const NONE: &str = "–";
+/// Stands for the deliveries of a provider that has no events.
+const NO_REPORTS: &str = "SMTP has no reports";
 
 pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
     let (given, days, limits) = (&visit.given, &rates.total.days, &rates.limits);
@@ -34,8 +36,15 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
             [grouped(counts.sent), delivered(counts), mean_time(counts)].map(|text| plain(&text));
         vec![first, sent, delivered, bounces, complaints, time]
     };
-    let by_family = |&FamilyRates { family, period }: &&FamilyRates| {
-        cells(link(&given.with("family", family).url("rates"), family), &period.counts)
+    let by_family = |one: &&FamilyRates| {
+        let mut row = cells(
+            link(&given.with("family", &one.family).url("rates"), &one.family),
+            &one.period.counts,
+        );
+        if !one.reports_delivery {
+            row.splice(2..5, [NO_REPORTS, NONE, NONE].map(plain));
+        }
+        row
     };
     let by_day = |one: &DayRates| cells(plain(&date(&one.day)), &one.counts);
     let mails = |state: &str| {
@@ -91,13 +100,23 @@ pub(super) fn tiles(rates: &Rates, address: &dyn Fn(&str) -> String) -> Markup {
         Some(ms) => format!("on average; 95% within {}", duration(ms)),
         None => "until the provider accepts a mail".to_owned(),
     };
-    let arrived = counted(total.delivered, "mail");
+    let silent = rates.items.iter().filter(|one| !one.reports_delivery);
+    let unreported: i64 = silent.clone().map(|one| one.period.counts.sent).sum();
+    let is_silent = silent.count() > 0 && unreported == total.sent && total.delivered + total.bounced == 0;
+    let mut arrived = counted(total.delivered, "mail");
+    if unreported > 0 {
+        arrived += &format!("; {NO_REPORTS} for {}", grouped(unreported));
+    }
     html! {
         ul.tiles {
             (tile("Sent", "", &grouped(total.sent), "accepted by the provider", Tone::Info))
-            (tile("Delivered", &address("delivered"), &delivered(total), &arrived, Tone::Info))
-            (rate("Bounce rate", "bounced", bounces))
-            (rate("Complaint rate", "complained", complaints))
+            @if is_silent {
+                @for name in ["Delivered", "Bounce rate", "Complaint rate"] { (tile(name, "", NONE, NO_REPORTS, Tone::Plain)) }
+            } @else {
+                (tile("Delivered", &address("delivered"), &delivered(total), &arrived, Tone::Info))
+                (rate("Bounce rate", "bounced", bounces))
+                (rate("Complaint rate", "complained", complaints))
+            }
             (tile("Time to send", "", &mean_time(total), &slowest, Tone::Info))
         }
     }

@@ -79,6 +79,11 @@ pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> 
             "Nobody knows whether it went out, and Sealpost does not send it again by itself. Find out at the provider, and record the answer here."
         }
         Why::SentAgain => "Nobody knows whether it went out. An operator had it sent again.",
-        Why::OnHold | Why::OtherAccount | Why::FirstWasSent | Why::Replaced | Why::NotOurs => explained.text,
+        Why::TakenWithoutReports
+        | Why::OnHold
+        | Why::OtherAccount
+        | Why::FirstWasSent
+        | Why::Replaced
+        | Why::NotOurs => explained.text,
     }
 }

@@ -14,6 +14,7 @@ use crate::db::watch::samples::{self, Sample};
 use crate::http::answers::{Items, Time};
 use crate::mail::alarm::{Alarm, UNHEARD, UNHEARD_TEXT};
 use crate::mail::explain::May;
+use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::time::{Millis, whole_ms};
 use crate::operate::causes::{Class, Holdup};
 use crate::operate::health::health;
@@ -25,7 +26,8 @@ use crate::ports::World;
 const DAY: Duration = Duration::from_secs(86_400);
 
 /// Alarms and troubles of `/health` that are hidden while a cause of one of these classes explains them better.
-const EXPLAINED_BY: [(&str, &[Class]); 6] = [
+const EXPLAINED_BY: [(&str, &[Class]); 7] = [
+    ("provider_down", &[Class::Provider]),
     ("provider_fails", &[Class::Provider, Class::Recovering]),
     ("sending_paused", &[Class::Paused]),
     (
@@ -167,7 +169,11 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
 /// Returns the URL of the list that holds a cause's mails.
 fn mails_of(cause: &Holdup) -> String {
     let (dead, scope) = (or_empty(&cause.dead_class), or_empty(&cause.paused_for));
-    let family = if scope == "*" { "" } else { scope };
+    let family = if scope == "*" || scope.starts_with(PAUSE_PREFIX) {
+        ""
+    } else {
+        scope
+    };
     match (cause.class, dead) {
         (Class::Unknown, _) => url("unknown", &[]),
         (Class::App, _) => url("undelivered_events", &[]),
@@ -283,6 +289,7 @@ const fn about(alarm: Alarm) -> (&'static str, &'static str) {
         Alarm::MailsDropped => ("The provider dropped mails", "mails?which=unreached"),
         Alarm::RowsMissing => ("Mails are missing from the database", "reconciliation"),
         Alarm::WebhookFails => ("The app does not accept events", "undelivered_events"),
+        Alarm::ProviderDown => ("A provider is paused, and the fallback takes over", "pauses"),
         Alarm::BouncesHigh => ("The bounce rate is high", "rates"),
         Alarm::DatabaseLarge => ("The database is filling up", ""),
         Alarm::ComplaintsHigh => ("The complaint rate is high", "rates"),

@@ -19,6 +19,7 @@ row!(Mail {
     idempotency_key,
     status,
     cause,
+    last_error,
     delivery,
     claim_expires_at,
     next_attempt_at,

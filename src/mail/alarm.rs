@@ -30,6 +30,8 @@ pub enum Alarm {
     ProviderFails,
     /// Sending is paused for a reason that concerns every mail.
     SendingPaused,
+    /// A provider is paused, and the fallback sends in its place.
+    ProviderDown,
     /// Nobody knows whether these mails went out.
     OutcomesUnknown,
     /// Unreadable input is parked.
@@ -52,13 +54,14 @@ pub enum Alarm {
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 16] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
         Self::QueueRefuses,
         Self::ProviderFails,
         Self::SendingPaused,
+        Self::ProviderDown,
         Self::OutcomesUnknown,
         Self::InputParked,
         Self::DeadLetters,
@@ -84,6 +87,7 @@ impl Alarm {
             Self::QueueRefuses => "queue_refuses",
             Self::ProviderFails => "provider_fails",
             Self::SendingPaused => "sending_paused",
+            Self::ProviderDown => "provider_down",
             Self::OutcomesUnknown => "outcomes_unknown",
             Self::InputParked => "input_parked",
             Self::DeadLetters => "dead_letters",
@@ -116,6 +120,9 @@ impl Alarm {
             }
             Self::SendingPaused => {
                 "Sending is paused, and the mails wait. Run sealpost causes to see what to mend, then lift the pause."
+            }
+            Self::ProviderDown => {
+                "A provider is paused. Mails that it has certainly not taken go through the fallback until it works again. Run sealpost causes to see whether there is something to mend."
             }
             Self::OutcomesUnknown => {
                 "Nobody knows whether these mails went out. Look each up at the provider, and decide."

@@ -142,6 +142,8 @@ impl BounceKind {
 pub enum Named {
     /// Exactly one recipient.
     One(Address),
+    /// Several, and it is about each of them.
+    Each(Vec<Address>),
     /// Several, and the event does not say which of them it is about.
     Several,
     /// None that can be read.

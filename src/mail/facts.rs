@@ -34,6 +34,7 @@ pub struct Mail {
     pub idempotency_key: String,
     pub status: Status,
     pub cause: String,
+    pub last_error: Option<String>,
     pub delivery: Option<EventKind>,
     /// When the claim of another worker ends; `None` where nobody else holds it.
     pub claim_expires_at: Option<i64>,
@@ -209,7 +210,11 @@ impl Program<'_> {
     /// Whether the mail's family still uses the provider of its request. For an unknown family that is assumed.
     pub(super) fn sends_through(&self, mail: &Mail) -> bool {
         let is_known = self.mode_of(&mail.family).is_some();
-        !is_known || mail.provider.as_deref() == Some(self.providers.of_family(&mail.family))
+        !is_known
+            || self
+                .providers
+                .ways_of(&mail.family)
+                .any(|way| mail.provider.as_deref() == Some(way))
     }
 
     /// Until when a mail that may have been accepted can be repeated without becoming a second one.

@@ -4,6 +4,14 @@ use std::collections::BTreeMap;
 
 use super::time::window::ProviderWindow;
 
+/// How the scope of a provider's own pause begins. Only a deployment with a fallback has such pauses.
+pub const PAUSE_PREFIX: &str = "provider:";
+
+/// The scope of a provider's own pause.
+pub fn pause_scope(provider: &str) -> String {
+    format!("{PAUSE_PREFIX}{provider}")
+}
+
 /// A provider as the program may use it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Account {
@@ -15,6 +23,10 @@ pub struct Account {
     pub window: ProviderWindow,
     /// Whether it takes batch requests of up to a hundred mails.
     pub takes_batches: bool,
+    /// Whether it has events about deliveries.
+    pub reports_delivery: bool,
+    /// Its calls a second, if it has a pace of its own.
+    pub pace_per_second: Option<u32>,
 }
 
 /// Every provider that the program knows, and which of them sends what.
@@ -26,12 +38,30 @@ pub struct Providers {
     pub usual: &'static str,
     /// The families that have a provider of their own.
     pub of_families: BTreeMap<String, &'static str>,
+    /// `FALLBACK_PROVIDER`: sends the mails of a provider that is paused.
+    pub fallback: Option<&'static str>,
 }
 
 impl Providers {
     /// Returns the provider of this family.
     pub fn of_family(&self, family: &str) -> &'static str {
         self.of_families.get(family).copied().unwrap_or(self.usual)
+    }
+
+    /// The provider of this family, and then the fallback if that is another one.
+    pub fn ways_of(&self, family: &str) -> impl Iterator<Item = &'static str> + use<> {
+        let own = self.of_family(family);
+        core::iter::once(own).chain(self.fallback.filter(|fallback| *fallback != own))
+    }
+
+    /// Whether this provider sends this family's mails only as the fallback.
+    pub fn is_fallback_of(&self, family: &str, provider: &str) -> bool {
+        self.ways_of(family).nth(1) == Some(provider)
+    }
+
+    /// Whether a provider has events about deliveries.
+    pub fn reports_delivery(&self, provider: &str) -> bool {
+        self.account(provider).is_none_or(|account| account.reports_delivery)
     }
 
     /// Returns a mail's provider: the one that its request is frozen for, configured or not, or else its family's.
@@ -42,7 +72,10 @@ impl Providers {
 
     /// Whether the families use more than one provider.
     pub fn are_several(&self) -> bool {
-        self.of_families.values().any(|provider| *provider != self.usual)
+        self.of_families
+            .values()
+            .chain(&self.fallback)
+            .any(|provider| *provider != self.usual)
     }
 
     /// The providers that are configured.
@@ -64,7 +97,8 @@ impl Providers {
             .is_some_and(|account| account.takes_batches)
     }
 
-    fn account(&self, provider: &str) -> Option<&Account> {
+    /// The provider of this name.
+    pub fn account(&self, provider: &str) -> Option<&Account> {
         self.accounts.iter().find(|account| account.provider == provider)
     }
 }

@@ -13,7 +13,7 @@ use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
 use crate::mail::codes::{PASSED_ON, RefusalCode};
 use crate::mail::explain::{INVALID_DATA_CAUSES, May};
 use crate::mail::order::Order;
-use crate::mail::providers::Providers;
+use crate::mail::providers::{PAUSE_PREFIX, Providers};
 use crate::ports::{Clock as _, World};
 use crate::provider;
 use crate::provider::code::{ACCOUNT_CODES, ends_by_itself};
@@ -101,7 +101,10 @@ fn without_mails(meaning: &Meaning, cause: String, since: i64) -> Holdup {
 }
 
 fn shown(meaning: &Meaning, kept: &Kept) -> Holdup {
-    let scope = kept.scope.clone().filter(|scope| scope != EVERYTHING);
+    let scope = kept
+        .scope
+        .clone()
+        .filter(|scope| scope != EVERYTHING && !scope.starts_with(PAUSE_PREFIX));
     Holdup {
         mails: kept.mails,
         family: kept.family.clone().or(scope),
@@ -157,7 +160,8 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
     // With two providers, the last answer may be the other one's.
     let last_answer_tells = !providers.are_several();
     let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
-    let remedy = provider::named(providers.of_family(family))
+    let paused_alone = family.strip_prefix(PAUSE_PREFIX);
+    let remedy = provider::named(paused_alone.unwrap_or(providers.of_family(family)))
         .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)));
     match kept.standing.as_str() {
         "failing" if last_answer_tells && kept.answers_again == Some(true) => means(
@@ -171,6 +175,12 @@ fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
             "The provider fails",
             "It gives errors, or no answer. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
+        ),
+        "paused" if paused_alone.is_some() => means(
+            Class::Provider,
+            "A provider is paused, and the other one takes over",
+            remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. One mail now and then tries whether it works again."),
+            &[May::LiftPause],
         ),
         "paused" => paused(kept, remedy),
         "held" => means(
@@ -241,6 +251,10 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
             "Sending is paused: the provider asks for payment",
             "Settle the account's bill at the provider, and then lift the pause.",
         ),
+        "tls_failed" => (
+            "Sending is paused: the connection to the mail server is not secure",
+            remedy,
+        ),
         "forbidden" | "endpoint_wrong" => ("Sending is paused: the provider refuses our requests", remedy),
         "restored" => (
             "Sending is paused: the database was restored from a backup",
@@ -289,10 +303,18 @@ fn late(cause: &str) -> Meaning {
             "They go out in their turn. If they do not become fewer, raise PACE_PER_SECOND, as far as the provider's limit allows.",
             &[],
         ),
-        "answer_without_id" | "conflict_unknown" | "provider_in_progress" | "security_error" => means(
+        "answer_without_id" | "conflict_unknown" | "provider_in_progress" | "security_error" | "deferred_by_server" => {
+            means(
+                Class::Provider,
+                "The provider does not take these mails",
+                "It has answered, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its answers.",
+                &[May::TryNow],
+            )
+        }
+        "provider_down" | "fallback_refused" => means(
             Class::Provider,
-            "The provider does not take these mails",
-            "It has answered, and has neither taken them nor refused them for good. They are tried again by themselves. Look at one to see its answers.",
+            "Mails wait for a paused provider",
+            "The fallback is paused too, or cannot take them. They go out when their own provider works again.",
             &[May::TryNow],
         ),
         "files_unavailable" => means(

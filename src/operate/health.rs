@@ -12,6 +12,7 @@ use crate::http::auth::bearer;
 use crate::http::message::{Request, Response};
 use crate::mail::alarm::LATE_MAX;
 use crate::mail::codes::Trouble;
+use crate::mail::providers::{PAUSE_PREFIX, pause_scope};
 use crate::mail::time::Millis;
 use crate::operate::pauses::{ShownPause, listed};
 use crate::operate::story::time;
@@ -27,10 +28,22 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 /// How long it stays a trouble that a request got no memory.
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
-/// Whether a pause stops all mail, or all mail of a provider, until somebody acts. A pause without strikes was lifted.
-fn stops_sending(pause: &Pause, now: Millis) -> bool {
-    let is_wide = pause.scope == "*" || pause.set_by == "system";
-    is_wide && pause.strikes > 0 && pause.until > now.get() && !ends_by_itself(&pause.reason)
+/// Whether a pause stops all mail, or all mail of a provider, until somebody acts. A pause without strikes was lifted. That of one
+/// provider stops only the families that have no other.
+fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> bool {
+    let is_in_force = |pause: &Pause| pause.strikes > 0 && pause.until > now.get();
+    let is_paused = |provider| {
+        all.iter()
+            .any(|other| other.scope == pause_scope(provider) && is_in_force(other))
+    };
+    let is_wide = if pause.scope.starts_with(PAUSE_PREFIX) {
+        let mut families = config.policy.families();
+        config.providers.fallback.is_some()
+            && families.any(|family| config.providers.ways_of(family.name).all(is_paused))
+    } else {
+        pause.scope == "*" || pause.set_by == "system"
+    };
+    is_wide && is_in_force(pause) && !ends_by_itself(&pause.reason)
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {
@@ -93,7 +106,7 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if health.broker_error.is_some() {
             troubles.push(Trouble::QueueRefuses);
         }
-        if pauses.iter().any(|pause| stops_sending(pause, now)) {
+        if pauses.iter().any(|pause| stops_sending(pause, &pauses, config, now)) {
             troubles.push(Trouble::SendingPaused);
         }
         if config.parked_alarm_at > 0 && health.parked >= i64::from(config.parked_alarm_at) {

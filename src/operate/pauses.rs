@@ -108,19 +108,15 @@ pub(crate) async fn lift<W: World>(context: Context<'_, W>) -> Result<Done<Pause
     let Context { world, value, .. } = context;
     let now = world.clock().now();
     let note = note(context.only_note()?)?;
-    // Browsers and clients may percent-encode the `*`.
-    let scope = if value.eq_ignore_ascii_case("%2A") {
-        EVERYTHING
-    } else {
-        value
-    };
+    // Browsers and clients may percent-encode `*` and `:`.
+    let scope = &*percent_encoding::percent_decode_str(value).decode_utf8_lossy();
     let none = || {
         Response::problem(
             RefusalCode::NoSuchPause,
             "Nothing is paused under this scope, and nothing waits for it.",
         )
     };
-    let named = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_';
+    let named = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"_:".contains(&byte);
     if scope != EVERYTHING && (scope.len() > SCOPE_BYTES_MAX || !scope.bytes().all(named)) {
         return Err(none().into());
     }
@@ -170,7 +166,7 @@ fn shown(pause: &Pause, now: Millis) -> ShownPause {
 }
 
 answers! {
-    /// A pause of one family, or of everything.
+    /// A pause of one family, of everything (`*`), or of one provider (`provider:NAME`).
     struct ShownPause {
         scope: String,
         /// `in_force`, `probing`, `behind` or `run_out`.

@@ -45,6 +45,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Rates, F
     }
     let of_family = |(family, by_day): (&str, ByDay)| FamilyRates {
         family: family.to_owned(),
+        reports_delivery: config.providers.reports_delivery(config.providers.of_family(family)),
         period: period(&by_day),
     };
     Ok(Rates {
@@ -135,6 +136,8 @@ answers! {
     /// One family's counts. Days without mails are left out.
     struct FamilyRates {
         family: String,
+        /// False if its provider has no events, as with SMTP. Its deliveries, bounces and complaints are not known then.
+        reports_delivery: bool,
         #[serde(flatten)]
         period: PeriodRates,
     }

@@ -96,6 +96,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         next_attempt_at: row.next_attempt_at.map(time),
         not_before: row.not_before.map(time),
         not_after: row.not_after.map(time),
+        provider: row.provider,
         provider_message_id: row.provider_message_id,
         last_error: row.last_error,
         created_at: time(row.created_at),
@@ -168,6 +169,8 @@ answers! {
         next_attempt_at: Option<Time>,
         not_before: Option<Time>,
         not_after: Option<Time>,
+        /// The provider that its request was made for, which may be the fallback.
+        provider: Option<String>,
         provider_message_id: Option<String>,
         last_error: Option<String>,
         created_at: Time,

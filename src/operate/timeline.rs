@@ -40,7 +40,7 @@ pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
     steps.extend(states(story));
     let left_out = course.reach.left_out.iter().filter(|_| row.status == Status::Sent);
     steps.extend(left_out.map(|position| {
-        let text = "It was not sent to them, because they were suppressed or this deployment may not write to them.";
+        let text = "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them.";
         step(
             row.settled_at.unwrap_or(row.updated_at),
             "left_out",
@@ -147,6 +147,8 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
     Some(match (status, cause) {
         (Status::Pending | Status::Retry, "held") => "It waited, because its family was on hold.",
         (Status::Retry, "paused") => "It waited, because sending was paused.",
+        (Status::Retry, "provider_down") => "It waited, because its provider was paused.",
+        (Status::Retry, "fallback_refused") => "The fallback refused it, so it waited for its own provider.",
         (Status::Retry, "paced") => "It waited for its turn under the rate limit.",
         (Status::Retry, "outside_hours") => "It waited for the end of the recipient's quiet hours.",
         (Status::Retry, "worker_busy") => "It waited, because other large files held the memory.",

@@ -43,7 +43,8 @@ pub(super) struct Admission {
 /// first slot. That way the mails of a slow family or domain are spread among the others and delay none, an urgent mail
 /// waits for one burst only, and each queue batch is well filled.
 pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize) -> Admission {
-    let timing = &config.timing;
+    let timing = &config.timing_of(config.providers.usual);
+    let interval_ms = |family: &str| config.timing_of(config.providers.of_family(family)).pace_interval_ms();
     let family_of = |name: &str| config.policy.family(name);
     let calls = |family: &str, goes_alone: bool| {
         let is_batched = !goes_alone
@@ -63,9 +64,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         };
         take(
             config.providers.of_family(&mails.family).to_owned(),
-            timing
-                .pace_interval_ms()
-                .saturating_mul(calls(&mails.family, mails.goes_alone)),
+            interval_ms(&mails.family).saturating_mul(calls(&mails.family, mails.goes_alone)),
         );
         take(format!("family:{}", mails.family), family_cost(&mails.family));
         if let Some(domain) = &mails.domain_hash {
@@ -98,9 +97,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
         };
         let provider = (
             bucket(config.providers.of_family(&mail.family).to_owned()),
-            timing
-                .pace_interval_ms()
-                .saturating_mul(calls(&mail.family, mail.goes_alone)),
+            interval_ms(&mail.family).saturating_mul(calls(&mail.family, mail.goes_alone)),
         );
         let family = (bucket(format!("family:{}", mail.family)), family_cost(&mail.family));
         let domain = mail
@@ -152,7 +149,7 @@ pub(super) fn admit(page: &Page, config: &Config, now: Millis, mails_max: usize)
 /// How many bulk mails a page of the relay reads: as many as the pace can send within two ticks, and at most
 /// `mails_max`.
 pub(super) fn bulk_page_size(config: &Config, mails_max: usize) -> usize {
-    let timing = &config.timing;
+    let timing = &config.timing_of(config.providers.usual);
     let calls = admission_horizon_ms(timing).checked_div(timing.pace_interval_ms());
     let has_batches = config
         .policy

@@ -12,6 +12,7 @@ pub mod file_store;
 pub mod intl;
 pub mod memory;
 pub mod proxy;
+pub mod socket;
 pub(crate) mod subrequests;
 pub mod webhook;
 
@@ -69,12 +70,12 @@ pub struct MailRequest<'a> {
 /// The raw result of one call to the provider, before [`crate::provider::Provider::answers`] interprets it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MailAnswer {
-    /// An answer arrived. `provider::Call::Binding` says how that of a binding is represented.
+    /// An answer arrived. `provider::Call` says how that of a binding or a mail server is represented.
     Response {
-        /// HTTP status.
+        /// HTTP status, or the code of an SMTP reply; 0 where there is neither.
         status: u16,
-        /// The `Retry-After` header as received.
-        retry_after: Option<String>,
+        /// Its headers, with names in lower case. Those of a 2xx may be left out.
+        headers: Vec<(String, String)>,
         /// The body up to a limit; `None` where it never arrived whole (stalled, reset, too long).
         body: Option<Vec<u8>>,
     },
@@ -82,6 +83,17 @@ pub enum MailAnswer {
     TimedOut,
     /// The connection failed or was reset. The provider may have taken the mail.
     Disconnected,
+}
+
+impl MailAnswer {
+    /// The value of a header, by its name in lower case.
+    pub fn header(&self, name: &str) -> Option<&str> {
+        let Self::Response { headers, .. } = self else {
+            return None;
+        };
+        let found = headers.iter().find(|(other, _)| other == name);
+        found.map(|(_, value)| value.as_str())
+    }
 }
 
 /// What is read back at the provider.
@@ -103,6 +115,11 @@ pub trait Mailer {
 
     /// Reads back, in exactly one call, bounded in time. It sends nothing.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer;
+
+    /// Gets an address that a provider's event names and its provider has checked, in one call that is bounded in time.
+    async fn get(&self, _url: &str) -> MailAnswer {
+        MailAnswer::Disconnected
+    }
 }
 
 /// One message for the queue.

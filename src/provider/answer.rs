@@ -8,6 +8,7 @@ use core::time::Duration;
 use az::SaturatingAs;
 
 use super::code::ProviderCode;
+use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
 
 /// The shortest wait after a quota's end. A `Retry-After` may be that of a rate limit, a second or so; believed here, it would
@@ -65,6 +66,11 @@ pub enum Answer {
         /// What is wrong.
         code: ProviderCode,
     },
+    /// Certainly not taken, because the provider cannot be reached or takes nothing now: pause briefly. No try is used up.
+    Unavailable {
+        /// What happened.
+        code: ProviderCode,
+    },
     /// The first request with this key still runs: ask again with the same bytes.
     InProgress {
         /// How long to wait first.
@@ -79,6 +85,15 @@ pub enum Answer {
         /// The wait that the provider asked for, if it did.
         wait: Option<Duration>,
     },
+}
+
+/// A recipient who did not get the mail, whatever became of the others.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RefusedRecipient {
+    /// Who.
+    pub address: Address,
+    /// Whether the provider says that the address does not exist.
+    pub is_unknown: bool,
 }
 
 /// How long to wait for the end of a quota. One that names no time opens at midnight UTC; for a month's that is the next time

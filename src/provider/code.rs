@@ -27,6 +27,8 @@ codes! {
         PaymentRequired = "payment_required",
         // Status 403 for another reason, such as a request without a user agent.
         Forbidden = "forbidden",
+        // The mail server offers no TLS, or its certificate is not trusted.
+        TlsFailed = "tls_failed",
         // There is nothing at the configured address: 3xx, 404, 405, 407 or 410.
         EndpointWrong = "endpoint_wrong";
 
@@ -59,6 +61,10 @@ codes! {
         Unprocessable = "unprocessable",
         // Another 4xx status with an error of the provider.
         RequestRefused = "request_refused",
+        // A mail server answered with a 5xx.
+        RefusedByServer = "refused_by_server",
+        // A mail server knows none of the recipients.
+        RecipientUnknown = "recipient_unknown",
         // The provider sends nothing to this recipient: it is on its own list.
         SuppressedByProvider = "suppressed_by_provider";
 
@@ -66,7 +72,13 @@ codes! {
         // The provider sees a security problem in this mail (status 451); perhaps not for ever.
         SecurityError = "security_error";
 
-        /// The call got no clear answer, so the provider may have accepted the mail. The call is repeated with the same idempotency key. Once that is no longer safe, the mail becomes `unknown`.
+        /// The mail server has answered with a 4xx, to the mail or to one of its recipients, so nobody got it. It is retried, and becomes a dead letter when its tries are used up.
+        DeferredByServer = "deferred_by_server";
+
+        /// The mail server could not be reached, or the connection broke before it had the whole mail. Nothing went out, and the mail is tried again.
+        Unreachable = "unreachable";
+
+        /// The call got no clear answer, so the provider may have accepted the mail. The call is repeated with the same idempotency key. Once that is no longer safe, the mail becomes `unknown`. From a mail server, `service_unavailable` means that nothing went out.
         // A 2xx answer without a usable message id.
         AnswerWithoutId = "answer_without_id",
         // A 4xx answer that the provider's application did not write, or that did not arrive whole.
@@ -95,7 +107,8 @@ codes! {
 }
 
 /// The codes that mean an outage of the provider.
-pub const OUTAGE_CODES: [&str; 10] = [
+pub const OUTAGE_CODES: [&str; 11] = [
+    ProviderCode::Unreachable.as_str(),
     ProviderCode::AnswerUnreadable.as_str(),
     ProviderCode::StatusUnexpected.as_str(),
     ProviderCode::RequestInterrupted.as_str(),
@@ -109,7 +122,8 @@ pub const OUTAGE_CODES: [&str; 10] = [
 ];
 
 /// The codes that mean a fault of our account or set-up, which a person must mend.
-pub const ACCOUNT_CODES: [&str; 12] = [
+pub const ACCOUNT_CODES: [&str; 13] = [
+    ProviderCode::TlsFailed.as_str(),
     ProviderCode::MissingApiKey.as_str(),
     ProviderCode::InvalidApiKey.as_str(),
     ProviderCode::RestrictedApiKey.as_str(),

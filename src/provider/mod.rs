@@ -6,10 +6,15 @@
 pub mod answer;
 pub mod cloudflare;
 pub mod code;
+mod file_types;
 pub mod look_up;
+pub mod mime;
 pub mod outline;
 pub mod resend;
 pub mod retry_after;
+pub mod ses;
+pub mod settings;
+pub mod smtp;
 pub mod summary;
 pub mod webhook;
 pub mod webhook_secrets;
@@ -17,22 +22,24 @@ pub mod webhook_secrets;
 use core::fmt::Debug;
 use core::time::Duration;
 
-use self::answer::Answer;
+use self::answer::{Answer, RefusedRecipient};
 use self::look_up::{LookUpAnswer, Page, ProviderRecord};
 use self::outline::Outline;
+pub use self::settings::Access;
+use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
-use self::webhook::{ForeignEvent, Verified, Webhook, WebhookRefusal};
+use self::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
+use crate::mail::codes::RefusalCode;
 use crate::mail::delivery::{Details, EventKind, Reading};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
-use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::message::REQUEST_BYTES_MAX;
 use crate::render::{Draft, Message, RenderError, Sender, compose};
 
 /// Every provider.
-pub static ALL: [&dyn Provider; 2] = [&resend::Resend, &cloudflare::Cloudflare];
+pub static ALL: [&dyn Provider; 4] = [&resend::Resend, &cloudflare::Cloudflare, &ses::Ses, &smtp::Smtp];
 
 /// Mails that one request carries at most, where a provider takes several.
 pub const MAILS_MAX: usize = 100;
@@ -44,12 +51,25 @@ pub trait Provider: Debug + Sync {
     /// Its name in settings and in the database. It is stored: never change one.
     fn name(&self) -> &'static str;
 
-    /// The settings that say how to reach it.
-    fn settings(&self) -> Settings;
+    /// Reads the settings that say how to reach it.
+    ///
+    /// # Errors
+    /// The first that is missing or wrong. Mails cannot go out through it then.
+    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting>;
+
+    /// The setting that gives it another pace than `PACE_PER_SECOND`.
+    fn pace_setting(&self) -> &'static str;
+
+    /// Whether an invocation's calls share one connection, and so are made one after the other.
+    fn shares_a_connection(&self) -> bool {
+        false
+    }
 
     /// How long it recognises a request that is repeated under the same key. Zero: it has no keys, and nothing that may have been
     /// accepted is ever repeated. A part of that time is left unused, since clocks differ.
-    fn honours_keys_for(&self) -> Duration;
+    fn honours_keys_for(&self) -> Duration {
+        Duration::ZERO
+    }
 
     /// How it puts up to [`MAILS_MAX`] mails into one request; `None` where it has no batch calls.
     fn batching(&self) -> Option<&dyn Batching> {
@@ -71,6 +91,14 @@ pub trait Provider: Debug + Sync {
         None
     }
 
+    /// Whether it has events about deliveries at all.
+    fn reports_delivery(&self) -> bool {
+        true
+    }
+
+    /// Whether nothing is missing for its events to arrive.
+    fn is_heard(&self, access: &Access, ways: EventWays) -> bool;
+
     /// Whether its events always say which of several recipients they are about. Otherwise that depends on the mail
     /// (`fragments/event_is_about_one.sql`).
     fn events_name_their_recipient(&self) -> bool {
@@ -91,22 +119,59 @@ pub trait Provider: Debug + Sync {
     /// after [`summary::SUMMARY_CHARS_MAX`] characters.
     fn summarize(&self, body: &str) -> Vec<MailSummary>;
 
-    /// The call that sends a frozen request.
-    fn sending(&self, access: &Access, request: &MailRequest<'_>) -> Call;
+    /// The call that sends a frozen request now; `None` if the body is not its own.
+    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
     /// What the answer means for each mail of the request. `batch_size` is `None` for a single mail.
     fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
 
-    /// Checks that the provider sent a webhook, before anything of its body is read.
+    /// Whether it may allow one sender of a domain and refuse another.
+    fn judges_each_sender(&self) -> bool {
+        false
+    }
+
+    /// Whether an answer that reads as `testing_recipient` is about the sender of this frozen body instead.
+    fn blames_sender(&self, _answer: &MailAnswer, _body: &str) -> bool {
+        false
+    }
+
+    /// The recipients whom the answer to a single mail refuses for good.
+    fn refused_recipients(&self, _answer: &MailAnswer) -> Vec<RefusedRecipient> {
+        Vec::new()
+    }
+
+    /// The address of the certificate with which a webhook is checked, if it needs one.
     ///
     /// # Errors
-    /// [`WebhookRefusal`], if the webhook cannot be trusted or `secrets` has nothing to check it with.
+    /// [`WebhookRefusal`], if the webhook cannot be ours or names an address that is not the provider's.
+    fn certificate_url(
+        &self,
+        _access: Option<&Access>,
+        _webhook: Webhook<'_>,
+    ) -> Result<Option<String>, WebhookRefusal> {
+        Ok(None)
+    }
+
+    /// Checks that the provider sent a webhook, before its event is read.
+    ///
+    /// # Errors
+    /// [`WebhookRefusal`], if the webhook cannot be trusted or `trust` has nothing to check it with.
     fn verify_webhook<'a>(
         &self,
-        secrets: &WebhookSecrets,
-        webhook: Webhook<'a>,
-        now: Millis,
-    ) -> Result<Verified<'a>, WebhookRefusal>;
+        _trust: Trust<'_>,
+        _webhook: Webhook<'a>,
+        _now: Millis,
+    ) -> Result<Verified<'a>, WebhookRefusal> {
+        Err(WebhookRefusal {
+            code: RefusalCode::NoSuchDoor,
+            detail: "This provider has no events.",
+        })
+    }
+
+    /// The address to get, if a verified webhook asks whether we want the events.
+    fn confirmation_url(&self, _body: &[u8]) -> Option<String> {
+        None
+    }
 
     /// What an event says. `environment` is the one that this program sends for.
     fn event(&self, _body: &[u8], _environment: &str) -> Reading {
@@ -124,7 +189,7 @@ pub trait Provider: Debug + Sync {
     }
 
     /// The call that reads mails back; `None` where it cannot be asked.
-    fn looking_up(&self, _access: &Access, _query: &LookUp<'_>) -> Option<Call> {
+    fn looking_up(&self, _access: &Access, _query: &LookUp<'_>) -> Option<Call<'static>> {
         None
     }
 
@@ -148,40 +213,12 @@ pub trait Batching {
     fn overhead_bytes(&self, mails: usize) -> usize;
 }
 
-/// The names of the settings of a provider.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settings {
-    /// Its key, or the binding of the platform. Where it is set, mails can go out through it.
-    pub key: &'static str,
-    /// A key that may read mails back.
-    pub reading_key: Option<&'static str>,
-    /// The setting for its URL; `None` if it is reached through a binding.
-    pub url: Option<&'static str>,
-}
-
-/// The values of a provider's settings.
-#[derive(Clone, Default)]
-pub struct Access {
-    /// Its address, without a trailing slash.
-    pub url: String,
-    /// Its key.
-    pub key: String,
-    /// The key that may read mails back. Without it, only an operator's look-up reads, with the sending key.
-    pub reading_key: Option<String>,
-}
-
-impl Debug for Access {
-    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        out.write_str("Access(..)")
-    }
-}
-
 /// What the platform reports as thrown where there is no such binding.
 pub const BINDING_MISSING: &str = "BINDING_MISSING";
 
 /// One call of a provider, for the platform to make.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Call {
+#[allow(missing_debug_implementations, reason = "it has keys and personal data")]
+pub enum Call<'a> {
     /// A request over HTTP; one that sends has the frozen bytes as its body.
     Http {
         /// The method.
@@ -191,6 +228,19 @@ pub enum Call {
         /// Further headers.
         headers: Vec<(&'static str, String)>,
     },
+    /// A POST whose body is made from the frozen bytes.
+    Post {
+        /// The whole address.
+        url: String,
+        /// Further headers.
+        headers: Vec<(&'static str, String)>,
+        /// The length of the body.
+        bytes: usize,
+        /// The body.
+        pieces: Box<dyn Iterator<Item = String> + 'a>,
+    },
+    /// A mail for this server, to which [`smtp::Client`] speaks. It reports the dialogue's end as the body of the answer.
+    Smtp(smtp::Server, mime::Mime<'a>),
     /// `send` of a binding of this name, with the frozen bytes as an object, in which the `content` of each of the `attachments`
     /// is decoded from base64. What it gives comes back as `{"messageId"}` of a 200, what it throws as `{"code", "message"}` of a 400.
     Binding(&'static str),
@@ -201,10 +251,17 @@ pub fn named(name: &str) -> Option<&'static dyn Provider> {
     ALL.into_iter().find(|provider| provider.name() == name)
 }
 
-/// The provider that wrote a parked event: the first that recognises it.
+/// The provider that wrote a parked event: the first that recognises its form.
 pub fn author_of(event: &[u8], environment: &str) -> &'static dyn Provider {
-    let is_its_own = |provider: &&dyn Provider| provider.event(event, environment) != Reading::NotAboutAMail;
+    let foreign = [Reading::NotAboutAMail, Reading::NotUnderstood("receipt_unreadable")];
+    let is_its_own = |provider: &&dyn Provider| !foreign.contains(&provider.event(event, environment));
     ALL.into_iter().find(is_its_own).unwrap_or(&resend::Resend)
+}
+
+/// The names of the providers that have no events about deliveries.
+pub fn without_reports() -> Vec<&'static str> {
+    let silent = ALL.into_iter().filter(|provider| !provider.reports_delivery());
+    silent.map(Provider::name).collect()
 }
 
 /// The final body of the request for one letter, ready to be frozen.
@@ -257,6 +314,7 @@ mod tests {
                 r#"{"type":"email.teleported","data":{"tags":{"sealpost_env":"test"}}}"#,
                 "resend",
             ),
+            (r#"{"TopicArn":"t","Message":"{\"eventType\":\"Teleported\"}"}"#, "ses"),
             ("no JSON", "resend"),
         ] {
             assert_eq!(author_of(event.as_bytes(), "test").name(), author, "{event}");

@@ -6,6 +6,8 @@ use std::time::UNIX_EPOCH;
 use crate::mail::time::Millis;
 use crate::provider::answer::WAIT_CAP;
 
+/// The name of the header.
+pub const HEADER: &str = "retry-after";
 /// The shortest wait: "0" and dates that have passed must not make a tight loop.
 pub const RETRY_AFTER_FLOOR: Duration = Duration::from_secs(1);
 /// The longest wait: one day covers every quota's reset, and an absurd value must not silence a mail for good.
@@ -29,6 +31,11 @@ pub fn parse(header: &str, now: Millis) -> Option<Duration> {
         Millis::new(0).plus(since_1970).since(now)
     };
     Some(asked.clamp(RETRY_AFTER_FLOOR, RETRY_AFTER_CAP))
+}
+
+/// The headers of an answer that has only this one, or none.
+pub fn as_headers(value: Option<impl Into<String>>) -> Vec<(String, String)> {
+    Vec::from_iter(value.map(|value| (HEADER.to_owned(), value.into())))
 }
 
 #[cfg(test)]

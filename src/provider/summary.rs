@@ -22,6 +22,16 @@ pub struct MailSummary {
     pub subject: Option<String>,
 }
 
+/// The summary of a mail whose members `from`, `to`, `cc`, `bcc` and `subject` are texts, or lists of them.
+pub(super) fn of_members(mail: &Map<String, Json>) -> MailSummary {
+    let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
+    MailSummary {
+        from: text("from"),
+        recipients: recipients(mail),
+        subject: text("subject"),
+    }
+}
+
 /// The texts in `to`, `cc` and `bcc` of a mail, each of which is one text or a list.
 pub(super) fn recipients(mail: &Map<String, Json>) -> Vec<String> {
     let fields = ["to", "cc", "bcc"].into_iter().filter_map(|name| mail.get(name));

@@ -1,5 +1,7 @@
 //! What an endpoint hands to a provider to have an event checked, and what it gets back.
 
+use super::Access;
+use super::webhook_secrets::WebhookSecrets;
 use crate::mail::codes::RefusalCode;
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
@@ -11,6 +13,26 @@ pub struct Webhook<'a> {
     pub headers: &'a [(&'a str, &'a str)],
     /// Its body, byte for byte as it came.
     pub body: &'a [u8],
+}
+
+/// The ways for events that the deployment has set up, beside a provider's own settings.
+#[derive(Clone, Copy, Debug)]
+pub struct EventWays {
+    /// Whether `WEBHOOK_SECRETS` is set.
+    pub has_webhook_secrets: bool,
+    /// Whether `EVENTS_QUEUE_NAME` is set.
+    pub has_queue: bool,
+}
+
+/// What a webhook can be checked against.
+#[derive(Clone, Copy, Debug)]
+pub struct Trust<'a> {
+    /// `WEBHOOK_SECRETS`.
+    pub secrets: &'a WebhookSecrets,
+    /// The provider's settings, if it is configured.
+    pub access: Option<&'a Access>,
+    /// What is at the provider's `certificate_url`; empty without one.
+    pub certificate: &'a [u8],
 }
 
 /// Proof that the provider sent an event: only code in `provider` can make one.

@@ -12,6 +12,7 @@ use crate::mail::message::headers::{MESSAGE_ID, UNSUBSCRIBE_HEADERS};
 use crate::mail::message::letter::{Body, Letter};
 use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
+use crate::mail::time::Millis;
 use crate::render::error::{RenderError, breaks_line};
 use crate::render::{Context, template};
 
@@ -52,6 +53,8 @@ pub struct Draft<'a> {
     pub unsubscribe: Option<&'a str>,
     /// Files that go with it.
     pub attachments: &'a [Attachment],
+    /// When it is written.
+    pub date: Millis,
 }
 
 /// A checked message, which a provider only has to encode for its API.
@@ -81,9 +84,11 @@ pub struct Message<'a> {
     pub environment: &'a str,
     /// Files that go with it.
     pub attachments: &'a [Attachment],
+    /// When it is written.
+    pub date: Millis,
 }
 
-/// Composes a message. The same draft always gives the same message: time, randomness and hash order have no effect.
+/// Composes a message. The same draft always gives the same message: the clock, randomness and hash order have no effect.
 ///
 /// # Errors
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
@@ -147,6 +152,7 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
         outbox_id: draft.outbox_id,
         environment: &sender.environment,
         attachments: draft.attachments,
+        date: draft.date,
     };
     check_headers(&message)?;
     check_attachments(draft.attachments)?;
@@ -238,6 +244,7 @@ fn check_headers(message: &Message<'_>) -> Result<(), RenderError> {
         tags: _,
         outbox_id: _,
         environment: _,
+        date: _,
     } = message;
     let named = headers.iter().flat_map(|(name, value)| [*name, value.as_ref()]);
     let addresses = recipients

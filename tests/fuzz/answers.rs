@@ -110,7 +110,7 @@ proptest! {
     #[test]
     fn only_a_2xx_with_a_usable_id_is_an_acceptance((status, retry_after, body) in response(), now in any::<i64>()) {
         let accepts = (200..=299).contains(&status) && has_usable_id(body.as_deref());
-        let response = MailAnswer::Response { status, retry_after, body: body.clone() };
+        let response = MailAnswer::Response { status, headers: sealpost::provider::retry_after::as_headers(retry_after), body: body.clone() };
         let answer = classify(&response, Millis::new(now));
         prop_assert_eq!(matches!(answer, Answer::Accepted { .. }), accepts, "{:?}", answer);
         match &answer {
@@ -124,6 +124,7 @@ proptest! {
             Answer::Declined { .. } => prop_assert_eq!(status, 451),
             Answer::Throttled { wait, .. } => prop_assert!(status == 429 && is_wait(*wait)),
             Answer::InProgress { wait } => prop_assert!(status == 409 && is_wait(*wait)),
+            Answer::Unavailable { .. } => prop_assert!(false, "over HTTP nothing proves that"),
             Answer::PayloadConflict => prop_assert_eq!(status, 409),
             Answer::Ambiguous { wait, .. } => prop_assert!(wait.is_none_or(is_wait)),
         }
@@ -142,7 +143,7 @@ proptest! {
         let is_object = body.as_deref().is_some_and(|body| {
             serde_json::from_slice::<Value>(body).is_ok_and(|json| json.is_object())
         });
-        let answer = classify(&MailAnswer::Response { status, retry_after, body }, Millis::new(0));
+        let answer = classify(&MailAnswer::Response { status, headers: sealpost::provider::retry_after::as_headers(retry_after), body }, Millis::new(0));
         if let Answer::Refused { code } = answer {
             prop_assert!(is_object || status == 413 || status == 422, "{status} {code:?}");
             prop_assert!(ProviderCode::ALL.contains(&code));

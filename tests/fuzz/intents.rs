@@ -194,6 +194,7 @@ fn is_sent(intent: &Intent) -> Result<(), TestCaseError> {
         company: "Us".to_owned(),
     };
     let draft = Draft {
+        date: sealpost::mail::time::Millis::new(0),
         letter: &intent.letter,
         family: None,
         template: None,

@@ -73,7 +73,7 @@ fn answers_of_the_provider() {
         let answer = classify(
             &MailAnswer::Response {
                 status,
-                retry_after,
+                headers: retry_after::as_headers(retry_after),
                 body,
             },
             Millis::new(0),
@@ -84,7 +84,7 @@ fn answers_of_the_provider() {
         let answer = classify(
             &MailAnswer::Response {
                 status,
-                retry_after,
+                headers: retry_after::as_headers(retry_after),
                 body,
             },
             Millis::new(0),

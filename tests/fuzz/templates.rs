@@ -148,7 +148,7 @@ proptest! {
         if !ready {
             letter.body = Body::Data(data);
         }
-        let draft = Draft { letter: &letter, family: None, template: Some(template), outbox_id: "ntc_01234567", unsubscribe: None, attachments: &[] };
+        let draft = Draft { date: sealpost::mail::time::Millis::new(0), letter: &letter, family: None, template: Some(template), outbox_id: "ntc_01234567", unsubscribe: None, attachments: &[] };
         match build_request(&Resend, &sender, &draft) {
             Ok(request) => {
                 prop_assert!(request.len() <= REQUEST_BYTES_MAX);

@@ -268,7 +268,7 @@ proptest! {
         let named = match receipt.named {
             Named::One(address) => Some(address.email),
             Named::Several => None,
-            Named::Nobody => panic!("somebody is on it"),
+            Named::Each(_) | Named::Nobody => panic!("somebody is on it, and not everybody is meant"),
         };
         prop_assert_eq!(named, (!several).then(|| "A@acme.test".to_owned()));
     }

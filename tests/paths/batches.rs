@@ -226,7 +226,7 @@ async fn an_answer_proves_only_the_mails_to_which_it_gives_an_id_of_their_own() 
 fn ids_of(data: &Json) -> MailAnswer {
     MailAnswer::Response {
         status: 200,
-        retry_after: None,
+        headers: Vec::new(),
         body: Some(json!({ "data": data }).to_string().into_bytes()),
     }
 }

@@ -23,7 +23,7 @@ fn looked(world: &TestWorld) -> usize {
 fn response(status: u16, body: &Json) -> MailAnswer {
     MailAnswer::Response {
         status,
-        retry_after: Some("120".to_owned()),
+        headers: sealpost::provider::retry_after::as_headers(Some("120")),
         body: Some(body.to_string().into_bytes()),
     }
 }
@@ -66,7 +66,7 @@ async fn nothing_else_proves_a_mail_or_that_none_went_out() {
     let found = page("m1", "n0@example.com");
     let garbled = MailAnswer::Response {
         status: 200,
-        retry_after: None,
+        headers: Vec::new(),
         body: Some(b"<html>".to_vec()),
     };
     let of_another = json!([{ "id": "m0" }]);

@@ -93,7 +93,7 @@ fn answer_next(world: &TestWorld, name: &str, message: &str) {
     world.mailer.fault("refuse", 1);
     world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
         status: 422,
-        retry_after: None,
+        headers: Vec::new(),
         body: Some(json!({ "name": name, "message": message }).to_string().into_bytes()),
     });
 }

@@ -82,7 +82,7 @@ fn init() -> Command {
             Arg::new("provider")
                 .long("provider")
                 .value_name("PROVIDER")
-                .value_parser(["resend", "cloudflare"])
+                .value_parser(["resend", "cloudflare", "ses", "smtp"])
                 .help("What the mails go out through; Cloudflare Email Service needs no other account [default: resend]"),
         )
         .arg(

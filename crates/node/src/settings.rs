@@ -37,6 +37,7 @@ pub fn read_settings(families: &str, get: &Function) -> Result<String, JsValue> 
         "from": config.sender.from,
         "team": config.forms.team,
         "providerOf": provider_of,
+        "fallback": config.providers.fallback,
     })
     .to_string())
 }

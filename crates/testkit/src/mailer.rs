@@ -79,7 +79,7 @@ impl ModelMailer {
         self.fault("refuse", 1);
         self.answers.borrow_mut().push_back(MailAnswer::Response {
             status: 400,
-            retry_after: None,
+            headers: Vec::new(),
             body: Some(json!({ "code": code }).to_string().into_bytes()),
         });
     }

@@ -59,7 +59,7 @@ pub fn answer(request: &MailRequest<'_>, reply: Reply, wire: Wire) -> (MailAnswe
 pub fn response(reply: &Reply, body: Option<String>) -> MailAnswer {
     MailAnswer::Response {
         status: reply.status,
-        retry_after: reply.header("retry-after").map(str::to_owned),
+        headers: sealpost::provider::retry_after::as_headers(reply.header("retry-after")),
         body: body.map(String::into_bytes),
     }
 }

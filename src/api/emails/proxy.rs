@@ -124,7 +124,12 @@ async fn call<W: World>(world: &W, config: &Config, request: &Request<'_>, accou
 
 /// Waits behind other such requests, and then behind the calls that are planned. Returns whether there was a slot.
 async fn wait_for_slot<W: World>(world: &W, config: &Config) -> bool {
-    let (clock, ms) = (world.clock(), config.timing.slot_interval_ms(Lane::Ordinary));
+    let (clock, ms) = (
+        world.clock(),
+        config
+            .timing_of(crate::provider::resend::NAME)
+            .slot_interval_ms(Lane::Ordinary),
+    );
     // Mails plan their calls up to `pace_wait` ahead, so no backlog of theirs refuses a request.
     let behind_mails = config.timing.pace_wait.saturating_add(PATIENCE);
     let buckets = [

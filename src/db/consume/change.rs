@@ -52,9 +52,13 @@ pub struct Change {
     /// Why the frozen request of the mail is given up, where it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
-    /// Where the request is given up: the positions of the recipients that the next one leaves out.
+    /// Where the request is given up: the positions of the recipients that the next one leaves out. Where it is accepted: those of
+    /// all who did not get it, if the provider has refused any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leaves_out: Vec<usize>,
+    /// The hashes of the recipients who, as the provider says, do not exist.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub suppresses: Vec<String>,
     /// Whether the answer proves that no earlier attempt of the request was accepted.
     #[serde(skip)]
     pub rules_out: bool,
@@ -96,6 +100,12 @@ pub(in crate::db) fn add(
     // First: closing an attempt rewrites its mail, and a mail that is still open has more indexes to write.
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
+    }
+    if let Some(partly) = those(|change| change.message_id.is_some() && !change.leaves_out.is_empty()) {
+        transaction.add(query!("consume/leave_out", changes = partly));
+    }
+    if let Some(unknown) = those(|change| !change.suppresses.is_empty()) {
+        transaction.add(query!("consume/suppress", changes = unknown, now = now));
     }
     transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {

@@ -79,6 +79,8 @@ pub struct OpenRequest<'a> {
     pub openings: &'a [Opening<'a>],
     /// The scopes of expired pauses that the first mail probes.
     pub probed_pauses: &'a [String],
+    /// The providers whose own pause has run out, and which one of the requests probes.
+    pub probed_providers: &'a [&'static str],
     /// No call is planned later than this.
     pub latest: Millis,
 }
@@ -219,6 +221,9 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             now = now,
             probe_ends = request.probe_ends
         ));
+    }
+    for provider in request.probed_providers {
+        transaction.add(super::providers::probe(provider, now, request.probe_ends));
     }
     transaction.add(query!(
         "consume/open_attempts",

@@ -1,6 +1,7 @@
 //! The consumer's last round trip: it writes the outcomes of the calls, and the pause that follows from them.
 
 use super::change::{self, Change};
+use super::providers::{ProviderStates, Written};
 use super::standing::MailState;
 use crate::db::operate::pauses::passing;
 use crate::db::query::json;
@@ -42,6 +43,8 @@ pub struct Settled {
     pub pause: Option<PauseNow>,
     /// The alarm that this settle has raised, where its pause needs a person.
     pub alarms: Vec<Raised>,
+    /// The providers whose own pause has begun or ended.
+    pub changed_providers: Vec<&'static str>,
 }
 
 /// Whether the pause that a settle asked for is new. Only a new one is worth an alarm: the operator need not be told
@@ -72,10 +75,12 @@ pub async fn settle(
     now: Millis,
     changes: &[Change],
     pause: Option<&NewPause>,
+    providers: &ProviderStates,
     probed_pauses: &[String],
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
     let states = change::add(&mut transaction, token, now, changes, probed_pauses);
+    let providers = Written::add(&mut transaction, providers, now);
     let pause = pause.map(|pause| {
         transaction.add(query!(
             "consume/pause",
@@ -125,6 +130,7 @@ pub async fn settle(
     Ok(Settled {
         standings,
         pause,
+        changed_providers: providers.changed(&results)?,
         alarms: alarm.map_or(Ok(Vec::new()), |alarm| alarm.read(&results))?,
     })
 }

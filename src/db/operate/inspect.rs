@@ -40,6 +40,7 @@ pub struct IntentRow {
     pub next_attempt_at: Option<i64>,
     pub not_before: Option<i64>,
     pub not_after: Option<i64>,
+    pub provider: Option<String>,
     pub provider_message_id: Option<String>,
     pub last_error: Option<String>,
     pub created_at: i64,

@@ -2,10 +2,12 @@
 
 use super::reconciliations::DAY_MS;
 use crate::db::operate::mails::ListedMail;
+use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
+use crate::provider::without_reports;
 
 /// Rows that were recorded and are not there: the first and the last number of a gap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +53,13 @@ pub async fn differences(
     let reconciled = transaction.fetch(query!("receipts/is_reconciled", day = day));
     let missing = transaction.fetch(query!("receipts/missing", day = day, rows_max = rows_max));
     let owed = transaction.fetch(query!("receipts/owed_by", end = end, rows_max = rows_max));
-    let silent = transaction.fetch(query!("receipts/silent", day = day, end = end, rows_max = rows_max));
+    let silent = transaction.fetch(query!(
+        "receipts/silent",
+        without_reports = json(&without_reports()),
+        day = day,
+        end = end,
+        rows_max = rows_max
+    ));
     let strays = transaction.fetch(query!("receipts/strays", day = day, end = end, rows_max = rows_max));
     let results = transaction.run(database).await?;
     if results.count(&reconciled)? == 0 {

@@ -2,17 +2,19 @@
 //! with those that have events.
 
 use crate::db::operate::operator_log::Attribution;
+use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
+use crate::provider::without_reports;
 
 /// Milliseconds of a day.
 pub(in crate::db) const DAY_MS: i64 = 86_400_000;
 /// How long after its end a day is reconciled, in ms. Events about its last mails are still arriving.
 const GRACE_MS: i64 = 7_200_000;
 
-/// One day's figures. `heard` counts the sent mails that have an event.
+/// One day's figures. `heard` counts the sent mails that have an event, or whose provider has none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are the columns, documented in the migration")]
 #[derive_with(row)]
@@ -52,7 +54,13 @@ pub(in crate::db) fn due(now: Millis) -> Statement {
 /// [`DatabaseError`]; the next tick asks again.
 pub async fn reconcile(database: &impl Database, now: Millis) -> Result<(), DatabaseError> {
     let [day, end] = last_day(now);
-    let counted = query!("receipts/count_day", day = day, end = end, now = now);
+    let counted = query!(
+        "receipts/count_day",
+        without_reports = json(&without_reports()),
+        day = day,
+        end = end,
+        now = now
+    );
     let day: Reconciliation = read_first(database, counted).await?.ok_or(DatabaseError::Shape)?;
     let kept = query!(
         "receipts/keep_day",
@@ -123,6 +131,7 @@ pub async fn undelivered(
         database,
         query!(
             "receipts/undelivered",
+            without_reports = json(&without_reports()),
             taken_until = taken_until,
             after_at = after_at,
             after_seq = after_seq,

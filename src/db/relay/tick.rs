@@ -82,6 +82,7 @@ pub async fn record_tick(
     }
     rates::count(&mut transaction);
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
+    transaction.add(crate::db::consume::providers::forget(now));
     transaction.add(pauses::wake(None, now));
     transaction.add(kept_back::released(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));

@@ -18,6 +18,9 @@ words!(Alarm);
 /// seldom to be ignored.
 const AGAIN_MS: i64 = 86_400_000;
 
+/// How long a provider has been paused before that is an alarm, in ms. A single error is over by then.
+const DOWN_FOR_MS: i64 = 30_000;
+
 /// One alarm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[derive_with(row)]
@@ -34,7 +37,7 @@ pub struct Raised {
     pub is_new: bool,
     /// Whether `ALARM_URL` has it: see [`Raised::is_to_be_posted`] and [`Raised::reached_nobody`].
     pub unheard: i64,
-    /// Of `sending_paused`: the reason of the oldest pause; a code of ours.
+    /// Of `sending_paused` and `provider_down`: the reason of the oldest pause; a code of ours.
     pub reason: Option<String>,
 }
 
@@ -104,6 +107,7 @@ impl AlarmCheck {
             "watch/raise_alarms",
             now = now,
             late_since = now.get().saturating_sub(late),
+            down_since = now.get().saturating_sub(DOWN_FOR_MS),
             failing_since = now.minus(FAILING_FOR),
             parked_alarm_at = watch.parked_alarm_at,
             stuck = watch.stuck,

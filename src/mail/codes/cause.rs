@@ -30,6 +30,10 @@ codes! {
             PauseRanOut = "pause_ran_out",
             TriedNow = "tried_now",
             Released = "released";
+        /// Its provider is paused. It goes out through the [fallback](providers.md#a-fallback) with its next try, or waits if that is paused too or cannot carry it.
+        CauseGroup::General => ProviderDown = "provider_down";
+        /// The fallback has refused it, so it waits for its own provider.
+        CauseGroup::General => FallbackRefused = "fallback_refused";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
         /// It waits because the [rate limit](families.md#pace-and-bulk-mails) had no free slot in time.
@@ -48,7 +52,7 @@ codes! {
         CauseGroup::General => RecipientSuppressed = "recipient_suppressed", Unsubscribed = "unsubscribed";
         /// [`ALLOWED_RECIPIENTS`](configuration.md#allowed-recipients) does not allow its recipients.
         CauseGroup::General => RecipientNotAllowed = "recipient_not_allowed";
-        /// Only in a search for a person: the mail went out without them, for one of the two reasons above.
+        /// Only in a search for a person: the mail went out without them, for one of the two reasons above, or because the mail server refused them.
         CauseGroup::General => RecipientLeftOut = "recipient_left_out";
         /// Its files could not be read from R2, or the binding `FILES` is missing. It is tried again, and this uses up no try.
         CauseGroup::General => FilesUnavailable = "files_unavailable";

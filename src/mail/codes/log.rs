@@ -9,6 +9,8 @@ codes! {
         "alarm" => ConfigurationInvalid = "configuration_invalid";
         /// Sending was paused, or a pause was renewed. `reason` says why.
         "alarm, warn" => SendingPaused = "sending_paused", SendingStillPaused = "sending_still_paused";
+        /// This `provider` is paused for a `reason`, and the [fallback](providers.md#a-fallback) takes over; or it works again.
+        "warn, info" => ProviderDown = "provider_down", ProviderBack = "provider_back";
         /// Nobody can know whether this mail went out.
         "alarm" => OutcomeUnknown = "outcome_unknown";
         /// This mail has become a dead letter. For `row_unreadable`, `reason` says what is wrong with it.

@@ -124,6 +124,8 @@ codes! {
         503 => ResendUnreachable = "resend_unreachable";
         /// The provider's event is [for your app](events.md#events-about-other-mail), which has not accepted it, or it may be about a mail whose answer Sealpost still waits for. The provider sends it again.
         503 => EventNotForwarded = "event_not_forwarded";
+        /// The Worker could not get the certificate of an SNS message, or confirm a subscription. SNS sends the message again.
+        503 => ProviderNotReached = "provider_not_reached";
         /// Repeat the request. Nothing was written.
         503 =>
             DatabaseBusy = "database_busy",

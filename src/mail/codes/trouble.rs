@@ -25,7 +25,7 @@ codes! {
         AlarmsUnheard = "alarms_unheard";
         /// No app can send mail. Set `PRODUCER_TOKENS`.
         ProducerDoorClosed = "producer_door_closed";
-        /// The provider's events cannot arrive. For Resend, set `WEBHOOK_SECRETS` to the webhook's signing secret; for Cloudflare, set `EVENTS_QUEUE_NAME`. Then have the provider send the missed events again.
+        /// The provider's events cannot arrive. For Resend, set `WEBHOOK_SECRETS` to the webhook's signing secret; for Cloudflare, set `EVENTS_QUEUE_NAME`; for SES, `SES_TOPIC_ARN`. Then have the provider send the missed events again.
         ReceiptDoorClosed = "receipt_door_closed", ReceiptSecretInvalid = "receipt_secret_invalid";
         /// The database's schema does not fit this Worker. Run `sealpost migrate`, or deploy the newer Worker if the database is ahead.
         SchemaMismatch = "schema_mismatch";

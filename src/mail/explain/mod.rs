@@ -87,6 +87,13 @@ pub fn explain<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> Ex
             Some(EventKind::Failed | EventKind::Suppressed | EventKind::Bounced) => {
                 ended(Why::NotDelivered, suppressed)
             }
+            None if !around
+                .program
+                .providers
+                .reports_delivery(mail.provider.as_deref().unwrap_or_default()) =>
+            {
+                ended(Why::TakenWithoutReports, &[])
+            }
             None | Some(EventKind::Scheduled | EventKind::Sent | EventKind::Delayed) => ended(Why::Taken, &[]),
         },
         Status::Failed => ended(Why::Refused, &[]),

@@ -33,6 +33,8 @@ pub enum Why {
     Queued,
     /// The provider accepted it and has sent no final event yet.
     Taken,
+    /// A provider that has no events accepted it.
+    TakenWithoutReports,
     /// It arrived.
     Delivered,
     /// It arrived, and the recipient complained.
@@ -65,7 +67,7 @@ pub enum Why {
 
 impl Why {
     /// Every reason.
-    pub const ALL: [Self; 27] = [
+    pub const ALL: [Self; 28] = [
         Self::BeingSent,
         Self::ClaimLost,
         Self::Stopped,
@@ -79,6 +81,7 @@ impl Why {
         Self::ToBePublished,
         Self::Queued,
         Self::Taken,
+        Self::TakenWithoutReports,
         Self::Delivered,
         Self::Unwanted,
         Self::NotDelivered,
@@ -144,6 +147,9 @@ impl Why {
                 "It is in the queue, and a worker takes it as soon as there is one. The relay repeats its message if it got lost."
             }
             Self::Taken => "The provider took it, and has said nothing final of its delivery yet.",
+            Self::TakenWithoutReports => {
+                "The mail server took it. SMTP has no delivery reports, so a later bounce goes to the sender's mailbox."
+            }
             Self::Delivered => "It was delivered. A second mail on purpose needs a higher revision.",
             Self::Unwanted => {
                 "It was delivered, and the recipient called it unwanted: they are suppressed, unless somebody lifted that."

@@ -44,11 +44,14 @@ static PROVIDERS: LazyLock<Providers> = LazyLock::new(|| {
             margin: Duration::ZERO,
         },
         takes_batches: false,
+        reports_delivery: true,
+        pace_per_second: None,
     };
     Providers {
         accounts: vec![account("resend", WINDOW), account("keyless", Duration::ZERO)],
         usual: "resend",
         of_families: BTreeMap::new(),
+        fallback: None,
     }
 });
 
@@ -99,6 +102,7 @@ pub(crate) fn mail() -> Mail {
         idempotency_key: "a key".to_owned(),
         status: Status::Pending,
         cause: "recorded".to_owned(),
+        last_error: None,
         delivery: None,
         claim_expires_at: None,
         next_attempt_at: None,

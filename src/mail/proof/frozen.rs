@@ -66,6 +66,11 @@ impl<'a> Assembled<'a> {
         Self { body, files }
     }
 
+    /// The frozen text, and the files that its references stand for.
+    pub const fn apart(&self) -> (&'a str, &'a [Bytes]) {
+        (self.body, self.files)
+    }
+
     /// Whether it has files from the store, and so may have many megabytes.
     pub const fn has_files(&self) -> bool {
         !self.files.is_empty()

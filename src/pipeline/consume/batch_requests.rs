@@ -47,6 +47,7 @@ pub(super) fn merge_into_batches(
             let group_key = claimed.map(|claimed| {
                 (
                     claimed.mail.family.clone(),
+                    request.provider,
                     claimed.shares_with(),
                     offsets(claimed, request.provider),
                     near_end(claimed, request.provider),

@@ -9,16 +9,19 @@ use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::FuturesUnordered;
 
+use super::blame::{blame_other_sender, blame_recipient, blame_sender};
+use super::fallback::{after_fallback, after_outage};
 use super::next_state::{self, MailContext, NotCalled};
-use super::pauses::pause_of;
+use super::pauses::{pause_of, provider_pause_of};
+use super::refused_recipients::with_refused;
 use super::request::ProviderRequest;
 use super::send_or_wait::is_probe;
 use super::suppressed_by_provider::spare_other_recipients;
 use crate::config::Config;
 use crate::db::consume::change::Change;
+use crate::db::consume::providers::ProviderStates;
 use crate::db::consume::settle::NewPause;
 use crate::mail::codes::{Cause, LogCode};
-use crate::mail::message::address;
 use crate::mail::order::Gather;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::status::Status;
@@ -28,7 +31,6 @@ use crate::mail::time::{Millis, whole_ms};
 use crate::pipeline::quiet_hours::QuietHours;
 use crate::ports::{Clock as _, Field, Level, Log as _, MailAnswer, MailRequest, Mailer as _, World, random_number};
 use crate::provider::answer::{Answer, ThrottleKind};
-use crate::provider::code::ProviderCode;
 use crate::provider::{self, Provider};
 
 /// The consumer waits out a rate limit that is at most this long. After a longer one it releases the remaining mails.
@@ -43,6 +45,8 @@ pub(super) struct CallResults {
     /// The changes to the mails' states that are not written yet.
     pub(super) changes: Vec<Change>,
     pub(super) pause: Option<NewPause>,
+    /// Only where there is a fallback.
+    pub(super) providers: ProviderStates,
     /// The providers that must not be called again under this claim, and why.
     pub(super) stopped: BTreeMap<&'static str, NotCalled>,
 }
@@ -55,6 +59,20 @@ struct Cooldown {
     is_short: bool,
     /// Whether a pause is stored for it, which stops other Workers too.
     is_paused: bool,
+    /// Whether that is a pause of the provider alone.
+    has_fallback: bool,
+}
+
+impl Cooldown {
+    const fn reason(self) -> NotCalled {
+        if self.has_fallback {
+            return NotCalled::ProviderDown;
+        }
+        NotCalled::CoolingDown {
+            until: self.until,
+            paused: self.is_paused,
+        }
+    }
 }
 
 /// The state that the calls of one round share. An answer that says "stop" prevents the calls that have not begun.
@@ -67,6 +85,7 @@ struct CallRound<'a, W> {
     /// The cooldown of each provider, by its name.
     cooldowns: RefCell<BTreeMap<&'static str, Cooldown>>,
     pause: RefCell<Option<NewPause>>,
+    providers: RefCell<ProviderStates>,
     /// The earliest time of each provider's next call in each lane. It keeps calls apart even if earlier ones were late.
     next_call_at: RefCell<BTreeMap<(&'static str, Lane), Millis>>,
 }
@@ -87,12 +106,14 @@ pub(super) async fn call_all<W: World>(
         probed_pauses,
         cooldowns: RefCell::default(),
         pause: RefCell::default(),
+        providers: RefCell::default(),
         next_call_at: RefCell::default(),
     };
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
     for (request, planned_at, lane) in round {
-        while running.len() >= config.timing.connections() {
+        let is_alone = provider::named(request.provider).is_some_and(Provider::shares_a_connection);
+        while running.len() >= if is_alone { 1 } else { config.timing.connections() } {
             changes.extend(running.next().await.unwrap_or_default());
         }
         // An answer that arrives during the wait may delay this call further.
@@ -111,15 +132,11 @@ pub(super) async fn call_all<W: World>(
         changes.extend(ended);
     }
     drop(running);
-    let paused = |(provider, cooldown): (_, Cooldown)| {
-        let until = cooldown.until;
-        cooldown
-            .is_paused
-            .then_some((provider, NotCalled::CoolingDown { until, paused: true }))
-    };
+    let paused = |(provider, cooldown): (_, Cooldown)| cooldown.is_paused.then_some((provider, cooldown.reason()));
     CallResults {
         changes,
         pause: shared.pause.into_inner(),
+        providers: shared.providers.into_inner(),
         stopped: shared.cooldowns.into_inner().into_iter().filter_map(paused).gather(),
     }
 }
@@ -142,7 +159,11 @@ impl<W: World> CallRound<'_, W> {
     }
 
     fn take_turn(&self, provider: &'static str, lane: Lane) {
-        let next = self.world.clock().now().plus(self.config.timing.call_distance(lane));
+        let next = self
+            .world
+            .clock()
+            .now()
+            .plus(self.config.timing_of(provider).call_distance(lane));
         self.next_call_at.borrow_mut().insert((provider, lane), next);
     }
 
@@ -176,7 +197,7 @@ impl<W: World> CallRound<'_, W> {
         let raw_answer = self.world.mailer().send(sent).await;
         let now = clock.now();
         let http_status = match &raw_answer {
-            MailAnswer::Response { status, .. } => Some(*status),
+            MailAnswer::Response { status, .. } => Some(*status).filter(|status| *status > 0),
             MailAnswer::TimedOut | MailAnswer::Disconnected => None,
         };
         let family_sender = request.mails.first().and_then(|claimed| claimed.family?.from);
@@ -184,6 +205,7 @@ impl<W: World> CallRound<'_, W> {
         let answers: Vec<Answer> = provider
             .answers(&raw_answer, request.batch_size, now)
             .into_iter()
+            .map(|answer| blame_sender(answer, provider, &raw_answer, request.body()))
             .map(|answer| blame_other_sender(answer, provider, request.body(), usual_senders))
             .map(|answer| blame_recipient(answer, request, self.probed_pauses))
             .collect();
@@ -202,19 +224,28 @@ impl<W: World> CallRound<'_, W> {
         } else {
             next_state::after_answer
         };
+        let (providers, refused) = (&self.config.providers, provider.refused_recipients(&raw_answer));
         let after_answer = contexts.iter().filter_map(|context| {
             let context = MailContext {
                 key_first_seen_at,
                 ..*context
             };
-            let change = decide(&context, answers.get(context.claimed.position)?, http_status, timing);
+            let (answer, family) = (answers.get(context.claimed.position)?, &context.claimed.mail.family);
+            let mut change = decide(&context, answer, http_status, timing);
+            if providers.is_fallback_of(family, request.provider) {
+                change = after_fallback(change, &context, timing);
+            }
             let change = spare_other_recipients(change, &context, (provider, request.body()), timing);
-            let is_current_provider = self.config.providers.of_family(&context.claimed.mail.family) == request.provider;
-            Some(if is_current_provider {
-                change
-            } else {
-                next_state::via_former_provider(change)
-            })
+            let change = with_refused(change, context.claimed, &refused, &self.config.recipient_secret);
+            Some(
+                if self.has_own_pause(request.provider) && provider_pause_of(answer, timing).is_some() {
+                    after_outage(change, &context, timing)
+                } else if providers.ways_of(family).any(|way| way == request.provider) {
+                    change
+                } else {
+                    next_state::via_former_provider(change)
+                },
+            )
         });
         after_answer.collect()
     }
@@ -226,10 +257,7 @@ impl<W: World> CallRound<'_, W> {
         if let Some(cooldown) = self.cooldowns.borrow().get(request.provider)
             && (!cooldown.is_short || now < cooldown.until)
         {
-            return Some(NotCalled::CoolingDown {
-                until: cooldown.until,
-                paused: cooldown.is_paused,
-            });
+            return Some(cooldown.reason());
         }
         if now.plus(timing.provider_timeout).plus(timing.skew) > self.claim_ends {
             return Some(NotCalled::LeaseTooShort);
@@ -271,6 +299,7 @@ impl<W: World> CallRound<'_, W> {
                 until: now.plus(*wait),
                 is_short: *wait <= COOLDOWN_WAIT_MAX,
                 is_paused: false,
+                has_fallback: false,
             };
             self.extend_cooldown(provider, cooldown);
             log.write(
@@ -282,19 +311,47 @@ impl<W: World> CallRound<'_, W> {
         if let Answer::PayloadConflict = answer {
             log.write(Level::Alarm, LogCode::PayloadConflict, &[("outboxId", Field::Id(id))]);
         }
-        if let Some(pause) = pause_of(answer, &self.config.timing_of(provider)) {
+        let timing = &self.config.timing_of(provider);
+        if self.has_own_pause(provider) {
+            let pause = provider_pause_of(answer, timing);
+            if let Some(pause) = &pause {
+                let cooldown = Cooldown {
+                    until: now.plus(Duration::from_millis(pause.base_ms.unsigned_abs())),
+                    is_short: false,
+                    is_paused: true,
+                    has_fallback: true,
+                };
+                self.extend_cooldown(provider, cooldown);
+            }
+            // A short rate limit shows neither an outage nor its end.
+            if pause.is_some() || !matches!(answer, Answer::Throttled { .. }) {
+                self.providers.borrow_mut().insert(provider, pause);
+            }
+        } else if let Some(pause) = pause_of(answer, timing) {
             // A provider that no family uses any more has no scope to pause.
             let scopes = self.config.paused_with(provider);
             let cooldown = Cooldown {
                 until: now.plus(Duration::from_millis(pause.base_ms.unsigned_abs())),
                 is_short: false,
                 is_paused: !scopes.is_empty(),
+                has_fallback: false,
             };
             self.extend_cooldown(provider, cooldown);
             if !scopes.is_empty() {
                 self.pause.replace(Some(NewPause { scopes, ..pause }));
             }
         }
+    }
+
+    /// Whether a failure pauses this provider alone, and not its families: there is a fallback, and the provider is in use.
+    fn has_own_pause(&self, provider: &str) -> bool {
+        let providers = &self.config.providers;
+        let mut in_use = providers
+            .of_families
+            .values()
+            .chain([&providers.usual])
+            .chain(&providers.fallback);
+        providers.fallback.is_some() && in_use.any(|used| *used == provider)
     }
 
     /// Extends a provider's cooldown. Answers come in any order, so a shorter wait never replaces a longer one.
@@ -304,48 +361,10 @@ impl<W: World> CallRound<'_, W> {
         cooldown.until = cooldown.until.max(new.until);
         cooldown.is_short &= new.is_short;
         cooldown.is_paused |= new.is_paused;
+        cooldown.has_fallback |= new.has_fallback;
     }
 }
 
 fn is_too_late(context: &MailContext<'_>, now: Millis) -> bool {
     context.claimed.mail.not_after.is_some_and(|end| end <= now.get())
-}
-
-/// Turns "domain not verified" into a refusal of this request, if one of its senders is not in the domain of
-/// `MAIL_FROM` or of its family's sender. Such a sender is the mail's own or a former one of ours. The body is frozen, so no later try could
-/// succeed, and a pause would stop all other mails again after each probe.
-fn blame_other_sender(answer: Answer, provider: &dyn Provider, body: &str, usual_senders: [Option<&str>; 2]) -> Answer {
-    if let Answer::Misconfigured {
-        code: code @ ProviderCode::DomainNotVerified,
-    } = answer
-    {
-        let mut senders = provider.summarize(body).into_iter().filter_map(|mail| mail.from);
-        if senders.any(|sender| {
-            usual_senders
-                .iter()
-                .flatten()
-                .all(|usual| domain(&sender) != domain(usual))
-        }) {
-            return Answer::Refused { code };
-        }
-    }
-    answer
-}
-
-/// Turns "recipient not allowed" from a fault of the account into one of this mail, unless this is the mail's first
-/// claim. The provider may refuse one recipient or nearly all, so the first such answer pauses sending. A probe does
-/// not renew that pause: every mail then gets its try, and those that are refused wait on their own.
-fn blame_recipient(answer: Answer, request: &ProviderRequest, probed_pauses: &[String]) -> Answer {
-    let code = ProviderCode::TestingRecipient;
-    let has_waited = request.mails.iter().any(|claimed| claimed.mail.claim_count > 1);
-    if answer == (Answer::Misconfigured { code }) && (has_waited || is_probe(request, probed_pauses)) {
-        Answer::Declined { code }
-    } else {
-        answer
-    }
-}
-
-fn domain(mailbox: &str) -> Option<String> {
-    let email = address::parse(mailbox).ok()?.email;
-    email.rsplit('@').next().map(str::to_owned)
 }

@@ -15,8 +15,8 @@
 //!    the claim finds settled mails and acknowledges them.
 //! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
 //!
-//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), renders them, merges them into batch
-//! requests, reads their stored files (`files.rs`) and plans their slots.
+//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), chooses their providers (`fallback.rs`), renders them,
+//! merges them into batch requests, reads their stored files (`files.rs`) and plans their slots.
 //! `next_state.rs` decides what an answer means for a mail.
 //!
 //! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
@@ -30,11 +30,14 @@
 mod ack_or_retry;
 mod at_once;
 mod batch_requests;
+mod blame;
 mod calls;
+mod fallback;
 mod files;
 mod next_state;
 mod pauses;
 mod queue_batch;
+mod refused_recipients;
 mod render;
 mod request;
 mod rounds;

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::ack_or_retry::queue_holds_message;
-use super::pauses::pause_of;
+use super::pauses::{UNAVAILABLE_PAUSE, pause_of};
 use super::request::ClaimedMail;
 use crate::config::Timing;
 use crate::db::consume::change::{Change, GivesUp};
@@ -47,6 +47,8 @@ pub(super) enum NotCalled {
     LeaseTooShort,
     /// The invocation has no subrequests left for it.
     InvocationFull,
+    /// Its provider has just been paused, and there is a fallback.
+    ProviderDown,
     /// The answer to another call told us to stop.
     CoolingDown {
         /// When calls may be made again.
@@ -127,6 +129,10 @@ pub(super) fn not_called(context: &MailContext<'_>, reason: NotCalled, timing: &
             retry(with_error(base(Cause::LeaseTooShort)), context, wait, timing)
         }
         NotCalled::InvocationFull => retry(with_error(base(Cause::InvocationFull)), context, SHORT_WAIT, timing),
+        NotCalled::ProviderDown if context.ambiguous_attempts > 0 => {
+            retry(base(Cause::ProviderDown), context, timing.backoff_base, timing)
+        }
+        NotCalled::ProviderDown => choose_anew(base(Cause::ProviderDown), context, timing),
         NotCalled::CoolingDown { until, paused } => {
             let wait = throttled_wait(context, until.since(context.now), timing);
             let mut change = with_error(base(Cause::ProviderBraked));
@@ -183,6 +189,9 @@ pub(super) fn after_answer(
         // The request was frozen with a `MAIL_FROM` that has changed since. That is not the mail's fault.
         Answer::Refused {
             code: ProviderCode::DomainNotVerified,
+        }
+        | Answer::Declined {
+            code: ProviderCode::DomainNotVerified,
         } if !context.claimed.own_sender && context.ambiguous_attempts == 0 => {
             let gives_up = Some(GivesUp::Outdated);
             let base = base(Outcome::NotSent, Cause::SenderChanged.as_str());
@@ -224,6 +233,12 @@ pub(super) fn after_answer(
             let wait = spread(timing.pause, timing.backoff_base, context.random);
             retry(held(Outcome::NotSent, code.as_str()), context, wait, timing)
         }
+        Answer::Unavailable { code } => retry(
+            held(Outcome::NotSent, code.as_str()),
+            context,
+            UNAVAILABLE_PAUSE,
+            timing,
+        ),
         Answer::InProgress { wait } => {
             let base = base(Outcome::InProgress, Cause::ProviderInProgress.as_str());
             repeat_ambiguous(base, context, Some(*wait), timing)
@@ -308,6 +323,16 @@ pub(super) fn retry(base: Change, context: &MailContext<'_>, wait: Duration, tim
     }
 }
 
+/// Gives up a request that was certainly not accepted, so that the next claim chooses a provider and freezes a new one.
+pub(super) fn choose_anew(base: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
+    let change = Change {
+        gives_up: Some(GivesUp::Outdated),
+        counts_as_try: false,
+        ..base
+    };
+    retry(change, context, SHORT_WAIT, timing)
+}
+
 /// Stores the cause as the mail's last error too.
 fn with_error(change: Change) -> Change {
     let error = Some(change.cause);
@@ -346,6 +371,7 @@ fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
         template_version: None,
         gives_up: None,
         leaves_out: Vec::new(),
+        suppresses: Vec::new(),
         rules_out: false,
         went_elsewhere: false,
     }

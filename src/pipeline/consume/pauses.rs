@@ -13,6 +13,12 @@ const PAUSE_CAP_MS: i64 = 15 * 60 * 1_000;
 /// The first pause after an ambiguous answer of a provider without idempotency keys. It doubles while probes get the
 /// same answer.
 const AMBIGUOUS_PAUSE_MS: i64 = 5_000;
+/// The first pause of a provider that cannot be reached. It doubles.
+pub(super) const UNAVAILABLE_PAUSE: Duration = Duration::from_secs(5);
+/// The first pause of a provider that fails while there is a fallback.
+const OUTAGE_PAUSE_MS: i64 = 10_000;
+/// The longest pause in an outage.
+const OUTAGE_PAUSE_CAP_MS: i64 = 5 * 60 * 1_000;
 /// The longest pause that a provider can ask for: quotas are renewed daily, and a probe costs only one call.
 const REQUESTED_PAUSE_MS_MAX: i64 = 24 * 60 * 60 * 1_000;
 
@@ -41,6 +47,12 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
             base_ms: whole_ms(timing.pause),
             cap_ms: PAUSE_CAP_MS,
         }),
+        Answer::Unavailable { code } => Some(NewPause {
+            scopes: Vec::new(),
+            reason: code.as_str(),
+            base_ms: whole_ms(UNAVAILABLE_PAUSE),
+            cap_ms: OUTAGE_PAUSE_CAP_MS,
+        }),
         // Without idempotency keys, every ambiguous answer leaves an `unknown` mail that a person has to decide about.
         Answer::Ambiguous { code, .. } if timing.window.usable().is_zero() => Some(NewPause {
             scopes: Vec::new(),
@@ -60,6 +72,24 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
         | Answer::PayloadConflict
         | Answer::Ambiguous { .. } => None,
     }
+}
+
+/// The pause of its provider alone that an answer asks for where there is a fallback. Any sign of an outage is enough: each further
+/// mail that meets it may have been accepted, and could not move any more.
+pub(super) fn provider_pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
+    if let Answer::Ambiguous { code, .. } | Answer::Unavailable { code } = answer {
+        return Some(NewPause {
+            scopes: Vec::new(),
+            reason: code.as_str(),
+            base_ms: OUTAGE_PAUSE_MS,
+            cap_ms: OUTAGE_PAUSE_CAP_MS,
+        });
+    }
+    pause_of(answer, timing).map(|pause| NewPause {
+        base_ms: pause.base_ms.min(PAUSE_CAP_MS),
+        cap_ms: pause.cap_ms.min(PAUSE_CAP_MS),
+        ..pause
+    })
 }
 
 fn requested_pause(cause: Cause, wait_ms: i64) -> NewPause {

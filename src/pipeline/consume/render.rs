@@ -1,9 +1,10 @@
 //! Renders a stored letter into the body of a provider request.
 
+use super::fallback::Router;
 use super::next_state::{NotCalled, not_called};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
-use crate::db::consume::change::Change;
+use crate::db::consume::change::{Change, GivesUp};
 use crate::db::consume::claim::StoredLetter;
 use crate::mail::codes::Cause;
 use crate::mail::facts::Surroundings;
@@ -16,56 +17,84 @@ use crate::mail::time::Millis;
 use crate::provider::{self, build_request};
 use crate::render::{Draft, RenderError};
 
-/// Renders the requests that have no body yet. A mail that cannot be rendered becomes a dead letter, and one that
-/// `ALLOWED_RECIPIENTS` keeps from everybody in its `to` is suppressed, in `changes`.
+/// Gives each request its provider, and renders those that have no body yet. A mail that cannot be rendered becomes a dead letter, and
+/// one that `ALLOWED_RECIPIENTS` keeps from everybody in its `to` is suppressed, in `changes`.
 pub(super) fn render_all(
     requests: Vec<ProviderRequest>,
     changes: &mut Vec<Change>,
+    router: &mut Router<'_>,
     surroundings: &Surroundings<'_>,
     config: &Config,
     now: Millis,
 ) -> Vec<ProviderRequest> {
     let mut ready = Vec::new();
     for mut request in requests {
-        let body = core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::LetterMissing));
-        let (letter, claimed) = match (body, request.mails.first_mut()) {
-            (RequestBody::Unrendered(letter), Some(claimed)) => (letter, claimed),
-            (body, _) => {
-                request.body = body;
-                ready.push(request);
-                continue;
-            }
+        let Err(reason) = route_and_render(&mut request, router, surroundings, config, now) else {
+            ready.push(request);
+            continue;
         };
-        claimed.template_version = claimed
-            .mail
-            .template
-            .as_deref()
-            .and_then(|name| config.policy.version_of(name));
-        let mut suppressed = surroundings.suppressed_positions(&claimed.mail, now);
-        suppressed.extend(&claimed.left_out);
-        match render(claimed, letter, &suppressed, request.provider, config) {
-            Ok((body, left_out)) => {
-                let frozen = freeze(body);
-                let files = frozen.files().iter().map(|file| base64_len(file.bytes));
-                claimed.size = files.fold(frozen.body().len(), usize::saturating_add);
-                claimed.left_out = left_out;
-                request.body = RequestBody::New(frozen);
-                ready.push(request);
-            }
-            Err(code) => {
-                let status = if code == Cause::RecipientNotAllowed {
-                    Status::Suppressed
-                } else {
-                    Status::DeadLetter
-                };
-                let ends = NotCalled::Ends(status, code);
-                let timing = config.timing_of(request.provider);
-                let contexts = request.contexts(now, 0);
-                changes.extend(contexts.iter().map(|context| not_called(context, ends, &timing)));
-            }
-        }
+        let timing = config.timing_of(request.provider);
+        changes.extend(request.contexts(now, 0).iter().map(|context| Change {
+            gives_up: (reason == NotCalled::RequestOutdated).then_some(GivesUp::Outdated),
+            ..not_called(context, reason, &timing)
+        }));
     }
     ready
+}
+
+fn route_and_render(
+    request: &mut ProviderRequest,
+    router: &mut Router<'_>,
+    surroundings: &Surroundings<'_>,
+    config: &Config,
+    now: Millis,
+) -> Result<(), NotCalled> {
+    let chosen = router.choose(request, true)?;
+    let letter = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::LetterMissing)) {
+        RequestBody::Unrendered(letter) => letter,
+        body @ (RequestBody::New(_) | RequestBody::Frozen(_) | RequestBody::Unusable(_)) => {
+            request.body = body;
+            return if chosen == request.provider {
+                Ok(())
+            } else {
+                Err(NotCalled::RequestOutdated)
+            };
+        }
+    };
+    let write = |request: &mut ProviderRequest, letter, provider| {
+        let claimed = request.mails.first_mut().ok_or(Cause::LetterMissing)?;
+        let template = claimed.mail.template.as_deref();
+        claimed.template_version = template.and_then(|name| config.policy.version_of(name));
+        let mut suppressed = surroundings.suppressed_positions(&claimed.mail, now);
+        suppressed.extend(&claimed.left_out);
+        let (body, left_out) = render(claimed, letter, &suppressed, provider, config, now)?;
+        let frozen = freeze(body);
+        let files = frozen.files().iter().map(|file| base64_len(file.bytes));
+        claimed.size = files.fold(frozen.body().len(), usize::saturating_add);
+        claimed.left_out = left_out;
+        (request.body, request.provider) = (RequestBody::New(frozen), provider);
+        Ok(())
+    };
+    // An unrendered request has its family's provider, so another one is the fallback.
+    let spare = (chosen != request.provider).then(|| letter.clone());
+    let written = match (write(request, letter, chosen), spare) {
+        (Err(Cause::NotCarried | Cause::LetterTooLarge), Some(letter)) => {
+            let own = router.choose(request, false)?;
+            write(request, letter, own)
+        }
+        (written, _) => written,
+    };
+    written.map_err(|cause| {
+        let is_suppressed = cause == Cause::RecipientNotAllowed;
+        NotCalled::Ends(
+            if is_suppressed {
+                Status::Suppressed
+            } else {
+                Status::DeadLetter
+            },
+            cause,
+        )
+    })
 }
 
 /// Renders the letter of a mail that has no request yet. Returns the body, and the positions of the recipients that it leaves out.
@@ -78,6 +107,7 @@ fn render(
     suppressed: &[usize],
     provider: &str,
     config: &Config,
+    now: Millis,
 ) -> Result<(String, Vec<usize>), Cause> {
     let provider = provider::named(provider).ok_or(Cause::ProviderMissing)?;
     let mut letter =
@@ -112,6 +142,7 @@ fn render(
         outbox_id: &claimed.mail.id,
         unsubscribe: unsubscribe.as_deref(),
         attachments: &attachments,
+        date: now,
     };
     let body = build_request(provider, &config.sender, &draft).map_err(cause_of)?;
     Ok((body, left_out))

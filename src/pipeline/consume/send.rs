@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use super::batch_requests::merge_into_batches;
 use super::calls::{CallResults, call_all};
+use super::fallback::Router;
 use super::files::load_files;
 use super::next_state::{NotCalled, behind_a_probe, not_called};
 use super::render::render_all;
@@ -38,9 +39,11 @@ impl<W: World> Run<'_, W> {
             world.random(),
         );
         let mut selected = select_requests(requests, &claimed.surroundings, world, config, now);
+        let mut router = Router::new(&config.providers, &claimed.surroundings.pauses, now);
         let mut ready = render_all(
             selected.requests,
             &mut selected.changes,
+            &mut router,
             &claimed.surroundings,
             config,
             now,
@@ -58,6 +61,7 @@ impl<W: World> Run<'_, W> {
             run: self,
             claim,
             probed_pauses: &selected.probed_pauses,
+            probed_providers: router.probed,
             pace: Pace(claimed.free_at),
             unwritten: CallResults {
                 changes: selected.changes,
@@ -66,7 +70,7 @@ impl<W: World> Run<'_, W> {
         };
         let unwritten = holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
         drop(share);
-        if !unwritten.changes.is_empty() {
+        if !unwritten.changes.is_empty() || !unwritten.providers.is_empty() {
             self.settle_halving(claim, unwritten, &selected.probed_pauses).await;
         }
         calls
@@ -79,6 +83,8 @@ struct Dispatch<'a, 'run, W> {
     claim: &'a Claim,
     /// The scopes of the pauses that this claim probes.
     probed_pauses: &'a [String],
+    /// The providers whose own pause it probes.
+    probed_providers: Vec<&'static str>,
     pace: Pace,
     /// What is decided and not written yet. The next round's transaction writes the changes, or else the settle does.
     unwritten: CallResults,
@@ -140,9 +146,11 @@ impl<W: World> Dispatch<'_, '_, W> {
         let config = self.run.config;
         // The first call can only start after the next round trip. If the slots began now, every call would be late, and the
         // last one would come too close to the first call of the next queue batch.
-        let lead = match config.timing.pace_interval_ms() {
-            0 => Duration::ZERO,
-            _ => self.claim.took.min(config.timing.pace_wait),
+        let is_paced = |request: &ProviderRequest| config.timing_of(request.provider).pace_interval_ms() > 0;
+        let lead = if round.iter().any(is_paced) {
+            self.claim.took.min(config.timing.pace_wait)
+        } else {
+            Duration::ZERO
         };
         let slots = self.pace.plan(round, config, now.plus(lead), self.latest_slot(now));
         let mut planned = Vec::new();
@@ -170,7 +178,11 @@ impl<W: World> Dispatch<'_, '_, W> {
             .iter()
             .filter_map(|call| call.request.opening(call.at, call.lane, &call.takes))
             .collect();
-        let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
+        let probes_provider = |call: &&PlannedCall<'_>| self.probed_providers.contains(&call.request.provider);
+        let probed_providers = Vec::from_iter(planned.iter().filter(probes_provider).map(|call| call.request.provider));
+        let probes = planned
+            .iter()
+            .filter(|call| is_probe(call.request, self.probed_pauses) || probes_provider(call));
         let probe_at = probes.map(|call| call.at).max().unwrap_or(now);
         let request = OpenRequest {
             token: &self.claim.token,
@@ -180,6 +192,7 @@ impl<W: World> Dispatch<'_, '_, W> {
             changes: &self.unwritten.changes,
             openings: &openings,
             probed_pauses: self.probed_pauses,
+            probed_providers: &probed_providers,
             latest: self.latest_slot(now),
         };
         open(self.run.world.database(), &request).await
@@ -207,6 +220,7 @@ impl<W: World> Dispatch<'_, '_, W> {
         let results = call_all(world, config, self.claim.ends, self.probed_pauses, calls).await;
         self.unwritten.changes = results.changes.into_iter().chain(released).collect();
         self.unwritten.pause = results.pause.or(self.unwritten.pause.take());
+        self.unwritten.providers.extend(results.providers);
         self.unwritten.stopped.extend(results.stopped);
     }
 

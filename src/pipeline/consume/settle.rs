@@ -6,6 +6,7 @@ use super::ack_or_retry;
 use super::calls::CallResults;
 use super::run::{Claim, MessageOutcome, Run};
 use crate::db::consume::change::Change;
+use crate::db::consume::providers::ProviderStates;
 use crate::db::consume::settle::{PauseNow, settle};
 use crate::db::consume::standing::MailState;
 use crate::mail::attempt::Outcome;
@@ -35,15 +36,26 @@ impl<W: World> Run<'_, W> {
     /// claim has run out the same bytes are sent again under the same key.
     pub(super) async fn settle_halving(&mut self, claim: &Claim, called: CallResults, probed_pauses: &[String]) {
         let mut settles = 0u32;
-        let mut raised = Vec::new();
+        let (mut raised, mut providers) = (Vec::new(), called.providers);
         let mut stack = vec![(called.changes, called.pause, 0u32)];
         while let Some((changes, pause, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
             self.subrequests.take(REQUEST);
             let database = self.world.database();
-            match settle(database, &claim.token, now, &changes, pause.as_ref(), probed_pauses).await {
+            match settle(
+                database,
+                &claim.token,
+                now,
+                &changes,
+                pause.as_ref(),
+                &providers,
+                probed_pauses,
+            )
+            .await
+            {
                 Ok(settled) => {
+                    self.log_providers(&core::mem::take(&mut providers), &settled.changed_providers);
                     self.report_changes(&settled.standings, &changes, now);
                     self.log_pause(settled.pause);
                     raised.extend(settled.alarms);
@@ -100,7 +112,7 @@ impl<W: World> Run<'_, W> {
                 );
             } else if mail.status == Status::DeadLetter {
                 log.write(Level::Alarm, LogCode::DeadLettered, &id);
-            } else if !change.leaves_out.is_empty() {
+            } else if Cause::CopiesLeftOut == change.cause {
                 log.write(Level::Warn, LogCode::CopiesLeftOut, &id);
             }
             if mail.status == Status::Unknown && !is_unreadable {
@@ -128,6 +140,20 @@ impl<W: World> Run<'_, W> {
         if called > 0 {
             let fields = [("rows", Field::Number(called)), ("sent", Field::Number(sent))];
             log.write(Level::Info, LogCode::BatchSettled, &fields);
+        }
+    }
+
+    fn log_providers(&self, states: &ProviderStates, changed: &[&'static str]) {
+        for (name, pause) in states.iter().filter(|(name, _)| changed.contains(name)) {
+            let (log, provider) = (self.world.log(), ("provider", Field::Code(name)));
+            match pause {
+                Some(pause) => log.write(
+                    Level::Warn,
+                    LogCode::ProviderDown,
+                    &[provider, ("reason", Field::Code(pause.reason))],
+                ),
+                None => log.write(Level::Info, LogCode::ProviderBack, &[provider]),
+            }
         }
     }
 

@@ -81,9 +81,9 @@ impl Pace {
     /// The lane of each request. An urgent one takes its own lane, unless an ordinary slot is near and comes sooner. A family with
     /// a pace of its own keeps to one lane, because the database may move the calls of each lane by a different time.
     fn lanes(&self, requests: &[ProviderRequest], config: &Config, now: Millis) -> Vec<Lane> {
-        let timing = &config.timing;
         let mut free_at = BTreeMap::new();
         let lane_of = |request: &ProviderRequest| {
+            let timing = config.timing_of(request.provider);
             // Without any pace, a lane of their own still keeps them from moving back with the others' domains.
             let has_two_lanes = timing.urgent_per_second > 0 || timing.pace_per_second == 0;
             if !has_two_lanes || !request.is_urgent() {
@@ -113,7 +113,10 @@ impl Pace {
 
 /// For how many ms a request fills each of its buckets. Urgent mails do not wait for their domain, which a backlog fills for minutes.
 fn bucket_costs(request: &ProviderRequest, lane: Lane, config: &Config) -> BTreeMap<String, i64> {
-    let mut takes = BTreeMap::from([(lane.bucket(request.provider), config.timing.slot_interval_ms(lane))]);
+    let mut takes = BTreeMap::from([(
+        lane.bucket(request.provider),
+        config.timing_of(request.provider).slot_interval_ms(lane),
+    )]);
     let mut take = |bucket: String, ms: i64| {
         let taken = takes.entry(bucket).or_default();
         *taken = taken.saturating_add(ms);

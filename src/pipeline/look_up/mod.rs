@@ -128,7 +128,7 @@ pub async fn look_up<W: World>(
 ) -> Result<Vec<LookUpReport>, DatabaseError> {
     let now = world.clock().now();
     let timing = &config.timing;
-    let interval = timing.pace_interval_ms();
+    let interval = config.timing_of(crate::provider::resend::NAME).pace_interval_ms();
     let request = BeginRequest {
         ids,
         due_only: look_up_request.attribution.is_none(),

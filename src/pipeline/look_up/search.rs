@@ -125,7 +125,7 @@ impl<'a, W: World> Search<'a, W> {
             world,
             config,
             first_slot_at: plan.first_slot_at,
-            interval: config.timing.pace_interval_ms(),
+            interval: config.timing_of(provider::resend::NAME).pace_interval_ms(),
             calls: 0,
             calls_max: 0,
             ends_at,

@@ -103,12 +103,38 @@ pub async fn record_event<W: World>(
     event_id: &str,
     body: &[u8],
 ) -> Result<EventOutcome, DatabaseError> {
-    let mut receipt = match provider.event(body, &config.sender.environment) {
+    let receipt = match provider.event(body, &config.sender.environment) {
         Reading::About(receipt) => receipt,
         Reading::OtherEnvironment => return Ok(skipped(world, "other_environment")),
         Reading::NotAboutAMail => return Ok(skipped(world, "not_about_a_mail")),
         Reading::NotUnderstood(reason) => return Ok(EventOutcome::Unreadable(reason)),
     };
+    let Named::Each(addresses) = &receipt.named else {
+        return record(world, config, provider, receipt, (event_id, body)).await;
+    };
+    // After a crash in between, the event comes again, and those who were recorded are known.
+    let mut outcome = EventOutcome::Skipped;
+    for (place, address) in addresses.iter().enumerate() {
+        let of_one = DeliveryEvent {
+            named: Named::One(address.clone()),
+            event_id: Some(format!("{event_id}.{place}")),
+            ..receipt.clone()
+        };
+        outcome = record(world, config, provider, of_one, (event_id, body)).await?;
+        if matches!(outcome, EventOutcome::Unreadable(_)) {
+            break;
+        }
+    }
+    Ok(outcome)
+}
+
+async fn record<W: World>(
+    world: &W,
+    config: &Config,
+    provider: &dyn Provider,
+    mut receipt: DeliveryEvent,
+    (event_id, body): (&str, &[u8]),
+) -> Result<EventOutcome, DatabaseError> {
     let now = world.clock().now();
     if receipt.at > now.plus(AHEAD_MAX) {
         // An event from the future would outrank every later one.
@@ -116,7 +142,7 @@ pub async fn record_event<W: World>(
     }
     let hash = match &receipt.named {
         Named::One(address) => Some(recipient_hash(&config.recipient_secret, address)),
-        Named::Several | Named::Nobody => None,
+        Named::Each(_) | Named::Several | Named::Nobody => None,
     };
     if let (Some(subject), Some(hash)) = (&receipt.subject, &hash) {
         let candidates = ambiguous_mails(world.database(), provider, hash, &receipt.message_id).await?;
@@ -141,7 +167,7 @@ pub async fn record_event<W: World>(
         about: match (&receipt.named, &hash) {
             (Named::One(_), Some(hash)) => About::Recipient(hash),
             (Named::Nobody, _) => About::TheRow,
-            (Named::Several, _) | (Named::One(_), None) => About::Unclear,
+            (Named::Each(_) | Named::Several, _) | (Named::One(_), None) => About::Unclear,
         },
         is_exact: hash.is_some() && provider.events_name_their_recipient(),
     };

@@ -108,10 +108,6 @@ const ONE_REPLY_ADDRESS: Fault = Fault::new(
     FieldCode::NotCarried,
     "Send one reply address: the provider of this family takes no more.",
 );
-const NO_PATH: Fault = Fault::new(
-    FieldCode::NotCarried,
-    "Send the file itself as content: the provider of this family fetches none.",
-);
 const MESSAGE_TOO_LARGE: Fault = Fault::new(
     FieldCode::NotCarried,
     "Send less, or a link: the provider of this family takes 5 MiB for an encoded message, which is about 3.6 MiB of files.",
@@ -130,8 +126,8 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
     if mail.reply_addresses > 1 {
         return Some(ONE_REPLY_ADDRESS.at(&field("replyTo")));
     }
-    if let Some(index) = mail.attachments.iter().position(|file| file.content.url().is_some()) {
-        return Some(NO_PATH.at(&field("attachments").index(index).field("path")));
+    if let Some(error) = mail.file_to_fetch() {
+        return Some(error);
     }
     let parts = mail.parts.map_or(LETTER_BYTES_MAX * 3, |parts| {
         parts.into_iter().map(encoded_text_bytes).sum()

@@ -9,16 +9,17 @@ mod answers;
 mod events;
 mod limits;
 
-use core::time::Duration;
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 
 use super::answer::Answer;
+use super::file_types::type_of;
 use super::outline::Outline;
+use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, one_or_list, recipients};
-use super::webhook::{Verified, Webhook, WebhookRefusal};
-use super::{Access, Call, Provider, Settings, resend};
+use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
+use super::{Access, Call, Provider, resend};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::id::is_message_id;
 use crate::mail::message::address;
@@ -29,44 +30,12 @@ use crate::mail::order::Gather;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
-use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::Message;
 
 /// The binding that sends.
 const BINDING: &str = "EMAIL";
 /// The header that shows a mail's id and environment to a person who inspects it.
 const ID_HEADER: &str = "X-Sealpost-Id";
-/// The media type of a file for which neither the caller nor its name gives one.
-const TYPE_DEFAULT: &str = "application/octet-stream";
-/// The types of common files by their endings. The binding needs a type, and mail programs show a file by it.
-const TYPES: [(&str, &str); 17] = [
-    ("csv", "text/csv"),
-    (
-        "docx",
-        "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-    ),
-    ("gif", "image/gif"),
-    ("html", "text/html"),
-    ("ics", "text/calendar"),
-    ("jpeg", "image/jpeg"),
-    ("jpg", "image/jpeg"),
-    ("json", "application/json"),
-    ("pdf", "application/pdf"),
-    ("png", "image/png"),
-    (
-        "pptx",
-        "application/vnd.openxmlformats-officedocument.presentationml.presentation",
-    ),
-    ("svg", "image/svg+xml"),
-    ("txt", "text/plain"),
-    ("webp", "image/webp"),
-    (
-        "xlsx",
-        "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-    ),
-    ("xml", "application/xml"),
-    ("zip", "application/zip"),
-];
 
 /// The provider.
 #[derive(Clone, Copy, Debug)]
@@ -119,13 +88,13 @@ impl<'a> Attached<'a> {
     fn of(attachment: &'a Attachment) -> Self {
         let Attachment {
             file_name,
-            content_type,
+            content_type: _,
             content_id,
             content,
         } = attachment;
         Self {
             filename: file_name,
-            content_type: content_type.as_deref().unwrap_or_else(|| type_of(file_name)),
+            content_type: type_of(attachment),
             disposition: if content_id.is_some() { "inline" } else { "attachment" },
             content_id: content_id.as_deref(),
             content: content.base64(),
@@ -151,16 +120,16 @@ impl Provider for Cloudflare {
         "cloudflare"
     }
 
-    fn settings(&self) -> Settings {
-        Settings {
-            key: BINDING,
-            reading_key: None,
-            url: None,
-        }
+    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+        settings.required(BINDING).map(|_| Access::default())
     }
 
-    fn honours_keys_for(&self) -> Duration {
-        Duration::ZERO
+    fn pace_setting(&self) -> &'static str {
+        "CLOUDFLARE_PACE_PER_SECOND"
+    }
+
+    fn is_heard(&self, _access: &Access, ways: EventWays) -> bool {
+        ways.has_queue
     }
 
     fn takes_message_id(&self) -> bool {
@@ -209,6 +178,7 @@ impl Provider for Cloudflare {
             outbox_id,
             environment,
             attachments,
+            date: _,
         } = message;
         // The service sets that header itself, and Rails sends one with every mail.
         let taken = headers
@@ -245,8 +215,8 @@ impl Provider for Cloudflare {
         }]
     }
 
-    fn sending(&self, _access: &Access, _request: &MailRequest<'_>) -> Call {
-        Call::Binding(BINDING)
+    fn sending<'a>(&self, _access: &Access, _request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+        Some(Call::Binding(BINDING))
     }
 
     fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
@@ -257,11 +227,11 @@ impl Provider for Cloudflare {
     /// that is signed as Resend's are.
     fn verify_webhook<'a>(
         &self,
-        secrets: &WebhookSecrets,
+        trust: Trust<'_>,
         webhook: Webhook<'a>,
         now: Millis,
     ) -> Result<Verified<'a>, WebhookRefusal> {
-        resend::signature::verify_webhook(secrets, webhook, now)
+        resend::signature::verify_webhook(trust.secrets, webhook, now)
     }
 
     fn event(&self, body: &[u8], _environment: &str) -> Reading {
@@ -271,12 +241,6 @@ impl Provider for Cloudflare {
     fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
         details_in(body, events::detail_pointers(event_type))
     }
-}
-
-fn type_of(file_name: &str) -> &'static str {
-    let (_, ending) = file_name.rsplit_once('.').unwrap_or_default();
-    let known = TYPES.iter().find(|(known, _)| known.eq_ignore_ascii_case(ending));
-    known.map_or(TYPE_DEFAULT, |(_, content_type)| content_type)
 }
 
 /// An id as the database keeps it: without brackets, and `_` for every character that no id of ours has.

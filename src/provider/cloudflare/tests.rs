@@ -25,6 +25,7 @@ fn a_request_has_the_fields_of_the_binding() {
         "content": { "subject": "Hello", "text": "Hi", "headers": { "X-Topic": "a" } },
     });
     let draft = Draft {
+        date: crate::mail::time::Millis::new(0),
         letter: &Letter::from_json(&stored.to_string()).unwrap(),
         family: None,
         template: None,
@@ -44,14 +45,6 @@ fn a_request_has_the_fields_of_the_binding() {
             "text": "Hi",
             "headers": { "X-Topic": "a", "X-Sealpost-Id": "ntc_01.test" },
         })
-    );
-}
-
-#[test]
-fn a_file_without_a_type_gets_that_of_its_ending() {
-    assert_eq!(
-        ["Invoice.2026.PDF", "pdf", "a.unknown"].map(type_of),
-        ["application/pdf", TYPE_DEFAULT, TYPE_DEFAULT]
     );
 }
 
@@ -105,7 +98,7 @@ fn headers_leave_room_for_ours() {
 fn answered(body: &Json) -> Answer {
     let answer = MailAnswer::Response {
         status: 200,
-        retry_after: None,
+        headers: Vec::new(),
         body: Some(body.to_string().into_bytes()),
     };
     Cloudflare.answers(&answer, None, Millis::new(0)).remove(0)

@@ -69,7 +69,7 @@ mod tests {
     fn answered(status: u16, body: &str) -> MailAnswer {
         MailAnswer::Response {
             status,
-            retry_after: None,
+            headers: Vec::new(),
             body: Some(body.as_bytes().to_vec()),
         }
     }
@@ -86,6 +86,7 @@ mod tests {
                 | Answer::Declined { .. }
                 | Answer::Throttled { .. }
                 | Answer::Misconfigured { .. }
+                | Answer::Unavailable { .. }
                 | Answer::InProgress { .. }
                 | Answer::PayloadConflict => "?".to_owned(),
             })
@@ -115,7 +116,7 @@ mod tests {
             classify_batch(
                 &MailAnswer::Response {
                     status: 200,
-                    retry_after: None,
+                    headers: Vec::new(),
                     body: None
                 },
                 2,

@@ -19,9 +19,10 @@ use serde_json::{Map, Value as Json};
 
 use super::answer::Answer;
 use super::look_up::{LookUpAnswer, Page, ProviderRecord};
-use super::summary::{MailSummary, leading_members, one_or_list, recipients};
-use super::webhook::{ForeignEvent, Verified, Webhook, WebhookRefusal};
-use super::{Access, Batching, Call, Provider, Settings};
+use super::settings::{BadSetting, Settings};
+use super::summary::{MailSummary, leading_members, of_members, one_or_list};
+use super::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
+use super::{Access, Batching, Call, Provider};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::address::Address;
 use crate::mail::message::attachment::Attachment;
@@ -29,8 +30,10 @@ use crate::mail::message::recipients::Role;
 use crate::mail::order::Gather;
 use crate::mail::time::Millis;
 use crate::ports::{LookUp, MailAnswer, MailRequest};
-use crate::provider::webhook_secrets::WebhookSecrets;
 use crate::render::Message;
+
+/// Its name in settings and in the database.
+pub const NAME: &str = "resend";
 
 /// The provider.
 #[derive(Clone, Copy, Debug)]
@@ -99,15 +102,24 @@ struct Tag<'a> {
 
 impl Provider for Resend {
     fn name(&self) -> &'static str {
-        "resend"
+        NAME
     }
 
-    fn settings(&self) -> Settings {
-        Settings {
-            key: "RESEND_API_KEY",
-            reading_key: Some("RESEND_READ_KEY"),
-            url: Some("PROVIDER_URL"),
-        }
+    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+        Ok(Access {
+            url: settings.address("PROVIDER_URL")?,
+            key: settings.required("RESEND_API_KEY")?,
+            reading_key: settings.optional("RESEND_READ_KEY"),
+            ..Access::default()
+        })
+    }
+
+    fn pace_setting(&self) -> &'static str {
+        "RESEND_PACE_PER_SECOND"
+    }
+
+    fn is_heard(&self, _access: &Access, ways: EventWays) -> bool {
+        ways.has_webhook_secrets
     }
 
     fn honours_keys_for(&self) -> Duration {
@@ -150,6 +162,7 @@ impl Provider for Resend {
             outbox_id: _,
             environment: _,
             attachments,
+            date: _,
         } = message;
         let mut headers: BTreeMap<&str, &str> = headers.iter().map(|(name, value)| (*name, value.as_ref())).gather();
         // Resend may replace the Message-ID in the mail itself, but its events still carry ours.
@@ -175,23 +188,15 @@ impl Provider for Resend {
     }
 
     fn summarize(&self, body: &str) -> Vec<MailSummary> {
-        let summary = |mail: &Map<String, Json>| {
-            let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
-            MailSummary {
-                from: text("from"),
-                recipients: recipients(mail),
-                subject: text("subject"),
-            }
-        };
         match serde_json::from_str::<Vec<Map<String, Json>>>(body) {
-            Ok(batch) => batch.iter().map(summary).collect(),
-            Err(_) => vec![summary(&leading_members(body))],
+            Ok(batch) => batch.iter().map(of_members).collect(),
+            Err(_) => vec![of_members(&leading_members(body))],
         }
     }
 
-    fn sending(&self, access: &Access, request: &MailRequest<'_>) -> Call {
+    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         let endpoint = if request.batch { "emails/batch" } else { "emails" };
-        Call::Http {
+        Some(Call::Http {
             method: "POST",
             url: format!("{}/{endpoint}", access.url),
             headers: vec![
@@ -199,7 +204,7 @@ impl Provider for Resend {
                 ("authorization", format!("Bearer {}", access.key)),
                 ("idempotency-key", request.idempotency_key.to_owned()),
             ],
-        }
+        })
     }
 
     fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
@@ -211,11 +216,11 @@ impl Provider for Resend {
 
     fn verify_webhook<'a>(
         &self,
-        secrets: &WebhookSecrets,
+        trust: Trust<'_>,
         webhook: Webhook<'a>,
         now: Millis,
     ) -> Result<Verified<'a>, WebhookRefusal> {
-        signature::verify_webhook(secrets, webhook, now)
+        signature::verify_webhook(trust.secrets, webhook, now)
     }
 
     fn event(&self, body: &[u8], environment: &str) -> Reading {
@@ -230,7 +235,7 @@ impl Provider for Resend {
         events::foreign(body)
     }
 
-    fn looking_up(&self, access: &Access, query: &LookUp<'_>) -> Option<Call> {
+    fn looking_up(&self, access: &Access, query: &LookUp<'_>) -> Option<Call<'static>> {
         let (url, limit) = (&access.url, look_up::PAGE_MAILS);
         let key = access.reading_key.as_ref().unwrap_or(&access.key);
         Some(Call::Http {

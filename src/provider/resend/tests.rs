@@ -38,6 +38,7 @@ fn letter(mut members: Json) -> Letter {
 
 fn draft(letter: &Letter) -> Draft<'_> {
     Draft {
+        date: crate::mail::time::Millis::new(0),
         letter,
         family: None,
         template: Some("demo_request_visitor"),

@@ -61,7 +61,8 @@ impl Memory {
     /// The first setting that is missing or wrong, and its rule.
     pub async fn open(host: Host) -> Result<Memory, JsValue> {
         let setting = |name: &str| host.setting(name);
-        let without_provider = |name: &str| setting(name).filter(|_| name != "PROVIDER");
+        let without_provider =
+            |name: &str| setting(name).filter(|_| !["PROVIDER", "FALLBACK_PROVIDER"].contains(&name));
         let config = Config::read(&setting).map_err(|error| error.to_string())?;
         let sending = Config::read(&without_provider).map_err(|error| error.to_string())?;
         let world = MemoryWorld::new(&host);
@@ -94,7 +95,7 @@ impl Memory {
             ..Request::default()
         };
         let mut answer = answer_whole(&self.world, &self.config, &request).await;
-        publish_and_send(&self.world, &self.world, &self.config, &answer.to_publish).await;
+        publish_and_send(&self.world, &self.world, &self.sending, &answer.to_publish).await;
         answer.headers.push(("content-type", answer.content_type.to_owned()));
         let body = answer.bytes();
         json!({ "status": answer.status, "headers": answer.headers, "body": String::from_utf8_lossy(&body) })

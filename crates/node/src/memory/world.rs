@@ -77,7 +77,7 @@ impl Mailer for Host {
     async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
         MailAnswer::Response {
             status: 200,
-            retry_after: None,
+            headers: Vec::new(),
             body: Some(self.accept(&request.body.whole()).into_bytes()),
         }
     }

@@ -61,7 +61,7 @@ static GIVEN_UP_IN_DOUBT: Planted = Planted {
 fn turned_around(answer: MailAnswer) -> MailAnswer {
     let MailAnswer::Response {
         status,
-        retry_after,
+        headers,
         body: Some(body),
     } = answer
     else {
@@ -75,7 +75,7 @@ fn turned_around(answer: MailAnswer) -> MailAnswer {
         });
     MailAnswer::Response {
         status,
-        retry_after,
+        headers,
         body: Some(turned.unwrap_or(body)),
     }
 }
@@ -103,7 +103,7 @@ fn as_a_bad_address(answer: MailAnswer) -> MailAnswer {
     match answer {
         MailAnswer::Response { status: 422, .. } => MailAnswer::Response {
             status: 422,
-            retry_after: None,
+            headers: Vec::new(),
             body: Some(br#"{"name":"validation_error","message":"Invalid `to` field."}"#.to_vec()),
         },
         other @ (MailAnswer::Response { .. } | MailAnswer::TimedOut | MailAnswer::Disconnected) => other,

@@ -25,7 +25,7 @@ pub const ALL: [&Planted; 11] = [
 fn made_up(id: &str) -> MailAnswer {
     MailAnswer::Response {
         status: 200,
-        retry_after: None,
+        headers: Vec::new(),
         body: Some(serde_json::json!({ "id": id }).to_string().into_bytes()),
     }
 }
@@ -71,7 +71,7 @@ static TIMEOUT_IS_REFUSAL: Planted = Planted {
     answer: |answer| match answer {
         MailAnswer::TimedOut | MailAnswer::Disconnected => MailAnswer::Response {
             status: 422,
-            retry_after: None,
+            headers: Vec::new(),
             body: Some(br#"{"statusCode":422,"name":"validation_error","message":"no answer"}"#.to_vec()),
         },
         MailAnswer::Response { .. } => answer,

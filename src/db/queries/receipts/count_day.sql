@@ -5,7 +5,7 @@ SELECT :day AS day, :now AS at, coalesce((SELECT seq FROM sqlite_sequence WHERE 
     AND status = 'sent') AS sent,
   (SELECT count(*) FROM outbox
     WHERE settled_at >= :day AND settled_at < :end AND pruned_at IS NULL AND status = 'sent'
-    AND delivery IS NOT NULL) AS heard,
+    AND (delivery IS NOT NULL OR provider IN (SELECT value FROM json_each(:without_reports)))) AS heard,
   (SELECT count(*) FROM receipts WHERE outbox_id IS NULL AND received_at >= :day AND received_at < :end) AS strays,
   (SELECT count(*)
     FROM (SELECT 1 FROM outbox INDEXED BY outbox_due

@@ -3,5 +3,6 @@ SELECT id, seq, family, settled_at, delivery, provider_message_id
 FROM outbox INDEXED BY outbox_undelivered
 WHERE status = 'sent' AND pruned_at IS NULL AND (delivery IS NULL OR delivery IN ('scheduled', 'sent', 'delayed'))
   AND settled_at <= :taken_until AND (settled_at, seq) > (:after_at, :after_seq)
+  AND coalesce(provider, '') NOT IN (SELECT value FROM json_each(:without_reports))
 ORDER BY settled_at, seq
 LIMIT :rows_max

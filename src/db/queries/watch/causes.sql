@@ -11,7 +11,7 @@ WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) 
   FROM pauses p
   LEFT JOIN (SELECT family, id FROM paused_mails WHERE family > '' ORDER BY family, seq LIMIT :rows_max) AS mail
     ON p.scope = '*' OR (p.scope = mail.family AND NOT EXISTS (SELECT 1 FROM pauses WHERE scope = '*'))
-  WHERE p.strikes > 0 AND (p.until > :now OR mail.id IS NOT NULL)
+  WHERE p.strikes > 0 AND (p.until > :now OR mail.id IS NOT NULL OR p.scope LIKE 'provider:%')
   UNION ALL SELECT 'held', cause, family, NULL, NULL, family, id, owed_since, NULL
   FROM (SELECT * FROM open_mails ORDER BY relay_at, seq LIMIT :rows_max)
   WHERE cause = 'held'

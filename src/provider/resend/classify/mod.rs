@@ -36,11 +36,7 @@ pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     match answer {
         MailAnswer::TimedOut => ambiguous(ProviderCode::TimedOut),
         MailAnswer::Disconnected => ambiguous(ProviderCode::Disconnected),
-        MailAnswer::Response {
-            status,
-            retry_after,
-            body,
-        } => {
+        MailAnswer::Response { status, body, .. } => {
             let json = body
                 .as_deref()
                 .and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
@@ -52,8 +48,8 @@ pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
                     None => ambiguous(ProviderCode::AnswerWithoutId),
                 };
             }
-            let asked = retry_after
-                .as_deref()
+            let asked = answer
+                .header(retry_after::HEADER)
                 .and_then(|header| retry_after::parse(header, now));
             let error = ErrorBody::read(json.as_ref());
             match first_rule(*status, &error).map(|(_, rule)| rule.meaning) {
@@ -174,7 +170,7 @@ mod malformed_tests {
         ] {
             let response = MailAnswer::Response {
                 status,
-                retry_after: None,
+                headers: Vec::new(),
                 body: Some(
                     serde_json::json!({ "name": name, "message": message })
                         .to_string()

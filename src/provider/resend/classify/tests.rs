@@ -192,7 +192,7 @@ fn bytes(body: Body) -> Option<Vec<u8>> {
 fn answer(status: u16, body: Body, retry_after: Option<&str>) -> Answer {
     let response = MailAnswer::Response {
         status,
-        retry_after: retry_after.map(str::to_owned),
+        headers: crate::provider::retry_after::as_headers(retry_after),
         body: bytes(body),
     };
     classify(&response, late())
@@ -205,6 +205,7 @@ fn shape(answer: &Answer) -> Want {
         Answer::Declined { code } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
+        Answer::Unavailable { .. } => panic!("over HTTP nothing proves that"),
         Answer::InProgress { .. } => InProgress,
         Answer::PayloadConflict => PayloadConflict,
         Answer::Ambiguous { code, .. } => Ambiguous(*code),
@@ -280,7 +281,7 @@ fn the_message_id_is_the_providers() {
         classify(
             &MailAnswer::Response {
                 status: 200,
-                retry_after: None,
+                headers: Vec::new(),
                 body,
             },
             late(),
@@ -307,7 +308,7 @@ fn messages_are_matched_in_any_case_and_within_reach() {
     let cut = classify(
         &MailAnswer::Response {
             status: 403,
-            retry_after: None,
+            headers: Vec::new(),
             body,
         },
         late(),
@@ -324,6 +325,7 @@ fn wait_of(answer: &Answer) -> Option<u64> {
         | Answer::Malformed { .. }
         | Answer::Declined { .. }
         | Answer::Misconfigured { .. }
+        | Answer::Unavailable { .. }
         | Answer::PayloadConflict => None,
     }
 }
@@ -388,7 +390,7 @@ proptest! {
         ]),
         now in any::<i64>(),
     ) {
-        let response = MailAnswer::Response { status, retry_after, body };
+        let response = MailAnswer::Response { status, headers: crate::provider::retry_after::as_headers(retry_after), body };
         let answer = classify(&response, Millis::new(now));
         if matches!(answer, Answer::Accepted { .. }) {
             prop_assert!((200..=299).contains(&status));

@@ -13,7 +13,7 @@ const ID: &str = "49a3999c-0ce1-4ea6-ab68-afcd6dc2e794";
 fn answer(status: u16, body: &str) -> MailAnswer {
     MailAnswer::Response {
         status,
-        retry_after: Some("7".to_owned()),
+        headers: crate::provider::retry_after::as_headers(Some("7")),
         body: Some(body.as_bytes().to_vec()),
     }
 }

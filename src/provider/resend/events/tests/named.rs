@@ -8,6 +8,7 @@ fn bounced(changes: &Value) -> Option<String> {
     match about("email.bounced", changes).named {
         Named::One(address) => Some(address.hash_input()),
         Named::Several => None,
+        Named::Each(_) => Some("each".to_owned()),
         Named::Nobody => Some("nobody".to_owned()),
     }
 }

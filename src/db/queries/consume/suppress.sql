@@ -1,0 +1,9 @@
+-- Suppresses the recipients whom a mail server does not know, as a permanent bounce would. A repetition changes nothing.
+INSERT INTO suppressions (recipient_hash, family, reason, created_at, fact_at, news_at, outbox_id)
+SELECT one.value, '*', 'bounced', :now, :now, :now, c.value ->> 'id'
+FROM json_each(:changes) c CROSS JOIN json_each(c.value -> 'suppresses') one WHERE true
+ON CONFLICT (recipient_hash, family) DO UPDATE SET
+  reason = iif(lifted_at IS NULL AND reason = 'complained', reason, 'bounced'),
+  created_at = iif(lifted_at IS NULL AND until IS NULL, created_at, :now), until = NULL, lifted_at = NULL,
+  spares_from = NULL, complained_about = NULL, fact_at = :now, news_at = :now, outbox_id = excluded.outbox_id
+WHERE coalesce(news_at, 0) < :now

@@ -1,0 +1,85 @@
+//! What an answer of SES means. Only an error that AWS has named proves that the mail was not taken.
+
+use core::time::Duration;
+
+use serde_json::Value as Json;
+
+use crate::mail::id::is_message_id;
+use crate::mail::time::Millis;
+use crate::ports::MailAnswer;
+use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
+use crate::provider::code::ProviderCode as Code;
+
+/// The wait after too many calls a second.
+const RATE_WAIT: Duration = Duration::from_secs(1);
+
+/// Classifies one answer.
+pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
+    let ambiguous = |code| Answer::Ambiguous { code, wait: None };
+    let (status, body) = match answer {
+        MailAnswer::TimedOut => return ambiguous(Code::TimedOut),
+        MailAnswer::Disconnected => return ambiguous(Code::Disconnected),
+        MailAnswer::Response { status, body, .. } => (*status, body.as_deref().unwrap_or_default()),
+    };
+    let json: Json = serde_json::from_slice(body).unwrap_or_default();
+    let text = |name: &str| json.get(name)?.as_str();
+    // The name may come as `namespace#Name:address`.
+    let name = answer.header("x-amzn-errortype").or_else(|| text("__type"));
+    let name = name.and_then(|name| name.split(':').next()?.rsplit('#').next());
+    let message = text("message")
+        .or_else(|| text("Message"))
+        .unwrap_or_default()
+        .to_ascii_lowercase();
+    let (misconfigured, refused) = (|code| Answer::Misconfigured { code }, |code| Answer::Refused { code });
+    match (status, name.unwrap_or_default()) {
+        (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
+            Some(id) => Answer::Accepted {
+                message_id: id.to_owned(),
+            },
+            None => ambiguous(Code::AnswerWithoutId),
+        },
+        (503, _) => ambiguous(Code::ServiceUnavailable),
+        (500.., _) => ambiguous(Code::ServerError),
+        (408, _) | (_, "RequestTimeoutException" | "RequestAbortedException") => ambiguous(Code::RequestInterrupted),
+        (429, _)
+        | (_, "TooManyRequestsException" | "ThrottlingException" | "Throttling" | "LimitExceededException") => {
+            // The quota counts the last 24 hours, so it has room again bit by bit.
+            let (kind, wait) = if message.contains("daily") {
+                (ThrottleKind::Day, quota_wait(Some(Duration::ZERO), now))
+            } else {
+                (ThrottleKind::Rate, RATE_WAIT)
+            };
+            Answer::Throttled { kind, wait }
+        }
+        (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
+        (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
+        (_, "MessageRejected") if message.contains("not verified") => misconfigured(Code::TestingRecipient),
+        (401 | 403, _)
+        | (_, "AccessDeniedException" | "ExpiredTokenException" | "IncompleteSignatureException" | "RequestExpired") => {
+            misconfigured(Code::Unauthorized)
+        }
+        (300..=399 | 404 | 405, _) => misconfigured(Code::EndpointWrong),
+        (_, "BadRequestException") if message.contains("configuration set") => misconfigured(Code::EndpointWrong),
+        (413, _) => refused(Code::RequestTooLarge),
+        (_, "MessageRejected") => refused(Code::RequestRefused),
+        (_, "BadRequestException") => refused(Code::BadRequest),
+        (400..=499, "") => ambiguous(Code::AnswerUnreadable),
+        (400..=499, _) => Answer::Declined {
+            code: Code::RequestRefused,
+        },
+        _ => ambiguous(Code::StatusUnexpected),
+    }
+}
+
+/// Whether the answer lists this address among those that are not verified. One error stands for the sender and, in the sandbox, for
+/// recipients.
+pub(super) fn names_as_unverified(answer: &MailAnswer, email: &str) -> bool {
+    let MailAnswer::Response { body: Some(body), .. } = answer else {
+        return false;
+    };
+    let text = String::from_utf8_lossy(body)
+        .replace("\\u003c", " ")
+        .replace("\\u003e", " ");
+    let mut words = text.split([' ', ',', '<', '>', '"']);
+    words.any(|word| word.eq_ignore_ascii_case(email))
+}

@@ -1,0 +1,120 @@
+//! Reads the event within a message of SNS.
+//!
+//! Source: <https://docs.aws.amazon.com/ses/latest/dg/event-publishing-retrieving-sns-contents.html>. The notifications of an identity
+//! have the same form, without tags.
+
+use serde_json::Value as Json;
+
+use crate::mail::delivery::{BounceKind, DeliveryEvent, Details, EventKind, Named, Reading, details_in};
+use crate::mail::id::{is_message_id, is_outbox_id};
+use crate::mail::message::address;
+use crate::mail::message::recipients::RECIPIENTS_MAX;
+use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
+use crate::mail::time::Millis;
+
+/// The event's JSON, if the body is a message of SNS.
+fn message(body: &[u8]) -> Option<String> {
+    let envelope: Json = serde_json::from_slice(body).ok()?;
+    envelope.get("TopicArn")?;
+    envelope.get("Message")?.as_str().map(str::to_owned)
+}
+
+/// What an event says.
+pub(super) fn read(body: &[u8], environment: &str) -> Reading {
+    // The notices about the topic itself are plain text.
+    let event: Json = serde_json::from_str(&message(body).unwrap_or_default()).unwrap_or_default();
+    let text = |path: &str| event.pointer(path)?.as_str();
+    let tag = |name: &str| text(&format!("/mail/tags/{name}/0"));
+    let Some(kind) = text("/eventType").or_else(|| text("/notificationType")) else {
+        return Reading::NotAboutAMail;
+    };
+    if tag(ENVIRONMENT_TAG).is_some_and(|value| tags::restore(value).as_deref() != Some(environment)) {
+        return Reading::OtherEnvironment;
+    }
+    let subtype = text("/bounce/bounceSubType").unwrap_or_default();
+    let (event_type, member, list) = match kind {
+        "Send" => (EventKind::Sent, "mail", ""),
+        "Delivery" => (EventKind::Delivered, "delivery", "recipients"),
+        "DeliveryDelay" => (EventKind::Delayed, "deliveryDelay", "delayedRecipients"),
+        "Bounce" if subtype.contains("Suppress") => (EventKind::Suppressed, "bounce", "bouncedRecipients"),
+        "Bounce" => (EventKind::Bounced, "bounce", "bouncedRecipients"),
+        "Complaint" if text("/complaint/complaintFeedbackType") == Some("not-spam") => return Reading::NotAboutAMail,
+        "Complaint" if text("/complaint/complaintSubType").is_some() => {
+            (EventKind::Suppressed, "complaint", "complainedRecipients")
+        }
+        "Complaint" => (EventKind::Complained, "complaint", "complainedRecipients"),
+        "Reject" | "Rendering Failure" => (EventKind::Failed, "mail", ""),
+        "Open" => (EventKind::Opened, "open", ""),
+        "Click" => (EventKind::Clicked, "click", ""),
+        "Subscription" | "AmazonSnsSubscriptionSucceeded" | "Received" => return Reading::NotAboutAMail,
+        _ => return Reading::NotUnderstood("receipt_type_unknown"),
+    };
+    let time = text(&format!("/{member}/timestamp")).or_else(|| text("/mail/timestamp"));
+    let Some(at) = time.and_then(|time| Millis::parse_rfc3339(time).ok()) else {
+        return Reading::NotUnderstood("receipt_time_invalid");
+    };
+    let Some(message_id) = text("/mail/messageId").filter(|id| is_message_id(id)) else {
+        return Reading::NotUnderstood("receipt_without_mail");
+    };
+    let listed = event.get(member).and_then(|member| member.get(list)?.as_array());
+    let listed = listed.map_or(&[][..], Vec::as_slice);
+    let each = listed
+        .iter()
+        .take(RECIPIENTS_MAX)
+        .filter_map(|entry| address::parse(entry.get("emailAddress").unwrap_or(entry).as_str()?).ok());
+    let each = Vec::from_iter(each);
+    let is_bounce = event_type == EventKind::Bounced;
+    Reading::About(DeliveryEvent {
+        event_type,
+        bounce: is_bounce.then(|| match text("/bounce/bounceType") {
+            Some("Permanent") => BounceKind::Permanent,
+            Some("Transient") => BounceKind::Transient,
+            _ => BounceKind::Undetermined,
+        }),
+        // An out-of-office reply has the subtype `General`, and no answer of a mail server.
+        is_refusal: is_bounce && (subtype != "General" || listed.iter().any(|one| one.get("diagnosticCode").is_some())),
+        at,
+        message_id: message_id.to_owned(),
+        tagged_id: tag(OUTBOX_ID_TAG).and_then(tags::restore).filter(|id| is_outbox_id(id)),
+        named: match (each.as_slice(), listed.len()) {
+            ([], 0) => Named::Nobody,
+            ([one], 1) => Named::One(one.clone()),
+            ([], _) => Named::Several,
+            // If the mailbox provider does not say who has complained, SES lists all recipients there.
+            _ if event_type == EventKind::Complained => Named::Several,
+            _ => Named::Each(each),
+        },
+        subject: None,
+        event_id: None,
+    })
+}
+
+/// What an event of this type says beyond that, for the app.
+pub(super) fn details(body: &[u8], event_type: EventKind) -> Details {
+    let pointers: &[_] = match event_type {
+        EventKind::Bounced => &[
+            ("subType", "/bounce/bounceSubType"),
+            ("message", "/bounce/bouncedRecipients/0/diagnosticCode"),
+        ],
+        EventKind::Suppressed => &[
+            ("type", "/bounce/bounceSubType"),
+            ("type", "/complaint/complaintSubType"),
+        ],
+        EventKind::Failed => &[("reason", "/reject/reason"), ("reason", "/failure/errorMessage")],
+        EventKind::Opened => &[
+            ("timestamp", "/open/timestamp"),
+            ("ipAddress", "/open/ipAddress"),
+            ("userAgent", "/open/userAgent"),
+        ],
+        EventKind::Clicked => &[
+            ("link", "/click/link"),
+            ("timestamp", "/click/timestamp"),
+            ("ipAddress", "/click/ipAddress"),
+            ("userAgent", "/click/userAgent"),
+        ],
+        EventKind::Scheduled | EventKind::Sent | EventKind::Delayed | EventKind::Delivered | EventKind::Complained => {
+            &[]
+        }
+    };
+    details_in(message(body).unwrap_or_default().as_bytes(), pointers)
+}

@@ -1,0 +1,248 @@
+//! Amazon SES, by `SendEmail` of its API v2 with the whole message in MIME.
+//!
+//! It has no idempotency keys, so a mail that may have been accepted is never repeated, and it has no look-ups. Its events come from
+//! SNS and carry our tags.
+
+mod answers;
+mod events;
+mod signing;
+mod sns;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::json;
+use sha2::{Digest as _, Sha256};
+
+use super::answer::Answer;
+use super::mime::{self, Mime};
+use super::outline::Outline;
+use super::settings::{BadSetting, Settings};
+use super::summary::MailSummary;
+use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
+use super::{Access, Call, Provider};
+use crate::mail::delivery::{Details, EventKind, Reading};
+use crate::mail::message::tags::{self, ENVIRONMENT_TAG, OUTBOX_ID_TAG};
+use crate::mail::problem::FieldError;
+use crate::mail::time::Millis;
+use crate::ports::{MailAnswer, MailRequest};
+use crate::render::Message;
+
+const REGION: &str = "SES_REGION";
+const KEY_ID: &str = "AWS_ACCESS_KEY_ID";
+const SESSION_TOKEN: &str = "AWS_SESSION_TOKEN";
+const CONFIGURATION_SET: &str = "SES_CONFIGURATION_SET";
+const TOPIC: &str = "SES_TOPIC_ARN";
+const URL: &str = "SES_URL";
+
+/// The provider.
+#[derive(Clone, Copy, Debug)]
+pub struct Ses;
+
+impl Provider for Ses {
+    fn name(&self) -> &'static str {
+        "ses"
+    }
+
+    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+        let mut access = Access::default();
+        let is_name = |text: &str| {
+            text.bytes()
+                .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
+        };
+        let region = settings.required(REGION)?;
+        let is_region = is_name(&region)
+            && region.split('-').count() >= 3
+            && region.ends_with(|last: char| last.is_ascii_digit())
+            && region == region.to_ascii_lowercase();
+        let (key_id, set) = (settings.required(KEY_ID)?, settings.optional(CONFIGURATION_SET));
+        let (topic, token) = (settings.optional(TOPIC), settings.optional(SESSION_TOKEN));
+        let is_topic = |arn: &str| match *Vec::from_iter(arn.split(':')) {
+            ["arn", _, "sns", its_region, account, name] => {
+                its_region == region && !account.is_empty() && !name.is_empty()
+            }
+            _ => false,
+        };
+        let rules = [
+            (REGION, is_region, "must be a region of AWS, such as eu-west-1"),
+            (
+                KEY_ID,
+                is_name(&key_id),
+                "must be the id of an access key: letters and digits",
+            ),
+            (
+                SESSION_TOKEN,
+                token
+                    .iter()
+                    .all(|token| token.bytes().all(|byte| byte.is_ascii_graphic())),
+                "must be one word",
+            ),
+            (
+                CONFIGURATION_SET,
+                set.as_deref().is_none_or(is_name),
+                "must be a name of letters, digits, - and _",
+            ),
+            (
+                TOPIC,
+                topic.as_deref().is_none_or(is_topic),
+                "must be the ARN of an SNS topic in SES_REGION: arn:aws:sns:REGION:ACCOUNT:NAME",
+            ),
+        ];
+        if let Some((name, _, rule)) = rules.into_iter().find(|(_, holds, _)| !holds) {
+            return Err(BadSetting::Invalid(name, rule));
+        }
+        access.key = settings.required("AWS_SECRET_ACCESS_KEY")?;
+        let own_url = settings.optional(URL).map(|_| settings.address(URL)).transpose()?;
+        access.url = own_url
+            .clone()
+            .unwrap_or_else(|| format!("https://email.{region}.amazonaws.com"));
+        let others = [
+            (REGION, Some(region)),
+            (KEY_ID, Some(key_id)),
+            (SESSION_TOKEN, token),
+            (CONFIGURATION_SET, set),
+            (TOPIC, topic),
+            (URL, own_url),
+        ];
+        access
+            .others
+            .extend(others.into_iter().filter_map(|(name, value)| Some((name, value?))));
+        Ok(access)
+    }
+
+    fn pace_setting(&self) -> &'static str {
+        "SES_PACE_PER_SECOND"
+    }
+
+    fn takes_message_id(&self) -> bool {
+        false
+    }
+
+    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
+        mail.file_to_fetch()
+    }
+
+    fn is_heard(&self, access: &Access, _ways: EventWays) -> bool {
+        access.other(TOPIC).is_some()
+    }
+
+    fn events_name_their_recipient(&self) -> bool {
+        true
+    }
+
+    fn judges_each_sender(&self) -> bool {
+        true
+    }
+
+    fn remedy(&self, code: &str) -> Option<&'static str> {
+        Some(match code {
+            "unauthorized" => {
+                "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to a key whose policy allows ses:SendEmail and ses:SendRawEmail for the sender and the configuration set. Then lift the pause."
+            }
+            "domain_not_verified" => {
+                "Verify the domain of MAIL_FROM at SES, in the region SES_REGION. Then lift the pause."
+            }
+            "testing_recipient" => {
+                "The account is in the sandbox of SES in this region, and may write only to verified addresses. Request production access, or verify the recipients. Then lift the pause, or try the mails now."
+            }
+            "account_suspended" => {
+                "AWS has paused sending for the account or the configuration set. See the SES console for the reason, and then lift the pause."
+            }
+            "endpoint_wrong" => {
+                "Check that SES_CONFIGURATION_SET exists in SES_REGION, and SES_URL if it is set. Then lift the pause."
+            }
+            _ => return None,
+        })
+    }
+
+    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
+        mime::encode(message)
+    }
+
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        mime::summarize(body)
+    }
+
+    /// The body is made twice, once for its hash, so that large files are never in memory in base64.
+    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
+        let mail = Mime::of(request.body)?;
+        let (mut hash, mut bytes) = (Sha256::new(), 0usize);
+        for piece in body(access, &mail)? {
+            hash.update(&piece);
+            bytes = bytes.saturating_add(piece.len());
+        }
+        let url = format!("{}/v2/email/outbound-emails", access.url);
+        Some(Call::Post {
+            headers: signing::headers(access, &url, &hex::encode(hash.finalize()), now)?,
+            url,
+            bytes,
+            pieces: Box::new(body(access, &mail)?),
+        })
+    }
+
+    fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+        vec![answers::classify(answer, now)]
+    }
+
+    fn blames_sender(&self, answer: &MailAnswer, body: &str) -> bool {
+        let mut senders = mime::summarize(body).into_iter().filter_map(|mail| mail.from);
+        senders.any(|email| answers::names_as_unverified(answer, &email))
+    }
+
+    fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {
+        sns::certificate_url(access, webhook.body).map(Some)
+    }
+
+    fn verify_webhook<'a>(
+        &self,
+        trust: Trust<'_>,
+        webhook: Webhook<'a>,
+        _now: Millis,
+    ) -> Result<Verified<'a>, WebhookRefusal> {
+        sns::verify(trust, webhook.body)
+    }
+
+    fn confirmation_url(&self, body: &[u8]) -> Option<String> {
+        sns::confirmation_url(body)
+    }
+
+    fn event(&self, body: &[u8], environment: &str) -> Reading {
+        events::read(body, environment)
+    }
+
+    fn event_details(&self, body: &[u8], event_type: EventKind) -> Details {
+        events::details(body, event_type)
+    }
+}
+
+/// The request's JSON in pieces. SES puts `FromEmailAddress` in the place of the message's `From`, so it has the name too.
+fn body<'a>(access: &Access, mail: &Mime<'a>) -> Option<impl Iterator<Item = String> + use<'a>> {
+    let frozen = &mail.frozen;
+    let tag = |name: &str, value: &str| Some(json!({ "Name": name, "Value": tags::clean(value).ok()? }));
+    let mut head = json!({
+        "Destination": { "ToAddresses": frozen.to, "CcAddresses": frozen.cc, "BccAddresses": frozen.bcc },
+        "EmailTags": [tag(ENVIRONMENT_TAG, &frozen.environment)?, tag(OUTBOX_ID_TAG, &frozen.id)?],
+        "FromEmailAddress": frozen.sender,
+    });
+    let set = access
+        .other(CONFIGURATION_SET)
+        .map(|name| ("ConfigurationSetName".to_owned(), name.into()));
+    head.as_object_mut()?.extend(set);
+    let start = format!(
+        r#"{},"Content":{{"Raw":{{"Data":""#,
+        head.to_string().strip_suffix('}')?
+    );
+    let mut left = Vec::new();
+    let data = mail.pieces().map(Some).chain([None]).map(move |piece| {
+        let Some(piece) = piece else {
+            return STANDARD.encode(&left) + r#""}}}"#;
+        };
+        // Only whole groups of three bytes can be encoded by themselves.
+        left.extend_from_slice(piece.as_bytes());
+        let whole = left.len() / 3 * 3;
+        STANDARD.encode(left.drain(..whole).as_slice())
+    });
+    Some(core::iter::once(start).chain(data))
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,135 @@
+//! Whether a message comes from our topic at SNS.
+//!
+//! Source: <https://docs.aws.amazon.com/sns/latest/dg/sns-verify-signature-of-message.html>. Anybody's topic has a valid signature, so
+//! the topic is compared too. The certificate is trusted because it comes over HTTPS from SNS's own host.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use rsa::pkcs1::DecodeRsaPublicKey as _;
+use rsa::{Pkcs1v15Sign, PublicKey};
+use serde::Deserialize;
+use sha1::Sha1;
+use sha2::{Digest as _, Sha256};
+use x509_cert::Certificate;
+use x509_cert::der::DecodePem as _;
+
+use super::{REGION, TOPIC, URL};
+use crate::mail::codes::RefusalCode;
+use crate::mail::id::is_message_id;
+use crate::provider::Access;
+use crate::provider::webhook::{Trust, Verified, WebhookRefusal};
+
+const CLOSED: WebhookRefusal = WebhookRefusal {
+    code: RefusalCode::ReceiptDoorClosed,
+    detail: "SES_TOPIC_ARN is not set, or SES is not configured.",
+};
+const MALFORMED: WebhookRefusal = WebhookRefusal {
+    code: RefusalCode::SignatureMalformed,
+    detail: "Send a signed message of SNS. Turn raw message delivery off.",
+};
+const INVALID: WebhookRefusal = WebhookRefusal {
+    code: RefusalCode::SignatureInvalid,
+    detail: "The message is not signed by SNS for the topic in SES_TOPIC_ARN.",
+};
+
+#[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
+struct Envelope<'a> {
+    r#type: String,
+    message_id: &'a str,
+    topic_arn: String,
+    subject: Option<String>,
+    message: String,
+    timestamp: String,
+    token: Option<String>,
+    #[serde(rename = "SubscribeURL")]
+    subscribe_url: Option<String>,
+    signature_version: String,
+    signature: String,
+    #[serde(rename = "SigningCertURL", alias = "SigningCertUrl")]
+    signing_cert_url: String,
+}
+
+impl<'a> Envelope<'a> {
+    /// Reads a message that names our topic, and no address outside SNS.
+    fn of(access: Option<&Access>, body: &'a [u8]) -> Result<Self, WebhookRefusal> {
+        let (access, topic) = access
+            .and_then(|access| Some((access, access.other(TOPIC)?)))
+            .ok_or(CLOSED)?;
+        let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
+        let sns = format!("https://sns.{}.amazonaws.com", access.other(REGION).unwrap_or_default());
+        let path_of = |url: &'_ str| {
+            let mut hosts = [Some(sns.as_str()), access.other(URL)].into_iter().flatten();
+            hosts.find_map(|host| Some(url.strip_prefix(host)?.strip_prefix('/')?.to_owned()))
+        };
+        // With a query, the host's API could be made to repeat a certificate that the sender has chosen.
+        let is_file = |path: String| {
+            path.ends_with(".pem")
+                && path
+                    .bytes()
+                    .all(|byte| byte.is_ascii_alphanumeric() || b"-_./".contains(&byte))
+        };
+        let is_ours = envelope.topic_arn == topic
+            && is_message_id(envelope.message_id)
+            && path_of(&envelope.signing_cert_url).is_some_and(is_file)
+            && envelope
+                .subscribe_url
+                .as_deref()
+                .is_none_or(|url| path_of(url).is_some());
+        if is_ours { Ok(envelope) } else { Err(INVALID) }
+    }
+
+    /// The bytes that are signed: each member that is there, with its name.
+    fn signed(&self) -> String {
+        let members = [
+            ("Message", Some(self.message.as_str())),
+            ("MessageId", Some(self.message_id)),
+            ("Subject", self.subject.as_deref()),
+            ("SubscribeURL", self.subscribe_url.as_deref()),
+            ("Timestamp", Some(&self.timestamp)),
+            ("Token", self.token.as_deref()),
+            ("TopicArn", Some(&self.topic_arn)),
+            ("Type", Some(&self.r#type)),
+        ];
+        let lines = members
+            .into_iter()
+            .filter_map(|(name, value)| Some([name, "\n", value?, "\n"]));
+        lines.flatten().collect()
+    }
+
+    fn is_signed_by(&self, certificate: &[u8]) -> Option<()> {
+        let certificate = Certificate::from_pem(certificate.trim_ascii()).ok()?;
+        let key = &certificate
+            .tbs_certificate()
+            .subject_public_key_info()
+            .subject_public_key;
+        let key = PublicKey::from_pkcs1_der(key.as_bytes()?).ok()?;
+        let (scheme, hash) = match self.signature_version.as_str() {
+            "1" => (Pkcs1v15Sign::new::<Sha1>(), Sha1::digest(self.signed()).to_vec()),
+            "2" => (Pkcs1v15Sign::new::<Sha256>(), Sha256::digest(self.signed()).to_vec()),
+            _ => return None,
+        };
+        key.verify(scheme, &hash, &STANDARD.decode(&self.signature).ok()?).ok()
+    }
+}
+
+pub(super) fn certificate_url(access: Option<&Access>, body: &[u8]) -> Result<String, WebhookRefusal> {
+    Envelope::of(access, body).map(|envelope| envelope.signing_cert_url)
+}
+
+/// A message's age is not checked: a repeated event changes nothing.
+pub(super) fn verify<'a>(trust: Trust<'_>, body: &'a [u8]) -> Result<Verified<'a>, WebhookRefusal> {
+    let envelope = Envelope::of(trust.access, body)?;
+    envelope.is_signed_by(trust.certificate).ok_or(INVALID)?;
+    Ok(Verified {
+        event_id: envelope.message_id,
+    })
+}
+
+/// The notice that a subscription has ended has such an address too, and getting it would subscribe again.
+pub(super) fn confirmation_url(body: &[u8]) -> Option<String> {
+    let envelope: Envelope<'_> = serde_json::from_slice(body).ok()?;
+    envelope
+        .subscribe_url
+        .filter(|_| envelope.r#type == "SubscriptionConfirmation")
+}

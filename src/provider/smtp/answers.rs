@@ -1,0 +1,172 @@
+//! What the end of a dialogue means for the mail.
+
+use serde::{Deserialize, Serialize};
+
+use super::reply::Reply;
+use crate::mail::message::address;
+use crate::mail::time::Millis;
+use crate::ports::MailAnswer;
+use crate::provider::answer::{Answer, RefusedRecipient, ThrottleKind, quota_wait};
+use crate::provider::code::ProviderCode as Code;
+
+/// Characters of the server's own name for a mail that become part of the message id.
+const QUEUE_ID_CHARS_MAX: usize = 60;
+
+/// A step of the dialogue.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Step {
+    /// The connection, the greeting and EHLO.
+    #[default]
+    Greeting,
+    Tls,
+    Login,
+    Sender,
+    Recipient,
+    /// DATA, and the message up to the final dot.
+    Content,
+    /// The final dot may have been written.
+    End,
+}
+
+/// Where and how a dialogue has ended. It is the body of the answer.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct Report {
+    /// The mail's id.
+    pub(super) id: String,
+    pub(super) step: Step,
+    /// The reply at that step; without a code if there was none.
+    pub(super) reply: Reply,
+    /// The recipients that were refused for good, each with its reply.
+    pub(super) refused: Vec<(String, Reply)>,
+}
+
+impl Report {
+    pub(super) fn into_answer(self) -> MailAnswer {
+        MailAnswer::Response {
+            status: self.reply.code,
+            headers: Vec::new(),
+            body: serde_json::to_vec(&self).ok(),
+        }
+    }
+
+    fn of(answer: &MailAnswer) -> Option<Self> {
+        let MailAnswer::Response { body, .. } = answer else {
+            return None;
+        };
+        serde_json::from_slice(body.as_deref()?).ok()
+    }
+}
+
+/// Classifies one answer.
+pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
+    let ambiguous = |code| Answer::Ambiguous { code, wait: None };
+    let Some(Report {
+        id,
+        step,
+        reply,
+        refused,
+    }) = Report::of(answer)
+    else {
+        return ambiguous(if *answer == MailAnswer::TimedOut {
+            Code::TimedOut
+        } else {
+            Code::Disconnected
+        });
+    };
+    let (misconfigured, unavailable) = (
+        |code| Answer::Misconfigured { code },
+        |code| Answer::Unavailable { code },
+    );
+    if let Some(answer) = about_everybody(step, &reply, now) {
+        return answer;
+    }
+    match (step, reply.code) {
+        (Step::End, 200..=299) => Answer::Accepted {
+            message_id: message_id(&id, &reply),
+        },
+        (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
+        (Step::Tls, _) => misconfigured(Code::TlsFailed),
+        // It may be this mail's size that ends each connection, and that must not pause the others.
+        (Step::Content, 0) => Answer::Declined {
+            code: Code::Unreachable,
+        },
+        (Step::Login, 200..=399 | 500..) => misconfigured(Code::Unauthorized),
+        (_, ..400) => unavailable(Code::Unreachable),
+        (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
+        (Step::Greeting | Step::Login | Step::Sender, ..500) => unavailable(Code::ServiceUnavailable),
+        (_, ..500) => Answer::Declined {
+            code: Code::DeferredByServer,
+        },
+        (Step::Recipient, _) if refused.iter().all(|(_, reply)| reply.denies_the_recipient()) => Answer::Refused {
+            code: Code::RecipientUnknown,
+        },
+        (Step::Sender | Step::Content | Step::End, 552) => Answer::Refused {
+            code: Code::RequestTooLarge,
+        },
+        _ => Answer::Refused {
+            code: Code::RefusedByServer,
+        },
+    }
+}
+
+/// What a refusal means if it is about the server or our set-up, at whatever step it comes. Every other mail would get the same, so it
+/// fails none.
+pub(super) fn about_everybody(step: Step, reply: &Reply, now: Millis) -> Option<Answer> {
+    if reply.code == 421 {
+        return Some(Answer::Unavailable {
+            code: Code::ServiceUnavailable,
+        });
+    }
+    let is_envelope = matches!(step, Step::Sender | Step::Recipient);
+    let is_of_the_mail = is_envelope || matches!(step, Step::Content | Step::End);
+    if reply.code < 400 || !is_of_the_mail || (step == Step::Recipient && reply.denies_the_recipient()) {
+        return None;
+    }
+    let names_the_sender = matches!(reply.status(), Some("5.1.7" | "5.1.8" | "5.7.60"))
+        || reply.says(&["not verified", "sender address", "sender identity"])
+        || (step == Step::Sender && reply.says(&["sender"]));
+    let code = if reply.status() == Some("5.4.5") || reply.says(&["daily"]) && reply.says(&["sending", "message quota"])
+    {
+        return Some(Answer::Throttled {
+            kind: ThrottleKind::Day,
+            wait: quota_wait(Some(core::time::Duration::ZERO), now),
+        });
+    } else if step == Step::Recipient
+        && reply.says(&["relay"])
+        && reply.says(&["denied", "not permitted", "not allowed", "unable"])
+    {
+        Code::TestingRecipient
+    } else if !reply.is_permanent() {
+        return None;
+    } else if matches!(reply.code, 530 | 535) || (is_envelope && reply.says(&["authenticat", "client host"])) {
+        Code::Unauthorized
+    } else if names_the_sender {
+        Code::DomainNotVerified
+    } else {
+        return None;
+    };
+    Some(Answer::Misconfigured { code })
+}
+
+/// Those whom the server has refused for good.
+pub(super) fn refused_recipients(answer: &MailAnswer) -> Vec<RefusedRecipient> {
+    let refused = Report::of(answer).map(|report| report.refused).unwrap_or_default();
+    let each = refused.into_iter().filter_map(|(email, reply)| {
+        Some(RefusedRecipient {
+            address: address::parse(&email).ok()?,
+            is_unknown: reply.denies_the_recipient(),
+        })
+    });
+    each.collect()
+}
+
+/// Our id, and the server's if its reply ends with one. A server's own ids repeat, so they are not enough.
+fn message_id(id: &str, reply: &Reply) -> String {
+    let word = reply.text.split([' ', '=', '\n']).next_back().unwrap_or_default();
+    let is_legal = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
+    if (1..=QUEUE_ID_CHARS_MAX).contains(&word.len()) && word.bytes().all(is_legal) {
+        format!("{id}.{word}")
+    } else {
+        id.to_owned()
+    }
+}

@@ -1,0 +1,113 @@
+//! Any mail server, by SMTP (RFC 5321).
+//!
+//! A server has taken a mail with its 250 after the final dot, and at no earlier point. It has no idempotency keys, so a mail whose
+//! last reply is lost is never repeated. It has no events and no look-ups either.
+
+mod answers;
+mod client;
+mod reply;
+mod server;
+
+pub use client::Client;
+pub use server::Server;
+
+use super::answer::{Answer, RefusedRecipient};
+use super::mime::{self, Mime};
+use super::outline::Outline;
+use super::settings::{BadSetting, Settings};
+use super::summary::MailSummary;
+use super::webhook::EventWays;
+use super::{Access, Call, Provider};
+use crate::mail::problem::FieldError;
+use crate::mail::time::Millis;
+use crate::ports::{MailAnswer, MailRequest};
+use crate::render::Message;
+
+const URL: &str = "SMTP_URL";
+
+/// The provider.
+#[derive(Clone, Copy, Debug)]
+pub struct Smtp;
+
+impl Provider for Smtp {
+    fn name(&self) -> &'static str {
+        "smtp"
+    }
+
+    fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+        let key = settings.required(URL)?;
+        Server::parse(&key).map_err(|rule| BadSetting::Invalid(URL, rule))?;
+        Ok(Access {
+            key,
+            ..Access::default()
+        })
+    }
+
+    fn pace_setting(&self) -> &'static str {
+        "SMTP_PACE_PER_SECOND"
+    }
+
+    fn shares_a_connection(&self) -> bool {
+        true
+    }
+
+    fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
+        mail.file_to_fetch()
+    }
+
+    fn reports_delivery(&self) -> bool {
+        false
+    }
+
+    fn is_heard(&self, _access: &Access, _ways: EventWays) -> bool {
+        true
+    }
+
+    fn judges_each_sender(&self) -> bool {
+        true
+    }
+
+    fn remedy(&self, code: &str) -> Option<&'static str> {
+        Some(match code {
+            "unauthorized" => {
+                "Set SMTP_URL with a user and a password that the mail server takes by AUTH PLAIN or LOGIN, and then lift the pause. Write special characters in them with percent signs, such as %40 for @."
+            }
+            "tls_failed" => {
+                "The mail server needs a publicly trusted certificate for the host in SMTP_URL. Port 465 usually takes smtps://, and port 587 smtp:// with STARTTLS. Mend that, and then lift the pause."
+            }
+            "domain_not_verified" => {
+                "Let the user in SMTP_URL send as MAIL_FROM at the mail server, or change MAIL_FROM. Then lift the pause."
+            }
+            "testing_recipient" => {
+                "The mail server does not relay to these recipients. Give SMTP_URL a user for whom it does. Then lift the pause, or try the mails now."
+            }
+            "forbidden" => {
+                "The mail server refuses the connection. Check SMTP_URL and the server's log, and then lift the pause."
+            }
+            _ => return None,
+        })
+    }
+
+    fn encode(&self, message: &Message<'_>) -> serde_json::Result<String> {
+        mime::encode(message)
+    }
+
+    fn summarize(&self, body: &str) -> Vec<MailSummary> {
+        mime::summarize(body)
+    }
+
+    fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
+        Some(Call::Smtp(Server::parse(&access.key).ok()?, Mime::of(request.body)?))
+    }
+
+    fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+        vec![answers::classify(answer, now)]
+    }
+
+    fn refused_recipients(&self, answer: &MailAnswer) -> Vec<RefusedRecipient> {
+        answers::refused_recipients(answer)
+    }
+}
+
+#[cfg(test)]
+mod tests;
