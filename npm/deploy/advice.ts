@@ -2,7 +2,7 @@
 import { join, relative } from 'node:path';
 import { root } from '../lib/paths.mjs';
 import type { Environment } from './environment.ts';
-import { cloudflareSteps, resendSteps } from './events.ts';
+import { NEEDS } from './needs.ts';
 import { howToAllow } from './recipients.ts';
 import { keptPath } from './secrets.ts';
 import { ask } from './worker.ts';
@@ -14,6 +14,10 @@ export interface Deployment {
   /** Who sends the mail, and as whom. */
   provider: string;
   from: string;
+  /** Who sends it while that provider is down. */
+  fallback: string | undefined;
+  /** Whether several providers have events, so that a trouble with them may be another's. */
+  hasOtherEvents: boolean;
   /** What `/health` said. */
   troubles: string[];
 }
@@ -25,6 +29,7 @@ export interface Mail {
   cause: string;
   claimCount: number;
   lastError?: string | null;
+  provider?: string | null;
   providerMessageId?: string | null;
   delivery?: string | null;
 }
@@ -36,19 +41,25 @@ interface Cause {
   pauseReason: string | null;
 }
 
+interface Pause {
+  scope: string;
+  reason: string;
+}
+
 const MOVING = ['pending', 'enqueued', 'processing', 'retry'];
 
 /** What the provider may say of a mail that can still arrive. */
 const ON_ITS_WAY = ['scheduled', 'sent', 'delayed'];
 
 /** Whether waiting longer would change nothing. */
-export function isFinal({ troubles }: Deployment, mail: Mail): boolean {
-  if (mail.status !== 'sent') return !MOVING.includes(mail.status) || mail.cause === 'paused';
-  return mail.delivery ? !ON_ITS_WAY.includes(mail.delivery) : troubles.some((trouble) => trouble.startsWith('receipt_'));
+export function isFinal({ troubles, fallback, hasOtherEvents }: Deployment, mail: Mail): boolean {
+  if (mail.status !== 'sent') return !MOVING.includes(mail.status) || (mail.cause === 'paused' && !fallback);
+  return mail.delivery ? !ON_ITS_WAY.includes(mail.delivery) : !hasOtherEvents && troubles.some((trouble) => trouble.startsWith('receipt_'));
 }
 
 export async function advice(deployment: Deployment, mail: Mail): Promise<string> {
-  const { environment, url, operatorToken, provider } = deployment;
+  const { environment, url, operatorToken } = deployment;
+  const provider = mail.provider ?? deployment.provider;
   const log = `\`npx wrangler tail --config wrangler.toml --env="${environment.name}"\``;
   const queue = environment.variable('QUEUE_NAME');
   if (mail.status === 'pending')
@@ -56,7 +67,7 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
   if (mail.status === 'enqueued')
     return `No consumer took the mail from ${queue}. See in Cloudflare's dashboard whether that queue is paused or lacks its consumer; ${log} shows the Worker's log.`;
   if (mail.status === 'sent' && !mail.delivery) {
-    const steps = provider === 'resend' ? resendSteps(environment, url) : cloudflareSteps(environment, deployment.from);
+    const steps = NEEDS[provider]?.eventSteps?.(environment, url, deployment.from);
     return `The mail went out, but no event came, so nobody would learn of a bounce. ${steps}`;
   }
   if (mail.status === 'sent' && ON_ITS_WAY.includes(mail.delivery ?? ''))
@@ -64,9 +75,12 @@ export async function advice(deployment: Deployment, mail: Mail): Promise<string
   if (mail.cause === 'recipient_not_allowed')
     return `The mail was not sent, because ALLOWED_RECIPIENTS of ${environment.title} does not name its recipient (recipient_not_allowed). ${howToAllow(environment)} --to sends the check to another address.`;
 
-  const explained = await ask<{ text: string; pausedFor: string | null }>(`${url}/v1/explain/${mail.id}`, operatorToken);
-  const { text = '', pausedFor } = explained.body;
-  if (pausedFor) return pauseAdvice(deployment, pausedFor);
+  const explained = await ask<Cause>(`${url}/v1/explain/${mail.id}`, operatorToken);
+  const { text = '', pausedFor, pauseReason } = explained.body;
+  if (pausedFor) return pauseAdvice({ ...deployment, provider }, pausedFor, pauseReason);
+  const pause = MOVING.includes(mail.status) && (await pauseOf(deployment));
+  if (pause)
+    return `${deployment.fallback} has not taken the mail either (${mail.lastError ?? mail.cause}). ${await pauseAdvice(deployment, pause.scope, pause.reason)}`;
   const states = relative(process.cwd(), join(root, 'docs', 'states.md'));
   const other = ['sent', 'failed', 'suppressed'].includes(mail.status) ? ' --to sends the check to another address.' : '';
   return `The mail is ${mail.delivery ?? mail.status} (${mail.lastError ?? mail.cause}; ${states} explains the codes). ${text}${other}`;
@@ -81,13 +95,23 @@ export function endpointAdvice(environment: Environment, refusal: string): strin
   return `Check APP_WEBHOOK_URL, and that the app is deployed.${hasFlag ? '' : ` ${zone}`}`;
 }
 
-async function pauseAdvice({ environment, url, operatorToken, provider }: Deployment, scope: string): Promise<string> {
+/** The pause of one provider alone, as only a deployment with a fallback has. */
+export async function pauseOf({ url, operatorToken, provider, fallback }: Deployment): Promise<Pause | undefined> {
+  if (!fallback) return undefined;
+  const { items = [] } = (await ask<{ items: Pause[] }>(`${url}/v1/pauses`, operatorToken)).body;
+  return items.find(({ scope }) => scope === `provider:${provider}`);
+}
+
+export async function pauseAdvice({ environment, url, operatorToken, provider }: Deployment, scope: string, known?: string | null): Promise<string> {
   const { items = [] } = (await ask<{ items: Cause[] }>(`${url}/v1/causes`, operatorToken)).body;
   const cause = items.find(({ pausedFor }) => pausedFor === scope);
-  const isKey = provider === 'resend' && /api_key|unauthorized/.test(cause?.pauseReason ?? '');
+  const [paused, reason] = [/^provider:(.*)/.exec(scope)?.[1] ?? provider, known ?? cause?.pauseReason ?? ''];
+  const { secrets = {}, secretsFail } = NEEDS[paused] ?? {};
+  const brought = Object.entries(secrets).map(([name, { form }]) => `${name}=${form}`);
   const commands = [
-    ...(isKey ? [`RESEND_API_KEY=re_… ${environment.command('deploy')}`] : []),
+    ...(secretsFail?.test(reason) ? [`${brought.join(' ')} ${environment.command('deploy')}`] : []),
     `npx sealpost lift-pause '${scope}' --env ${environment.title}`,
   ];
-  return `${cause ? `${cause.title}. ${cause.text}` : 'Sending is paused.'}\n${commands.map((command) => `  ${command}`).join('\n')}`;
+  const what = cause ? `${cause.title}. ${cause.text}` : `Sending through ${paused} is paused${reason && ` (${reason})`}.`;
+  return `${what}\n${commands.map((command) => `  ${command}`).join('\n')}`;
 }

@@ -3,8 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { compileProject } from '../lib/project.mjs';
 import { Failure, sayPart, seconds } from '../lib/say.mjs';
-import { advice, type Deployment, endpointAdvice, isFinal, type Mail } from './advice.ts';
+import { advice, type Deployment, endpointAdvice, isFinal, type Mail, pauseAdvice, pauseOf } from './advice.ts';
 import { type Environment, findEnvironment } from './environment.ts';
+import { NEEDS, needsOf } from './needs.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, readKept } from './secrets.ts';
 import { readSettings, UNKNOWN_SENDER } from './settings.ts';
@@ -15,9 +16,6 @@ const POLL_MS = 500;
 
 /** How often a step that takes long says so. */
 const HEARTBEAT_MS = 15_000;
-
-/** Resend reports mails to this address as delivered, and nobody gets them. */
-const RESEND_TEST_ADDRESS = 'delivered@resend.dev';
 
 interface Family {
   name: string;
@@ -52,14 +50,18 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const family = chooseFamily(wanted);
   const provider = settings.providerOf[family] ?? '';
   const troubles = await checkWorker(environment, url, operatorToken);
-  const deployment: Deployment = { environment, url, operatorToken, provider, from: settings.from, troubles };
+  const fallback = settings.fallback && settings.fallback !== provider ? settings.fallback : undefined;
+  const hasOtherEvents = needsOf(settings).filter(({ eventSteps }) => eventSteps).length > 1;
+  const deployment: Deployment = { environment, url, operatorToken, provider, fallback, hasOtherEvents, from: settings.from, troubles };
   const who = whoGetsMail(environment);
   if (who) sayPart('recipients', who);
 
-  const recipient = to ?? (provider === 'resend' ? RESEND_TEST_ADDRESS : settings.team);
+  // One provider's test address may bounce at another.
+  const sender = fallback && (await pauseOf(deployment)) ? fallback : provider;
+  const recipient = to ?? NEEDS[sender]?.testAddress ?? settings.team;
   if (recipient === UNKNOWN_SENDER) throw new Failure('Say with --to who gets the mail.');
   const id = await record(deployment, producerToken, family, recipient);
-  sayPart('recorded', `${id}, to ${recipient} through ${provider}`);
+  sayPart('recorded', `${id}, to ${recipient} through ${sender}`);
   await follow(deployment, id, Number(wait) * 1_000);
   if (environment.endpoints.length > 0) await followEvents(deployment, id, Number(wait) * 1_000);
 
@@ -124,13 +126,29 @@ async function follow(deployment: Deployment, id: string, waitMs: number): Promi
       if (status === 200) mail = body as Mail;
     }
     sayPart(step.name, step.done(mail));
+    if (step.name !== 'sent') continue;
+    const sender = mail.provider ?? deployment.provider;
+    if (sender === deployment.fallback) await sayFallback(deployment);
+    if (!NEEDS[sender]?.eventSteps) return sayPart('delivered', `is not known: ${sender} has no delivery events. Look into the recipient's mailbox`);
   }
+}
+
+async function sayFallback(deployment: Deployment): Promise<void> {
+  const pause = await pauseOf(deployment);
+  const why = pause ? ` ${await pauseAdvice(deployment, pause.scope, pause.reason)}` : '';
+  sayPart('fallback', `the mail went through ${deployment.fallback}, because ${deployment.provider} is failing.${why}`);
 }
 
 /** Waits until the app's endpoint has accepted the mail's events. */
 async function followEvents({ environment, url, operatorToken }: Deployment, id: string, waitMs: number): Promise<void> {
   for (const started = Date.now(); ; await sleep(POLL_MS)) {
-    const { status, body } = await ask<{ timeline: { outcome?: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
+    const { status, body } = await ask<{ timeline: { step: string; outcome?: string; text: string }[] }>(`${url}/v1/intents/${id}/timeline`, operatorToken);
+    if (body.timeline?.some(({ step, outcome }) => step === 'app_event' && !outcome))
+      throw stop(
+        environment,
+        'app',
+        `The Worker is of an earlier release, which does not tell whether the app took an event. Run \`${environment.command('deploy')}\` first.`,
+      );
     const textOf = (outcome: string): string | undefined => body.timeline?.findLast((step) => step.outcome === outcome)?.text;
     const refused = textOf('given_up') ?? textOf('refused');
     if (refused) throw stop(environment, 'app', `${refused} ${endpointAdvice(environment, refused)}`);

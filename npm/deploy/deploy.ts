@@ -6,15 +6,16 @@ import { Account } from './account.ts';
 import { checkDomain, checkNameIsFree, checkSubdomain, lacksAddress, withAddress } from './address.ts';
 import { checkFilesStay, uploadWithBucket } from './bucket.ts';
 import { prepareDatabase } from './database.ts';
-import { type Environment, findEnvironment } from './environment.ts';
-import { appSteps, resendSteps } from './events.ts';
+import { findEnvironment } from './environment.ts';
+import { appSteps } from './events.ts';
 import { awaitedBackup, checkObjectStays, findRunning, isBackup } from './move.ts';
+import { needsOf } from './needs.ts';
 import { sayPlacement } from './placement.ts';
-import { connectCloudflare, connectResend, moveResend, resendEndpoint } from './providers.ts';
+import { resendEndpoint } from './providers.ts';
 import { ensureQueues } from './queues.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
-import { checkPlaceholders, checkWiring, readSettings, type Settings } from './settings.ts';
+import { checkNoneIsPlain, checkPlaceholders, checkWiring, readSettings } from './settings.ts';
 import { ask, faultOf, type Health } from './worker.ts';
 
 /** Time between two questions to a Worker that does not answer yet. */
@@ -22,6 +23,7 @@ const POLL_MS = 2_000;
 
 export async function deploy({ environment: name = '', wait = '0', 'leave-mails': leavesMails }: Record<string, string>): Promise<void> {
   let environment = findEnvironment(name);
+  checkNoneIsPlain(environment);
   checkPlaceholders(environment);
   checkDomain(environment);
   if (lacksAddress(environment)) {
@@ -38,7 +40,8 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   await account.checkLogin();
   const deployed = await account.secretNames();
   await checkSubdomain(environment, await account.api(), settings.publicUrl);
-  const secrets = new Secrets(environment, deployed, uses(settings, 'resend'));
+  const needs = needsOf(settings);
+  const secrets = new Secrets(environment, deployed, needs);
   await secrets.bring();
   readSettings(environment, secrets.toUpload(), deployed);
   const running = await findRunning(environment, await account.api(), secrets.kept, deployed.length > 0);
@@ -50,7 +53,7 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   secrets.make(turso?.hasMails ?? running.hasObject);
   // A webhook that a person has added leads to the address of that time.
   if (deployed.includes('WEBHOOK_SECRETS') && secrets.kept.workerUrl) secrets.kept.webhookEndpoint ??= resendEndpoint(secrets.kept.workerUrl);
-  if (uses(settings, 'resend') && settings.publicUrl && !secrets.has('WEBHOOK_SECRETS')) await connectResend(environment, secrets, settings.publicUrl);
+  if (settings.publicUrl) for (const { beforeUpload } of needs) await beforeUpload?.(environment, secrets, settings.publicUrl);
   // Before anything is uploaded: a deployment that was stopped goes on with the same secrets.
   secrets.save();
 
@@ -83,12 +86,11 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   const key = secrets.kept.producerToken ? `producerToken of ${keptPath(environment)}` : "the app's token";
   say(`\nAn app that uses Resend's SDK needs two settings: RESEND_BASE_URL is ${url}, and its RESEND_API_KEY is ${key}.`);
   for (const endpoint of environment.endpoints) say(`\n${appSteps(environment, endpoint, secrets.kept)}`);
-  for (const steps of await stepsLeft(environment, account, secrets, settings, url)) say(`\nLeft to do at the provider. ${steps}`);
+  for (const { afterUpload } of needs) {
+    const steps = await afterUpload?.({ environment, account, secrets, url, from: settings.from });
+    if (steps) say(`\nLeft to do at the provider. ${steps}`);
+  }
   say(`\nThen send a first mail through it:\n  ${environment.command('check')}`);
-}
-
-function uses({ providerOf }: Settings, provider: string): boolean {
-  return Object.values(providerOf).includes(provider);
 }
 
 interface Uploaded {
@@ -130,10 +132,4 @@ async function faultAt(url: string, { hosts, waitMs, newToken, waits }: Uploaded
 async function anotherWorker(url: string, newToken: string | undefined): Promise<string | undefined> {
   const isRefused = newToken && (await ask(`${url}/v1/queues`, newToken)).status === 401;
   return isRefused ? `another Sealpost answers at ${url}: PUBLIC_URL must be this Worker's own address` : undefined;
-}
-
-async function stepsLeft(environment: Environment, account: Account, secrets: Secrets, settings: Settings, url: string): Promise<string[]> {
-  const atCloudflare = uses(settings, 'cloudflare') && (await connectCloudflare(environment, account, settings.from));
-  const atResend = uses(settings, 'resend') && (secrets.has('WEBHOOK_SECRETS') ? await moveResend(environment, secrets, url) : resendSteps(environment, url));
-  return [atCloudflare, atResend].flatMap((steps) => steps || []);
 }

@@ -26,6 +26,7 @@ export const resendEndpoint = (workerUrl: string): string => `${workerUrl}/v1/re
 
 /** Gives the Worker the secret of a webhook to it, which is made unless Resend has one. A key that may only send can do neither. */
 export async function connectResend(environment: Environment, secrets: Secrets, workerUrl: string): Promise<void> {
+  if (secrets.has('WEBHOOK_SECRETS')) return;
   const [url, endpoint] = [webhooksOf(environment), resendEndpoint(workerUrl)];
   for (const key of [secrets.kept.RESEND_API_KEY, secrets.kept.RESEND_ACCOUNT_KEY]) {
     const listed = key ? await ask<{ data: Webhook[] }>(`${url}?limit=100`, key) : undefined;

@@ -5,10 +5,11 @@ import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { stackHome } from '../lib/paths.mjs';
-import { Failure, say } from '../lib/say.mjs';
+import { Failure, say, sayPart } from '../lib/say.mjs';
 import { producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Environment } from './environment.ts';
+import type { Needs } from './needs.ts';
 
 /** What this machine keeps of a deployment: its secrets, `workerUrl`, `database`, `databaseCreatedAt`, `awaitedBackup`, `filesAt`, `webhookId`, `webhookEndpoint` and `appWebhookSha256`. */
 export type Kept = Record<string, string | undefined>;
@@ -64,12 +65,16 @@ export class Secrets {
   readonly #deployed: string[];
   /** The names of those that a person brings. */
   readonly #brought: string[];
+  readonly #needs: Needs[];
 
-  constructor(environment: Environment, deployed: string[], usesResend: boolean) {
+  constructor(environment: Environment, deployed: string[], needs: Needs[]) {
     this.kept = readKept(environment);
     this.#environment = environment;
     this.#deployed = deployed;
-    this.#brought = [...(environment.object ? [] : ['DATABASE_TOKEN']), ...(usesResend ? ['RESEND_API_KEY'] : []), ACCOUNT_KEY, 'WEBHOOK_SECRETS'];
+    this.#needs = needs;
+    // A name cannot be a variable and a secret at once, and a key's id may be either.
+    const ofProviders = needs.flatMap(({ secrets = {}, extras = [] }) => [...Object.keys(secrets), ...extras]).filter((name) => !environment.variable(name));
+    this.#brought = [...(environment.object ? [] : ['DATABASE_TOKEN']), ...ofProviders, ACCOUNT_KEY, 'WEBHOOK_SECRETS'];
   }
 
   /** Whether the Worker has this secret after the upload. */
@@ -92,12 +97,24 @@ export class Secrets {
     // The database is migrated from here each time, so its token is needed even where the Worker has one.
     if (!this.#environment.object)
       this.kept.DATABASE_TOKEN ||= await this.#ask('DATABASE_TOKEN', `\`turso db tokens create ${this.#environment.config.name}\` prints it`);
-    if (this.#brought.includes('RESEND_API_KEY') && !this.has('RESEND_API_KEY')) {
-      this.kept.RESEND_API_KEY = await this.#ask('RESEND_API_KEY', 'a key that may send, from https://resend.com/api-keys');
-    }
+    for (const needs of this.#needs) await this.#bringFor(needs);
     if (/\bresend=/.test(this.#environment.variable('PRODUCER_RULES') ?? '') && !this.has(ACCOUNT_KEY)) {
       this.kept[ACCOUNT_KEY] = await this.#ask(ACCOUNT_KEY, 'the rule resend= needs a key with full access, from https://resend.com/api-keys');
     }
+  }
+
+  async #bringFor({ secrets = {}, extras = [], warning }: Needs): Promise<void> {
+    const wanted = Object.entries(secrets).filter(([name]) => this.#brought.includes(name));
+    const given = wanted.map(([name]) => name).filter((name) => process.env[name]?.trim());
+    if (given.length > 0) {
+      // A shell may have them for another purpose, as it often has a person's own AWS key.
+      sayPart('secrets', `the Worker gets ${given.join(' and ')} from this shell`);
+      for (const name of extras) this.kept[name] = process.env[name]?.trim() || undefined;
+    }
+    const line = wanted.map(([name, { form }]) => `${name}=${form}`).join(' ');
+    for (const [name, { source }] of wanted) if (!this.has(name)) this.kept[name] = await this.#ask(name, source, line);
+    const warned = warning?.(this);
+    if (warned) sayPart('warning', warned);
   }
 
   /** Makes the secrets that are neither deployed nor known here. */
@@ -142,8 +159,8 @@ If it is the database of another environment, take a new one. Otherwise write th
   }
 
   /** Asks for a secret without showing it. */
-  async #ask(name: string, source: string): Promise<string> {
-    const missing = new Failure(`${name} is missing: ${source}. Then run:\n  ${name}=… ${this.#environment.command('deploy')}`);
+  async #ask(name: string, source: string, line = `${name}=…`): Promise<string> {
+    const missing = new Failure(`${name} is missing: ${source}. Then run:\n  ${line} ${this.#environment.command('deploy')}`);
     if (!process.stdin.isTTY) throw missing;
     process.stdout.write(`${name} (${source}): `);
     const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });

@@ -7,6 +7,7 @@ import { Failure } from '../lib/say.mjs';
 import { NOBODYS_HASH, PLACEHOLDER, producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import { type Environment, OBJECT_CLASS } from './environment.ts';
+import { NEEDS } from './needs.ts';
 
 /** The settings as the Worker understands them. */
 export interface Settings {
@@ -17,6 +18,7 @@ export interface Settings {
   team: string;
   /** The provider of each family. */
   providerOf: Record<string, string>;
+  fallback: string | null;
 }
 
 interface Program {
@@ -28,7 +30,7 @@ const BASE64_OF_16_BYTES = 'AAAAAAAAAAAAAAAAAAAAAA==';
 /** Valid values for required secrets that are still to come, or that only Cloudflare knows. */
 const STAND_INS: Record<string, string> = {
   DATABASE_TOKEN: 'token',
-  RESEND_API_KEY: 'key',
+  ...Object.fromEntries(Object.values(NEEDS).flatMap(({ secrets = {} }) => Object.entries(secrets).map(([name, { standIn }]) => [name, standIn]))),
   KEY_SECRETS: `k1:${BASE64_OF_16_BYTES}`,
   RECIPIENT_SECRET: BASE64_OF_16_BYTES,
 };
@@ -41,7 +43,9 @@ export function checkPlaceholders(environment: Environment): void {
   const { name, vars } = environment.config;
   const hints: Record<string, string> = {
     DATABASE_URL: `where the database is. \`turso db create ${name}\` makes one, \`turso db show ${name} --url\` says its address. A project made with \`npx sealpost init --database cloudflare\` needs none`,
-    MAIL_FROM: 'who the mails are from, at a domain that your provider has verified: https://resend.com/domains, or Email Sending in the Cloudflare dashboard',
+    MAIL_FROM:
+      'who the mails are from, at a domain that your provider has verified, such as at https://resend.com/domains or under Email Sending in the Cloudflare dashboard',
+    SES_REGION: 'the AWS region in which SES has verified your sender, such as eu-west-1',
   };
   const open = Object.keys(vars).filter((variable) => variable !== 'PUBLIC_URL' && environment.variable(variable)?.includes(PLACEHOLDER));
   if (open.length > 0)
@@ -49,6 +53,14 @@ export function checkPlaceholders(environment: Environment): void {
       environment,
       open.map((variable) => `${variable}: ${hints[variable] ?? 'still has its placeholder'}`),
     );
+}
+
+/** Fails where a password is a variable, which wrangler prints and Cloudflare's dashboard shows. */
+export function checkNoneIsPlain(environment: Environment): void {
+  const plain = Object.values(NEEDS).flatMap(({ neverPlain = [] }) => neverPlain.filter((name) => environment.variable(name) !== undefined));
+  const fault = (name: string): string =>
+    `${name} is a secret: remove it, and pass it to the command as an environment variable. If it was committed, change it`;
+  if (plain.length > 0) throw refusal(environment, plain.map(fault));
 }
 
 /**

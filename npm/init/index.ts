@@ -10,6 +10,7 @@ import { readSettings, workerVariables } from '../lib/settings.mjs';
 import { withCloudflare } from '../lib/with-cloudflare.mjs';
 import { writeEnvFile } from '../lib/wrangler.mjs';
 import { withObject } from './with-object.ts';
+import { withProvider } from './with-provider.ts';
 
 /** What no repository needs. */
 const IGNORED = ['/build', '/.sealpost', '/.wrangler', '/node_modules', '/.dev.vars'];
@@ -22,7 +23,12 @@ const QUESTIONS = {
   },
   provider: {
     question: 'What shall send them?',
-    choices: { cloudflare: 'Cloudflare Email Service; it needs Workers Paid, and your domain at Cloudflare', resend: 'Resend; it needs an account there' },
+    choices: {
+      cloudflare: 'Cloudflare Email Service; it needs Workers Paid, and your domain at Cloudflare',
+      resend: 'Resend; it needs an account there',
+      smtp: 'any mail server, by SMTP; it does not report deliveries or later bounces',
+      ses: 'Amazon SES; it needs an AWS account',
+    },
   },
 };
 
@@ -45,6 +51,7 @@ export async function init(given: Choices): Promise<void> {
   const path = join(project, 'wrangler.toml');
   let config = readFileSync(path, 'utf8');
   if (provider === 'cloudflare') config = withCloudflare(config);
+  if (provider === 'smtp' || provider === 'ses') config = withProvider(config, provider);
   if (database === 'cloudflare') config = withObject(config);
   if (from) config = config.replace(/^MAIL_FROM = .*$/gm, () => `MAIL_FROM = ${JSON.stringify(from)}`);
   writeFileSync(path, config);
@@ -69,7 +76,7 @@ async function asked(given: Choices): Promise<Choices> {
     const words = Object.keys(choices);
     if (!chosen[name]) say([question, ...Object.entries(choices).map(([word, meaning], place) => `  ${place + 1}. ${word}: ${meaning}`)].join('\n'));
     while (!chosen[name]) {
-      const answer = (await ask(`${words.join(' or ')} [${words[0]}]: `)).toLowerCase() || '1';
+      const answer = (await ask(`${words.slice(0, -1).join(', ')} or ${words.at(-1)} [${words[0]}]: `)).toLowerCase() || '1';
       chosen[name] = words.find((word, place) => word.startsWith(answer) || answer === String(place + 1));
     }
   }

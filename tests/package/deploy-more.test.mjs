@@ -1,9 +1,11 @@
 // Further deployments, made as in deploy.test.mjs: on the free plan, with mistakes, and after an interruption.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
+import { SMTPServer } from 'smtp-server';
 import { Webhook } from 'svix';
 import { awaitedBackup } from '../../npm/deploy/move.ts';
 import { newSigningSecret } from '../../npm/lib/secrets.mjs';
@@ -139,6 +141,85 @@ suite('a deployment', { concurrency: 2 }, () => {
       assert.doesNotMatch(project.config(), /https:\/\/mail\.acme\.example/);
     }
     assert.deepEqual(account.writes, []);
+  });
+
+  test('through SES with SMTP as its fallback', async (context) => {
+    const project = await newProject(context, { init: `--database cloudflare --provider ses --from '${MAIL_FROM}'` });
+    const { account, says } = project;
+    let isKeyRefused = false;
+    const ses = await serve('127.0.0.1:0', async (_call, answer) => answer.writeHead(isKeyRefused ? 403 : 200).end('{"MessageId":"ses-1"}'));
+    context.after(ses.close);
+    const passwords = [];
+    const smtp = new SMTPServer({
+      allowInsecureAuth: true,
+      disableReverseLookup: true,
+      closeTimeout: 1,
+      onAuth: ({ password }, _session, done) => done(null, { user: passwords.push(password) }),
+      onData: (stream, _session, done) => stream.resume().on('end', done),
+    });
+    await once(smtp.listen(0, '127.0.0.1'), 'listening');
+    context.after(() => smtp.close());
+    const smtpUrl = `smtp://acme:hush-smtp@127.0.0.1:${smtp.server.address().port}`;
+    const keys = 'AWS_ACCESS_KEY_ID=AKIAEXAMPLE AWS_SECRET_ACCESS_KEY=hush-aws';
+    const deploy = async (brought, code, ...patterns) => {
+      const said = await says(`${brought} npx sealpost deploy`, code, ...patterns);
+      assert.doesNotMatch(said, /hush/);
+      return said;
+    };
+    const edge = await project.edge('sealpost', undefined, { isDirect: true });
+    await deploy('', 1, /SES_REGION: the AWS region/);
+    project.set({ SES_REGION: 'eu-west-1', PUBLIC_URL: edge.url });
+    project.edit('\n[vars]', `\n[vars]\nSES_URL = "${ses.url}"\nFALLBACK_PROVIDER = "smtp"\nSMTP_URL = "${smtpUrl}"`);
+    await deploy(keys, 1, /SMTP_URL is a secret: remove it/);
+    project.edit(/^SMTP_URL = .*\n/m, '');
+    await deploy(`SMTP_URL=${smtpUrl}`, 1, /AWS_ACCESS_KEY_ID is missing.*\n {2}AWS_ACCESS_KEY_ID=… AWS_SECRET_ACCESS_KEY=… npx sealpost deploy/);
+    await deploy(`${keys} SMTP_URL=${smtpUrl.replace('smtp:', 'http:')}`, 1, /SMTP_URL must .*Nothing was uploaded/);
+    assert.deepEqual(account.writes, []);
+
+    const first = await deploy(
+      `${keys} SMTP_URL=${smtpUrl}`,
+      0,
+      /^warning +SMTP_URL names this machine/m,
+      /create-configuration-set .*create-topic .*event-destination .*subscribe /s,
+    );
+    assert.deepEqual(JSON.parse(printed(first, 'Statement')).Statement[0].Condition, { StringLike: { 'ses:FromAddress': ['*@acme.example'] } });
+    const { SMTP_URL, AWS_SECRET_ACCESS_KEY, RESEND_API_KEY } = account.workers.sealpost.secrets;
+    assert.deepEqual([SMTP_URL, AWS_SECRET_ACCESS_KEY, RESEND_API_KEY], [smtpUrl, 'hush-aws', undefined]);
+    await says('npx sealpost check', 1, /to success@simulator\.amazonses\.com through ses/, /stopped at "delivered".*create-topic/s);
+
+    const topic = 'arn:aws:sns:eu-west-1:123456789012:sealpost-events';
+    project.edit('# SES_TOPIC_ARN = ""', `SES_TOPIC_ARN = "${topic}"`);
+    const second = await deploy('', 0, /SES_CONFIGURATION_SET is not set/);
+    assert.ok(
+      printed(second, 'aws ').includes(
+        `subscribe --region eu-west-1 --topic-arn ${topic} --protocol https --notification-endpoint ${edge.url}/v1/receipts/ses`,
+      ),
+    );
+    assert.deepEqual(account.workers.sealpost.uploaded, {});
+
+    isKeyRefused = true;
+    const moved = await says(
+      'npx sealpost check',
+      0,
+      /^fallback +the mail went through smtp.*\n {2}AWS_ACCESS_KEY_ID=…/m,
+      /^delivered +is not known: smtp has no delivery events/m,
+    );
+    assert.deepEqual(passwords, ['hush-smtp']);
+    assert.equal(printed(moved, 'lift-pause'), "npx sealpost lift-pause 'provider:ses' --env production");
+  });
+
+  test('through SMTP asks for its address, and is not checked with the timeline of an earlier release', async (context) => {
+    const project = await newProject(context, { init: `--database cloudflare --provider smtp --from '${MAIL_FROM}'` });
+    // One answer that fits every question of the check.
+    const mail = { status: 'sent', claimCount: 1, intents: [{ id: 'a' }], timeline: [{ step: 'app_event', text: 'It is on its way.' }] };
+    const earlier = await serve('127.0.0.1:0', async ({ url, method }, answer) =>
+      answer.writeHead(method === 'POST' ? 202 : 200).end(JSON.stringify(url === '/health' ? { status: 'ok', schemaVersion: 11 } : mail)),
+    );
+    context.after(earlier.close);
+    project.edit(/^PUBLIC_URL = .*$/m, `PUBLIC_URL = "${earlier.url}"\nAPP_WEBHOOK_URL = "${earlier.url}/hook"`);
+    await project.says('npx sealpost deploy', 1, /SMTP_URL is missing: smtps:\/\/user:password@host:465/);
+    const line = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
+    await project.says(line, 1, /to mail@acme\.example through smtp/, /stopped at "app".*earlier release.*sealpost deploy` first/);
   });
 
   test('refuses a copy of its database, and the same one under another address', () => {

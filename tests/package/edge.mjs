@@ -13,9 +13,10 @@ const TIMEOUT_MS = 60_000;
 
 /**
  * Gives the Worker `name` an address, which answers 404 until it is uploaded and always runs its newest upload. Requests to Resend go to
- * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`.
+ * `resendUrl`, and their bodies into `toResend`. Miniflare's `send_email` writes below `sentFolder`. With `isDirect` no request is led anywhere, so that
+ * sockets work; every address in the Worker's settings must then be on this machine.
  */
-export async function startEdge({ account, name, home, resendUrl, hosts }) {
+export async function startEdge({ account, name, home, resendUrl, hosts, isDirect }) {
   const edge = { toResend: [], sentFolder: mkdtempSync(join(home, 'sent-')) };
   let running;
 
@@ -34,7 +35,7 @@ export async function startEdge({ account, name, home, resendUrl, hosts }) {
   }
 
   async function start(worker) {
-    const options = { ...(await workerOptions(account, name, worker)), outboundService: outbound };
+    const options = { ...(await workerOptions(account, name, worker)), outboundService: isDirect ? undefined : outbound };
     // Cloudflare's own services write into queues, too.
     const queueProducers = Object.keys(options.queueConsumers);
     const cloudflare = { name: 'cloudflare', modules: true, script: 'export default {};', compatibilityDate: options.compatibilityDate, queueProducers };

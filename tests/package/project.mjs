@@ -16,7 +16,7 @@ import { quickWrangler } from './quick/env.ts';
 /** Nothing of the real account or deployment of whoever runs the tests may be used. */
 const UNSET = Object.fromEntries(
   Object.keys(process.env)
-    .filter((name) => /^(APP_WEBHOOK_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|WEBHOOK_)/.test(name))
+    .filter((name) => /^(APP_WEBHOOK_|AWS_|CLOUDFLARE_|CF_|SEALPOST_|DATABASE_|RESEND_|SMTP_|WEBHOOK_)/.test(name))
     .map((name) => [name, undefined]),
 );
 
@@ -82,8 +82,8 @@ export async function newProject(context, { init, released = 'released', ...acco
 
     kept: (name = 'deployed') => JSON.parse(readFileSync(join(home, '.sealpost', `${name}.json`), 'utf8')),
 
-    async edge(name, resendUrl) {
-      const edge = await ending(startEdge({ account, name, home, resendUrl, hosts: project.hosts }));
+    async edge(name, resendUrl, { isDirect = false } = {}) {
+      const edge = await ending(startEdge({ account, name, home, resendUrl, hosts: project.hosts, isDirect }));
       project.hosts[`${name}.${account.subdomain}.workers.dev`] = edge.url;
       return edge;
     },

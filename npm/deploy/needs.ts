@@ -1,0 +1,89 @@
+// What `deploy` and `check` know of each provider.
+import type { Account } from './account.ts';
+import type { Environment } from './environment.ts';
+import { cloudflareSteps, resendSteps } from './events.ts';
+import { connectCloudflare, connectResend, moveResend } from './providers.ts';
+import type { Secrets } from './secrets.ts';
+import { sesSteps } from './ses.ts';
+
+/** A deployment that is under way. */
+export interface Deploying {
+  environment: Environment;
+  account: Account;
+  secrets: Secrets;
+  url: string;
+  from: string;
+}
+
+export interface Needs {
+  /** The secrets that a person must bring: where each is found, how it looks, and a valid value for reading the settings without it. */
+  secrets?: Record<string, { source: string; form: string; standIn: string }>;
+  /** Secrets that may come with those, and are worthless with others. */
+  extras?: string[];
+  /** Those that are refused under `[vars]`. */
+  neverPlain?: string[];
+  /** The provider reports mails to it as delivered, and nobody gets them. */
+  testAddress?: string;
+  /** The reasons of a pause that other `secrets` may cure. */
+  secretsFail?: RegExp;
+  warning?(secrets: Secrets): string | undefined;
+  /** How a person connects its events. A provider that has none lacks this. */
+  eventSteps?(environment: Environment, url: string, from: string): string;
+  beforeUpload?(environment: Environment, secrets: Secrets, url: string): Promise<void>;
+  /** Connects what can be connected. Returns what is left for a person, if anything. */
+  afterUpload?(deploying: Deploying): Promise<string | undefined>;
+}
+
+const AWS_KEY = 'of an IAM user who may use ses:SendEmail and ses:SendRawEmail, from https://console.aws.amazon.com/iam';
+
+export const NEEDS: Record<string, Needs> = {
+  resend: {
+    secrets: { RESEND_API_KEY: { source: 'a key that may send, from https://resend.com/api-keys', form: 're_…', standIn: 'key' } },
+    testAddress: 'delivered@resend.dev',
+    secretsFail: /api_key|unauthorized/,
+    eventSteps: resendSteps,
+    beforeUpload: connectResend,
+    afterUpload: async ({ environment, secrets, url }) =>
+      secrets.has('WEBHOOK_SECRETS') ? moveResend(environment, secrets, url) : resendSteps(environment, url),
+  },
+  cloudflare: {
+    eventSteps: (environment, _url, from) => cloudflareSteps(environment, from),
+    afterUpload: ({ environment, account, from }) => connectCloudflare(environment, account, from),
+  },
+  smtp: {
+    secrets: {
+      SMTP_URL: {
+        source: 'smtps://user:password@host:465, or smtp://…:587 for STARTTLS, with user and password percent-encoded',
+        form: "'smtps://…'",
+        standIn: 'smtps://smtp.invalid:465',
+      },
+    },
+    neverPlain: ['SMTP_URL'],
+    secretsFail: /unauthorized|tls_failed|unreachable/,
+    warning: ({ kept }) =>
+      /^(127\.[\d.]+|localhost|\[::1\])$/i.test(URL.parse(kept.SMTP_URL ?? '')?.hostname ?? '')
+        ? 'SMTP_URL names this machine, which a Worker at Cloudflare cannot reach: its mails will wait'
+        : undefined,
+  },
+  ses: {
+    secrets: {
+      AWS_ACCESS_KEY_ID: { source: `the access key ${AWS_KEY}`, form: '…', standIn: 'AKIAIOSFODNN7EXAMPLE' },
+      AWS_SECRET_ACCESS_KEY: { source: `the secret access key ${AWS_KEY}`, form: '…', standIn: 'secret' },
+    },
+    extras: ['AWS_SESSION_TOKEN'],
+    neverPlain: ['AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN'],
+    testAddress: 'success@simulator.amazonses.com',
+    secretsFail: /unauthorized/,
+    warning: (secrets) =>
+      secrets.has('AWS_SESSION_TOKEN')
+        ? "the Worker has AWS_SESSION_TOKEN, so sending stops when that expires. Deploy with an IAM user's own key, and remove the token with `npx wrangler secret delete`"
+        : undefined,
+    eventSteps: sesSteps,
+    afterUpload: async ({ environment, url, from }) => sesSteps(environment, url, from),
+  },
+};
+
+/** The needs of the providers that these settings send through, the fallback included. */
+export function needsOf({ providerOf, fallback }: { providerOf: Record<string, string>; fallback: string | null }): Needs[] {
+  return Object.entries(NEEDS).flatMap(([name, needs]) => (name === fallback || Object.values(providerOf).includes(name) ? needs : []));
+}

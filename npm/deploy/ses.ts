@@ -1,0 +1,38 @@
+// What a person must do at AWS: the key's policy, and the way of SES's events through SNS.
+import type { Environment } from './environment.ts';
+import { domainOf } from './events.ts';
+
+/** Without OPEN and CLICK, for which SES would rewrite the mails. */
+const EVENTS = ['SEND', 'DELIVERY', 'DELIVERY_DELAY', 'BOUNCE', 'COMPLAINT', 'REJECT'];
+
+/** By default, SNS drops an event after a minute of refusals. It allows an hour at most. */
+const RETRIES = { healthyRetryPolicy: { numRetries: 29, minDelayTarget: 20, maxDelayTarget: 120, backoffFunction: 'linear' } };
+
+export function sesSteps(environment: Environment, workerUrl: string, from: string): string {
+  const [region, topic, givenSet] = ['SES_REGION', 'SES_TOPIC_ARN', 'SES_CONFIGURATION_SET'].map((name) => environment.variable(name)?.trim());
+  const subscribe = (arn: string, at = region): string =>
+    `  aws sns subscribe --region ${at} --topic-arn ${arn} --protocol https --notification-endpoint ${workerUrl}/v1/receipts/ses --attributes '${JSON.stringify({ DeliveryPolicy: JSON.stringify(RETRIES) })}'`;
+  if (topic) {
+    const unset = givenSet
+      ? ''
+      : "\nSES_CONFIGURATION_SET is not set, so events come only if your sender's identity has a default set that leads to this topic.";
+    return `Subscribe the Worker to SES's events, unless you have done so for this address. It confirms by itself:\n${subscribe(topic, topic.split(':')[3])}${unset}`;
+  }
+  const { name } = environment.config;
+  const set = givenSet || name;
+  const statement = {
+    Effect: 'Allow',
+    Action: ['ses:SendEmail', 'ses:SendRawEmail'],
+    // In the sandbox, SES also asks for the recipient's identity.
+    Resource: ['identity/*', `configuration-set/${set}`].map((resource) => `arn:aws:ses:${region}:*:${resource}`),
+    Condition: { StringLike: { 'ses:FromAddress': [`*@${domainOf(from)}`] } },
+  };
+  return `The IAM user of the Worker's key needs only this policy. Add the domains of other senders to it:
+  ${JSON.stringify({ Version: '2012-10-17', Statement: [statement] })}
+For SES's events, run these with your own AWS login:
+  aws sesv2 create-configuration-set --region ${region} --configuration-set-name ${set}
+  TOPIC=$(aws sns create-topic --region ${region} --name ${name}-events --attributes SignatureVersion=2 --query TopicArn --output text); echo "$TOPIC"
+  aws sesv2 create-configuration-set-event-destination --region ${region} --configuration-set-name ${set} --event-destination-name sealpost --event-destination "Enabled=true,MatchingEventTypes=[${EVENTS.join(',')}],SnsDestination={TopicArn=$TOPIC}"
+Under [${environment.table('vars')}] in wrangler.toml, set SES_CONFIGURATION_SET = "${set}", and SES_TOPIC_ARN to what was printed. Run \`${environment.command('deploy')}\`, and only then:
+${subscribe('"$TOPIC"')}`;
+}
