@@ -6,7 +6,7 @@ codes! {
     /// What an answer of the provider was about. The list is closed, so that no text from outside gets into a row, a log or a
     /// metric label. The text of each row says what happens to the mail.
     pub enum ProviderCode {
-        /// Something is wrong with the provider account or the [set-up](configuration.md#mistakes-in-the-set-up). Sending is paused, and no try is used up. `sealpost causes` says what to do.
+        /// Something is wrong with the provider account or the [set-up](providers.md#mistakes-in-the-set-up). Sending is paused, and no try is used up. `sealpost causes` says what to do.
         // The API key is absent.
         MissingApiKey = "missing_api_key",
         // The API key is not known.
@@ -32,7 +32,7 @@ codes! {
         // There is nothing at the configured address: 3xx, 404, 405, 407 or 410.
         EndpointWrong = "endpoint_wrong";
 
-        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail waits, no try is used up, and [sending may be paused](configuration.md#mistakes-in-the-set-up).
+        /// The provider accepts mail only for certain recipients, and this is not one of them. The mail waits, no try is used up, and [sending may be paused](providers.md#mistakes-in-the-set-up).
         // As it is set up, the account or the binding may write to some addresses only, and not to this one.
         TestingRecipient = "testing_recipient";
 

@@ -293,31 +293,4 @@ pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_provider_is_found_by_its_own_name() {
-        for provider in ALL {
-            assert_eq!(named(provider.name()).map(Provider::name), Some(provider.name()));
-        }
-    }
-
-    #[test]
-    fn an_event_that_its_provider_cannot_read_is_nobody_elses() {
-        for (event, author) in [
-            (
-                r#"{"type":"cf.email.sending.message.teleported","payload":{}}"#,
-                "cloudflare",
-            ),
-            (
-                r#"{"type":"email.teleported","data":{"tags":{"sealpost_env":"test"}}}"#,
-                "resend",
-            ),
-            (r#"{"TopicArn":"t","Message":"{\"eventType\":\"Teleported\"}"}"#, "ses"),
-            ("no JSON", "resend"),
-        ] {
-            assert_eq!(author_of(event.as_bytes(), "test").name(), author, "{event}");
-        }
-    }
-}
+mod tests;

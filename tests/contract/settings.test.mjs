@@ -37,6 +37,18 @@ const { databaseUrl, providerUrl } = stack.settings;
 /** An address with another scheme. No address here leads away from this machine, not even where a rule should fail. */
 const [NO_SCHEME, FTP] = ['127.0.0.1:1', 'ftp://127.0.0.1:1'];
 
+/** The settings of SMTP and SES: a value that is taken, and those that are refused. */
+const OF_PROVIDERS = {
+  SMTP_URL: ['smtp://127.0.0.1:1', [undefined, NO_SCHEME, 'smtp://user@127.0.0.1:1']],
+  SES_REGION: ['eu-west-1', [undefined, 'Ireland', 'EU-WEST-1']],
+  AWS_ACCESS_KEY_ID: ['AKIA1', [undefined, 'a/b']],
+  AWS_SECRET_ACCESS_KEY: ['a/b', [undefined]],
+  AWS_SESSION_TOKEN: ['a/b=', ['a b']],
+  SES_CONFIGURATION_SET: ['mail', ['a b']],
+  SES_TOPIC_ARN: ['arn:aws:sns:eu-west-1:1:mail', ['mail', 'arn:aws:sns:us-east-1:1:mail']],
+  SES_URL: ['http://127.0.0.1:1', [FTP]],
+};
+
 /** For each setting that is no number, values that it takes and values that it refuses; undefined is one that is not set. */
 const TEXTS = {
   ENVIRONMENT: [['x'.repeat(64), 'a-B_1'], [undefined, 'a b', 'x'.repeat(65)]],
@@ -44,6 +56,9 @@ const TEXTS = {
   DATABASE_TOKEN: [['a token', undefined, 'a token'], []],
   AWAITED_BACKUP: [[undefined], []],
   PROVIDER: [[undefined, 'resend', 'resend, notice:resend'], ['cloudflare, notice', 'post', 'resend, nothing:resend']],
+  FALLBACK_PROVIDER: [[undefined], ['resend', 'post', 'smtp, ses']],
+  // These are checked only where their provider is used: see OF_PROVIDERS.
+  ...Object.fromEntries(Object.keys(OF_PROVIDERS).map((name) => [name, [[undefined, 'not used'], []]])),
   EMAIL: [[undefined], []],
   EVENTS_QUEUE_NAME: [[undefined, 'events'], []],
   PROVIDER_URL: [[providerUrl, `${providerUrl}/`], [undefined, NO_SCHEME, FTP]],
@@ -107,6 +122,9 @@ const SHOWN = {
 
 /** Settings whose effect no test of this file shows, and why. */
 const NOT_SEEN = {
+  ...Object.fromEntries(Object.keys(OF_PROVIDERS).map((name) => [name, 'tests/providers/'])),
+  ...Object.fromEntries(['RESEND', 'CLOUDFLARE', 'SES', 'SMTP'].map((name) => [`${name}_PACE_PER_SECOND`, 'tests/paths/fallback.rs, for one of them'])),
+  FALLBACK_PROVIDER: 'tests/paths/fallback.rs',
   AWAITED_BACKUP: 'tests/object/backup.test.mjs',
   DATABASE_ALARM_MB: 'tests/object/object.test.mjs',
   PROVIDER: 'cloudflare.test.mjs',
@@ -199,6 +217,9 @@ if (!isObject) describe('settings', () => {
     const rounds = Math.max(...Object.values(TEXTS).map(([takes]) => takes.length));
     for (let round = 0; round < rounds; round += 1) await ask(Object.fromEntries(Object.entries(TEXTS).map(([name, [takes]]) => [name, takes[round % takes.length]])), {}, taken);
     for (const [name, [, refuses]] of Object.entries(TEXTS)) for (const value of refuses) await ask({ [name]: value }, {}, refused(name, value === undefined ? /^503 setting_missing$/ : /^503 setting_invalid$/));
+    const both = { PROVIDER: 'ses', FALLBACK_PROVIDER: 'smtp', ...Object.fromEntries(Object.entries(OF_PROVIDERS).map(([name, [takes]]) => [name, takes])) };
+    await ask(both, {}, taken);
+    for (const [name, [, refuses]] of Object.entries(OF_PROVIDERS)) for (const value of refuses) await ask({ ...both, [name]: value }, {}, refused(name, value === undefined ? /^503 setting_missing$/ : /^503 setting_invalid$/));
     // A database that is not on this machine needs a token.
     await ask({ DATABASE_URL: 'https://127.0.0.1:1', DATABASE_TOKEN: undefined }, {}, refused('DATABASE_TOKEN', /^503 setting_missing$/));
     for (const [right, wrong] of RULES) {

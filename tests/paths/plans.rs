@@ -148,6 +148,21 @@ impl Tour {
         self.world.config = usual;
     }
 
+    /// A mail server that refuses recipients, and a provider that is paused and returns.
+    async fn providers(&mut self) {
+        let usual = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
+        crate::smtp::partly_refused(&self.world).await;
+        self.world.config = config_with(crate::fallback::SETTINGS);
+        let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
+        self.world.mailer.fault("invalid_key", 1);
+        for _ in 0..2 {
+            self.world.deliver_ids(&[&id]).await;
+            self.world.clock.advance(Duration::from_secs(120));
+        }
+        self.world.config = usual;
+        self.keep();
+    }
+
     /// The feed, and a webhook whose endpoint refuses.
     async fn events(&mut self) {
         assert_eq!(self.world.get("/v1/events", PRODUCER).await.status, 200);
@@ -478,6 +493,7 @@ async fn no_statement_walks_a_table_that_grows() {
     };
     // The other system refuses the first alarms.
     tour.world.notes.refuses.set(true);
+    tour.providers().await;
     tour.mails().await;
     tour.flows().await;
     tour.replays().await;

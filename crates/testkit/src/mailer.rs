@@ -35,6 +35,8 @@ pub struct ModelMailer {
     pub look_up_answers: RefCell<VecDeque<MailAnswer>>,
     /// The look-ups that were made, with their times.
     pub looked_up: RefCell<Vec<(i64, String)>>,
+    /// Providers whose every call meets a fault, by its name.
+    pub outages: RefCell<BTreeMap<&'static str, &'static str>>,
     /// Every call stops the test.
     pub is_forbidden: Cell<bool>,
 }
@@ -55,6 +57,7 @@ impl ModelMailer {
             answers: RefCell::default(),
             look_up_answers: RefCell::default(),
             looked_up: RefCell::default(),
+            outages: RefCell::default(),
             is_forbidden: Cell::new(false),
         }
     }
@@ -146,6 +149,9 @@ impl ModelMailer {
         // The request is on its way; who dies here never reaches the provider.
         tokio::task::yield_now().await;
         let held = self.hold_next.take();
+        if let Some(kind) = self.outages.borrow().get(request.provider) {
+            self.fault(kind, 1);
+        }
         let (key, body) = (Some(request.idempotency_key), request.body.whole());
         let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
         let work = match next {

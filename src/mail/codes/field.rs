@@ -65,7 +65,7 @@ codes! {
         TemplateDataInvalid = "template_data_invalid",
         SubjectInvalid = "subject_invalid",
         LetterTooLarge = "letter_too_large";
-        /// [Headers](api.md#headers) and tags; `header_not_taken` means that [the provider would refuse](configuration.md#headers-at-cloudflare) the header
+        /// [Headers](api.md#headers) and tags; `header_not_taken` means that [the provider would refuse](providers.md#headers-at-cloudflare) the header
         HeaderNameInvalid = "header_name_invalid",
         HeaderReserved = "header_reserved",
         HeaderTwice = "header_twice",

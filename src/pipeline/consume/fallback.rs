@@ -98,9 +98,14 @@ pub(super) fn after_outage(change: Change, context: &MailContext<'_>, timing: &T
 /// Adjusts the change of a mail that went to the fallback. A refusal there fails no mail, because its own provider may take it.
 pub(super) fn after_fallback(change: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
     let is_final = change.cause == ProviderCode::RecipientUnknown.as_str();
-    if !matches!(change.status, Status::Failed | Status::DeadLetter) || is_final || context.ambiguous_attempts > 0 {
+    let is_in_doubt = context.ambiguous_attempts > 0 && !change.rules_out;
+    if !matches!(change.status, Status::Failed | Status::DeadLetter) || is_final || is_in_doubt {
         return change;
     }
+    let context = &MailContext {
+        ambiguous_attempts: 0,
+        ..*context
+    };
     let cause = Cause::FallbackRefused.as_str();
     let change = Change {
         cause,

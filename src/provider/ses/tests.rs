@@ -1,1 +1,129 @@
-//! x
+//! What SES's answers and events mean. `tests/providers/` holds the signatures against AWS's signer and a certificate.
+
+use serde_json::{Value as Json, json};
+
+use super::*;
+use crate::mail::delivery::{BounceKind, Named};
+use crate::provider::answer::ThrottleKind;
+use crate::provider::code::ProviderCode as Code;
+use crate::provider::tests::{access, frozen};
+
+fn error(status: u16, name: &str, message: &str) -> MailAnswer {
+    MailAnswer::Response {
+        status,
+        headers: vec![(
+            "x-amzn-errortype".to_owned(),
+            format!("{name}:http://internal.example/"),
+        )],
+        body: Some(json!({ "message": message }).to_string().into_bytes()),
+    }
+}
+
+#[test]
+fn what_each_error_means() {
+    let meaning = |status, name, message| {
+        Ses.answers(&error(status, name, message), None, Millis::new(0))
+            .remove(0)
+    };
+    for (status, name, message, code) in [
+        (400, "SendingPausedException", "", Code::AccountSuspended),
+        (400, "MailFromDomainNotVerifiedException", "", Code::DomainNotVerified),
+        (
+            400,
+            "MessageRejected",
+            "Email address is not verified.",
+            Code::TestingRecipient,
+        ),
+        (403, "InvalidSignatureException", "", Code::Unauthorized),
+        (404, "NotFoundException", "", Code::EndpointWrong),
+    ] {
+        assert_eq!(meaning(status, name, message), Answer::Misconfigured { code }, "{name}");
+    }
+    for (message, wanted) in [
+        ("Maximum sending rate exceeded.", ThrottleKind::Rate),
+        ("Daily message quota exceeded.", ThrottleKind::Day),
+    ] {
+        assert!(
+            matches!(meaning(400, "ThrottlingException", message), Answer::Throttled { kind, .. } if kind == wanted)
+        );
+    }
+    assert_eq!(
+        meaning(400, "BadRequestException", "Illegal address"),
+        Answer::Refused { code: Code::BadRequest }
+    );
+    assert!(matches!(meaning(400, "", ""), Answer::Ambiguous { .. }));
+}
+
+#[test]
+fn one_error_stands_for_the_sender_and_for_the_sandbox() {
+    let blames_sender = |identities: &str| {
+        let message = format!(
+            "Email address is not verified. The following identities failed the check in region EU-WEST-1: {identities}"
+        );
+        Ses.blames_sender(&error(400, "MessageRejected", &message), &frozen(&Ses))
+    };
+    assert!(blames_sender("ada@example.net, Northwind <post@example.com>"));
+    assert!(!blames_sender("ada@example.net, outpost@example.com"));
+}
+
+fn reading(mut event: Json, environment: &str) -> Reading {
+    let tags = json!({ "sealpost_id": ["ntc_01234567"], "sealpost_env": [environment] });
+    event["mail"] = json!({ "messageId": "0102-ab", "timestamp": "2026-01-01T00:00:00.000Z", "tags": tags });
+    let envelope = json!({ "TopicArn": "ours", "Message": event.to_string() });
+    Ses.event(envelope.to_string().as_bytes(), "test")
+}
+
+#[test]
+fn an_event_is_about_each_whom_it_names_unless_it_is_a_complaint() {
+    let both = json!([{ "emailAddress": "a@example.net" }, { "emailAddress": "B <b@example.net>" }]);
+    let about = |event| match reading(event, "test") {
+        Reading::About(event) => event,
+        other @ (Reading::OtherEnvironment | Reading::NotAboutAMail | Reading::NotUnderstood(_)) => panic!("{other:?}"),
+    };
+    let bounce = |subtype| json!({ "eventType": "Bounce", "bounce": { "bounceType": "Permanent", "bounceSubType": subtype, "bouncedRecipients": both } });
+    let bounced = about(bounce("General"));
+    assert_eq!(
+        (bounced.bounce, bounced.tagged_id.as_deref()),
+        (Some(BounceKind::Permanent), Some("ntc_01234567"))
+    );
+    assert!(matches!(bounced.named, Named::Each(each) if each.len() == 2));
+    assert_eq!(
+        about(bounce("OnAccountSuppressionList")).event_type,
+        EventKind::Suppressed
+    );
+    assert_eq!(
+        about(json!({ "eventType": "Complaint", "complaint": { "complainedRecipients": both } })).named,
+        Named::Several
+    );
+    assert_eq!(
+        reading(json!({ "eventType": "Send" }), "staging"),
+        Reading::OtherEnvironment
+    );
+}
+
+#[test]
+fn a_certificate_is_fetched_only_from_sns_and_for_our_topic() {
+    let access = access(&Ses);
+    let is_fetched = |topic: &str, url: &str| {
+        let envelope = json!({
+            "Type": "Notification", "MessageId": "m", "TopicArn": topic, "Message": "", "Timestamp": "",
+            "SignatureVersion": "2", "Signature": "", "SigningCertURL": url,
+        });
+        sns::certificate_url(Some(&access), envelope.to_string().as_bytes()).is_ok()
+    };
+    let (topic, url) = (
+        access.other(TOPIC).unwrap(),
+        "https://sns.eu-west-1.amazonaws.com/SimpleNotificationService-1.pem",
+    );
+    assert!(is_fetched(topic, url));
+    assert!(!is_fetched("arn:aws:sns:eu-west-1:2:events", url));
+    for url in [
+        "http://sns.eu-west-1.amazonaws.com/a.pem",
+        "https://sns.eu-west-1.amazonaws.com.example.com/a.pem",
+        "https://sns.eu-west-1.amazonaws.com@example.com/a.pem",
+        "https://sns.s3.amazonaws.com/a.pem",
+        "https://sns.eu-west-1.amazonaws.com/?Action=a.pem",
+    ] {
+        assert!(!is_fetched(topic, url), "{url}");
+    }
+}

@@ -1,1 +1,268 @@
-//! x
+//! The dialogue against a scripted server, and what each reply means. `tests/providers/` has real servers.
+
+use core::cell::RefCell;
+use core::future::pending;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use futures_util::FutureExt as _;
+use proptest::prelude::*;
+
+use super::reply::{Read, Reply, read};
+use super::*;
+use crate::mail::proof::frozen::Assembled;
+use crate::ports::socket::{Broken, Security, Socket, Sockets};
+use crate::provider::tests::frozen;
+
+/// Sends these replies, one for each read, and then closes the connection. It notes what is written.
+#[derive(Clone, Default)]
+struct Script(Rc<RefCell<(VecDeque<String>, String)>>);
+
+impl Sockets for Script {
+    type Socket = Self;
+
+    async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Self, Broken> {
+        self.0.borrow_mut().1 += "[connect]";
+        Ok(self.clone())
+    }
+}
+
+impl Socket for Script {
+    async fn read(&mut self) -> Result<Vec<u8>, Broken> {
+        let reply = self.0.borrow_mut().0.pop_front().ok_or(Broken)?;
+        Ok(format!("{reply}\r\n").into_bytes())
+    }
+
+    async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
+        self.0.borrow_mut().1 += str::from_utf8(bytes).unwrap();
+        Ok(())
+    }
+
+    async fn start_tls(&mut self) -> Result<(), Broken> {
+        self.0.borrow_mut().1 += "[tls]";
+        Ok(())
+    }
+
+    fn close_after(self, bytes: &[u8]) {
+        self.0.borrow_mut().1 += str::from_utf8(bytes).unwrap();
+    }
+}
+
+const URL: &str = "smtp://ada:p%40ss@mail.example.com";
+/// Greeting, EHLO, STARTTLS, EHLO, AUTH, MAIL, three times RCPT, DATA, and the final dot.
+const WELL: [&str; 11] = [
+    "220 hi",
+    "250-hi\r\n250 STARTTLS",
+    "220 go on",
+    "250-hi\r\n250 AUTH LOGIN PLAIN",
+    "235 ok",
+    "250 ok",
+    "250 ok",
+    "250 ok",
+    "250 ok",
+    "354 go on",
+    "250 2.0.0 Ok: queued as 4XyZ",
+];
+const SENDER: usize = 5;
+const CC: usize = 7;
+const DATA: usize = 9;
+const END: usize = 10;
+
+/// Sends one mail so many times. Returns the answers, and what was written.
+fn send(replies: &[&str], mails: usize) -> (Vec<MailAnswer>, String) {
+    let script = Script::default();
+    script
+        .0
+        .borrow_mut()
+        .0
+        .extend(replies.iter().map(|reply| (*reply).to_owned()));
+    let (client, body) = (Client::new(script.clone()), frozen(&Smtp));
+    let (server, mail) = (
+        Server::parse(URL).unwrap(),
+        Mime::of(Assembled::new(&body, &[])).unwrap(),
+    );
+    let answers = Vec::from_iter((0..mails).map(|_| client.send(&server, &mail, pending()).now_or_never().unwrap()));
+    drop(client);
+    (answers, script.0.take().1)
+}
+
+/// The meaning of a dialogue, as the name of the answer and its code.
+fn meaning(answer: &MailAnswer) -> String {
+    let shown = format!("{:?}", Smtp.answers(answer, None, Millis::new(0)).remove(0));
+    let words = shown
+        .split(|found: char| !found.is_alphanumeric())
+        .filter(|word| word.starts_with(char::is_uppercase));
+    Vec::from_iter(words.take(2)).join(" ")
+}
+
+fn with(step: usize, reply: &str) -> (MailAnswer, String) {
+    let mut replies = WELL.to_vec();
+    replies.splice(step..=step, [reply]);
+    let (mut answers, written) = send(&replies, 1);
+    (answers.remove(0), written)
+}
+
+#[test]
+fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
+    let (answers, written) = send(&[&WELL[..], &WELL[SENDER..]].concat(), 2);
+    let accepted = Answer::Accepted {
+        message_id: "ntc_01234567.4XyZ".to_owned(),
+    };
+    assert_eq!(Smtp.answers(&answers[1], None, Millis::new(0)), [accepted]);
+    let start = "[connect]EHLO example.com\r\nSTARTTLS\r\n[tls]EHLO example.com\r\nAUTH PLAIN AGFkYQBwQHNz\r\nMAIL FROM:<post@example.com>\r\nRCPT TO:<ada@example.net>\r\nRCPT TO:<bo@example.net>\r\nRCPT TO:<hidden@example.net>\r\nDATA\r\nDate: ";
+    assert!(
+        written.starts_with(start) && written.ends_with("\r\n.\r\nQUIT\r\n"),
+        "{written}"
+    );
+    assert_eq!(
+        ["[connect]", "hidden@", "\r\n..\r\n"].map(|text| written.matches(text).count()),
+        [1, 2, 2]
+    );
+
+    let (answer, written) = with(1, "250-hi\r\n250 AUTH PLAIN");
+    assert_eq!(
+        (meaning(&answer).as_str(), written.contains("AUTH")),
+        ("Misconfigured TlsFailed", false)
+    );
+    // A reply that was slipped in before the handshake is not read after it.
+    assert_eq!(meaning(&with(2, "220 go on\r\n554 slipped in").0), "Accepted");
+}
+
+#[test]
+fn a_connection_that_has_ended_between_two_mails_is_replaced() {
+    let (answers, written) = send(&[&WELL[..], &["421 idle for too long"], &WELL[..]].concat(), 2);
+    assert_eq!(
+        (meaning(&answers[1]).as_str(), written.matches("[connect]").count()),
+        ("Accepted", 2)
+    );
+}
+
+#[test]
+fn a_cut_is_ambiguous_only_after_the_final_dot() {
+    for step in 0..=END {
+        let (answers, written) = send(&WELL[..step], 1);
+        let wanted = if step == END {
+            "Ambiguous Disconnected"
+        } else {
+            "Unavailable Unreachable"
+        };
+        assert_eq!(
+            (meaning(&answers[0]).as_str(), written.contains("\r\n.\r\n")),
+            (wanted, step == END)
+        );
+    }
+}
+
+#[test]
+fn what_each_reply_means() {
+    #[rustfmt::skip]
+    let table = [
+        (0, "421 busy", "Unavailable ServiceUnavailable"),
+        (0, "554 no service", "Misconfigured Forbidden"),
+        (0, "HTTP/1.1 400 Bad Request", "Unavailable Unreachable"),
+        (2, "454 TLS not available", "Unavailable ServiceUnavailable"),
+        (3, "250 hi", "Misconfigured Unauthorized"),
+        (4, "535 5.7.8 wrong password", "Misconfigured Unauthorized"),
+        (4, "454 4.7.0 try later", "Unavailable ServiceUnavailable"),
+        (SENDER, "451 try later", "Unavailable ServiceUnavailable"),
+        (SENDER, "530 5.7.0 Authentication required", "Misconfigured Unauthorized"),
+        (SENDER, "552 5.3.4 too large", "Refused RequestTooLarge"),
+        (SENDER, "550 no", "Refused RefusedByServer"),
+        (CC, "450 4.2.0 greylisted", "Declined DeferredByServer"),
+        (CC, "554 5.7.1 <bo@example.net>: Relay access denied", "Misconfigured TestingRecipient"),
+        (CC, "553 5.7.1 <post@example.com>: Sender address rejected: not owned by user", "Misconfigured DomainNotVerified"),
+        (CC, "550 5.1.0 <post@example.com>: Sender address rejected: User unknown", "Misconfigured DomainNotVerified"),
+        (CC, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
+        (DATA, "451 try later", "Declined DeferredByServer"),
+        (DATA, "250 out of step", "Unavailable Unreachable"),
+        (END, "452 4.3.1 no room", "Declined DeferredByServer"),
+        (END, "554 5.7.1 spam", "Refused RefusedByServer"),
+        (END, "550 5.4.5 Daily user sending limit exceeded", "Throttled Day"),
+        (END, "554 Message rejected: Email address is not verified.", "Misconfigured DomainNotVerified"),
+        (END, "354 out of step", "Ambiguous StatusUnexpected"),
+        (END, "what?", "Ambiguous Disconnected"),
+    ];
+    for (step, reply, wanted) in table {
+        let (answer, written) = with(step, reply);
+        assert_eq!(
+            (meaning(&answer).as_str(), written.contains("\r\n.\r\n")),
+            (wanted, step == END),
+            "{reply}"
+        );
+    }
+}
+
+#[test]
+fn only_a_recipient_who_does_not_exist_is_called_unknown() {
+    for (reply, is_unknown) in [
+        (
+            "550 5.1.1 <bo@example.net>: Recipient address rejected: User unknown in relay recipient table",
+            true,
+        ),
+        ("550 No such user here", true),
+        ("550 5.5.0 Requested action not taken: mailbox unavailable", true),
+        ("550 5.7.1 Mailbox unavailable, by our policy", false),
+        ("552 5.2.2 Mailbox full", false),
+        ("550 Your host is not found, and is blocked", false),
+        ("550 Rejected", false),
+    ] {
+        let (answer, _) = with(CC, reply);
+        let refused = Smtp
+            .refused_recipients(&answer)
+            .into_iter()
+            .map(|one| (one.address.email, one.is_unknown));
+        assert_eq!(
+            Vec::from_iter(refused),
+            [("bo@example.net".to_owned(), is_unknown)],
+            "{reply}"
+        );
+        assert_eq!(meaning(&answer), "Accepted");
+    }
+}
+
+#[test]
+fn only_a_server_on_this_machine_is_reached_without_tls() {
+    let security = |url| Server::parse(url).ok().map(|server| (server.security, server.port));
+    assert_eq!(security("smtps://a:b@Mail.example.com"), Some((Security::Tls, 465)));
+    assert_eq!(
+        security("smtp://127.0.0.1.example.com:2587/"),
+        Some((Security::StartTls, 2587))
+    );
+    assert_eq!(security("smtp://127.0.0.1:25"), Some((Security::Plain, 25)));
+    assert_eq!(security("smtp://localhost?starttls"), Some((Security::StartTls, 587)));
+    // Users often leave the @ of their login as it is.
+    let login = Server::parse("smtps://ada@example.com:p:w@host").unwrap().login;
+    assert_eq!(login, Some(("ada@example.com".to_owned(), "p:w".to_owned())));
+    for wrong in [
+        "host:465",
+        "https://host",
+        "smtp://a:b@host:25",
+        "smtp://a@host",
+        "smtp://a:1/b@host",
+        "smtp://a:1#b@host",
+        "smtp://host?tls=no",
+    ] {
+        assert_eq!(security(wrong), None, "{wrong}");
+    }
+}
+
+proptest! {
+    #[test]
+    fn a_reply_is_read_once_it_is_whole(code in 200u16..600, lines in prop::collection::vec("[ -~]{0,30}[!-~]", 1..5), rest in ".{0,20}") {
+        let last = lines.len() - 1;
+        let text = String::from_iter(lines.iter().enumerate().map(|(at, line)| format!("{code}{}{line}\r\n", if at == last { ' ' } else { '-' })));
+        for end in 0..text.len() {
+            prop_assert!(matches!(read(&text.as_bytes()[..end]), Read::Partial));
+        }
+        let wanted = Reply { code, text: lines.join("\n") };
+        let is_read = matches!(read((text.clone() + &rest).as_bytes()), Read::Whole(reply, bytes) if reply == wanted && bytes == text.len());
+        prop_assert!(is_read);
+    }
+
+    #[test]
+    fn no_bytes_make_a_reply_longer_than_they_are(bytes in prop::collection::vec(prop::sample::select(&b"259- \r\nx\xff"[..]), 0..30)) {
+        if let Read::Whole(reply, length) = read(&bytes) {
+            prop_assert!(length <= bytes.len() && (200..600).contains(&reply.code));
+        }
+    }
+}

@@ -202,10 +202,9 @@ fn shape(answer: &Answer) -> Want {
     match answer {
         Answer::Accepted { .. } => Accepted,
         Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
-        Answer::Declined { code } => Declined(*code),
+        Answer::Declined { code } | Answer::Unavailable { code } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
-        Answer::Unavailable { .. } => panic!("over HTTP nothing proves that"),
         Answer::InProgress { .. } => InProgress,
         Answer::PayloadConflict => PayloadConflict,
         Answer::Ambiguous { code, .. } => Ambiguous(*code),
@@ -317,17 +316,12 @@ fn messages_are_matched_in_any_case_and_within_reach() {
 }
 
 fn wait_of(answer: &Answer) -> Option<u64> {
-    match answer {
-        Answer::Throttled { wait, .. } | Answer::InProgress { wait } => Some(wait.as_secs()),
-        Answer::Ambiguous { wait, .. } => wait.map(|wait| wait.as_secs()),
-        Answer::Accepted { .. }
-        | Answer::Refused { .. }
-        | Answer::Malformed { .. }
-        | Answer::Declined { .. }
-        | Answer::Misconfigured { .. }
-        | Answer::Unavailable { .. }
-        | Answer::PayloadConflict => None,
+    if let Answer::Throttled { wait, .. } | Answer::InProgress { wait } | Answer::Ambiguous { wait: Some(wait), .. } =
+        answer
+    {
+        return Some(wait.as_secs());
     }
+    None
 }
 
 #[test]

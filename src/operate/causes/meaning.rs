@@ -1,152 +1,28 @@
-//! `GET /v1/causes`: what keeps mails from going out, grouped by cause, with what it means and what to do next.
+//! What each cause means for a person, and what to do next.
 
-use futures_util::future::try_join;
-use serde::Serialize;
-
-use super::handler::{Context, Failure};
-use super::story::time;
-use crate::db::watch::alarms;
-use crate::db::watch::causes::{Kept, causes};
-use crate::db::watch::refusals::{self, Refused};
-use crate::http::answers::{Items, Time, answers};
-use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
-use crate::mail::codes::{PASSED_ON, RefusalCode};
+use super::Class;
+use crate::db::watch::causes::Kept;
 use crate::mail::explain::{INVALID_DATA_CAUSES, May};
-use crate::mail::order::Order;
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
-use crate::ports::{Clock as _, World};
 use crate::provider;
 use crate::provider::code::{ACCOUNT_CODES, ends_by_itself};
 
-/// Where a cause lies. The answer is sorted in this order, with the classes that hold back the most mails first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[cfg_attr(feature = "schemas", derive(schemars::JsonSchema), schemars(rename = "CauseClass"))]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Class {
-    /// The provider gives errors, or no answer.
-    Provider,
-    /// Sending is paused.
-    Paused,
-    /// Mails are late, and none of them has failed.
-    Queue,
-    /// The operators have to fix it.
-    Ours,
-    /// Nobody knows whether they went out.
-    Unknown,
-    /// Resend's API has refused mails or other requests of an app, so they were never recorded.
-    Refused,
-    /// The app's endpoint does not accept the events about them.
-    App,
-    /// What made them fail is over; they wait for their next try.
-    Recovering,
-    /// They wait on purpose.
-    OnPurpose,
-}
-
 /// The scope of a pause of everything.
-const EVERYTHING: &str = "*";
-/// The classes of dead letters.
-const DEAD: [&str; 2] = ["pipeline", "recipient"];
+pub(super) const EVERYTHING: &str = "*";
 
 /// The advice where the family's provider has none for the cause, as after a change of `PROVIDER`.
 const MEND_THE_SET_UP: &str = "Mend that at the provider, and then lift the pause.";
 
 /// What a cause means for a person.
-struct Meaning {
-    class: Class,
-    title: &'static str,
+pub(super) struct Meaning {
+    pub(super) class: Class,
+    pub(super) title: &'static str,
     /// What it means, and what to do next.
-    text: &'static str,
-    may: &'static [May],
+    pub(super) text: &'static str,
+    pub(super) may: &'static [May],
 }
 
-/// Lists the causes, and adds a last entry if alarms cannot be posted.
-pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Items<Holdup>, Failure> {
-    let world = context.world;
-    let (database, now) = (world.database(), world.clock().now());
-    let (kept, refused) = try_join(causes(database, now), refusals::lately(database, now)).await?;
-    let providers = &context.config.providers;
-    let mut items: Vec<_> = kept.iter().map(|kept| shown(&meaning(kept, providers), kept)).collect();
-    items.extend(refused.into_iter().map(of_refusals));
-    // The sort is stable, so causes with the same title keep the database's order, the oldest first.
-    items.order_by_key(|holdup| (holdup.class, holdup.title));
-    if context.config.alarm_url.is_some() {
-        let raised = alarms::raised(world.database()).await?;
-        let unheard = means(Class::Ours, "Alarms reach nobody", UNHEARD_TEXT, &[]);
-        let alarm = raised.iter().find(|alarm| alarm.reached_nobody());
-        items.extend(alarm.map(|alarm| without_mails(&unheard, UNHEARD.to_owned(), alarm.since)));
-    }
-    Ok(Items { items })
-}
-
-fn without_mails(meaning: &Meaning, cause: String, since: i64) -> Holdup {
-    Holdup {
-        cause,
-        class: meaning.class,
-        mails: 0,
-        since: time(since),
-        family: None,
-        example: None,
-        dead_class: None,
-        title: meaning.title,
-        text: meaning.text,
-        may: meaning.may,
-        paused_for: None,
-        pause_reason: None,
-        until: None,
-        app: None,
-        requests: None,
-        last_at: None,
-    }
-}
-
-fn shown(meaning: &Meaning, kept: &Kept) -> Holdup {
-    let scope = kept
-        .scope
-        .clone()
-        .filter(|scope| scope != EVERYTHING && !scope.starts_with(PAUSE_PREFIX));
-    Holdup {
-        mails: kept.mails,
-        family: kept.family.clone().or(scope),
-        example: kept.example.clone(),
-        dead_class: DEAD.contains(&kept.standing.as_str()).then(|| kept.standing.clone()),
-        paused_for: kept.reason.as_ref().and(kept.scope.clone()),
-        pause_reason: kept.reason.clone(),
-        until: kept.until.map(time),
-        ..without_mails(meaning, kept.cause.clone(), kept.since)
-    }
-}
-
-fn of_refusals(refused: Refused) -> Holdup {
-    let is_about_mails = !refused.code.starts_with(PASSED_ON);
-    let (title, text) = match refused.code.as_str() {
-        code if code == RefusalCode::ResendPaceFull.as_str() => (
-            "An app asks more of Resend than the pace allows",
-            "These requests for contacts, domains or the like were refused, and the app may not have repeated them. Let it make fewer at once, or raise PACE_PER_SECOND, as far as Resend's limit allows.",
-        ),
-        _ if !is_about_mails => (
-            "Requests of an app were not passed on to Resend",
-            "The app asked for contacts, domains or the like, and may have taken the refusal for an answer. Give it the rule resend= in PRODUCER_RULES and set RESEND_ACCOUNT_KEY, or let it use Resend's own key for what is never passed on.",
-        ),
-        code if code == RefusalCode::KeyKnownWithOtherMeaning.as_str() => (
-            "An app has used one idempotency key for different mails",
-            "The first mail of each key was recorded, and these were not. If they were repetitions whose text had changed, nothing is lost. Otherwise give each mail its own key.",
-        ),
-        _ => (
-            "Mails of an app were refused",
-            "They were not recorded, and many apps ignore the error. Look up the code in docs/errors.md, and correct the app or its data. Only the app can send them again.",
-        ),
-    };
-    Holdup {
-        mails: if is_about_mails { refused.count } else { 0 },
-        requests: (!is_about_mails).then_some(refused.count),
-        app: Some(refused.app),
-        last_at: Some(time(refused.last_at)),
-        ..without_mails(&means(Class::Refused, title, text, &[]), refused.code, refused.first_at)
-    }
-}
-
-const fn means(class: Class, title: &'static str, text: &'static str, may: &'static [May]) -> Meaning {
+pub(super) const fn means(class: Class, title: &'static str, text: &'static str, may: &'static [May]) -> Meaning {
     Meaning {
         class,
         title,
@@ -155,7 +31,7 @@ const fn means(class: Class, title: &'static str, text: &'static str, may: &'sta
     }
 }
 
-fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
+pub(super) fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
     let cause = kept.cause.as_str();
     // With two providers, the last answer may be the other one's.
     let last_answer_tells = !providers.are_several();
@@ -380,33 +256,4 @@ fn unsendable(cause: &str) -> Meaning {
         ),
     };
     means(Class::Ours, TITLE, text, may)
-}
-
-answers! {
-    /// The mails that one cause keeps from going out.
-    struct Holdup {
-        cause: String,
-        class: Class,
-        mails: i64,
-        since: Time,
-        family: Option<String>,
-        /// The id of one of them.
-        example: Option<String>,
-        dead_class: Option<String>,
-        title: &'static str,
-        text: &'static str,
-        may: &'static [May],
-        paused_for: Option<String>,
-        pause_reason: Option<String>,
-        until: Option<Time>,
-        /// Of refusals: the app that got them.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        app: Option<String>,
-        /// Of refusals that are about no mails: how many requests.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        requests: Option<i64>,
-        /// Of refusals: the latest. They are listed for three days after it.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        last_at: Option<Time>,
-    }
 }

@@ -1,0 +1,218 @@
+//! `FALLBACK_PROVIDER`: what moves to the other provider, what stays, and the way back.
+
+use std::collections::BTreeSet;
+
+use sealpost_testkit::{
+    Config, MINUTE, SECOND, TestWorld, config_with, items, look, notice_with_key, policy_with, report, state,
+};
+use serde_json::{Value as Json, json};
+
+pub const SETTINGS: &[(&str, &str)] = &[
+    ("FALLBACK_PROVIDER", "cloudflare"),
+    ("EMAIL", "a binding"),
+    ("EVENTS_QUEUE_NAME", "events"),
+];
+
+/// Notices are urgent, and reports are not.
+async fn world(settings: &[(&str, &str)]) -> TestWorld {
+    let config = config_with(&[settings, SETTINGS].concat());
+    let policy = policy_with(|family| family.urgent = family.name == "notice");
+    let timing = config.timing.for_families(policy);
+    TestWorld::with(Config {
+        policy,
+        timing,
+        ..config
+    })
+    .await
+}
+
+fn fail(world: &TestWorld, provider: &'static str, fault: &'static str) {
+    world.mailer.outages.borrow_mut().insert(provider, fault);
+}
+
+async fn code(world: &TestWorld, key: &str) -> String {
+    world.record(&[notice_with_key(key)]).await.remove(0)
+}
+
+fn ordinary(key: &str) -> Json {
+    report(key, json!([]))
+}
+
+async fn way(world: &TestWorld, id: &str) -> (Json, Json) {
+    let mail = world.intent(id).await;
+    (mail["status"].clone(), mail["provider"].clone())
+}
+
+fn sent_by(provider: &str) -> (Json, Json) {
+    (json!("sent"), json!(provider))
+}
+
+async fn column(world: &TestWorld, path: &str, name: &str) -> Vec<Json> {
+    items(world, path).await.iter().map(|item| item[name].clone()).collect()
+}
+
+#[tokio::test]
+async fn a_mail_that_was_certainly_not_taken_goes_through_the_fallback_within_seconds() {
+    for fault in ["invalid_key", "daily_quota", "unverified_domain"] {
+        let world = world(&[]).await;
+        fail(&world, "resend", fault);
+        let id = code(&world, "a").await;
+        assert_eq!(world.state(&id).await, state("retry", "provider_down"), "{fault}");
+        world.run_without_ticks(2 * SECOND).await;
+        assert_eq!(way(&world, &id).await, sent_by("cloudflare"), "{fault}");
+        assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+        world.run_queue_for(40 * SECOND, 40 * SECOND).await;
+        assert_eq!(column(&world, "/v1/alarms", "alarm").await, ["provider_down"]);
+        assert_eq!(column(&world, "/v1/causes", "pausedFor").await, ["provider:resend"]);
+        assert_eq!(look(&world, "/health").await.status, 200, "mail goes out");
+    }
+}
+
+#[tokio::test]
+async fn a_mail_that_may_have_been_taken_stays_and_its_repetition_ends_the_pause() {
+    let world = world(&[]).await;
+    fail(&world, "resend", "accept_then_drop");
+    let (first, second) = (code(&world, "a").await, code(&world, "b").await);
+    assert_eq!(way(&world, &second).await, sent_by("cloudflare"));
+    world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
+    assert_eq!(way(&world, &first).await, (json!("retry"), json!("resend")));
+    world.mailer.outages.take();
+    world.run_queue_for(5 * MINUTE, 10 * SECOND).await;
+    assert_eq!(way(&world, &first).await, sent_by("resend"));
+    assert_eq!(way(&world, &code(&world, "c").await).await, sent_by("resend"));
+    assert_eq!(world.mailer.accepted(), 3);
+    assert!(items(&world, "/v1/alarms").await.is_empty());
+}
+
+#[tokio::test]
+async fn an_urgent_mail_is_no_probe_and_returns_all_the_same() {
+    let world = world(&[]).await;
+    world.mailer.fault("invalid_key", 1);
+    code(&world, "a").await;
+    world.run_queue_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(way(&world, &code(&world, "b").await).await, sent_by("cloudflare"));
+    world.run_queue_for(7 * MINUTE, MINUTE).await;
+    assert_eq!(way(&world, &code(&world, "c").await).await, sent_by("resend"));
+}
+
+#[tokio::test]
+async fn an_operator_can_end_the_pause_of_a_provider() {
+    let world = world(&[]).await;
+    world.mailer.fault("daily_quota", 1);
+    code(&world, "a").await;
+    world.lift("provider%3Aresend").await;
+    world.tick().await;
+    assert_eq!(way(&world, &code(&world, "b").await).await, sent_by("resend"));
+}
+
+#[tokio::test]
+async fn what_the_fallback_cannot_carry_or_refuses_waits_for_its_own_provider() {
+    let world = world(&[]).await;
+    fail(&world, "resend", "invalid_key");
+    fail(&world, "cloudflare", "refuse");
+    let mut strange = notice_with_key("header");
+    strange["content"]["headers"] = json!({ "Disposition": "b" });
+    let ids = world.record(&[notice_with_key("refused"), strange]).await;
+    world.run_without_ticks(30 * SECOND).await;
+    for id in &ids {
+        assert_eq!(world.state(id).await, state("retry", "provider_down"));
+    }
+    assert_eq!(
+        world.mailer.paths().iter().filter(|path| *path == "/binding").count(),
+        1
+    );
+    world.mailer.outages.take();
+    world.run_queue_for(3 * MINUTE, 10 * SECOND).await;
+    for id in &ids {
+        assert_eq!(way(&world, id).await, sent_by("resend"));
+    }
+}
+
+#[tokio::test]
+async fn where_both_are_down_mails_wait_for_the_first_that_works() {
+    let world = world(&[]).await;
+    fail(&world, "resend", "daily_quota");
+    fail(&world, "cloudflare", "unverified_domain");
+    let id = code(&world, "a").await;
+    world.run_queue_for(30 * SECOND, 5 * SECOND).await;
+    assert_eq!(
+        look(&world, "/health").await.body["troubles"],
+        json!(["sending_paused"])
+    );
+    assert_eq!(world.mailer.calls(), 2);
+    world.mailer.outages.borrow_mut().remove("cloudflare");
+    world.run_queue_for(MINUTE, 5 * SECOND).await;
+    assert_eq!(way(&world, &id).await, sent_by("cloudflare"));
+}
+
+/// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
+#[tokio::test]
+async fn ten_minutes_of_an_outage() {
+    for (fault, codes_that_stay) in [("service_unavailable", 1), ("invalid_key", 0)] {
+        let world = world(&[("PACE_PER_SECOND", "8")]).await;
+        fail(&world, "resend", fault);
+        let (start, mut codes) = (world.clock.now(), Vec::new());
+        for step in 0..100 {
+            codes.push(code(&world, &format!("code{step}")).await);
+            let mails = Vec::from_iter((0..10).map(|number| ordinary(&format!("r{step}-{number}"))));
+            world.record(&mails).await;
+            if step % 10 == 0 {
+                world.tick().await;
+            }
+            let next = start.plus(6 * SECOND * (step + 1));
+            world
+                .run_without_ticks(next.since(world.clock.now()).saturating_sub(SECOND))
+                .await;
+            world.clock.advance(next.since(world.clock.now()));
+        }
+        let in_time = world.count("sent").await;
+        world.mailer.outages.take();
+        world.run_queue_for(20 * MINUTE, MINUTE).await;
+        let people: BTreeSet<String> = world
+            .mailer
+            .messages()
+            .iter()
+            .map(|mail| format!("{}{}", mail["subject"], mail["headers"]))
+            .collect();
+        assert_eq!(
+            (world.count("sent").await, world.mailer.accepted(), people.len()),
+            (1_100, 1_100, 1_100)
+        );
+        let waits = "SELECT settled_at - created_at FROM outbox WHERE family = 'notice' ORDER BY seq";
+        let waits = Vec::from_iter(
+            world
+                .sql(waits, vec![])
+                .await
+                .iter()
+                .map(|row| sealpost_testkit::integer(&row[0])),
+        );
+        println!("{fault}: {in_time} mails went out during the outage; the codes after {waits:?} ms");
+        assert_eq!(
+            waits.iter().filter(|ms| **ms > 10_000).count(),
+            codes_that_stay,
+            "{waits:?}"
+        );
+        assert!(in_time > 1_070, "{in_time}");
+        let last = world.record(&[ordinary("last")]).await.remove(0);
+        world.deliver_all_due().await;
+        assert_eq!(way(&world, &last).await, sent_by("resend"));
+    }
+}
+
+#[tokio::test]
+async fn each_provider_can_have_a_pace_of_its_own() {
+    let world = world(&[("PACE_PER_SECOND", "8"), ("CLOUDFLARE_PACE_PER_SECOND", "2")]).await;
+    fail(&world, "resend", "invalid_key");
+    world.record(&["a", "b", "c", "d"].map(ordinary)).await;
+    world.run_without_ticks(10 * SECOND).await;
+    let sends = world.mailer.sends();
+    let times = Vec::from_iter(
+        sends
+            .iter()
+            .filter(|seen| seen.path == "/binding")
+            .map(|seen| seen.at.get()),
+    );
+    assert_eq!(times.len(), 4);
+    // One of the two calls a second is kept for urgent mails.
+    assert!(times.windows(2).all(|pair| pair[1] - pair[0] >= 1_000), "{times:?}");
+}

@@ -1,0 +1,111 @@
+//! What follows for a mail from a mail server's replies, and from having no events. The dialogue is tested beside its code.
+
+use sealpost::ports::MailAnswer;
+use sealpost_testkit::{DAY, HOUR, SECOND, TestWorld, config_with, items, look, notice_to, notice_with_key, state};
+use serde_json::{Value as Json, json};
+
+pub const SETTINGS: &[(&str, &str)] = &[
+    ("PROVIDER", "smtp"),
+    ("SMTP_URL", "smtp://127.0.0.1:2525"),
+    ("WEBHOOK_SECRETS", ""),
+];
+
+/// The next dialogue ends at this step with this code, after these recipients were refused with these texts.
+pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
+    let refused = Vec::from_iter(
+        refused
+            .iter()
+            .map(|(email, text)| json!([email, { "code": 550, "text": text }])),
+    );
+    let id = format!("m{}", world.mailer.calls());
+    let report = json!({ "id": id, "step": step, "reply": { "code": code, "text": "" }, "refused": refused });
+    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+        status: code,
+        headers: Vec::new(),
+        body: Some(report.to_string().into_bytes()),
+    });
+}
+
+/// A mail that the server takes for one of its three recipients.
+pub async fn partly_refused(world: &TestWorld) -> String {
+    let mail = notice_to(
+        "several",
+        json!(["nobody@example.com", "ada@example.com", "full@example.com"]),
+    );
+    let id = world.record(&[mail]).await.remove(0);
+    ends(
+        world,
+        "End",
+        250,
+        &[
+            ("nobody@example.com", "5.1.1 User unknown"),
+            ("full@example.com", "5.2.2 Mailbox full"),
+        ],
+    );
+    world.deliver_ids(&[&id]).await;
+    id
+}
+
+#[tokio::test]
+async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_suppressed() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = partly_refused(&world).await;
+    let timeline = look(&world, &format!("/v1/intents/{id}/timeline")).await.body;
+    let states = Vec::from_iter(
+        timeline["recipients"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|one| (&one["state"], &one["leftOut"])),
+    );
+    assert_eq!(
+        json!(states),
+        json!([["suppressed", true], ["sent", false], ["suppressed", true]])
+    );
+    let ids = world
+        .record(&[notice_to("a", "nobody@example.com"), notice_to("b", "full@example.com")])
+        .await;
+    ends(&world, "Recipient", 550, &[("full@example.com", "No such user")]);
+    world.deliver().await;
+    assert_eq!(world.status(&ids[0]).await, "suppressed");
+    assert_eq!(world.state(&ids[1]).await, state("failed", "recipient_unknown"));
+    assert_eq!(items(&world, "/v1/suppressions").await.len(), 2);
+}
+
+#[tokio::test]
+async fn a_server_that_cannot_be_reached_pauses_briefly_and_uses_no_try() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = world.notices(1).await.remove(0);
+    ends(&world, "Greeting", 0, &[]);
+    world.deliver_all_due().await;
+    let mail = world.intent(&id).await;
+    assert_eq!(
+        json!([mail["cause"], mail["lastError"], mail["attemptCount"]]),
+        json!(["paused", "unreachable", 0])
+    );
+    ends(&world, "End", 250, &[]);
+    world.run_without_ticks(6 * SECOND).await;
+    assert_eq!(world.status(&id).await, "sent");
+    assert!(items(&world, "/v1/pauses").await.is_empty());
+}
+
+#[tokio::test]
+async fn nothing_misses_the_events_of_a_provider_that_has_none() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = world.record(&[notice_with_key("a")]).await.remove(0);
+    ends(&world, "End", 250, &[]);
+    world.deliver().await;
+    world.clock.advance(DAY + 3 * HOUR);
+    world.tick().await;
+    assert_eq!(look(&world, "/health").await.body["troubles"], json!([]));
+    assert_eq!(items(&world, "/v1/undelivered").await, [] as [Json; 0]);
+    assert_eq!(items(&world, "/v1/reconciliation").await[0]["notHeardOf"], 0);
+    assert_eq!(
+        look(&world, &format!("/v1/explain/{id}")).await.body["why"],
+        "taken_without_reports"
+    );
+    assert_eq!(
+        items(&world, "/v1/rates?family=notice").await[0]["reportsDelivery"],
+        false
+    );
+}
