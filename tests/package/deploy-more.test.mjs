@@ -219,7 +219,7 @@ suite('a deployment', { concurrency: 2 }, () => {
     project.edit(/^PUBLIC_URL = .*$/m, `PUBLIC_URL = "${earlier.url}"\nAPP_WEBHOOK_URL = "${earlier.url}/hook"`);
     await project.says('npx sealpost deploy', 1, /SMTP_URL is missing: smtps:\/\/user:password@host:465/);
     const line = 'SEALPOST_PRODUCER_TOKEN=a SEALPOST_OPERATOR_TOKEN=b npx sealpost check';
-    await project.says(line, 1, /to mail@acme\.example through smtp/, /stopped at "app".*earlier release.*sealpost deploy` first/);
+    await project.says(line, 1, /<mail@acme\.example> through smtp/, /stopped at "app".*earlier release.*sealpost deploy` first/);
   });
 
   test('refuses a copy of its database, and the same one under another address', () => {
