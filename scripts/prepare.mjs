@@ -31,6 +31,9 @@ async function makePackage() {
     await mustRun('esbuild', nodeModule('esbuild', 'bin', 'esbuild'), [join(root, 'npm', source), ...esbuild, `--outfile=${join(dist, `${name}.mjs`)}`]);
   }
 
+  // Of the packages in these bundles, this one alone asks for its notice; the others are under MIT-0.
+  cpSync(nodeModule('punycode.js', 'LICENSE-MIT.txt'), join(dist, 'LICENSE-punycode.txt'));
+
   // From this one file alone, whose exports spell their types out.
   const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', dist];
   await mustRun('tsc', pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, join(root, 'npm', 'testing', 'index.ts')]);

@@ -45,7 +45,9 @@ async function inBase64(file) {
 
 async function send(providerUrl, message) {
   const attachments = message.attachments && (await Promise.all(message.attachments.map(inBase64)));
-  const response = await fetch(`${providerUrl}/binding`, { method: 'POST', body: JSON.stringify({ ...message, attachments }) });
+  // A fault for this provider alone matches the key's beginning.
+  const headers = { 'idempotency-key': `cloudflare-${crypto.randomUUID()}` };
+  const response = await fetch(`${providerUrl}/binding`, { method: 'POST', headers, body: JSON.stringify({ ...message, attachments }) });
   const result = await response.json();
   if (result.code) throw Object.assign(new Error(result.code), { code: result.code });
   return result;

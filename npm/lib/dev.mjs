@@ -8,7 +8,7 @@ import { watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets } from './secrets.mjs';
-import { projectVariables, readSettings } from './settings.mjs';
+import { projectVariables, providerVariables, readSettings, SES_EVENTS, usesSmtp } from './settings.mjs';
 import { connectWebhook, migrate, startDatabase, startProvider, startWorker } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
@@ -53,7 +53,6 @@ export async function runStack({ build, example }) {
     const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
     const endpoints = localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl);
     const webhook = webhookVariables(endpoints, secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS);
-    const variables = { ...projectVariables(settings, secrets, config.vars), ...webhook, ENQUEUED_PATIENCE_MS };
     const home = stackHome;
     if (settings.databaseUrl) {
       await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
@@ -61,13 +60,17 @@ export async function runStack({ build, example }) {
       sayPart('database', `${settings.databaseUrl} (${home}/outbox.db)`);
       sayPart('database', await migrate(settings.databaseUrl));
     } else sayPart('database', `a Durable Object (${home}/wrangler-state)`);
-    await up(() => startProvider({ home, port: settings.providerPort, more: ['--file', join(home, 'inbox.db'), '--project', project] }));
-    sayPart('provider', `${settings.providerUrl} (inbox: ${settings.inboxUrl})`);
-    await up(() => startWorker({ home, port: settings.workerPort, variables }));
+    const more = ['--file', join(home, 'inbox.db'), '--project', project];
+    const provider = await up(() => startProvider({ home, port: settings.providerPort, smtpPort: usesSmtp(config.vars) ? settings.smtpPort : undefined, more }));
+    // Without a mail server of its own, the stack sends to none: an empty value counts as not set.
+    settings.smtpUrl = provider.smtpUrl ?? '';
+    sayPart('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
+    const variables = { ...projectVariables(settings, secrets, config.vars), ...webhook, ENQUEUED_PATIENCE_MS };
+    await up(() => startWorker({ home, port: settings.workerPort, variables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
     await refuseWrongSetting(settings.workerUrl);
     sayPart('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
     await connectWebhook(settings.providerUrl, { url: settings.receiptsUrl, secret: secrets.webhookSecret, auto: true });
-    sayPart('provider', 'tells the Worker what became of every mail');
+    sayPart('provider', `tells the Worker what became of every mail${provider.smtpUrl ? ', except those sent by SMTP' : ''}`);
     ticker = startTicker(settings.workerUrl, settings.tickMs);
     sayPart('ticker', `fires the schedule every ${seconds(settings.tickMs)}`);
 

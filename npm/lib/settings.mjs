@@ -15,6 +15,12 @@ export const NOBODYS_HASH = '0'.repeat(64);
 /** Origins that the Worker takes in `FORM_ORIGINS`. */
 const ORIGINS_MAX = 16;
 
+/** Where a plain `wrangler dev` sends by SMTP. The stack's own mail server takes a free port. */
+const PLAIN_SMTP_URL = 'smtp://127.0.0.1:8026';
+
+/** Where the events of the provider model come from when it stands for SES. */
+export const SES_EVENTS = { SES_CONFIGURATION_SET: 'sealpost-local', SES_TOPIC_ARN: 'arn:aws:sns:us-east-1:000000000000:sealpost-local' };
+
 /** Reads and checks the settings. */
 export function readSettings(env = process.env) {
   const workerPort = number(env, 'SEALPOST_PORT', 8787, 1, 65_535);
@@ -30,6 +36,7 @@ export function readSettings(env = process.env) {
     databasePort,
     providerPort,
     appPort,
+    smtpPort: smtpPort(env) ?? 0,
     tickMs: number(env, 'SEALPOST_TICK_MS', TICK_MS_DEFAULT, 100, 3_600_000),
     databaseLatencyMs: number(env, 'SEALPOST_DB_LATENCY_MS', 0, 0, 10_000),
     workerUrl: `http://127.0.0.1:${workerPort}`,
@@ -44,12 +51,36 @@ export function readSettings(env = process.env) {
   };
 }
 
+/** The port at which the provider model is asked to take SMTP, if it is; 0 for a free one. */
+export function smtpPort(env = process.env) {
+  return number(env, 'SEALPOST_SMTP_PORT', undefined, 0, 65_535);
+}
+
+/** Whether the `vars` of a wrangler.toml send any mail by SMTP. */
+export function usesSmtp({ PROVIDER, FALLBACK_PROVIDER }) {
+  return /(^|[,:])\s*smtp\s*(,|$)/m.test(`${PROVIDER},${FALLBACK_PROVIDER}`);
+}
+
+/** What leads every provider to this machine, whichever the project names. None of it is a secret. */
+export function providerVariables({ providerUrl, smtpUrl = PLAIN_SMTP_URL }) {
+  return {
+    PROVIDER_URL: providerUrl,
+    SMTP_URL: smtpUrl,
+    SES_URL: `${providerUrl}/ses`,
+    SES_REGION: 'us-east-1',
+    AWS_ACCESS_KEY_ID: 'AKIASEALPOSTLOCAL000',
+    AWS_SECRET_ACCESS_KEY: 'stand-in-that-opens-nothing',
+    AWS_SESSION_TOKEN: '',
+  };
+}
+
 /** The Worker's variables and secrets on a local stack. */
-export function workerVariables({ workerUrl, databaseUrl, providerUrl, formOrigins }, secrets) {
+export function workerVariables(settings, secrets) {
+  const { workerUrl, databaseUrl, formOrigins } = settings;
   return {
     ENVIRONMENT: 'local',
     DATABASE_URL: databaseUrl ?? '',
-    PROVIDER_URL: providerUrl,
+    ...providerVariables(settings),
     PUBLIC_URL: workerUrl,
     MAIL_FROM: 'Sealpost <mail@sealpost.example>',
     FORM_ORIGINS: formOrigins,
@@ -64,6 +95,7 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
   const origins = `${local.FORM_ORIGINS},${env.SEALPOST_FORM_ORIGINS ? '' : (vars.FORM_ORIGINS ?? '')}`.split(',').map((origin) => origin.trim());
   return {
     ...local,
+    ...SES_EVENTS,
     ...(!hasSender && { MAIL_FROM }),
     FORM_ORIGINS: [...new Set(origins.filter(Boolean))].slice(0, ORIGINS_MAX).join(','),
     PRODUCER_TOKENS: producerTokens(local.PRODUCER_TOKENS, vars.PRODUCER_RULES),

@@ -37,18 +37,25 @@ export async function migrate(databaseUrl, token) {
   return said.join('').trim();
 }
 
-/** The same for the provider model. `ratePerSecond` undefined leaves the model's own limit. `more` has further words for its verb. */
-export async function startProvider({ home, port = 0, ratePerSecond, more = [] }) {
-  return startServer('provider', { home, port }, [...more, ...(ratePerSecond === undefined ? [] : ['--rate-per-second', String(ratePerSecond)])]);
+/**
+ * The same for the provider model. `ratePerSecond` undefined leaves the model's own limit. `more` has further words for its verb.
+ * With an `smtpPort` it takes SMTP too, at its `smtpUrl`.
+ * @param {{ home: string, port?: number, smtpPort?: number, ratePerSecond?: number, more?: string[] }} options
+ */
+export async function startProvider({ home, port = 0, smtpPort, ratePerSecond, more = [] }) {
+  const rate = ratePerSecond === undefined ? [] : ['--rate-per-second', String(ratePerSecond)];
+  const part = await startServer('provider', { home, port, env: { SEALPOST_SMTP_PORT: smtpPort } }, [...more, ...rate]);
+  return Object.assign(part, { smtpUrl: /smtp:\S+/.exec(part.tail)?.[0] });
 }
 
 /** Starts one of the servers by its verb. */
-async function startServer(name, { home, port }, options) {
+async function startServer(name, { home, port, env = {} }, options) {
   const part = new Part({
     name,
     program: pinnedNode,
     // Types are stripped by Node; that it says so at each start helps nobody.
     args: ['--disable-warning=ExperimentalWarning', sealpostCommand, name, '--listen', `127.0.0.1:${port}`, ...options],
+    env,
     logPath: join(home, 'logs', `${name}.log`),
   });
   // Its own word: at its port somebody else might listen.
@@ -58,8 +65,8 @@ async function startServer(name, { home, port }, options) {
   return part;
 }
 
-/** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. */
-export async function startWorker({ home, port, variables }) {
+/** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. Nothing overrides the `fixed` ones. */
+export async function startWorker({ home, port, variables, fixed }) {
   const configPath = join(home, 'wrangler.toml');
   const envPath = join(home, 'worker.env');
   writeLocalConfig(configPath);
@@ -67,7 +74,7 @@ export async function startWorker({ home, port, variables }) {
   const part = new Part({
     name: 'worker',
     program: pinnedNode,
-    args: wranglerDevArguments({ configPath, envPath, home, port }),
+    args: wranglerDevArguments({ configPath, envPath, home, port, fixed }),
     env: wranglerEnv(home),
     logPath: join(home, 'logs', 'worker.log'),
   });

@@ -27,7 +27,7 @@ export function printWelcome(settings, secrets, endpoints) {
   say("  -H 'content-type: application/json' \\");
   say(`  -d '${JSON.stringify(intent)}'`);
   say('');
-  say(`A moment later \`${installed ? 'npx sealpost' : 'node scripts/sealpost.mjs'} intent ID\` says that it was delivered.`);
+  say(`A moment later \`${installed ? 'npx sealpost' : 'node scripts/sealpost.mjs'} intent ID\` says ${settings.smtpUrl ? 'what became of it' : 'that it was delivered'}.`);
   say("Or give these two settings to an app that uses Resend's SDK:");
   say('');
   say(`RESEND_BASE_URL=${settings.workerUrl}`);

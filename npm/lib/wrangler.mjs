@@ -56,12 +56,14 @@ export function wranglerEnv(home) {
 }
 
 /** The arguments of `wrangler dev` for one Worker part. */
-export function wranglerDevArguments({ configPath, envPath, home, port }) {
+export function wranglerDevArguments({ configPath, envPath, home, port, fixed }) {
   return [
     wranglerProgram,
     'dev',
     ...['--config', configPath],
     ...['--env-file', envPath],
+    // With a table `[secrets]`, or at the shell's wish, wrangler leaves out lines of that file or lets the shell's variables win.
+    ...Object.entries(fixed).flatMap(([name, value]) => ['--var', `${name}:${value}`]),
     ...['--persist-to', join(home, 'wrangler-state')],
     ...['--ip', '127.0.0.1'],
     ...['--port', String(port)],

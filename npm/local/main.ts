@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Failure, say } from '../lib/say.mjs';
+import { smtpPort } from '../lib/settings.mjs';
 import { startDatabase } from './database.ts';
 import { startProvider } from './provider.ts';
 import type { Running } from './serve.ts';
@@ -21,17 +22,20 @@ export async function runDatabase({ listen = '', file, 'latency-ms': latencyMs, 
 
 export async function runProvider({ listen = '', file, project, 'rate-per-second': rate, 'latency-ms': latencyMs, 'allow-example-domains': domains }: Options): Promise<void> {
   const options = { listen, ratePerSecond: Number(rate), latencyMs: Number(latencyMs), exampleDomains: domains === 'true', file, project };
+  const port = smtpPort();
   const server = await listening(listen, startProvider(options));
-  say(`provider model: ${server.url} (inbox page, API and faults under /_/)`);
+  const smtp = port === undefined ? undefined : await listening(`127.0.0.1:${port}`, server.listenForSmtp(port), 'SEALPOST_SMTP_PORT');
+  say(`provider model: ${server.url} (inbox page, API and faults under /_/)${smtp ? ` and ${smtp.url}` : ''}`);
   await untilEnded(server);
+  await smtp?.close();
 }
 
-async function listening(address: string, starting: Promise<Running>): Promise<Running> {
+async function listening<Server>(address: string, starting: Promise<Server>, setting = '--listen'): Promise<Server> {
   try {
     return await starting;
   } catch (error) {
     if ((error as { code?: string }).code !== 'EADDRINUSE') throw error;
-    throw new Failure(`${address} is in use by another program: end it, or give another address with --listen`);
+    throw new Failure(`${address} is in use by another program: end it, or give another address with ${setting}`);
   }
 }
 

@@ -13,6 +13,9 @@ interface Answer {
   free(): void;
 }
 
+/** One request to the provider model. There is no `status` where the answer broke off, and no `json` where it is none. */
+export type Ask = (method: string, path: string, headers?: string[], body?: string) => Promise<{ status?: number; json?: unknown }>;
+
 interface Program {
   Provider: new (ratePerSecond: number, latencyMs: number, exampleDomains: boolean) => {
     answer(method: string, url: string, headers: string[], body: Uint8Array): Promise<Answer>;

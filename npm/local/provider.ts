@@ -1,8 +1,12 @@
 // The provider model behind a port. Its rules are the ones that the simulation runs, compiled to Wasm.
+import { pathToFileURL } from 'node:url';
+import { bundle } from '../lib/paths.mjs';
 import { bodyOf, serve, type Running } from './serve.ts';
 import { Inbox } from './inbox/index.ts';
+import type { Change } from './inbox/store.ts';
+import type { MimeProviders } from './mime/index.ts';
 import { Preview } from './preview.ts';
-import { program } from './program.ts';
+import { type Ask, program } from './program.ts';
 import { answerSite, isForSite } from './site.ts';
 
 export interface Options {
@@ -19,21 +23,46 @@ export interface Options {
   project?: string;
 }
 
+export interface RunningProvider extends Running {
+  /** Takes mails by SMTP too, at a port of 127.0.0.1. */
+  listenForSmtp(port: number): Promise<Running>;
+}
+
 /** Starts it. */
-export async function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains, file, project }: Options): Promise<Running> {
+export async function startProvider({ listen, ratePerSecond, latencyMs, exampleDomains, file, project }: Options): Promise<RunningProvider> {
   const provider = new (program().Provider)(ratePerSecond, latencyMs, exampleDomains);
-  const get = async (path: string): Promise<unknown> => {
-    const answer = await provider.answer('GET', path, [], new Uint8Array());
-    const pieces = [];
-    for (let piece; (piece = await answer.piece()); ) pieces.push(piece);
-    answer.free();
-    return JSON.parse(Buffer.concat(pieces).toString());
+  const ask: Ask = async (method, path, headers = [], body = '') => {
+    const answer = await provider.answer(method, path, headers, Buffer.from(body));
+    if (method === 'POST') inbox.keepUp();
+    let status: number | undefined;
+    try {
+      const pieces = [];
+      for (let piece; (piece = await answer.piece()); ) pieces.push(piece);
+      status = answer.status;
+      return { status, json: JSON.parse(Buffer.concat(pieces).toString()) };
+    } catch {
+      return { status };
+    } finally {
+      answer.free();
+    }
   };
-  const inbox = new Inbox({ takeChange: () => provider.takeChange(), get }, file);
+  let mime: MimeProviders | undefined;
+  const loadMime = async (): Promise<MimeProviders> => {
+    const loaded = (await import(pathToFileURL(bundle('mime')).href)) as { MimeProviders: typeof MimeProviders };
+    mime ??= new loaded.MimeProviders(ask);
+    return mime;
+  };
+  const takeChange = (): Change | undefined => {
+    const change = JSON.parse(provider.takeChange() ?? 'null') as Change | undefined;
+    if (change) mime?.restore(change);
+    return change;
+  };
+  const inbox: Inbox = new Inbox({ takeChange, get: async (path) => (await ask('GET', path)).json }, file);
   const preview = project === undefined ? undefined : new Preview(project);
   const server = await serve(listen, async (request, response) => {
     const body = await bodyOf(request);
     if (isForSite(request)) return answerSite(inbox, preview, request, response);
+    if (request.url?.startsWith('/ses/')) return (await loadMime()).answer(request, body, response);
     const answer = await provider.answer(request.method ?? '', request.url ?? '', request.rawHeaders, body);
     if (request.url?.split('?')[0] === '/_/reset' && answer.status === 200) inbox.empty();
     inbox.keepUp();
@@ -50,5 +79,5 @@ export async function startProvider({ listen, ratePerSecond, latencyMs, exampleD
       answer.free();
     }
   });
-  return { url: server.url, close: () => server.close().then(() => inbox.close()) };
+  return { url: server.url, close: () => server.close().then(() => inbox.close()), listenForSmtp: async (port) => (await loadMime()).listenForSmtp(port) };
 }

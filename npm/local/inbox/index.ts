@@ -16,7 +16,7 @@ const COLLECT_MS = 250;
 
 /** What the inbox asks of the provider model. */
 export interface Model {
-  takeChange(): string | undefined;
+  takeChange(): Change | undefined;
   get(path: string): Promise<unknown>;
 }
 
@@ -43,7 +43,7 @@ export class Inbox {
   keepUp(): void {
     if (!this.#isUsed) return;
     try {
-      if (this.#store.collect(() => JSON.parse(this.#model.takeChange() ?? 'null') as Change | undefined)) this.#changes.emit('change');
+      if (this.#store.collect(() => this.#model.takeChange())) this.#changes.emit('change');
     } catch (error) {
       console.error(`error: the inbox could not store a mail: ${(error as Error).message}`);
     }

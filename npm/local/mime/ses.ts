@@ -1,0 +1,27 @@
+// The provider model's answers in the words of Amazon SES.
+import type { ServerResponse } from 'node:http';
+import type { Outcome } from './request.ts';
+
+/** The body of `POST /v2/email/outbound-emails`. */
+export interface SesCall {
+  Destination: Record<string, string[]>;
+  Content: { Raw: { Data: string } };
+  EmailTags?: { Name: string; Value: string }[];
+}
+
+export function answerSes({ status, id, name, message = '' }: Outcome, response: ServerResponse): unknown {
+  if (status === undefined) return response.destroy();
+  const [code, type, text = message] = status < 300 ? [200] : errorOf(status, name, message);
+  response.writeHead(code, { 'content-type': 'application/json', ...(type && { 'x-amzn-errortype': type }) });
+  return response.end(JSON.stringify(type ? { message: text } : { MessageId: id }));
+}
+
+/** A status, the error's name, and its message where Resend's will not do. */
+function errorOf(status: number, name: string | undefined, message: string): [number, string, string?] {
+  if (name?.endsWith('quota_exceeded')) return [429, 'TooManyRequestsException', 'Daily message quota exceeded.'];
+  if (status === 429 || status === 409) return [429, 'TooManyRequestsException', 'Maximum sending rate exceeded.'];
+  if (message.includes('is not verified')) return [400, 'MailFromDomainNotVerifiedException'];
+  if (message.includes('only send testing emails')) return [400, 'MessageRejected', 'Email address is not verified.'];
+  if (status === 401 || status === 403) return [403, 'UnrecognizedClientException'];
+  return status < 500 ? [400, 'BadRequestException'] : [status, 'InternalFailure'];
+}

@@ -1,0 +1,80 @@
+// The provider model's events as SES tells them, in the signed messages of SNS.
+import { generateKeyPairSync, type KeyObject, randomUUID, sign, X509Certificate } from 'node:crypto';
+import { SES_EVENTS } from '../../lib/settings.mjs';
+import { bare } from './request.ts';
+
+export interface ResendEvent {
+  type: string;
+  created_at: string;
+  data: {
+    email_id: string;
+    created_at: string;
+    from: string;
+    to: string[];
+    tags?: Record<string, string>;
+    bounce?: { type: string; subType?: string };
+    click?: object;
+  };
+}
+
+export class Topic {
+  readonly #keys = generateKeyPairSync('rsa', { modulusLength: 2048 });
+  readonly certificate = selfSigned(this.#keys);
+  /** Each key has its own: the Worker may remember a certificate. */
+  readonly certificateUrl: string;
+
+  constructor(sesUrl: string) {
+    this.certificateUrl = `${sesUrl}/${randomUUID()}.pem`;
+  }
+
+  /** What SNS would post for an event; nothing for what SES does not tell. */
+  notification({ type, created_at: timestamp, data }: ResendEvent, id: string): string | undefined {
+    const recipients = data.to.map(bare);
+    const named = recipients.map((emailAddress) => ({ emailAddress }));
+    const bounce = (bounceType?: string, bounceSubType = 'General') => ({
+      eventType: 'Bounce',
+      bounce: { bounceType, bounceSubType, bouncedRecipients: named, timestamp },
+    });
+    const event = {
+      'email.sent': { eventType: 'Send', send: {} },
+      'email.delivered': { eventType: 'Delivery', delivery: { recipients, timestamp } },
+      'email.delivery_delayed': { eventType: 'DeliveryDelay', deliveryDelay: { delayedRecipients: named, timestamp } },
+      'email.bounced': bounce(data.bounce?.type, data.bounce?.subType),
+      'email.suppressed': bounce('Permanent', 'OnAccountSuppressionList'),
+      'email.complained': { eventType: 'Complaint', complaint: { complainedRecipients: named, timestamp } },
+      'email.failed': { eventType: 'Reject', reject: { reason: 'Bad content' } },
+      'email.opened': { eventType: 'Open', open: { timestamp } },
+      'email.clicked': { eventType: 'Click', click: { timestamp, ...data.click } },
+    }[type];
+    if (!event) return undefined;
+    const tags = Object.fromEntries(Object.entries(data.tags ?? {}).map(([name, value]) => [name, [value]]));
+    const mail = { messageId: data.email_id, timestamp: data.created_at, source: data.from, destination: recipients, tags };
+    // In the order in which SNS signs them.
+    const signed = {
+      Message: JSON.stringify({ ...event, mail }),
+      MessageId: id,
+      Timestamp: timestamp,
+      TopicArn: SES_EVENTS.SES_TOPIC_ARN,
+      Type: 'Notification',
+    };
+    const signature = sign('sha256', Buffer.from(`${Object.entries(signed).flat().join('\n')}\n`), this.#keys.privateKey);
+    return JSON.stringify({ ...signed, SignatureVersion: '2', Signature: signature.toString('base64'), SigningCertURL: this.certificateUrl });
+  }
+}
+
+/** A certificate (RFC 5280) in PEM that never ends. Node can read one, but not write one. */
+function selfSigned({ publicKey, privateKey }: Record<'publicKey' | 'privateKey', KeyObject>): string {
+  const hex = (text: string) => Buffer.from(text, 'hex');
+  const sequence = (...parts: Buffer[]) => der(0x30, ...parts);
+  const [version3, serial1, sha256WithRsa, commonName] = [hex('a003020102'), hex('020101'), hex('300d06092a864886f70d01010b0500'), hex('0603550403')];
+  const name = sequence(der(0x31, sequence(commonName, der(0x0c, Buffer.from('localhost')))));
+  const validity = sequence(der(0x17, Buffer.from('700101000000Z')), der(0x18, Buffer.from('99991231235959Z')));
+  const signed = sequence(version3, serial1, sha256WithRsa, name, validity, name, publicKey.export({ type: 'spki', format: 'der' }));
+  return new X509Certificate(sequence(signed, sha256WithRsa, der(0x03, hex('00'), sign('sha256', signed, privateKey)))).toString();
+}
+
+/** One value in DER. None here has 128 to 255 bytes, whose length has a form of its own. */
+function der(tag: number, ...parts: Buffer[]): Buffer {
+  const body = Buffer.concat(parts);
+  return Buffer.concat([Buffer.from(body.length < 128 ? [tag, body.length] : [tag, 0x82, body.length >> 8, body.length & 0xff]), body]);
+}

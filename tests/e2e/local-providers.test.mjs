@@ -1,0 +1,151 @@
+// What stands for a mail server and for SES on the local stack, with the built Worker in front; and such a project in memory.
+import assert from 'node:assert/strict';
+import { randomBytes, randomUUID } from 'node:crypto';
+import { after, suite, test } from 'node:test';
+import { root } from '../../npm/lib/paths.mjs';
+import { projectVariables, providerVariables, SES_EVENTS, usesSmtp } from '../../npm/lib/settings.mjs';
+import { connectWebhook, migrate, startProvider } from '../../npm/lib/stack.mjs';
+import { openMemory } from '../../npm/testing/memory.ts';
+import { record, STEADY } from './checks.mjs';
+import { providerControl, request } from './control.mjs';
+import { startStack, until } from './harness.mjs';
+
+const stack = await startStack({ vars: STEADY });
+after(() => stack.stop());
+const provider = await startProvider({ home: stack.home, ratePerSecond: 0, smtpPort: 0 });
+stack.parts.push(provider);
+const model = providerControl(provider.url);
+
+/** An empty Sealpost with these settings, and an empty model. */
+async function project(vars) {
+  await stack.database.reset({ data: true });
+  await migrate(stack.settings.databaseUrl);
+  await model.reset();
+  await stack.configure({ ...providerVariables({ providerUrl: provider.url, smtpUrl: provider.smtpUrl }), ...SES_EVENTS, ...vars });
+  await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret, auto: true });
+}
+
+const report = (more) => ({ family: 'report', idempotencyKey: randomUUID(), to: 'ada@example.org', content: { subject: 'Hello', text: 'Hi' }, ...more });
+const inbox = async (query = '') => (await request(`${provider.url}/_/mails?${query}`)).body;
+const wayOf = ({ tags }) => tags.find(({ name }) => name === 'sealpost_provider')?.value;
+
+/** Sends a mail, and resolves with its intent once its call has an answer. */
+async function called(intent) {
+  const [id] = await record(stack, [intent]);
+  await until(async () => (await stack.intent(id)).attempts[0].outcome, { what: 'the call has an answer' });
+  return stack.intent(id);
+}
+
+/** Waits until the model has no event left to post, and fails if one was refused. */
+async function untilEventsAreOut() {
+  const news = async () => (await request(`${provider.url}/_/state`)).body.news;
+  await until(async () => (await news()).sent > 0 && (await news()).waiting === 0, { what: 'the events are out' });
+  assert.equal((await news()).refused, 0);
+}
+
+suite('SMTP and SES on the local stack', () => {
+  test('no setting of a project leads away from this machine, and only SMTP gets a port', () => {
+    const names = ['SMTP_URL', 'SES_URL', 'SES_TOPIC_ARN', 'AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY', 'AWS_SESSION_TOKEN'];
+    const vars = Object.fromEntries(names.map((name) => [name, 'real.example']));
+    assert.doesNotMatch(JSON.stringify({ ...vars, ...projectVariables(stack.settings, stack.secrets, vars, {}) }), /real\.example/);
+    for (const vars of [{ PROVIDER: 'smtp' }, { PROVIDER: 'ses, notice: smtp' }, { FALLBACK_PROVIDER: 'smtp' }]) assert.ok(usesSmtp(vars));
+    for (const vars of [{}, { PROVIDER: 'ses, smtp:resend, smtp_news:resend' }]) assert.ok(!usesSmtp(vars));
+  });
+
+  for (const PROVIDER of ['smtp', 'ses']) {
+    test(`a mail through ${PROVIDER} is in the inbox with its recipients, files and images`, async () => {
+      await project({ PROVIDER });
+      const [pdf, logo] = [randomBytes(100_000), randomBytes(300)];
+      const content = { subject: 'Grüße, 你好', html: '<img src="cid:logo">', text: 'Größe', replyTo: 'help@example.org', headers: { 'X-Topic': 'café' } };
+      const attachments = [
+        { filename: 'Übersicht.pdf', content: pdf.toString('base64') },
+        { filename: 'logo.png', content: logo.toString('base64'), contentId: 'logo' },
+      ];
+      const to = { email: 'ada@example.org', name: 'Müller, Ada' };
+      const { status, providerMessageId } = await called(report({ to, cc: 'alan@example.org', bcc: 'grace@xn--bcher-kva.example', content, attachments }));
+      const [mail, ...others] = await inbox();
+      assert.deepEqual([status, providerMessageId.endsWith(mail.id), wayOf(mail), others], ['sent', true, PROVIDER, []]);
+      assert.deepEqual([mail.to, mail.cc, mail.bcc], [['"Müller, Ada" <ada@example.org>'], ['alan@example.org'], ['grace@xn--bcher-kva.example']]);
+      assert.deepEqual(
+        [mail.subject, mail.html.trimEnd(), mail.text.trimEnd(), mail.replyTo, mail.headers['X-Topic']],
+        [content.subject, content.html, content.text, [content.replyTo], 'café'],
+      );
+      const bytesAt = async (url) => Buffer.from(await (await fetch(new URL(url, provider.url))).arrayBuffer());
+      assert.deepEqual(await bytesAt(mail.attachments.find(({ filename }) => filename === 'Übersicht.pdf').url), pdf);
+      const [, image] = /<img src="([^"]+)"/.exec(await bytesAt(`${mail.url}/html`));
+      assert.deepEqual(await bytesAt(image), logo);
+      await untilEventsAreOut();
+      await stack.tick();
+      assert.deepEqual((await stack.fetch('/health')).body.troubles, []);
+    });
+
+    test(`the model's faults hit ${PROVIDER}`, async () => {
+      for (const [kind, status, mails] of [
+        ['refuse', 'failed', 0],
+        ['invalid_key', 'retry', 0],
+        ['accept_then_drop', 'unknown', 1],
+      ]) {
+        await project({ PROVIDER });
+        // An event would settle the mail whose answer was lost.
+        await connectWebhook(provider.url, { url: stack.settings.receiptsUrl, secret: stack.secrets.webhookSecret });
+        await model.faults({ kind, count: -1 });
+        assert.deepEqual([kind, (await called(report())).status, (await inbox()).length], [kind, status, mails]);
+      }
+    });
+  }
+
+  test('events about a mail through SMTP do not reach the Worker, and those of Resend beside it do', async () => {
+    await project({ PROVIDER: 'smtp, notice:resend' });
+    const mails = [await called(report({ to: 'bounced+smtp@resend.dev' })), await called(report({ family: 'notice' }))];
+    await untilEventsAreOut();
+    const [bySmtp, byResend] = await Promise.all(mails.map(({ id }) => stack.intent(id)));
+    assert.deepEqual([bySmtp.status, bySmtp.delivery ?? null, byResend.delivery], ['sent', null, 'delivered']);
+    // Without its secret the Worker refuses each of Resend's events that comes.
+    const answers = await Promise.all((await inbox()).map(({ id }) => model.deliver({ id, type: 'email.opened', secret: 'whsec_QUJD' })));
+    assert.deepEqual(
+      answers.map(({ status }) => status),
+      [401, 200],
+    );
+  });
+
+  test("SES's events come signed, and name each recipient", async () => {
+    await project({ PROVIDER: 'ses' });
+    const bounced = 'bounced+ses@resend.dev';
+    await called(report({ cc: bounced }));
+    await untilEventsAreOut();
+    assert.equal((await called(report())).status, 'sent');
+    const [id] = await record(stack, [report({ to: bounced })]);
+    await until(async () => (await stack.intent(id)).status === 'suppressed', { what: 'the one who bounced is suppressed' });
+  });
+
+  for (const [PROVIDER, FALLBACK_PROVIDER, key, kind] of [
+    ['smtp', 'ses', 'smtp-', 'refuse_connection'],
+    ['ses', 'smtp', 'ses-', 'invalid_key'],
+    ['resend', 'smtp', 'sealpost-', 'invalid_key'],
+    ['cloudflare', 'smtp', 'cloudflare-', 'invalid_key'],
+  ]) {
+    test(`a fault takes ${PROVIDER} down, and ${FALLBACK_PROVIDER} sends`, async () => {
+      await project({ PROVIDER, FALLBACK_PROVIDER });
+      await model.faults({ kind, count: -1, match: { key } });
+      const [id] = await record(stack, [report()]);
+      await until(async () => (await stack.intent(id)).status === 'sent', { what: 'the mail is sent' });
+      assert.deepEqual((await inbox()).map(wayOf), [FALLBACK_PROVIDER]);
+    });
+  }
+});
+
+test('in memory, urgent and other mails arrive in one form whichever providers a project names', async () => {
+  for (const vars of [{ PROVIDER: 'smtp', FALLBACK_PROVIDER: 'resend' }, { PROVIDER: 'ses', FALLBACK_PROVIDER: 'smtp' }, { PROVIDER: 'cloudflare' }]) {
+    const { core, host } = await openMemory(root, vars, Date.now());
+    const post = (path, body) => {
+      const headers = ['authorization', `Bearer ${host.secrets.producerToken}`, 'content-type', 'application/json'];
+      return core.answer('POST', path, undefined, headers, Buffer.from(JSON.stringify(body)));
+    };
+    // The only mail of a request to Resend's API leaves at once, as an urgent one does.
+    await post('/emails', { from: 'mail@sealpost.example', to: 'ada@example.org', subject: 'At once', text: 'Hi' });
+    await post('/v1/intents', { intents: [report()] });
+    await core.deliver();
+    const subjects = host.accepted.filter(({ tags }) => tags).map(({ subject }) => subject);
+    assert.deepEqual(subjects, ['At once', 'Hello']);
+  }
+});
