@@ -1,10 +1,11 @@
 // The stages of `npm run test:deep`: what is slow and finds rare things. Each has both cores for itself.
+import { existsSync } from 'node:fs';
 import { countCargo, piece } from './gate.mjs';
 import { mutantsStage } from './mutants.mjs';
 import { realServer } from './real-database.mjs';
 import { schemathesisStage } from './schemathesis.mjs';
 import { simulationPart } from './simulation-stage.mjs';
-import { nodeTests } from './stages.mjs';
+import { POSTFIX, nodeTests } from './stages.mjs';
 
 /** Seeds of the simulation. */
 const SEEDS = 100_000;
@@ -26,6 +27,7 @@ export const deepStages = [
   { name: 'fuzz', run: fuzz },
   { name: 'sqld', needs: ['build'], run: realServer },
   { name: 'move', needs: ['build'], run: () => nodeTests('move', [], (name) => name === 'backup.test.mjs', 'object', { SEALPOST_MOVED_MAILS: MOVED_MAILS }) },
+  { name: 'postfix', needs: ['build'], run: postfix },
   { name: 'sdks', needs: ['build'], run: () => nodeTests('sdks') },
   { name: 'schemathesis', needs: ['build'], run: schemathesisStage },
   { name: 'mutants', run: mutantsStage },
@@ -43,6 +45,13 @@ function minutesLeft() {
 /** These runs take many minutes, so their program is optimised. */
 function simulate(name, ...options) {
   return simulationPart(name, options.map(String), { optimised: true });
+}
+
+function postfix() {
+  const isInstalled = ['/usr/lib/postfix/sbin/master', '/usr/sbin/saslpasswd2'].every((path) => existsSync(path));
+  if (!isInstalled) return { skipped: "Postfix is missing: it needs Debian's packages postfix, sasl2-bin and libsasl2-modules" };
+  if (process.getuid() !== 0) return { skipped: 'only root can start Postfix' };
+  return nodeTests('postfix', [], (name) => name === POSTFIX, 'providers');
 }
 
 async function fuzz() {

@@ -25,6 +25,9 @@ const DEPLOYMENT = ['deploy.test.mjs'];
 const MORE_DEPLOYMENTS = ['deploy-more.test.mjs', 'one-account.test.mjs', 'placement.test.mjs'];
 const GUIDE = 'guide.test.mjs';
 
+/** The file of tests/providers/ that is a deep stage. */
+export const POSTFIX = 'postfix.test.mjs';
+
 /** The tools around the Worker, and the parts of the Worker that they depend on. */
 const TOOLS = [
   // Not npm/wasm, which is compiled from all of src/.
@@ -34,8 +37,8 @@ const TOOLS = [
 ];
 /** What the Durable Object and the backups depend on. */
 const OBJECT_INPUTS = [
-  ...['src/db', 'src/pipeline', 'src/cloudflare', 'src/api/backup', 'migrations', 'npm/backup'],
-  ...['package-lock.json', 'tests/object', 'tests/contract', 'tests/e2e'],
+  ...['src/db', 'src/pipeline', 'src/cloudflare', 'migrations', 'npm/backup'],
+  ...['src/api', 'src/config', 'crates/command', 'package-lock.json', 'tests/object', 'tests/contract', 'tests/e2e'],
 ];
 const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'examples/react-router/package-lock.json', 'tests/browser'];
 
@@ -69,6 +72,7 @@ export const stages = [
     ifChanged(GUIDE_INPUTS, { name: 'guide', lane: 'browser', needs: ['pack'], after: 'lints-wasm', run: guide }),
 
     { name: 'e2e', lane: 'worker', needs: ['build'], after: 'lints-wasm', run: () => nodeTests('e2e') },
+    { name: 'providers', lane: 'worker', needs: ['build'], run: () => nodeTests('providers', ONE_PROCESS, (name) => name !== POSTFIX) },
     ifChanged(TOOLS, { name: 'deployments', lane: 'worker', needs: ['pack'], run: () => deployments('deployments', MORE_DEPLOYMENTS) }),
 
     ifChanged(OBJECT_INPUTS, { name: 'object', lane: 'package', needs: ['build'], run: () => nodeTests('object') }),

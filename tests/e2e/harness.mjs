@@ -27,7 +27,7 @@ const BATCH_TIMEOUT_S = 0.1;
  * Waits until `check` (which may be async) returns something truthy, and returns it. An error that it throws counts as
  * "not yet" and is told when the time is up; so does `what`, the condition in words.
  */
-export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, what = check.toString() } = {}) {
+export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, pollMs = UNTIL_POLL_MS, what = check.toString() } = {}) {
   const deadline = Date.now() + timeoutMs;
   let last;
   for (;;) {
@@ -41,7 +41,7 @@ export async function until(check, { timeoutMs = UNTIL_TIMEOUT_MS, what = check.
       const seen = last instanceof Error ? last.message : JSON.stringify(last);
       throw new Error(`not within ${timeoutMs / 1000} s: ${what}; last seen: ${seen}`);
     }
-    await delay(UNTIL_POLL_MS);
+    await delay(pollMs);
   }
 }
 

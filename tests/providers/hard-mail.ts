@@ -1,0 +1,112 @@
+// A mail with all that MIME and SMTP get wrong, and whether two parsers of others read it as it went in.
+import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { simpleParser } from 'mailparser';
+import PostalMime, { decodeWords } from 'postal-mime';
+
+interface File {
+  filename: string;
+  contentType: string;
+  content: Buffer;
+  contentId?: string;
+}
+
+const LINE_BYTES_MAX = 998;
+
+const CALENDAR = 'BEGIN:VCALENDAR\r\nVERSION:2.0\r\nMETHOD:REQUEST\r\nBEGIN:VEVENT\r\nUID:1\r\nSUMMARY:Grüße\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n';
+
+export const FILES: File[] = [
+  { filename: 'logo.png', contentType: 'image/png', content: randomBytes(100), contentId: 'logo' },
+  { filename: 'invite.ics', contentType: 'text/calendar; method=REQUEST', content: Buffer.from(CALENDAR) },
+  { filename: 'Счёт; "май" 100%.txt', contentType: 'text/plain', content: Buffer.from('bare\nends\rstay\r\n.\r\nin a file') },
+  // The smallest: an empty file is refused at the intake.
+  { filename: 'קטן.pdf', contentType: 'application/pdf', content: Buffer.alloc(1) },
+  // Large enough for R2, and no multiple of the 3 bytes of base64.
+  { filename: `${'請求書'.repeat(20)}.pdf`, contentType: 'application/pdf', content: randomBytes(700_001) },
+];
+
+export const HARD = {
+  to: [
+    { email: 'yamada@example.org', name: '山田 太郎' },
+    { email: 'ada@example.org', name: 'Lovelace, Ada "the first"' },
+  ],
+  cc: [{ email: 'layla@example.org', name: 'ليلى' }],
+  bcc: [{ email: 'hidden@example.org', name: 'Hidden' }],
+  content: {
+    from: { email: 'mail@sealpost.example', name: 'Jürgen Größe' },
+    replyTo: [{ email: 'help@example.org', name: 'Поддержка' }],
+    subject: 'Grüße, Привет, こんにちは, مرحبا, नमस्ते 🎉 and enough words after them to be folded more than once',
+    text: `.first\r\n.\r\n..two\nbare LF\n.\nbare CR\r.\rspace at the end \n${'x'.repeat(5_000)}\n${'ü'.repeat(5_000)}\n=41 last`,
+    html: `<p>Grüße <img src="cid:logo"></p>\n.\n<p>${'y'.repeat(5_000)}</p>`,
+    headers: { 'X-Long': 'h'.repeat(LINE_BYTES_MAX) },
+  },
+  attachments: FILES.map((file) => ({ ...file, content: file.content.toString('base64') })),
+};
+
+/** Plain ASCII, which a library is tempted to write as it is. */
+export const LONG = {
+  ...HARD,
+  content: { ...HARD.content, subject: 's'.repeat(LINE_BYTES_MAX), text: '.first\n.\n..two\r.\rlast', html: `<p>${'y'.repeat(5_000)}</p>` },
+  attachments: undefined,
+};
+
+/** In a text, every kind of line end means the same, and the last one means nothing. */
+export const lines = (text: string): string[] => text.replace(/[\r\n]+$/, '').split(/\r\n|\r|\n/);
+
+/** postal-mime gives a calendar its own line ends. */
+export function summary({ filename, contentType, content, contentId }: File) {
+  const type = contentType.split(';')[0];
+  const bytes = type === 'text/calendar' ? lines(content.toString()).join('\n') : content;
+  return { filename, type, contentId: contentId?.replace(/^<|>$/g, ''), sha256: createHash('sha256').update(bytes).digest('hex') };
+}
+
+const people = (list: { name: string; address?: string }[] = []) => list.map(({ name, address }) => ({ email: address, name }));
+
+async function byMailparser(raw: Buffer) {
+  const read = await simpleParser(raw, { keepCidLinks: true });
+  const files: (File & { related?: boolean; headers: Map<string, { params: { method?: string } }> })[] = read.attachments;
+  assert.ok(
+    files.every(({ contentId, related }) => !contentId || related),
+    'an inline image is in multipart/related',
+  );
+  return {
+    people: [read.from, read.to, read.cc, read.replyTo].map((header) => people(header?.value)),
+    subject: read.subject,
+    bodies: [read.text, read.html].map(lines),
+    header: decodeWords(read.headers.get('x-long')),
+    files: files.map(summary),
+    methods: files.flatMap(({ headers }) => headers.get('content-type')?.params.method ?? []),
+  };
+}
+
+async function byPostalMime(raw: Buffer) {
+  const read = await PostalMime.parse(raw);
+  return {
+    people: [read.from && [read.from], read.to, read.cc, read.replyTo].map(people),
+    subject: read.subject,
+    bodies: [read.text ?? '', read.html ?? ''].map(lines),
+    header: decodeWords(read.headers.find(({ key }) => key === 'x-long')?.value ?? ''),
+    files: read.attachments.map(({ filename, mimeType, content, contentId }) =>
+      summary({ filename: filename ?? '', contentType: mimeType, content: Buffer.from(content as ArrayBuffer), contentId }),
+    ),
+    methods: read.attachments.flatMap(({ method }) => method ?? []),
+  };
+}
+
+export async function assertReadsAs(raw: Buffer, { to, cc, content, attachments = [] }: typeof HARD | typeof LONG) {
+  const wire = raw.toString('latin1');
+  const isBad = (line: string) => line.length > LINE_BYTES_MAX || /[^\t -~]/.test(line);
+  assert.deepEqual(wire.split('\r\n').filter(isBad), [], 'every line is short, ASCII and ends with CRLF');
+  assert.doesNotMatch(wire, /^bcc:|hidden@/im);
+  assert.match(wire, /^Date: \w{3}, \d+ \w{3} \d{4} /m);
+  const expected = {
+    people: [[content.from], to, cc, content.replyTo],
+    subject: content.subject,
+    bodies: [content.text, content.html].map(lines),
+    header: content.headers['X-Long'],
+    files: attachments.map((file) => summary({ ...file, content: Buffer.from(file.content, 'base64') })),
+    methods: attachments.length > 0 ? ['REQUEST'] : [],
+  };
+  assert.deepEqual(await byMailparser(raw), expected);
+  assert.deepEqual(await byPostalMime(raw), expected);
+}

@@ -1,0 +1,128 @@
+// The built Worker in workerd sends to Postfix, with TLS and a password. It needs a process of its own.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { after, test } from 'node:test';
+import { smtpUrl } from './account.ts';
+import { assertReadsAs, HARD } from './hard-mail.ts';
+import { startPostfix } from './postfix.ts';
+import { FINAL_DOT, startProxy } from './proxy.ts';
+
+const postfix = await startPostfix();
+after(() => postfix.stop());
+
+// Miniflare reads it when it is imported.
+process.env.NODE_EXTRA_CA_CERTS = postfix.caFile;
+const { assertKept, assertNotRepeated, assertUntold, mail, pauses, resume, sent, somebody, soon, stack, suppressions, tried } = await import('./stack.ts');
+
+const { trusted, untrusted } = postfix.ports;
+
+function use(scheme, port = trusted[scheme], password = undefined) {
+  return stack.configure({ PROVIDER: 'smtp', SMTP_URL: smtpUrl(port, { scheme, password, query: scheme === 'smtp' ? '?starttls' : '' }) });
+}
+
+async function mailsTo(address) {
+  await soon(postfix.isIdle, 'Postfix has delivered what it took');
+  return postfix.mailsTo(address);
+}
+
+/** The mail has not arrived; on a sound connection it then arrives once. */
+async function assertRecovers(scheme, id, to) {
+  assert.equal((await mailsTo(to)).length, 0);
+  await use(scheme);
+  await resume();
+  await sent(id);
+  assert.equal((await mailsTo(to)).length, 1);
+}
+
+/** Tries a mail through a proxy with this fault. With smtps the proxy reads the whole dialogue, with STARTTLS only its beginning. */
+async function triedThrough(context, scheme, fault, intent) {
+  const proxy = Object.assign(await startProxy(trusted[scheme], scheme === 'smtps' ? postfix.secure : undefined), { fault });
+  context.after(() => proxy.stop());
+  await use(scheme, proxy.port);
+  const [story] = await tried(intent);
+  await soon(() => proxy.strikes > 0, 'the connection was cut');
+  return story;
+}
+
+for (const scheme of ['smtps', 'smtp']) {
+  const name = scheme === 'smtps' ? 'TLS from the start' : 'STARTTLS';
+
+  test(`${name}: a mail arrives as it went in`, async () => {
+    await use(scheme);
+    const intent = { ...HARD, to: [{ ...HARD.to[0], email: somebody() }] };
+    const [{ id, status, providerMessageId }] = await tried(mail(intent));
+    const mails = await mailsTo(intent.to[0].email);
+    assert.deepEqual([status, mails.length], ['sent', 1]);
+    assert.equal(providerMessageId, `${id}.${mails[0].toString().match(/with ESMTPSA id (\w+)/)[1]}`);
+    await assertReadsAs(mails[0], intent);
+  });
+
+  test(`${name}: an untrusted certificate pauses and keeps the mail`, async () => {
+    await use(scheme, untrusted[scheme]);
+    const intent = mail();
+    const [story] = await tried(intent);
+    await assertKept(story, 'tls_failed');
+    await assertRecovers(scheme, story.id, intent.to);
+  });
+
+  test(`${name}: a wrong password pauses and keeps the mail`, async () => {
+    await use(scheme, trusted[scheme], 'not-the-password');
+    const intent = mail();
+    const [story] = await tried(intent);
+    await assertKept(story, 'unauthorized');
+    await assertUntold(story.id, ['not-the-password']);
+    await assertRecovers(scheme, story.id, intent.to);
+  });
+}
+
+test('a recipient whom Postfix does not know is left out and suppressed', async () => {
+  await use('smtps');
+  const to = ['nobody@example.org', somebody()];
+  const [{ status, recipientsLeftOut }] = await tried(mail({ to }));
+  assert.deepEqual([status, recipientsLeftOut, await suppressions(to[0]), (await mailsTo(to[1])).length], ['sent', 1, ['bounced'], 1]);
+});
+
+const both = (scheme, command) => ['command', 'reply'].map((loses) => [`the ${loses} of ${command}`, scheme, { at: new RegExp(`^${command}`, 'm'), loses }]);
+
+const BEFORE_THE_DOT = [
+  ['the greeting', 'smtps', { at: /^$/, loses: 'reply' }],
+  ...both('smtp', 'STARTTLS'),
+  // The runtime reports it as it reports a bad certificate.
+  ['the handshake', 'smtp', { at: /STARTTLS\r\n./s, loses: 'reply' }, 'tls_failed'],
+  ...['EHLO', 'AUTH', 'MAIL FROM', 'RCPT TO', 'DATA'].flatMap((command) => both('smtps', command)),
+];
+for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
+  test(`after a cut that takes ${step}, the mail goes out once`, async (context) => {
+    const intent = mail();
+    const story = await triedThrough(context, scheme, fault, intent);
+    await assertKept(story, reason);
+    await assertRecovers(scheme, story.id, intent.to);
+  });
+}
+
+test('after a cut in the middle of the message, the mail goes out once, and nothing pauses', async (context) => {
+  // More than the buffers of a connection hold, so that the Worker cannot have written the dot when the first bytes arrive.
+  const intent = mail({ attachments: [{ filename: 'large.pdf', content: randomBytes(18 * 2 ** 20).toString('base64') }] });
+  const { id, status, lastError } = await triedThrough(context, 'smtps', { at: /DATA\r\n.{100000}/s, loses: 'command' }, intent);
+  assert.deepEqual([status, lastError, await pauses()], ['retry', 'unreachable', {}]);
+  await assertRecovers('smtps', id, intent.to);
+});
+
+for (const [step, loses, arrived] of [
+  ['the final dot', 'command', 0],
+  ['the reply to the final dot', 'reply', 1],
+]) {
+  test(`after a cut that takes ${step}, the mail is unknown and is not repeated`, async (context) => {
+    const intent = mail();
+    const story = await triedThrough(context, 'smtps', { at: FINAL_DOT, loses }, intent);
+    await use('smtps');
+    await assertNotRepeated(story);
+    assert.equal((await mailsTo(intent.to)).length, arrived);
+  });
+}
+
+test('after a cut that takes QUIT, the mail is sent', async (context) => {
+  const intent = mail();
+  const { status } = await triedThrough(context, 'smtps', { at: /^QUIT/m, loses: 'command' }, intent);
+  assert.deepEqual([status, (await mailsTo(intent.to)).length], ['sent', 1]);
+});

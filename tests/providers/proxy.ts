@@ -1,0 +1,63 @@
+// A proxy before an SMTP server on this machine, which breaks the dialogue at a chosen step.
+import { once } from 'node:events';
+import net from 'node:net';
+import tls from 'node:tls';
+
+export interface Fault {
+  /** It strikes when all that the client has written on a connection matches. The empty text stands for the greeting. */
+  at: RegExp;
+  /** `command`: the connection is cut, and the server does not get those bytes. `reply`: it gets them, and the cut takes its reply. */
+  loses?: 'command' | 'reply';
+  /** Or the proxy gives this reply itself. */
+  answers?: string;
+}
+
+export interface Proxy {
+  port: number;
+  /** It strikes on every connection until it is taken away. */
+  fault?: Fault;
+  strikes: number;
+  stop(): void;
+}
+
+export const FINAL_DOT = /\r\n\.\r\n$/;
+
+/** With `secure`, both sides speak TLS from the start. */
+export async function startProxy(port: number, secure?: { key: Buffer; cert: Buffer; ca: Buffer }): Promise<Proxy> {
+  const sockets = new Set<net.Socket>();
+  const target = { host: '127.0.0.1', port };
+
+  function relay(client: net.Socket) {
+    const server = secure ? tls.connect({ ...target, ca: secure.ca }) : net.connect(target);
+    const { fault } = proxy;
+    let written = '';
+    let losesReply = false;
+    const cut = () => client.destroy();
+    const strikes = () => Boolean(fault?.at.test(written)) && ++proxy.strikes > 0;
+    for (const socket of [client, server]) sockets.add(socket.setNoDelay().on('error', () => {}));
+    client.on('close', () => server.end());
+    server.on('close', () => client.end());
+    server.on('data', (bytes) => (losesReply ? cut() : client.write(bytes)));
+    losesReply = strikes();
+    client.on('data', (bytes) => {
+      if (fault) written += bytes.toString('latin1');
+      if (!strikes()) return server.write(bytes);
+      if (fault?.answers) return client.write(`${fault.answers}\r\n`);
+      if (fault?.loses === 'command') return cut();
+      losesReply = true;
+      server.write(bytes);
+    });
+  }
+
+  const listener = secure ? tls.createServer(secure, relay) : net.createServer(relay);
+  await once(listener.listen(0, '127.0.0.1'), 'listening');
+  const proxy: Proxy = {
+    port: (listener.address() as net.AddressInfo).port,
+    strikes: 0,
+    stop() {
+      listener.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+  return proxy;
+}

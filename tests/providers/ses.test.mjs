@@ -1,0 +1,225 @@
+// The built Worker in workerd sends to `aws-ses-v2-local`. AWS's signer checks its calls, and a test key signs what SNS would post.
+import assert from 'node:assert/strict';
+import { generateKeyPairSync, randomUUID, sign } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { after, before, beforeEach, describe, test } from 'node:test';
+import { Sha256 } from '@aws-crypto/sha256-js';
+import { SignatureV4 } from '@smithy/signature-v4';
+import emulator from 'aws-ses-v2-local';
+import { request } from '../e2e/control.mjs';
+import { assertReadsAs, FILES, HARD, lines, summary } from './hard-mail.ts';
+import { assertKept, assertNotRepeated, assertUntold, mail, operator, resume, sent, somebody, stack, suppressions, tried } from './stack.ts';
+
+const REGION = 'eu-west-1';
+const TOPIC = `arn:aws:sns:${REGION}:123456789012:sealpost`;
+const CREDENTIALS = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'a/test+secret' };
+const [KEY, CERTIFICATE] = ['sns.key', 'sns.pem'].map((name) => readFileSync(join(import.meta.dirname, 'certificates', name)));
+
+// With it, the emulator would pass every mail on.
+delete process.env.SMTP_TRANSPORT;
+
+const urlOf = (server) => `http://127.0.0.1:${server.address().port}`;
+
+describe('Amazon SES', () => {
+  /** The emulator, the server before it that also stands for SNS, and one that has the same certificate at another address. */
+  let ses, front, stranger;
+  /** What they were asked in this test, and what the front does with a call in the place of passing its answer on. */
+  let calls, gets, fault;
+
+  async function serve(incoming, response) {
+    const { method, url, headers } = incoming;
+    if (method === 'GET') {
+      gets.push(`http://${headers.host}${url}`);
+      return response.end(url.endsWith('.pem') ? CERTIFICATE : '<ConfirmSubscriptionResponse/>');
+    }
+    const call = { method, url, headers, body: await buffer(incoming) };
+    calls.push(call);
+    if (fault?.status) return response.writeHead(fault.status, { 'x-amzn-ErrorType': fault.type }).end(JSON.stringify({ message: fault.message }));
+    const answer = await request(urlOf(ses) + url, { method, headers: { authorization: headers.authorization }, body: call.body });
+    call.messageId = answer.body.MessageId;
+    if (fault === 'lost') response.destroy();
+    else response.writeHead(answer.status, { 'content-type': 'application/json' }).end(JSON.stringify(answer.body));
+  }
+
+  const use = ({ accessKeyId, secretAccessKey, sessionToken }) =>
+    stack.configure({
+      PROVIDER: 'ses',
+      SES_URL: urlOf(front),
+      SES_REGION: REGION,
+      SES_CONFIGURATION_SET: 'events',
+      SES_TOPIC_ARN: TOPIC,
+      AWS_ACCESS_KEY_ID: accessKeyId,
+      AWS_SECRET_ACCESS_KEY: secretAccessKey,
+      AWS_SESSION_TOKEN: sessionToken,
+    });
+
+  before(async () => {
+    ses = await emulator.default({ host: '127.0.0.1', port: 0 });
+    [front, stranger] = [createServer(serve), createServer(serve)];
+    for (const server of [front, stranger]) await once(server.listen(0, '127.0.0.1'), 'listening');
+  });
+  beforeEach(() => {
+    [calls, gets, fault] = [[], [], undefined];
+    return use(CREDENTIALS);
+  });
+  after(() => {
+    for (const server of [ses, front, stranger]) server.close().closeAllConnections();
+  });
+
+  async function assertSigned({ method, url, headers, body }, credentials) {
+    const signer = new SignatureV4({ service: 'ses', region: REGION, credentials, sha256: Sha256, applyChecksum: false });
+    const signingDate = new Date(headers['x-amz-date'].replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:'));
+    const unsigned = { method, path: url, headers: { host: headers.host, 'content-type': headers['content-type'] }, body };
+    for (const [name, value] of Object.entries((await signer.sign(unsigned, { signingDate })).headers)) assert.equal(headers[name], value, name);
+    assert.ok(Math.abs(Date.now() - signingDate) < 300_000, 'AWS takes a signature for five minutes');
+  }
+
+  /** Posts a message as SNS does. `forged` is laid over it after it is signed. */
+  async function post(fields, { key = KEY, forged } = {}) {
+    const message = {
+      Type: 'Notification',
+      MessageId: randomUUID(),
+      TopicArn: TOPIC,
+      Timestamp: new Date().toISOString(),
+      SignatureVersion: '2',
+      SigningCertURL: `${urlOf(front)}/SimpleNotificationService-test.pem`,
+      ...fields,
+    };
+    const names = ['Message', 'MessageId', 'Subject', 'SubscribeURL', 'Timestamp', 'Token', 'TopicArn', 'Type'].filter((name) => name in message);
+    const text = names.map((name) => `${name}\n${message[name]}\n`).join('');
+    const Signature = sign(message.SignatureVersion === '1' ? 'sha1' : 'sha256', Buffer.from(text), key).toString('base64');
+    const headers = { 'content-type': 'text/plain; charset=UTF-8', 'x-amz-sns-message-type': message.Type };
+    return stack.fetch('/v1/receipts/ses', { method: 'POST', headers, body: JSON.stringify({ ...message, Signature, ...forged }) });
+  }
+
+  const subscription = (server = front) => ({
+    Type: 'SubscriptionConfirmation',
+    Message: 'You have chosen to subscribe.\nTo confirm, visit the SubscribeURL.',
+    Token: 'token',
+    SubscribeURL: `${urlOf(server)}/?Action=ConfirmSubscription&Token=token`,
+  });
+
+  /** An event about a call, with the tags that it had. */
+  function event({ body, messageId }, eventType, details) {
+    const { EmailTags, Destination } = JSON.parse(body);
+    const timestamp = new Date().toISOString();
+    const about = {
+      timestamp,
+      messageId,
+      destination: Object.values(Destination).flat(),
+      tags: Object.fromEntries(EmailTags.map(({ Name, Value }) => [Name, [Value]])),
+    };
+    return { Message: JSON.stringify({ eventType, mail: about, [eventType.toLowerCase()]: { timestamp, ...details } }) };
+  }
+
+  const bounce = (call, ...to) =>
+    event(call, 'Bounce', { bounceType: 'Permanent', bounceSubType: 'General', bouncedRecipients: to.map((emailAddress) => ({ emailAddress })) });
+
+  test("the emulator takes a mail with a stored file and reads it as it went in, and AWS's signer gives its signature", async () => {
+    const [{ id, status, provider, providerMessageId }] = await tried(mail(HARD));
+    const [call] = calls;
+    assert.deepEqual([status, provider, providerMessageId, calls.length], ['sent', 'ses', call.messageId, 1]);
+    await assertSigned(call, CREDENTIALS);
+
+    const { Content, Destination, EmailTags, ConfigurationSetName } = JSON.parse(call.body);
+    const [ToAddresses, CcAddresses, BccAddresses] = [HARD.to, HARD.cc, HARD.bcc].map((list) => list.map(({ email }) => email));
+    assert.deepEqual([Destination, ConfigurationSetName], [{ ToAddresses, CcAddresses, BccAddresses }, 'events']);
+    assert.deepEqual(Object.fromEntries(EmailTags.map(({ Name, Value }) => [Name, Value])), { sealpost_env: 'local', sealpost_id: id });
+    await assertReadsAs(Buffer.from(Content.Raw.Data, 'base64'), HARD);
+
+    const stored = (await request(`${urlOf(ses)}/store`)).body.emails.find(({ messageId }) => messageId === providerMessageId);
+    assert.deepEqual([stored.subject, lines(stored.body.text)], [HARD.content.subject, lines(HARD.content.text)]);
+    assert.deepEqual(
+      stored.attachments.map((file) => summary({ ...file, content: Buffer.from(file.content, 'base64') })),
+      FILES.map(summary),
+    );
+  });
+
+  test('a wrong key pauses, and the second try is signed anew over the same bytes', async () => {
+    fault = { status: 403, type: 'InvalidSignatureException', message: 'The request signature we calculated does not match.' };
+    const [story] = await tried(mail(HARD));
+    await assertKept(story, 'unauthorized');
+    await assertUntold(story.id, [CREDENTIALS.secretAccessKey]);
+    fault = undefined;
+    const temporary = { accessKeyId: 'ASIDEXAMPLE', secretAccessKey: 'another', sessionToken: 'a/session+token==' };
+    await use(temporary);
+    await resume();
+    await sent(story.id);
+    assert.equal(calls.length, 2);
+    assert.ok(calls[0].body.equals(calls[1].body), 'the same bytes');
+    await assertSigned(calls[0], CREDENTIALS);
+    await assertSigned(calls[1], temporary);
+  });
+
+  test('the name of an error is read from its header', async () => {
+    fault = { status: 400, type: 'SendingPausedException', message: 'No.' };
+    await assertKept((await tried(mail()))[0], 'account_suspended');
+  });
+
+  for (const SignatureVersion of ['1', '2']) {
+    test(`a subscription with a signature of version ${SignatureVersion} is confirmed`, async () => {
+      const { status, body } = await post({ ...subscription(), SignatureVersion });
+      assert.deepEqual([status, body], [200, { result: 'confirmed' }]);
+      assert.deepEqual(
+        gets.filter((url) => !url.endsWith('.pem')),
+        [subscription().SubscribeURL],
+      );
+    });
+  }
+
+  test('forged and foreign messages are refused, change nothing, and lead to no other server', async () => {
+    const intent = mail();
+    const [{ id }] = await tried(intent);
+    const bounced = bounce(calls[0], intent.to);
+    const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey;
+    const messages = {
+      'another key': [bounced, { key }],
+      'another key, version 1': [{ ...bounced, SignatureVersion: '1' }, { key }],
+      'a changed message': [{ Message: '{}' }, { forged: bounced }],
+      'another topic': [{ ...bounced, TopicArn: `${TOPIC}-2` }],
+      'a certificate elsewhere': [{ ...bounced, SigningCertURL: `${urlOf(stranger)}/SimpleNotificationService-test.pem` }],
+      'a forged subscription': [subscription(), { key }],
+      'a subscription to another topic': [{ ...subscription(), TopicArn: `${TOPIC}-2` }],
+      'a subscription elsewhere': [subscription(stranger)],
+    };
+    for (const [name, message] of Object.entries(messages)) {
+      const { status, body } = await post(...message);
+      assert.deepEqual([status, body.code], [401, 'signature_invalid'], name);
+    }
+    assert.deepEqual(
+      gets.filter((url) => url !== `${urlOf(front)}/SimpleNotificationService-test.pem`),
+      [],
+    );
+    assert.deepEqual([(await stack.intent(id)).receipts, await suppressions(intent.to)], [[], []]);
+  });
+
+  test('each recipient has the event that names them', async () => {
+    const to = Array.from({ length: 4 }, somebody);
+    const [{ id }] = await tried(mail({ to }));
+    const messages = [
+      { ...event(calls[0], 'Delivery', { recipients: [to[0], to[3]] }), SignatureVersion: '1' },
+      { ...bounce(calls[0], to[1], to[2]), Subject: 'Amazon SES Email Event Notification' },
+      event(calls[0], 'Complaint', { complainedRecipients: [{ emailAddress: to[3] }] }),
+    ];
+    for (const message of messages) assert.equal((await post(message)).status, 200);
+    const { recipients } = await operator(`/v1/intents/${id}/timeline`);
+    assert.deepEqual(
+      recipients.map(({ state }) => state),
+      ['delivered', 'bounced', 'bounced', 'complained'],
+    );
+    assert.deepEqual(await Promise.all(to.map(suppressions)), [[], ['bounced'], ['bounced'], ['complained']]);
+  });
+
+  test('a mail whose answer is lost is unknown and not repeated, until an event with its tag proves it', async () => {
+    fault = 'lost';
+    const [story] = await tried(mail());
+    fault = undefined;
+    await assertNotRepeated(story);
+    assert.equal((await post(event(calls[0], 'Send'))).status, 200);
+    assert.deepEqual([(await sent(story.id)).providerMessageId, calls.length], [calls[0].messageId, 2]);
+  });
+});

@@ -1,0 +1,210 @@
+// The built Worker in workerd sends to `smtp-server`.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { buffer } from 'node:stream/consumers';
+import { describe, test } from 'node:test';
+import { SMTPServer } from 'smtp-server';
+import { record } from '../e2e/checks.mjs';
+import { freePort } from '../e2e/ports.mjs';
+import { PASSWORD, smtpUrl, USER } from './account.ts';
+import { assertReadsAs, HARD, LONG } from './hard-mail.ts';
+import { FINAL_DOT, startProxy } from './proxy.ts';
+import { assertKept, assertNotRepeated, assertUntold, mail, operator, pauses, resume, sent, somebody, soon, stack, suppressions, tried } from './stack.ts';
+
+const refusal = (reply) => reply && Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
+
+/**
+ * Starts a server behind a proxy for one test, and makes it the provider. `replies` are its refusals, by `greeting`, `AUTH`, `MAIL`,
+ * `RCPT`, `dot` or the address of a recipient.
+ */
+async function startSmtp(context, { replies = {}, fault, options } = {}) {
+  const smtp = { replies, mails: [], connections: 0, recipients: () => smtp.mails.map(({ to }) => to) };
+  const server = new SMTPServer({
+    disableReverseLookup: true,
+    allowInsecureAuth: true,
+    hideENHANCEDSTATUSCODES: true,
+    ...options,
+    onConnect(_session, done) {
+      smtp.connections += 1;
+      done(refusal(smtp.replies.greeting));
+    },
+    onAuth({ username, password, method }, _session, done) {
+      const isRight = username === USER && password === PASSWORD;
+      done(refusal(isRight ? smtp.replies.AUTH : `535 5.7.8 ${password} is not the password`), { user: method });
+    },
+    onMailFrom: (_from, _session, done) => done(refusal(smtp.replies.MAIL)),
+    onRcptTo: ({ address }, _session, done) => done(refusal(smtp.replies[address] ?? smtp.replies.RCPT)),
+    async onData(stream, { envelope, user }, done) {
+      const raw = await buffer(stream).catch(done);
+      if (!raw) return;
+      if (smtp.replies.dot) return done(refusal(smtp.replies.dot));
+      smtp.mails.push({ raw, from: envelope.mailFrom.address, to: envelope.rcptTo.map(({ address }) => address), method: user });
+      done(null, `Ok: queued as Q${smtp.mails.length}`);
+    },
+  });
+  // A connection that was cut is an error to it.
+  server.on('error', () => {});
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  smtp.proxy = Object.assign(await startProxy(server.server.address().port), { fault });
+  context.after(() => {
+    smtp.proxy.stop();
+    server.close();
+  });
+  smtp.use = (settings) => stack.configure({ PROVIDER: 'smtp', SMTP_URL: smtpUrl(smtp.proxy.port), ...settings });
+  await smtp.use();
+  return smtp;
+}
+
+/** Takes every fault away, and fails unless the mail then goes out once. */
+async function assertRecovers(smtp, id, to) {
+  assert.deepEqual(smtp.mails, []);
+  smtp.replies = {};
+  smtp.proxy.fault = undefined;
+  await smtp.use();
+  await resume();
+  await sent(id);
+  assert.deepEqual(smtp.recipients(), [to]);
+}
+
+describe('SMTP', () => {
+  for (const [name, intent] of Object.entries({ 'many scripts and files': HARD, 'a subject of 998 bytes': LONG })) {
+    test(`two parsers read a mail with ${name} as it went in`, async (context) => {
+      const smtp = await startSmtp(context);
+      const filesBefore = (await stack.files()).length;
+      const [{ id, status, provider, providerMessageId }] = await tried(mail(intent));
+      assert.deepEqual([status, provider, providerMessageId], ['sent', 'smtp', `${id}.Q1`]);
+      assert.equal((await stack.files()).length - filesBefore, intent === HARD ? 1 : 0, 'the large file is in R2');
+      const [{ raw, ...envelope }] = smtp.mails;
+      const to = [...intent.to, ...intent.cc, ...intent.bcc].map(({ email }) => email);
+      assert.deepEqual(envelope, { from: intent.content.from.email, to, method: 'PLAIN' });
+      await assertReadsAs(raw, intent);
+    });
+  }
+
+  test('a batch shares a connection, also after a refused mail, and ends it with QUIT', async (context) => {
+    const intents = Array.from({ length: 5 }, () => mail());
+    const smtp = await startSmtp(context, { replies: { [intents[1].to]: '554 5.7.1 Refused' }, fault: { at: /QUIT\r\n$/, answers: '221 Bye' } });
+    const stories = await tried(...intents);
+    assert.deepEqual(
+      stories.map(({ status }) => status),
+      ['sent', 'failed', 'sent', 'sent', 'sent'],
+    );
+    assert.deepEqual(
+      smtp.recipients().flat().sort(),
+      intents
+        .toSpliced(1, 1)
+        .map(({ to }) => to)
+        .sort(),
+    );
+    assert.equal(smtp.connections, 1);
+    await soon(() => smtp.proxy.strikes === 1, 'QUIT has come');
+  });
+
+  test('a shared connection that has died is replaced at once', async (context) => {
+    const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
+    const stories = await tried(mail(), mail());
+    assert.deepEqual([stories.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()], [['sent', 'sent'], 2, 2, {}]);
+  });
+
+  test('AUTH LOGIN does where PLAIN is not offered, and nobody waits for events', async (context) => {
+    const smtp = await startSmtp(context, { options: { authMethods: ['LOGIN'] } });
+    await smtp.use({ WEBHOOK_SECRETS: '' });
+    const [{ id }] = await tried(mail());
+    assert.equal(smtp.mails[0].method, 'LOGIN');
+    assert.equal((await operator(`/v1/explain/${id}`)).why, 'taken_without_reports');
+    assert.ok(!(await operator('/health')).troubles.includes('receipt_door_closed'));
+  });
+
+  const PAUSING = [
+    ['421 as the greeting', 'service_unavailable', { replies: { greeting: '421 4.3.2 Too busy' } }],
+    ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.3.0 Try later' } }],
+    ['4xx at AUTH', 'service_unavailable', { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } }],
+    ['4xx at MAIL FROM', 'service_unavailable', { replies: { MAIL: '451 4.3.0 Try later' } }],
+    ['421 at RCPT TO', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
+    ['a cut at DATA', 'unreachable', { fault: { at: /DATA\r\n$/, loses: 'reply' } }],
+    ['a server that stays silent', 'unreachable', { fault: { at: /^EHLO/, answers: '250-more follows' } }, () => ({ PROVIDER_TIMEOUT_MS: 200 })],
+    ['no connection', 'unreachable', {}, async () => ({ SMTP_URL: smtpUrl(await freePort()) })],
+    ['530 without a login', 'unauthorized', {}, (port) => ({ SMTP_URL: `smtp://127.0.0.1:${port}` })],
+    ['relaying denied', 'testing_recipient', { replies: { RCPT: '554 5.7.1 Relay access denied' } }],
+    ['a refused sender', 'domain_not_verified', { replies: { MAIL: '553 5.7.1 Sender address rejected: not owned by user' } }],
+    ['no STARTTLS', 'tls_failed', { options: { disabledCommands: ['STARTTLS'] } }, (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) })],
+    ['a certificate that nobody signed', 'tls_failed', {}, (port) => ({ SMTP_URL: smtpUrl(port, { query: '?starttls' }) })],
+  ];
+  for (const [name, reason, behaviour, settings] of PAUSING) {
+    test(`${name} pauses with ${reason} and keeps the mail`, async (context) => {
+      const smtp = await startSmtp(context, behaviour);
+      if (settings) await smtp.use(await settings(smtp.proxy.port));
+      const [story] = await tried(mail());
+      await assertKept(story, reason);
+      assert.deepEqual([story.attemptCount, smtp.mails], [0, []]);
+    });
+  }
+
+  test('a wrong password pauses, keeps the mail, and is told nowhere, though the server repeats it', async (context) => {
+    const [smtp, intent, password] = [await startSmtp(context), mail(), 'not/the/password'];
+    await smtp.use({ SMTP_URL: smtpUrl(smtp.proxy.port, { password }) });
+    const [story] = await tried(intent);
+    await assertKept(story, 'unauthorized');
+    await assertUntold(story.id, [password, encodeURIComponent(password), btoa(password), btoa(`\0${USER}\0${password}`)]);
+    await assertRecovers(smtp, story.id, [intent.to]);
+  });
+
+  const ABOUT_ONE_MAIL = [
+    ['4xx at DATA', 'retry', 'deferred_by_server', { fault: { at: /DATA\r\n$/, answers: '451 4.3.0 Try later' } }],
+    ['4xx after the dot', 'retry', 'deferred_by_server', { replies: { dot: '452 4.3.1 Out of storage' } }],
+    ['5xx at DATA', 'failed', 'refused_by_server', { fault: { at: /DATA\r\n$/, answers: '554 5.5.0 No' } }],
+    ['5xx after the dot', 'failed', 'refused_by_server', { replies: { dot: '554 5.7.1 Spam' } }],
+    ['552 after the dot', 'failed', 'request_too_large', { replies: { dot: '552 5.3.4 Message too big' } }],
+    ['"No such user" for the only recipient', 'failed', 'recipient_unknown', { replies: { RCPT: '550 No such user' } }, ['bounced']],
+  ];
+  for (const [name, status, code, behaviour, suppressed = []] of ABOUT_ONE_MAIL) {
+    test(`after ${name} the mail is ${status} with ${code}, and nothing pauses`, async (context) => {
+      await startSmtp(context, behaviour);
+      const intent = mail();
+      const [story] = await tried(intent);
+      assert.deepEqual([story.status, story.lastError, await pauses(), await suppressions(intent.to)], [status, code, {}, suppressed]);
+    });
+  }
+
+  test('refused recipients are left out and named, the unknown one is suppressed, and the others get the mail', async (context) => {
+    const to = Array.from({ length: 4 }, somebody);
+    const smtp = await startSmtp(context, { replies: { [to[1]]: '550 5.1.1 Mailbox unavailable', [to[2]]: '550 5.7.1 Refused by policy' } });
+    const [{ id, status, recipientsLeftOut }] = await tried(mail({ to }));
+    assert.deepEqual([status, recipientsLeftOut, smtp.recipients()], ['sent', 2, [[to[0], to[3]]]]);
+    const { recipients } = await operator(`/v1/intents/${id}/timeline`);
+    assert.deepEqual(
+      recipients.map(({ leftOut }) => leftOut),
+      [false, true, true, false],
+    );
+    assert.deepEqual(await Promise.all(to.map(suppressions)), [[], ['bounced'], [], []]);
+  });
+
+  test('after a 4xx for one recipient nobody has the mail, and later each has it once', async (context) => {
+    const to = [somebody(), somebody()];
+    const smtp = await startSmtp(context, { replies: { [to[1]]: '450 4.2.0 Greylisted' } });
+    const [{ id, status, lastError }] = await tried(mail({ to }));
+    assert.deepEqual([status, lastError], ['retry', 'deferred_by_server']);
+    await assertRecovers(smtp, id, to);
+  });
+
+  test('a mail whose last reply is lost is unknown, and is not repeated', async (context) => {
+    const [smtp, intent] = [await startSmtp(context, { fault: { at: FINAL_DOT, loses: 'reply' } }), mail()];
+    const [story] = await tried(intent);
+    smtp.proxy.fault = undefined;
+    const later = await assertNotRepeated(story);
+    assert.deepEqual(smtp.recipients(), [[intent.to], [later]]);
+  });
+
+  test('as the fallback it takes new mails while Resend is down, but not the one that Resend may have', async (context) => {
+    const [smtp, intent] = [await startSmtp(context), mail()];
+    await smtp.use({ PROVIDER: 'resend', FALLBACK_PROVIDER: 'smtp' });
+    await stack.faults.provider({ kind: 'service_unavailable', count: -1 });
+    const [first] = await tried(mail());
+    const second = await sent((await record(stack, [intent]))[0]);
+    assert.deepEqual([second.provider, Object.keys(await pauses())], ['smtp', ['provider:resend']]);
+    await stack.provider.clearFaults();
+    await resume();
+    assert.equal((await sent(first.id)).provider, 'resend');
+    assert.deepEqual([smtp.recipients(), (await stack.accepted()).length], [[[intent.to]], 1]);
+  });
+});
