@@ -104,10 +104,12 @@ export type Cause =
   | 'claims_exhausted'
   | 'conflict_unknown'
   | 'copies_left_out'
+  | 'deferred_by_server'
   | 'discarded'
   | 'disconnected'
   | 'domain_not_verified'
   | 'endpoint_wrong'
+  | 'fallback_refused'
   | 'files_unavailable'
   | 'first_was_sent'
   | 'forbidden'
@@ -146,6 +148,7 @@ export type Cause =
   | 'proved_by_receipt'
   | 'provider_braked'
   | 'provider_day_quota'
+  | 'provider_down'
   | 'provider_in_progress'
   | 'provider_missing'
   | 'provider_month_quota'
@@ -160,7 +163,9 @@ export type Cause =
   | 'recipient_left_out'
   | 'recipient_not_allowed'
   | 'recipient_suppressed'
+  | 'recipient_unknown'
   | 'recorded'
+  | 'refused_by_server'
   | 'released'
   | 'replaced_by_copy'
   | 'request_interrupted'
@@ -191,9 +196,11 @@ export type Cause =
   | 'testing_recipient'
   | 'time_zone_unknown'
   | 'timed_out'
+  | 'tls_failed'
   | 'tried_now'
   | 'unauthorized'
   | 'unprocessable'
+  | 'unreachable'
   | 'unsubscribed'
   | 'validation_error'
   | 'verdict_disproved'
@@ -268,6 +275,7 @@ export type AnswerCode =
   | 'origin_not_allowed'
   | 'person_not_shown'
   | 'proof_exists'
+  | 'provider_not_reached'
   | 'query_invalid'
   | 'receipt_door_closed'
   | 'receipt_secret_invalid'
@@ -418,4 +426,4 @@ export type FieldCode =
   | 'window_empty';
 
 /** Failures of the service after which it is known that nothing was written. */
-export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'event_not_forwarded', 'files_unavailable', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];
+export const NOTHING_WRITTEN: readonly string[] = ['check_unavailable', 'database_busy', 'database_refused', 'event_not_forwarded', 'files_unavailable', 'provider_not_reached', 'schema_mismatch', 'setting_invalid', 'setting_missing', 'setting_out_of_bounds', 'settings_contradict', 'upload_too_slow', 'worker_busy'];
