@@ -47,6 +47,8 @@ pub enum Subject {
     Urgent,
     /// Deployments with other settings, and the requests that are repeated across them.
     Deploys,
+    /// Which versions have a fallback, and what befalls one provider alone.
+    Fallback,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -69,10 +71,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "apps",
     "urgent",
     "deploys",
+    "fallback",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 18;
+pub const SUBJECTS: usize = 19;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

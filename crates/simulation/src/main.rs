@@ -17,6 +17,7 @@ mod command;
 mod deploys;
 mod endpoints;
 mod exhaustive;
+mod fallback;
 mod faults;
 mod finds;
 mod interleave;

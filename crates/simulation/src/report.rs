@@ -55,9 +55,15 @@ pub enum Invariant {
     E4,
     /// Without a webhook or a reader, no row is written for them.
     E5,
+    /// No mail fails because the fallback refuses it.
+    F1,
+    /// A paused provider gets only repetitions and probes, and the fallback only the mails of a paused provider.
+    F2,
+    /// Mails leave through the fallback while their own provider fails, and return when it works again.
+    F3,
 }
 
-pub const INVARIANTS: [Invariant; 25] = [
+pub const INVARIANTS: [Invariant; 28] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -83,6 +89,9 @@ pub const INVARIANTS: [Invariant; 25] = [
     Invariant::E3,
     Invariant::E4,
     Invariant::E5,
+    Invariant::F1,
+    Invariant::F2,
+    Invariant::F3,
 ];
 
 impl Invariant {
@@ -113,6 +122,9 @@ impl Invariant {
             Self::E3 => "the feed has each event once",
             Self::E4 => "events go out at once, and again after a wait",
             Self::E5 => "no row for an app that does not listen",
+            Self::F1 => "the fallback's refusal fails no mail",
+            Self::F2 => "each call goes where the pauses allow",
+            Self::F3 => "mails move to the fallback, and return",
         }
     }
 }
@@ -162,6 +174,11 @@ pub const BOUND: &[&str] = &[
     "app: an event arrived twice",
     "app: an operator sent an event again",
     "app: a cursor expired",
+    "fallback: Cloudflare for Resend",
+    "fallback: Resend for Cloudflare",
+    "fallback: a mail in doubt stayed",
+    "fallback: a provider was probed",
+    "fallback: it refused a mail",
 ];
 
 /// Counts of one run or of many.

@@ -11,7 +11,7 @@ use super::faults::provider_name;
 use super::paced::Pace;
 use super::report::Invariant;
 use super::run::{run_until, settle};
-use super::setting::{Fact, PLAIN_FAMILY, Profile};
+use super::setting::{Fact, PLAIN_FAMILY, Profile, Program};
 use super::sim::Sim;
 use super::urgent::{ABOUT, STOPS, Urgency, facts};
 use super::{callers, people, recovery};
@@ -71,6 +71,8 @@ pub fn play(sim: &Rc<Sim>) {
     match sim.choices.below(ABOUT, 4) {
         0 if is_free && sends_at_once && has_a_slot => behind_a_backlog(sim),
         1 if is_free && setting.pace == Pace::Tight => in_a_flood(sim),
+        // The mails of a paused provider would not share a call, and its fault could meet one that is never repeated.
+        _ if !is_free && setting.fallback.is_set_in(Program::Last) => {}
         _ => in_a_shared_call(sim),
     }
     sim.recovery.is_timed.set(false);
@@ -107,13 +109,13 @@ fn over_a_dead_letter(sim: &Rc<Sim>) {
     settle(sim);
 }
 
-fn state(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
+pub fn state(sim: &Rc<Sim>, numbers: std::ops::Range<u32>, family: &'static str) -> Vec<Fact> {
     let facts = facts(numbers, family);
     callers::state_new(sim, &facts);
     facts
 }
 
-fn wait(sim: &Rc<Sim>, ms: i64) {
+pub fn wait(sim: &Rc<Sim>, ms: i64) {
     run_until(sim, sim.now() + ms);
 }
 

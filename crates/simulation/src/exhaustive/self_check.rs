@@ -36,6 +36,7 @@ static TRUSTS_KEYS: Planted = Planted {
             crate::paced::Pace::AsTheProfile,
             crate::urgent::Urgency::None,
             crate::setting::Program::First,
+            false,
         )
         .config
         .providers

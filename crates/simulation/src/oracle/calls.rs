@@ -23,7 +23,7 @@ impl Oracle {
         state.link_called(key, body);
         state.permitted(who, now, key, body, through);
         state.paced(who, now, key, through.0);
-        state.in_order(who, key);
+        state.in_order(who, key, through.0);
         state.probes_once(who, key);
         if who.role == Role::Intake {
             state.report.event(match through.0 {

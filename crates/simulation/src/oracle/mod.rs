@@ -7,6 +7,7 @@ pub mod arrows;
 mod batches;
 mod calls;
 mod events;
+mod fallback;
 mod ledger;
 mod messages;
 mod news;

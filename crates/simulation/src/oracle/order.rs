@@ -16,7 +16,7 @@ use crate::store::OutboxRow;
 #[derive(Default)]
 pub(super) struct Account {
     /// The priority of the last call of each worker by itself, and when it had asked for its slot.
-    last: BTreeMap<u64, (i64, u8)>,
+    last: BTreeMap<(u64, Option<&'static str>), (i64, u8)>,
     /// The bulk mails that were admitted and not settled when a relay asked, and still are: it reckons with these.
     asked: BTreeMap<u64, BTreeSet<String>>,
 }
@@ -117,7 +117,7 @@ impl State {
     }
 
     /// A mail that goes out by itself, after those that are as urgent or more.
-    pub(super) fn in_order(&mut self, who: Who, key: &str) {
+    pub(super) fn in_order(&mut self, who: Who, key: &str, provider: &'static str) {
         let row = self.key_of.get(key).and_then(|id| self.rows.get(id));
         let Some(row) = row.filter(|row| row.batch.is_none()) else {
             return;
@@ -135,10 +135,12 @@ impl State {
             return;
         };
         let (id, asked) = (row.id.clone(), self.asked(who));
+        // With a fallback, each provider's pace gives slots of its own.
+        let has_two_paces = intervals.provider > 0 && self.pauses.fallback.workers.contains(&who.invocation);
         let Some((_, before)) = self
             .order
             .last
-            .insert(who.invocation, (asked, priority))
+            .insert((who.invocation, has_two_paces.then_some(provider)), (asked, priority))
             .filter(|(before, _)| *before == asked)
         else {
             return;

@@ -7,7 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use super::{Oracle, Role, State, Who};
+use sealpost::mail::providers::PAUSE_PREFIX;
+
+use super::{Oracle, Role, State, Who, fallback};
 use crate::report::Invariant;
 use crate::store::{AttemptRow, OutboxRow, PauseRow, Store};
 
@@ -21,6 +23,8 @@ pub(super) struct Account {
     to_be_lifted: BTreeSet<String>,
     /// The pauses that each claim is the probe of, by its token, and the keys of the calls made for each.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
+    /// The pauses of providers have promises of their own.
+    pub(super) fallback: fallback::Account,
 }
 
 impl Oracle {
@@ -64,6 +68,10 @@ impl State {
     ) {
         let stand = store.pauses();
         let before = std::mem::replace(&mut self.pauses.stand, Rc::clone(&stand));
+        let history = &mut self.pauses.fallback.history;
+        if history.is_empty() || !Rc::ptr_eq(&before, &stand) {
+            history.insert(self.transactions, Rc::clone(&stand));
+        }
         let local = now + who.skew;
         for (id, row) in rows {
             let old = rows_before.get(id);
@@ -87,7 +95,7 @@ impl State {
         for attempt in opened {
             self.opened_against(&rows[&attempt.outbox_id], &attempt.token, local, &before, &stand);
         }
-        for (scope, pause) in before.iter() {
+        for (scope, pause) in before.iter().filter(|(scope, _)| !scope.starts_with(PAUSE_PREFIX)) {
             let lifted = match stand.get(scope) {
                 None => true,
                 // Where people paused it for another reason, too, that pause goes on, and nobody wakes.

@@ -33,7 +33,7 @@ static REPEATED_WITHOUT_A_MEMBER: Planted = Planted {
 
 /// The program takes every attempt of a batch request for refused, and gives the request up. The guards in the
 /// statement and in the schema are removed too.
-static GIVEN_UP_IN_DOUBT: Planted = Planted {
+pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
     name: "a list that may have been accepted is given up",
     breaks: Invariant::I5,
     sql: &[

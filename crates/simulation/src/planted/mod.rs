@@ -9,6 +9,7 @@ mod deploys;
 mod designs;
 mod doubt;
 mod events;
+mod fallback;
 mod hunt;
 mod keys;
 mod ledger;
@@ -136,6 +137,7 @@ pub fn all() -> Vec<&'static Planted> {
     all.extend(&deploys::ALL);
     all.extend(&events::ALL);
     all.extend(&urgent::ALL);
+    all.extend(&fallback::ALL);
     all
 }
 

@@ -23,6 +23,8 @@ pub struct SimMailer {
     pub(super) sim: Rc<Sim>,
     pub(super) who: Who,
     pub(super) scope: String,
+    /// The provider of its families, if this version has a fallback.
+    pub(super) own: Option<&'static str>,
     /// What this version knows of the families.
     pub(super) policy: &'static Policy,
     /// Whether this version has `ALLOWED_RECIPIENTS`.
@@ -87,8 +89,11 @@ impl Drop for Working {
 }
 
 impl SimMailer {
-    fn fault(&self) -> Option<(Fault, &'static str)> {
-        let mix = self.sim.mix()?;
+    fn fault(&self, provider: &str) -> Option<(Fault, &'static str)> {
+        let mix = self
+            .sim
+            .mix()
+            .filter(|_| self.sim.setting.fallback.spared != Some(provider))?;
         let choices = &self.sim.choices;
         if let Some((outage, (kind, name))) = mix.provider_outage
             && outage.covers(self.sim.now() - self.sim.setting.start_ms)
@@ -114,6 +119,10 @@ impl SimMailer {
         if self.is_restricted {
             sim.oracle.names_the_allowed(body);
         }
+        if let Some(own) = self.own {
+            sim.oracle.routed(self.who, sim.now(), key, request.provider, own);
+            sim.note(|| format!("#{} chooses {}", self.who.invocation, request.provider));
+        }
         let call = sim
             .oracle
             .call_begins(self.who, sim.now(), key, body, (request.provider, &self.scope));
@@ -136,7 +145,8 @@ impl SimMailer {
             .provider()
             .or_else(|| sim.recovery.fault_of(sim, body))
             .or_else(|| sim.scenes.fault_of(body))
-            .or_else(|| self.fault());
+            .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
+            .or_else(|| self.fault(request.provider));
         let slow = fault.as_ref().is_some_and(|(fault, _)| fault.kind == FaultKind::Slow);
         let (there, back) = (sim.latency(), sim.latency());
         // The request is on its way; who dies here never reaches the provider.

@@ -82,6 +82,7 @@ impl Worker {
                 sim: Rc::clone(sim),
                 who,
                 scope: config.provider_scope.clone(),
+                own: config.providers.fallback.map(|_| config.providers.usual),
                 policy: deployed.map_or(config.policy, |one| one.policy(config.policy)),
                 is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |one| one.is_restricted),
                 timeout: ms(config.timing.provider_timeout),

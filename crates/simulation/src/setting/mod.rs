@@ -11,6 +11,7 @@ pub use versions::{Profile, Program, version};
 
 use super::choices::{Choices, Subject};
 use super::deploys::Deploys;
+use super::fallback::Fallback;
 use super::faults::Mix;
 use super::ledger::Ledger;
 use super::paced::Pace;
@@ -72,6 +73,8 @@ pub struct Setting {
     pub urgency: Urgency,
     /// Other settings, and the requests that are repeated across them.
     pub deploys: Deploys,
+    /// The versions that have a fallback, and the outages of single providers.
+    pub fallback: Fallback,
 }
 
 /// A row that kills whoever touches it, for as long as there is one.
@@ -138,6 +141,7 @@ impl Setting {
             whole: Whole::default(),
             urgency: Urgency::default(),
             deploys: Deploys::default(),
+            fallback: Fallback::draw(choices, profile),
         }
         .perhaps_together(choices)
         .perhaps_paced(choices)
@@ -146,6 +150,12 @@ impl Setting {
     }
 
     pub fn version(&self, program: Program) -> &'static Version {
-        version(self.profile, self.pace, self.urgency, program)
+        version(
+            self.profile,
+            self.pace,
+            self.urgency,
+            program,
+            self.fallback.is_set_in(program),
+        )
     }
 }

@@ -170,15 +170,26 @@ impl Program {
 }
 
 /// A version's configuration; made once.
-pub fn version(profile: Profile, pace: Pace, urgency: Urgency, program: Program) -> &'static Version {
+pub fn version(
+    profile: Profile,
+    pace: Pace,
+    urgency: Urgency,
+    program: Program,
+    has_fallback: bool,
+) -> &'static Version {
     const POLICIES: usize = paced::PACES.len() * URGENCIES.len() * PROGRAMS.len();
     static POLICY: [OnceLock<Policy>; POLICIES] = [const { OnceLock::new() }; _];
-    static VERSIONS: [OnceLock<Version>; PROFILES.len() * POLICIES] = [const { OnceLock::new() }; _];
+    static VERSIONS: [OnceLock<Version>; 2 * PROFILES.len() * POLICIES] = [const { OnceLock::new() }; _];
     let policy = (pace as usize * URGENCIES.len() + urgency as usize) * PROGRAMS.len() + program as usize;
-    VERSIONS[profile as usize * POLICIES + policy].get_or_init(|| {
+    VERSIONS[(2 * profile as usize + usize::from(has_fallback)) * POLICIES + policy].get_or_init(|| {
         let mut settings = program.settings().to_vec();
         if program == Program::OtherProvider {
             settings.extend(profile.other_provider());
+        }
+        if has_fallback {
+            let has_the_binding = (profile == Profile::Binding) != (program == Program::OtherProvider);
+            let fallback = if has_the_binding { "resend" } else { "cloudflare" };
+            settings.extend([("FALLBACK_PROVIDER", fallback), ("EMAIL", "a binding")]);
         }
         // The first of a name counts.
         settings.extend(pace.settings());
