@@ -107,7 +107,7 @@ impl ProviderMailer {
                 pieces,
             }) => ("POST", url, headers, Some((bytes, pieces))),
             Some(Call::Smtp(server, mail)) => {
-                return self.smtp.send(&server, &mail, EdgeClock.sleep(self.timeout)).await;
+                return self.smtp.send(&server, &mail, &EdgeClock, self.timeout).await;
             }
             Some(Call::Binding(name)) => {
                 let body = body.map(|body| body.whole()).unwrap_or_default();

@@ -96,7 +96,10 @@ fn the_documents_give_the_bounds_and_the_default_that_hold() {
         for value in [least_alone, most_alone] {
             assert_eq!(read(&[(&name, &value.to_string())]).err(), None, "{name} = {value}");
         }
-        // The documented default is valid, and setting it changes nothing.
+        // The documented default is valid, and setting it changes nothing. It may be another setting.
+        let default = table()
+            .remove(default.trim_matches('`'))
+            .map_or(default, |(theirs, _)| theirs);
         assert_eq!(read(&[(&name, &default)]).unwrap().timing, usual, "{name}");
     }
     assert!(numbers >= 16, "only {numbers} numbers are in the table");

@@ -26,6 +26,7 @@ macro_rules! fragments {
 /// Every fragment: its name and its file.
 const FRAGMENTS: &[(&str, &str)] = fragments![
     "accounts",
+    "alarming_pauses",
     "app_event",
     "bulk_by_domain",
     "call_off",

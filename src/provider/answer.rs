@@ -70,6 +70,8 @@ pub enum Answer {
     Unavailable {
         /// What happened.
         code: ProviderCode,
+        /// Whether the provider knew the recipients by then, so that it may be something about this mail.
+        knew_the_mail: bool,
     },
     /// The first request with this key still runs: ask again with the same bytes.
     InProgress {

@@ -240,7 +240,7 @@ pub enum Call<'a> {
         pieces: Box<dyn Iterator<Item = String> + 'a>,
     },
     /// A mail for this server, to which [`smtp::Client`] speaks. It reports the dialogue's end as the body of the answer.
-    Smtp(smtp::Server, mime::Mime<'a>),
+    Smtp(smtp::Server, Box<mime::Mime<'a>>),
     /// `send` of a binding of this name, with the frozen bytes as an object, in which the `content` of each of the `attachments`
     /// is decoded from base64. What it gives comes back as `{"messageId"}` of a 200, what it throws as `{"code", "message"}` of a 400.
     Binding(&'static str),

@@ -149,7 +149,7 @@ fn an_answer_that_is_lost_or_says_nothing_is_ambiguous() {
         body: body.map(|body| body.as_bytes().to_vec()),
     };
     let bodies = [None, Some(""), Some("{}"), Some("<html>")];
-    let silent = [200, 400, 500, 502]
+    let silent = [200, 500, 502]
         .into_iter()
         .flat_map(|status| bodies.map(|body| response(status, body)));
     for answer in silent.chain([MailAnswer::TimedOut, MailAnswer::Disconnected]) {
@@ -162,6 +162,22 @@ fn an_answer_that_is_lost_or_says_nothing_is_ambiguous() {
             assert!(provider.refused_recipients(&answer).is_empty());
         }
     }
+}
+
+#[test]
+fn a_text_that_is_too_long_in_mime_is_refused_before_it_is_recorded() {
+    let is_refused = |letter: &str| {
+        let (part, head) = (letter.repeat(1_800_000 / letter.len()), Head::default());
+        let mail = Outline {
+            head: &head,
+            has_unsubscribe_link: false,
+            reply_addresses: 0,
+            parts: Some([&part, &part]),
+            attachments: &[],
+        };
+        mime::cannot_carry(&mail).is_some()
+    };
+    assert_eq!(["a", "я"].map(is_refused), [false, true]);
 }
 
 #[test]

@@ -35,7 +35,7 @@ async fn code(world: &TestWorld, key: &str) -> String {
 }
 
 fn ordinary(key: &str) -> Json {
-    report(key, json!([]))
+    report(key, Json::Null)
 }
 
 async fn way(world: &TestWorld, id: &str) -> (Json, Json) {
@@ -145,6 +145,20 @@ async fn where_both_are_down_mails_wait_for_the_first_that_works() {
     assert_eq!(way(&world, &id).await, sent_by("cloudflare"));
 }
 
+#[tokio::test]
+async fn no_mail_waits_behind_a_probe_that_hangs() {
+    let world = world(&[]).await;
+    world.mailer.fault("invalid_key", 1);
+    code(&world, "a").await;
+    world.run_without_ticks(MINUTE).await;
+    fail(&world, "resend", "stall");
+    let start = world.clock.now();
+    let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
+    world.deliver_all_due().await;
+    assert_eq!(world.statuses(&ids).await, ["retry", "sent", "sent"]);
+    assert!(world.mailer.sends().iter().all(|seen| seen.at.since(start) < SECOND));
+}
+
 /// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
 #[tokio::test]
 async fn ten_minutes_of_an_outage() {
@@ -202,6 +216,7 @@ async fn ten_minutes_of_an_outage() {
 #[tokio::test]
 async fn each_provider_can_have_a_pace_of_its_own() {
     let world = world(&[("PACE_PER_SECOND", "8"), ("CLOUDFLARE_PACE_PER_SECOND", "2")]).await;
+    world.clock.wake_in_order();
     fail(&world, "resend", "invalid_key");
     world.record(&["a", "b", "c", "d"].map(ordinary)).await;
     world.run_without_ticks(10 * SECOND).await;

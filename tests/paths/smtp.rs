@@ -90,6 +90,22 @@ async fn a_server_that_cannot_be_reached_pauses_briefly_and_uses_no_try() {
 }
 
 #[tokio::test]
+async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let bad = world.record(&[notice_with_key("bad")]).await.remove(0);
+    ends(&world, "Recipient", 421, &[]);
+    world.deliver_all_due().await;
+    let good = world.record(&[notice_with_key("good")]).await.remove(0);
+    world.clock.advance(30 * SECOND);
+    ends(&world, "Recipient", 421, &[]);
+    world.deliver_ids(&[&bad, &good]).await;
+    world.clock.advance(2 * SECOND);
+    ends(&world, "End", 250, &[]);
+    world.deliver_ids(&[&good]).await;
+    assert_eq!(world.statuses(&[bad, good]).await, ["retry", "sent"]);
+}
+
+#[tokio::test]
 async fn nothing_misses_the_events_of_a_provider_that_has_none() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let id = world.record(&[notice_with_key("a")]).await.remove(0);

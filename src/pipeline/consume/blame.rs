@@ -49,15 +49,24 @@ pub(super) fn blame_other_sender(
 
 /// Turns "recipient not allowed" from a fault of the account into one of this mail, unless this is the mail's first
 /// claim. The provider may refuse one recipient or nearly all, so the first such answer pauses sending. A probe does
-/// not renew that pause: every mail then gets its try, and those that are refused wait on their own.
+/// not renew that pause: every mail then gets its try, and those that are refused wait on their own. The same holds for a
+/// connection that ends once the recipients are named, which one mail could cause at every probe.
 pub(super) fn blame_recipient(answer: Answer, request: &ProviderRequest, probed_pauses: &[String]) -> Answer {
-    let code = ProviderCode::TestingRecipient;
     let has_waited = request.mails.iter().any(|claimed| claimed.mail.claim_count > 1);
-    if answer == (Answer::Misconfigured { code }) && (has_waited || is_probe(request, probed_pauses)) {
-        Answer::Declined { code }
-    } else {
-        answer
+    if !has_waited && !is_probe(request, probed_pauses) {
+        return answer;
     }
+    if let Answer::Misconfigured {
+        code: code @ ProviderCode::TestingRecipient,
+    }
+    | Answer::Unavailable {
+        code,
+        knew_the_mail: true,
+    } = answer
+    {
+        return Answer::Declined { code };
+    }
+    answer
 }
 
 fn email(mailbox: &str) -> Option<String> {

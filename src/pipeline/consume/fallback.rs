@@ -39,6 +39,11 @@ impl<'a> Router<'a> {
         }
     }
 
+    /// Whether a provider has a pause of its own, so that only probes and repetitions go there.
+    pub(super) fn is_paused(&self, provider: &str) -> bool {
+        self.providers.fallback.is_some() && self.pauses.iter().any(|pause| pause.scope == pause_scope(provider))
+    }
+
     /// The provider through which a request goes now: its family's, or else the fallback if that `can_carry` it.
     ///
     /// # Errors

@@ -233,7 +233,7 @@ pub(super) fn after_answer(
             let wait = spread(timing.pause, timing.backoff_base, context.random);
             retry(held(Outcome::NotSent, code.as_str()), context, wait, timing)
         }
-        Answer::Unavailable { code } => retry(
+        Answer::Unavailable { code, .. } => retry(
             held(Outcome::NotSent, code.as_str()),
             context,
             UNAVAILABLE_PAUSE,

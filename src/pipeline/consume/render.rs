@@ -14,6 +14,7 @@ use crate::mail::message::{redirect, unsubscribe};
 use crate::mail::proof::frozen::freeze;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
+use crate::provider::outline::Outline;
 use crate::provider::{self, build_request};
 use crate::render::{Draft, RenderError};
 
@@ -135,6 +136,18 @@ fn render(
         letter.head.headers.extend(headers);
     }
     letter.recipients = recipients;
+    // The intake has asked only the family's own provider about the headers.
+    let head = Outline {
+        head: &letter.head,
+        has_unsubscribe_link: unsubscribe.is_some(),
+        reply_addresses: 0,
+        parts: Some(["", ""]),
+        attachments: &[],
+    };
+    if config.providers.is_fallback_of(&claimed.mail.family, provider.name()) && provider.cannot_carry(&head).is_some()
+    {
+        return Err(Cause::NotCarried);
+    }
     let draft = Draft {
         letter: &letter,
         family: claimed.family,

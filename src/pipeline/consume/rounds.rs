@@ -17,10 +17,30 @@ pub(super) struct RoundPlan {
     pub(super) left_over: Vec<ProviderRequest>,
 }
 
+/// Plans the rounds of `first`, and behind them those of `last`, for whose first round a subrequest and a call are kept.
+pub(super) fn plan_in_turn<W>(
+    first: Vec<ProviderRequest>,
+    last: Vec<ProviderRequest>,
+    calls_max: usize,
+    now: Millis,
+    run: &Run<'_, W>,
+) -> RoundPlan {
+    const KEPT: usize = 2;
+    if first.is_empty() || last.is_empty() || calls_max <= KEPT {
+        return plan(first.into_iter().chain(last).collect(), calls_max, now, run);
+    }
+    let mut all = plan(first, calls_max.saturating_sub(KEPT), now, run);
+    let used: usize = all.rounds.iter().map(|round| round.len().saturating_add(1)).sum();
+    let behind = plan(last, calls_max.saturating_sub(used), now, run);
+    all.rounds.extend(behind.rounds);
+    all.left_over.extend(behind.left_over);
+    all
+}
+
 /// Puts all requests into one round, except those that could not be repeated after a crash, because the provider's
 /// window closes within the lease. A crash would make all their open attempts `unknown`, so they go in small rounds of
 /// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`.
-pub(super) fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
+fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let (config, timing) = (run.config, &run.config.timing);
     let lease_end = now.plus(run.claim_time);
     let mut bytes = 0usize;

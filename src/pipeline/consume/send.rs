@@ -56,7 +56,11 @@ impl<W: World> Run<'_, W> {
             return 0;
         }
         let calls = ready.len().min(calls_max);
-        let plan = rounds::plan(ready, calls_max, now, self);
+        // Calls to a paused provider may hang until their timeout, so no other mail waits behind them.
+        let (last, first): (Vec<_>, Vec<_>) = ready
+            .into_iter()
+            .partition(|request| router.is_paused(request.provider));
+        let plan = rounds::plan_in_turn(first, last, calls_max, now, self);
         let dispatch = Dispatch {
             run: self,
             claim,

@@ -7,14 +7,26 @@ mod write;
 
 use serde::{Deserialize, Serialize};
 
+use super::outline::Outline;
 use super::summary::{MailSummary, leading_members, of_members};
-use crate::mail::message::attachment::Bytes;
+use crate::mail::codes::FieldCode;
+use crate::mail::message::attachment::{Bytes, DATABASE_BYTES_MAX, base64_len, total_bytes};
 use crate::mail::message::recipients::Role;
+use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::mail::proof::frozen::Assembled;
+use crate::ports::MailAnswer;
 use crate::render::Message;
+use crate::render::message::REQUEST_BYTES_MAX;
 
 /// Digits in a line of base64 (RFC 2045, section 6.8).
 const LINE_DIGITS: usize = 76;
+/// Bytes of a frozen body beside its parts and files, as a rule: envelope and headers.
+const FRAME_BYTES: usize = 64 * 1024;
+
+const TOO_LARGE: Fault = Fault::new(
+    FieldCode::NotCarried,
+    "Send less text: the provider of this family takes 4.7 MB for the encoded parts and the files up to 2 MiB together.",
+);
 
 /// The frozen body, in the order in which its members are written. It has no `Debug`, because it is personal data.
 #[derive(Serialize, Deserialize)]
@@ -62,6 +74,47 @@ pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
         sender: write::sender(&message.from),
         parts: write::parts(message),
     })
+}
+
+/// The first field with which a mail could not be frozen or sent.
+pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
+    // The shorter of base64 and quoted-printable, with line breaks and the escapes of JSON.
+    let encoded = |text: &str| {
+        let escaped = text
+            .bytes()
+            .filter(|byte| !byte.is_ascii() || b"=\n\"\\".contains(byte))
+            .count();
+        let bytes = text
+            .len()
+            .saturating_add(escaped.saturating_mul(2))
+            .min(base64_len(text.len()));
+        bytes.saturating_add(bytes / 14)
+    };
+    // Larger files are in the store.
+    let files = Some(total_bytes(mail.attachments)).filter(|bytes| *bytes <= DATABASE_BYTES_MAX);
+    let bytes: usize = mail
+        .parts
+        .into_iter()
+        .flatten()
+        .map(encoded)
+        .chain(files.map(base64_len))
+        .sum();
+    let is_too_large = bytes > REQUEST_BYTES_MAX - FRAME_BYTES;
+    mail.file_to_fetch()
+        .or_else(|| is_too_large.then(|| TOO_LARGE.at(&Pointer::default().field("content"))))
+}
+
+/// Whether an answer quotes the sender of this frozen body. SES has one error for a sender and for recipients that are not verified.
+pub(super) fn names_sender(answer: &MailAnswer, body: &str) -> bool {
+    let (MailAnswer::Response { body: Some(said), .. }, Some(from)) = (answer, of_members(&leading_members(body)).from)
+    else {
+        return false;
+    };
+    let said = String::from_utf8_lossy(said)
+        .replace("\\u003c", " ")
+        .replace("\\u003e", " ");
+    said.split([' ', ',', '<', '>', '"'])
+        .any(|word| word.eq_ignore_ascii_case(&from))
 }
 
 /// Reads a frozen body back, which may be cut off.

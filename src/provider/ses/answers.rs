@@ -54,6 +54,8 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (_, "AccountSuspendedException" | "SendingPausedException") => misconfigured(Code::AccountSuspended),
         (_, "MailFromDomainNotVerifiedException") => misconfigured(Code::DomainNotVerified),
         (_, "MessageRejected") if message.contains("not verified") => misconfigured(Code::TestingRecipient),
+        // A policy may allow some senders only.
+        (_, "AccessDeniedException") if message.contains("identity/") => misconfigured(Code::DomainNotVerified),
         (401 | 403, _)
         | (_, "AccessDeniedException" | "ExpiredTokenException" | "IncompleteSignatureException" | "RequestExpired") => {
             misconfigured(Code::Unauthorized)
@@ -69,17 +71,4 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         },
         _ => ambiguous(Code::StatusUnexpected),
     }
-}
-
-/// Whether the answer lists this address among those that are not verified. One error stands for the sender and, in the sandbox, for
-/// recipients.
-pub(super) fn names_as_unverified(answer: &MailAnswer, email: &str) -> bool {
-    let MailAnswer::Response { body: Some(body), .. } = answer else {
-        return false;
-    };
-    let text = String::from_utf8_lossy(body)
-        .replace("\\u003c", " ")
-        .replace("\\u003e", " ");
-    let mut words = text.split([' ', ',', '<', '>', '"']);
-    words.any(|word| word.eq_ignore_ascii_case(email))
 }

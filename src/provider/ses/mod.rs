@@ -44,69 +44,53 @@ impl Provider for Ses {
     }
 
     fn access(&self, settings: &dyn Settings) -> Result<Access, BadSetting> {
+        let names = [REGION, KEY_ID, SESSION_TOKEN, CONFIGURATION_SET, TOPIC, URL];
+        let key = settings.required("AWS_SECRET_ACCESS_KEY");
         let mut access = Access::default();
+        access.others.extend(
+            names
+                .into_iter()
+                .filter_map(|name| Some((name, settings.optional(name)?))),
+        );
+        let region = settings.required(REGION)?;
+        settings.required(KEY_ID)?;
         let is_name = |text: &str| {
             text.bytes()
                 .all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
         };
-        let region = settings.required(REGION)?;
-        let is_region = is_name(&region)
-            && region.split('-').count() >= 3
-            && region.ends_with(|last: char| last.is_ascii_digit())
-            && region == region.to_ascii_lowercase();
-        let (key_id, set) = (settings.required(KEY_ID)?, settings.optional(CONFIGURATION_SET));
-        let (topic, token) = (settings.optional(TOPIC), settings.optional(SESSION_TOKEN));
+        let is_region = |text: &str| {
+            let has_form = text.split('-').count() >= 3 && text.ends_with(|last: char| last.is_ascii_digit());
+            has_form && is_name(text) && text == text.to_ascii_lowercase()
+        };
+        let is_word = |text: &str| text.bytes().all(|byte| byte.is_ascii_graphic());
         let is_topic = |arn: &str| match *Vec::from_iter(arn.split(':')) {
             ["arn", _, "sns", its_region, account, name] => {
                 its_region == region && !account.is_empty() && !name.is_empty()
             }
             _ => false,
         };
-        let rules = [
-            (REGION, is_region, "must be a region of AWS, such as eu-west-1"),
-            (
-                KEY_ID,
-                is_name(&key_id),
-                "must be the id of an access key: letters and digits",
-            ),
-            (
-                SESSION_TOKEN,
-                token
-                    .iter()
-                    .all(|token| token.bytes().all(|byte| byte.is_ascii_graphic())),
-                "must be one word",
-            ),
-            (
-                CONFIGURATION_SET,
-                set.as_deref().is_none_or(is_name),
-                "must be a name of letters, digits, - and _",
-            ),
-            (
-                TOPIC,
-                topic.as_deref().is_none_or(is_topic),
-                "must be the ARN of an SNS topic in SES_REGION: arn:aws:sns:REGION:ACCOUNT:NAME",
-            ),
-        ];
-        if let Some((name, _, rule)) = rules.into_iter().find(|(_, holds, _)| !holds) {
-            return Err(BadSetting::Invalid(name, rule));
-        }
-        access.key = settings.required("AWS_SECRET_ACCESS_KEY")?;
-        let own_url = settings.optional(URL).map(|_| settings.address(URL)).transpose()?;
-        access.url = own_url
-            .clone()
-            .unwrap_or_else(|| format!("https://email.{region}.amazonaws.com"));
-        let others = [
-            (REGION, Some(region)),
-            (KEY_ID, Some(key_id)),
-            (SESSION_TOKEN, token),
-            (CONFIGURATION_SET, set),
-            (TOPIC, topic),
-            (URL, own_url),
-        ];
-        access
-            .others
-            .extend(others.into_iter().filter_map(|(name, value)| Some((name, value?))));
-        Ok(access)
+        let check = |name, holds: &dyn Fn(&str) -> bool, rule| {
+            let is_right = access.other(name).is_none_or(holds);
+            is_right.then_some(()).ok_or(BadSetting::Invalid(name, rule))
+        };
+        check(REGION, &is_region, "must be a region of AWS, such as eu-west-1")?;
+        check(KEY_ID, &is_name, "must be the id of an access key: letters and digits")?;
+        check(SESSION_TOKEN, &is_word, "must be one word")?;
+        check(
+            CONFIGURATION_SET,
+            &is_name,
+            "must be a name of letters, digits, - and _",
+        )?;
+        check(
+            TOPIC,
+            &is_topic,
+            "must be the ARN of an SNS topic in SES_REGION: arn:aws:sns:REGION:ACCOUNT:NAME",
+        )?;
+        access.url = match access.other(URL) {
+            Some(_) => settings.address(URL)?,
+            None => format!("https://email.{region}.amazonaws.com"),
+        };
+        Ok(Access { key: key?, ..access })
     }
 
     fn pace_setting(&self) -> &'static str {
@@ -118,7 +102,7 @@ impl Provider for Ses {
     }
 
     fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
-        mail.file_to_fetch()
+        mime::cannot_carry(mail)
     }
 
     fn is_heard(&self, access: &Access, _ways: EventWays) -> bool {
@@ -139,7 +123,7 @@ impl Provider for Ses {
                 "Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to a key whose policy allows ses:SendEmail and ses:SendRawEmail for the sender and the configuration set. Then lift the pause."
             }
             "domain_not_verified" => {
-                "Verify the domain of MAIL_FROM at SES, in the region SES_REGION. Then lift the pause."
+                "Verify the domain of MAIL_FROM at SES, in the region SES_REGION, and let the key's policy allow ses:SendEmail and ses:SendRawEmail for it. Then lift the pause."
             }
             "testing_recipient" => {
                 "The account is in the sandbox of SES in this region, and may write only to verified addresses. Request production access, or verify the recipients. Then lift the pause, or try the mails now."
@@ -184,8 +168,7 @@ impl Provider for Ses {
     }
 
     fn blames_sender(&self, answer: &MailAnswer, body: &str) -> bool {
-        let mut senders = mime::summarize(body).into_iter().filter_map(|mail| mail.from);
-        senders.any(|email| answers::names_as_unverified(answer, &email))
+        mime::names_sender(answer, body)
     }
 
     fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {

@@ -59,7 +59,9 @@ impl<'a> Envelope<'a> {
         let envelope: Self = serde_json::from_slice(body).map_err(|_| MALFORMED)?;
         let sns = format!("https://sns.{}.amazonaws.com", access.other(REGION).unwrap_or_default());
         let path_of = |url: &'_ str| {
-            let mut hosts = [Some(sns.as_str()), access.other(URL)].into_iter().flatten();
+            let mut hosts = [Some(sns.as_str()), access.other(URL).map(|_| access.url.as_str())]
+                .into_iter()
+                .flatten();
             hosts.find_map(|host| Some(url.strip_prefix(host)?.strip_prefix('/')?.to_owned()))
         };
         // With a query, the host's API could be made to repeat a certificate that the sender has chosen.

@@ -35,6 +35,12 @@ fn what_each_error_means() {
             Code::TestingRecipient,
         ),
         (403, "InvalidSignatureException", "", Code::Unauthorized),
+        (
+            403,
+            "AccessDeniedException",
+            "not authorized on resource identity/example.org",
+            Code::DomainNotVerified,
+        ),
         (404, "NotFoundException", "", Code::EndpointWrong),
     ] {
         assert_eq!(meaning(status, name, message), Answer::Misconfigured { code }, "{name}");

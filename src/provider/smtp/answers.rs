@@ -12,6 +12,18 @@ use crate::provider::code::ProviderCode as Code;
 /// Characters of the server's own name for a mail that become part of the message id.
 const QUEUE_ID_CHARS_MAX: usize = 60;
 
+/// What the text of a reply has, in lower case, if the sender is refused. Servers say that at any step.
+const SENDER_REFUSED: [&str; 8] = [
+    "not verified",
+    "sender address",
+    "sender identity",
+    "sender verif",
+    "sendasdenied",
+    "send as this",
+    "sending domain",
+    "from address",
+];
+
 /// A step of the dialogue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Step {
@@ -73,10 +85,8 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
             Code::Disconnected
         });
     };
-    let (misconfigured, unavailable) = (
-        |code| Answer::Misconfigured { code },
-        |code| Answer::Unavailable { code },
-    );
+    let misconfigured = |code| Answer::Misconfigured { code };
+    let unavailable = |code| unavailable(code, step);
     if let Some(answer) = about_everybody(step, &reply, now) {
         return answer;
     }
@@ -94,7 +104,7 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (_, ..400) => unavailable(Code::Unreachable),
         (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
         (Step::Greeting | Step::Login | Step::Sender, ..500) => unavailable(Code::ServiceUnavailable),
-        (_, ..500) => Answer::Declined {
+        _ if !reply.is_permanent() => Answer::Declined {
             code: Code::DeferredByServer,
         },
         (Step::Recipient, _) if refused.iter().all(|(_, reply)| reply.denies_the_recipient()) => Answer::Refused {
@@ -113,39 +123,46 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
 /// fails none.
 pub(super) fn about_everybody(step: Step, reply: &Reply, now: Millis) -> Option<Answer> {
     if reply.code == 421 {
-        return Some(Answer::Unavailable {
-            code: Code::ServiceUnavailable,
-        });
+        return Some(unavailable(Code::ServiceUnavailable, step));
     }
     let is_envelope = matches!(step, Step::Sender | Step::Recipient);
     let is_of_the_mail = is_envelope || matches!(step, Step::Content | Step::End);
     if reply.code < 400 || !is_of_the_mail || (step == Step::Recipient && reply.denies_the_recipient()) {
         return None;
     }
-    let names_the_sender = matches!(reply.status(), Some("5.1.7" | "5.1.8" | "5.7.60"))
-        || reply.says(&["not verified", "sender address", "sender identity"])
-        || (step == Step::Sender && reply.says(&["sender"]));
-    let code = if reply.status() == Some("5.4.5") || reply.says(&["daily"]) && reply.says(&["sending", "message quota"])
-    {
+    let is_quota =
+        reply.says(&["submissionquota"]) || (reply.says(&["daily"]) && reply.says(&["sending", "message quota"]));
+    if is_quota || reply.status() == Some("5.4.5") {
         return Some(Answer::Throttled {
             kind: ThrottleKind::Day,
             wait: quota_wait(Some(core::time::Duration::ZERO), now),
         });
-    } else if step == Step::Recipient
-        && reply.says(&["relay"])
-        && reply.says(&["denied", "not permitted", "not allowed", "unable"])
-    {
-        Code::TestingRecipient
-    } else if !reply.is_permanent() {
-        return None;
-    } else if matches!(reply.code, 530 | 535) || (is_envelope && reply.says(&["authenticat", "client host"])) {
-        Code::Unauthorized
-    } else if names_the_sender {
-        Code::DomainNotVerified
-    } else {
-        return None;
+    }
+    let denies_relay = reply.says(&["relay"]) && reply.says(&["denied", "not permitted", "not allowed", "unable"]);
+    let code = match step {
+        Step::Recipient if denies_relay => Code::TestingRecipient,
+        _ if !reply.is_permanent() => return None,
+        // SES names the sender in the same words.
+        _ if reply.says(&["identities failed"]) => Code::TestingRecipient,
+        _ if matches!(reply.code, 530 | 535) || reply.says(&["not authorized to perform"]) => Code::Unauthorized,
+        _ if is_envelope && (denies_relay || reply.says(&["authenticat", "client host", "helo command"])) => {
+            Code::Unauthorized
+        }
+        _ if reply.says(&["sending paused", "sending suspended"]) => Code::AccountSuspended,
+        _ if matches!(reply.status(), Some("5.1.7" | "5.1.8" | "5.7.60")) || reply.says(&SENDER_REFUSED) => {
+            Code::DomainNotVerified
+        }
+        Step::Sender if reply.code != 552 && reply.says(&["sender", "domain", "from"]) => Code::DomainNotVerified,
+        Step::Greeting | Step::Tls | Step::Login | Step::Sender | Step::Recipient | Step::Content | Step::End => {
+            return None;
+        }
     };
     Some(Answer::Misconfigured { code })
+}
+
+const fn unavailable(code: Code, step: Step) -> Answer {
+    let knew_the_mail = matches!(step, Step::Recipient | Step::Content | Step::End);
+    Answer::Unavailable { code, knew_the_mail }
 }
 
 /// Those whom the server has refused for good.

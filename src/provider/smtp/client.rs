@@ -2,6 +2,7 @@
 
 use core::cell::Cell;
 use core::pin::pin;
+use core::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -11,9 +12,12 @@ use super::Server;
 use super::answers::{Report, Step, about_everybody};
 use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
 use crate::mail::time::Millis;
-use crate::ports::MailAnswer;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
+use crate::ports::{Clock, MailAnswer};
 use crate::provider::mime::Mime;
+
+/// The timeout divided by this is kept for the last reply. A later dot would more likely make the mail unknown than sent.
+const LAST_REPLY_SHARE: u32 = 5;
 
 /// Sends mails to one server, one after the other.
 #[allow(missing_debug_implementations, reason = "a connection has nothing to show")]
@@ -54,13 +58,23 @@ impl<S: Sockets> Client<S> {
         }
     }
 
-    /// Offers a mail once, and gives up when `time_limit` ends. The final dot is never written after that.
-    pub async fn send(&self, server: &Server, mail: &Mime<'_>, time_limit: impl Future<Output = ()>) -> MailAnswer {
+    /// Offers a mail once, and gives up after `timeout`.
+    pub async fn send(&self, server: &Server, mail: &Mime<'_>, clock: &impl Clock, timeout: Duration) -> MailAnswer {
+        let (time_limit, last_dot_at) = (
+            clock.sleep(timeout),
+            clock.now().plus(timeout).minus(timeout / LAST_REPLY_SHARE),
+        );
+        let is_late = || clock.now() > last_dot_at;
         let mut report = Report {
             id: mail.frozen.id.clone(),
             ..Report::default()
         };
-        let ended = match select(pin!(self.converse(server, mail, &mut report)), pin!(time_limit)).await {
+        let ended = match select(
+            pin!(self.converse(server, mail, &is_late, &mut report)),
+            pin!(time_limit),
+        )
+        .await
+        {
             Either::Left((ended, _)) => Some(ended),
             Either::Right(_) => None,
         };
@@ -75,7 +89,13 @@ impl<S: Sockets> Client<S> {
     }
 
     /// Returns the reply that decides. `report` always has the step that has begun.
-    async fn converse(&self, server: &Server, mail: &Mime<'_>, report: &mut Report) -> Result<Reply, Stop> {
+    async fn converse(
+        &self,
+        server: &Server,
+        mail: &Mime<'_>,
+        is_late: &dyn Fn() -> bool,
+        report: &mut Report,
+    ) -> Result<Reply, Stop> {
         let mut open = None;
         if let Some(mut idle) = self.idle.take()
             // The server may have closed it meanwhile, or allow no further mail on it.
@@ -92,7 +112,7 @@ impl<S: Sockets> Client<S> {
                 connection
             }
         };
-        let ended = connection.transfer(mail, report).await;
+        let ended = connection.transfer(mail, is_late, report).await;
         let is_idle = match &ended {
             Ok(_) => true,
             Err(Stop::Reply(_)) => connection.command("RSET", 2).await.is_ok(),
@@ -170,7 +190,12 @@ impl<S: Socket> Connection<S> {
     }
 
     /// Names the recipients, and hands the message over. Returns the reply to the final dot.
-    async fn transfer(&mut self, mail: &Mime<'_>, report: &mut Report) -> Result<Reply, Stop> {
+    async fn transfer(
+        &mut self,
+        mail: &Mime<'_>,
+        is_late: &dyn Fn() -> bool,
+        report: &mut Report,
+    ) -> Result<Reply, Stop> {
         report.step = Step::Recipient;
         let frozen = &mail.frozen;
         let mut named: Vec<&String> = Vec::new();
@@ -201,6 +226,9 @@ impl<S: Socket> Connection<S> {
             // RFC 5321, section 4.5.2. No piece begins with a dot.
             self.socket.write(piece.replace("\n.", "\n..").as_bytes()).await?;
             has_line_end = piece.ends_with('\n');
+        }
+        if is_late() {
+            return Err(Stop::Broken);
         }
         report.step = Step::End;
         self.socket

@@ -52,7 +52,7 @@ impl Provider for Smtp {
     }
 
     fn cannot_carry(&self, mail: &Outline<'_>) -> Option<FieldError> {
-        mail.file_to_fetch()
+        mime::cannot_carry(mail)
     }
 
     fn reports_delivery(&self) -> bool {
@@ -97,11 +97,18 @@ impl Provider for Smtp {
     }
 
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
-        Some(Call::Smtp(Server::parse(&access.key).ok()?, Mime::of(request.body)?))
+        Some(Call::Smtp(
+            Server::parse(&access.key).ok()?,
+            Box::new(Mime::of(request.body)?),
+        ))
     }
 
     fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
         vec![answers::classify(answer, now)]
+    }
+
+    fn blames_sender(&self, answer: &MailAnswer, body: &str) -> bool {
+        mime::names_sender(answer, body)
     }
 
     fn refused_recipients(&self, answer: &MailAnswer) -> Vec<RefusedRecipient> {

@@ -68,8 +68,9 @@ pub(super) fn read(bytes: &[u8]) -> Read {
 }
 
 impl Reply {
-    pub(super) const fn is_permanent(&self) -> bool {
-        self.code / 100 == 5
+    /// "Too many recipients" is temporary whatever its code (RFC 5321, section 4.5.3.1.10).
+    pub(super) fn is_permanent(&self) -> bool {
+        self.code / 100 == 5 && !self.says(&["too many recipients"])
     }
 
     /// Of a reply to EHLO: the parameters of an extension, in upper case, if it is offered.
@@ -101,10 +102,23 @@ impl Reply {
     /// must never count. Postfix refuses a client or a sender only at this step.
     pub(super) fn denies_the_recipient(&self) -> bool {
         let is_about_us = self.says(&[
-            "sender", "client", "helo", "relay", "auth", "spam", "block", "polic", "ptr", "reverse",
+            "send",
+            "from address",
+            "mail from",
+            "client",
+            "helo",
+            "relay",
+            "auth",
+            "spam",
+            "block",
+            "polic",
+            "ptr",
+            "reverse",
         ]);
         match self.status() {
-            Some("5.1.1" | "5.1.2" | "5.1.6" | "5.1.10") => self.is_permanent() && !self.says(&["sender address"]),
+            Some("5.1.1" | "5.1.2" | "5.1.6" | "5.1.10") => {
+                self.is_permanent() && !self.says(&["sender address", "sender verif"])
+            }
             None | Some("5.0.0" | "5.1.0" | "5.5.0") => self.is_permanent() && !is_about_us && self.says(&NO_SUCH_USER),
             Some(_) => false,
         }

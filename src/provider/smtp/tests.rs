@@ -2,6 +2,7 @@
 
 use core::cell::RefCell;
 use core::future::pending;
+use core::time::Duration;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -11,6 +12,7 @@ use proptest::prelude::*;
 use super::reply::{Read, Reply, read};
 use super::*;
 use crate::mail::proof::frozen::Assembled;
+use crate::ports::Clock;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::tests::frozen;
 
@@ -24,6 +26,18 @@ impl Sockets for Script {
     async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Self, Broken> {
         self.0.borrow_mut().1 += "[connect]";
         Ok(self.clone())
+    }
+}
+
+/// A server that has said "slowly" has taken nine tenths of the timeout.
+impl Clock for Script {
+    fn now(&self) -> Millis {
+        let is_still_to_come = self.0.borrow().0.iter().any(|reply| reply.contains("slowly"));
+        Millis::new(if is_still_to_come { 0 } else { 9_000 })
+    }
+
+    async fn sleep(&self, _duration: Duration) {
+        pending().await
     }
 }
 
@@ -48,6 +62,7 @@ impl Socket for Script {
     }
 }
 
+const TIMEOUT: Duration = Duration::from_secs(10);
 const URL: &str = "smtp://ada:p%40ss@mail.example.com";
 /// Greeting, EHLO, STARTTLS, EHLO, AUTH, MAIL, three times RCPT, DATA, and the final dot.
 const WELL: [&str; 11] = [
@@ -81,7 +96,8 @@ fn send(replies: &[&str], mails: usize) -> (Vec<MailAnswer>, String) {
         Server::parse(URL).unwrap(),
         Mime::of(Assembled::new(&body, &[])).unwrap(),
     );
-    let answers = Vec::from_iter((0..mails).map(|_| client.send(&server, &mail, pending()).now_or_never().unwrap()));
+    let answers =
+        Vec::from_iter((0..mails).map(|_| client.send(&server, &mail, &script, TIMEOUT).now_or_never().unwrap()));
     drop(client);
     (answers, script.0.take().1)
 }
@@ -173,6 +189,17 @@ fn what_each_reply_means() {
         (CC, "553 5.7.1 <post@example.com>: Sender address rejected: not owned by user", "Misconfigured DomainNotVerified"),
         (CC, "550 5.1.0 <post@example.com>: Sender address rejected: User unknown", "Misconfigured DomainNotVerified"),
         (CC, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
+        (SENDER, "550 5.7.0 Mail relay denied. Invalid credentials for relay", "Misconfigured Unauthorized"),
+        (CC, "550 5.1.1 Sender verify failed", "Misconfigured DomainNotVerified"),
+        (CC, "550 Sending domain not found", "Misconfigured DomainNotVerified"),
+        (CC, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
+        (CC, "552 Too many recipients", "Declined DeferredByServer"),
+        (DATA, "354 slowly", "Declined Unreachable"),
+        (END, "554 5.2.252 SendAsDenied", "Misconfigured DomainNotVerified"),
+        (END, "554 5.2.0 Exception:SubmissionQuotaExceededException", "Throttled Day"),
+        (END, "554 Access denied: User is not authorized to perform", "Misconfigured Unauthorized"),
+        (END, "554 Message rejected: Sending paused for this account.", "Misconfigured AccountSuspended"),
+        (END, "554 Email address is not verified. The following identities failed the check", "Misconfigured TestingRecipient"),
         (DATA, "451 try later", "Declined DeferredByServer"),
         (DATA, "250 out of step", "Unavailable Unreachable"),
         (END, "452 4.3.1 no room", "Declined DeferredByServer"),

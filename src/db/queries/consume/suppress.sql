@@ -1,4 +1,4 @@
--- Suppresses the recipients whom a mail server does not know, as a permanent bounce would. A repetition changes nothing.
+-- Suppresses the recipients whom a mail server does not know, as a permanent bounce would. It can be repeated.
 INSERT INTO suppressions (recipient_hash, family, reason, created_at, fact_at, news_at, outbox_id)
 SELECT one.value, '*', 'bounced', :now, :now, :now, c.value ->> 'id'
 FROM json_each(:changes) c CROSS JOIN json_each(c.value -> 'suppresses') one WHERE true

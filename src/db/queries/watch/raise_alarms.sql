@@ -15,9 +15,7 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE :several_providers OR coalesce((SELECT at FROM events INDEXED BY events_settled
       WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
         ORDER BY seq DESC LIMIT 1), 0) < :now - 60000)
-  UNION ALL SELECT 'sending_paused', (SELECT count(*) FROM pauses WHERE set_by = 'system' AND strikes > 0
-    AND scope NOT LIKE 'provider:%' AND until > :late_since
-    AND (created_at <= :late_since OR reason NOT IN (SELECT value FROM json_each(:passing))))
+  UNION ALL {alarming_pauses}
   UNION ALL SELECT * FROM (SELECT 'outcomes_unknown', (SELECT count(*) FROM (SELECT 1 FROM outbox
     WHERE status = 'unknown' AND resolved_at IS NULL AND seq > 0 LIMIT 1000))
   UNION ALL SELECT 'input_parked', (SELECT count(*) FROM (SELECT 1 FROM parking
@@ -28,7 +26,6 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
   UNION ALL SELECT * FROM (SELECT 'webhook_fails',
     (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
-  UNION ALL SELECT 'provider_down', count(*) FROM pauses WHERE scope LIKE 'provider:%' AND created_at <= :down_since
   UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
     WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1)))))
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)

@@ -202,7 +202,7 @@ fn shape(answer: &Answer) -> Want {
     match answer {
         Answer::Accepted { .. } => Accepted,
         Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
-        Answer::Declined { code } | Answer::Unavailable { code } => Declined(*code),
+        Answer::Declined { code } | Answer::Unavailable { code, .. } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
         Answer::InProgress { .. } => InProgress,
@@ -250,12 +250,10 @@ fn every_code_is_used() {
         })
         .collect();
     used.extend([Code::TimedOut, Code::Disconnected]);
-    // Only Cloudflare says these.
-    used.extend([
-        Code::SuppressedByProvider,
-        Code::SendingNotReady,
-        Code::AccountSuspended,
-    ]);
+    // Only Cloudflare and mail servers say these.
+    used.extend([Code::SuppressedByProvider, Code::SendingNotReady]);
+    used.extend([Code::AccountSuspended, Code::TlsFailed, Code::Unreachable]);
+    used.extend([Code::RefusedByServer, Code::RecipientUnknown, Code::DeferredByServer]);
     let unused: Vec<&Code> = Code::ALL.iter().filter(|code| !used.contains(code)).collect();
     assert!(unused.is_empty(), "{unused:?}");
 }
