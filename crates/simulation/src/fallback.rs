@@ -21,7 +21,7 @@ use super::{recovery, schedule};
 const ABOUT: Subject = Subject::Fallback;
 /// How many of a thousand runs have a fallback. Few profiles send through the binding, so more of their runs have one.
 const RUNS_PERMILLE: u32 = 150;
-const BINDING_RUNS_PERMILLE: u32 = 450;
+const BINDING_RUNS_PERMILLE: u32 = 350;
 /// What an outage of one provider is made of. Each call meets one of its faults.
 const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::InvalidKey, FaultKind::UnverifiedDomain],
