@@ -141,6 +141,20 @@ async fn a_click_ends_what_waits_of_this_family_for_this_person_and_nothing_else
 }
 
 #[tokio::test]
+async fn the_others_get_a_waiting_mail_whose_first_recipient_unsubscribes() {
+    let world = TestWorld::new().await;
+    let ids = world
+        .record(&[notice_to("both", json!(["a@example.com", "b@example.com"]))])
+        .await;
+    // As the link of an older mail, from a time when the family had one.
+    let token = sealpost::mail::message::unsubscribe::token(&world.config.recipient_secret, &ids[0]);
+    click(&world, &format!("/v1/unsubscribe/{token}")).await;
+    world.deliver().await;
+    assert_eq!(world.status(&ids[0]).await, "sent");
+    assert_eq!(world.mailer.messages()[0]["to"], json!(["b@example.com"]));
+}
+
+#[tokio::test]
 async fn whoever_unsubscribed_subscribes_again_by_the_page_or_in_the_app() {
     let world = TestWorld::new().await;
     let send = async |key: &str| {

@@ -1,5 +1,6 @@
 -- pending, enqueued, retry, processing (claim expired) -> suppressed, or -> unknown after an ambiguous attempt. A mail
--- under a live claim is left to its Worker, and so is one that `must_be_repeated_for_others`.
+-- under a live claim is left to its Worker, and so is one that `must_be_repeated_for_others` or has further
+-- recipients.
 UPDATE outbox
 SET status = iif(doubts > 0, 'unknown', 'suppressed'), cause = 'unsubscribed', last_error = 'unsubscribed',
   settled_at = iif(doubts = 0, :now, NULL), claim_token = NULL, claim_expires_at = NULL, suspect = 0,
@@ -8,5 +9,6 @@ WHERE id IN (SELECT o.id FROM outbox known JOIN outbox o ON o.recipient_hash = k
   AND o.family = known.family
   WHERE known.id = :id AND o.relay_at IS NOT NULL AND coalesce(o.claim_expires_at, 0) <= :now
     AND o.settled_at IS NULL AND NOT (o.bulk = 0 AND o.doubts > 0 AND o.request_id <> o.idempotency_key)
+    AND NOT EXISTS (SELECT 1 FROM outbox_recipients r WHERE r.outbox_id = o.id)
   LIMIT :rows_max)
 RETURNING id, status
