@@ -6,7 +6,7 @@ import { senderFault } from '../deploy/settings.ts';
 import { dist, project, stackHome } from '../lib/paths.mjs';
 import { Failure, say } from '../lib/say.mjs';
 import { loadSecrets } from '../lib/secrets.mjs';
-import { readSettings, workerVariables } from '../lib/settings.mjs';
+import { readSettings, SES_EVENTS, workerVariables } from '../lib/settings.mjs';
 import { withCloudflare } from '../lib/with-cloudflare.mjs';
 import { writeEnvFile } from '../lib/wrangler.mjs';
 import { withObject } from './with-object.ts';
@@ -95,7 +95,7 @@ function writeDevVariables(): void {
   mkdirSync(stackHome, { recursive: true, mode: 0o700 });
   const { DATABASE_URL, DATABASE_TOKEN, MAIL_FROM, ...variables } = workerVariables(readSettings({}), loadSecrets(stackHome));
   const path = join(project, '.dev.vars');
-  writeEnvFile(path, variables);
+  writeEnvFile(path, { ...variables, ...SES_EVENTS });
   appendFileSync(path, '# For a plain `wrangler dev`; no deployment gets these. The tokens are in .sealpost/secrets.json.\n');
 }
 

@@ -49,7 +49,8 @@ pub enum Answer {
         /// Why.
         code: ProviderCode,
     },
-    /// Not taken, for a reason of this mail that may pass. It counts as a try, and affects no other mail.
+    /// Not taken, for a reason of this mail that may pass. It affects no other mail, and counts as a try unless its code
+    /// is one of an outage or of the set-up.
     Declined {
         /// Why.
         code: ProviderCode,
@@ -70,8 +71,6 @@ pub enum Answer {
     Unavailable {
         /// What happened.
         code: ProviderCode,
-        /// Whether the provider knew the recipients by then, so that it may be something about this mail.
-        knew_the_mail: bool,
     },
     /// The first request with this key still runs: ask again with the same bytes.
     InProgress {

@@ -72,7 +72,7 @@ codes! {
         // The provider sees a security problem in this mail (status 451); perhaps not for ever.
         SecurityError = "security_error";
 
-        /// The mail server has answered with a 4xx, to the mail or to one of its recipients, so nobody got it. It is retried, and becomes a dead letter when its tries are used up.
+        /// The mail server has answered with a 4xx about the mail or one of its recipients, so nobody got it. It is retried, and becomes a dead letter when its tries are used up.
         DeferredByServer = "deferred_by_server";
 
         /// The mail server could not be reached, or the connection broke before it had the whole mail. Nothing went out, and the mail is tried again.
@@ -137,6 +137,18 @@ pub const ACCOUNT_CODES: [&str; 13] = [
     ProviderCode::Forbidden.as_str(),
     ProviderCode::EndpointWrong.as_str(),
 ];
+
+impl ProviderCode {
+    /// Whether it is one of [`OUTAGE_CODES`].
+    pub fn is_outage(self) -> bool {
+        OUTAGE_CODES.contains(&self.as_str())
+    }
+
+    /// Whether it is one of [`ACCOUNT_CODES`].
+    pub fn is_of_the_set_up(self) -> bool {
+        ACCOUNT_CODES.contains(&self.as_str())
+    }
+}
 
 /// Whether a pause for this reason ends without a person. If it lasts, the alarm about late mails reports it.
 pub fn ends_by_itself(reason: &str) -> bool {

@@ -125,6 +125,11 @@ pub trait Provider: Debug + Sync {
     /// What the answer means for each mail of the request. `batch_size` is `None` for a single mail.
     fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
 
+    /// Whether an answer that reads as an outage or a mistake in the set-up came so late that it may be about this mail alone.
+    fn may_be_about_the_mail(&self, _answer: &MailAnswer) -> bool {
+        false
+    }
+
     /// Whether it may allow one sender of a domain and refuse another.
     fn judges_each_sender(&self) -> bool {
         false

@@ -152,7 +152,12 @@ fn an_answer_that_is_lost_or_says_nothing_is_ambiguous() {
     let silent = [200, 500, 502]
         .into_iter()
         .flat_map(|status| bodies.map(|body| response(status, body)));
-    for answer in silent.chain([MailAnswer::TimedOut, MailAnswer::Disconnected]) {
+    for answer in silent.chain([
+        response(400, None),
+        response(400, Some("<html>")),
+        MailAnswer::TimedOut,
+        MailAnswer::Disconnected,
+    ]) {
         for provider in ALL {
             let answers = provider.answers(&answer, None, Millis::new(0));
             assert!(

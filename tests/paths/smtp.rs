@@ -58,6 +58,7 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
             .iter()
             .map(|one| (&one["state"], &one["leftOut"])),
     );
+    // The state of whoever was left out is called `suppressed`, whatever the reason.
     assert_eq!(
         json!(states),
         json!([["suppressed", true], ["sent", false], ["suppressed", true]])
@@ -103,6 +104,38 @@ async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
     ends(&world, "End", 250, &[]);
     world.deliver_ids(&[&good]).await;
     assert_eq!(world.statuses(&[bad, good]).await, ["retry", "sent"]);
+}
+
+#[tokio::test]
+async fn a_server_that_takes_no_content_uses_no_try_and_hands_over_to_the_fallback() {
+    for (fallback, wanted) in [
+        ("", state("retry", "unreachable")),
+        ("resend", state("sent", "accepted")),
+    ] {
+        let world = TestWorld::with(config_with(&[&[("FALLBACK_PROVIDER", fallback)], SETTINGS].concat())).await;
+        let id = world.notices(1).await.remove(0);
+        ends(&world, "Content", 0, &[]);
+        world.deliver_all_due().await;
+        assert_eq!(world.intent(&id).await["attemptCount"], 0);
+        world.run_without_ticks(2 * SECOND).await;
+        assert_eq!(world.state(&id).await, wanted);
+    }
+}
+
+#[tokio::test]
+async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let ids = world
+        .record(&[notice_to("a", json!(["no@example.com", "yes@example.com"]))])
+        .await;
+    ends(&world, "End", 0, &[("no@example.com", "5.1.1 User unknown")]);
+    world.deliver().await;
+    let mail = world.intent(&ids[0]).await;
+    assert_eq!(
+        json!([mail["status"], mail["recipientsLeftOut"]]),
+        json!(["unknown", 1])
+    );
+    assert_eq!(items(&world, "/v1/suppressions").await.len(), 1);
 }
 
 #[tokio::test]

@@ -59,7 +59,9 @@ impl Fallback {
     pub fn draw(choices: &Choices, profile: Profile) -> Self {
         let (permille, own, other) = match profile {
             Profile::Binding => (BINDING_RUNS_PERMILLE, "cloudflare", "resend"),
-            _ => (RUNS_PERMILLE, "resend", "cloudflare"),
+            Profile::Usual | Profile::Short | Profile::WindowZero | Profile::Paced | Profile::ShortWindow => {
+                (RUNS_PERMILLE, "resend", "cloudflare")
+            }
         };
         if !choices.chance(ABOUT, permille) {
             return Self::default();

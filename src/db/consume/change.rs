@@ -52,7 +52,7 @@ pub struct Change {
     /// Why the frozen request of the mail is given up, where it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
-    /// Where the request is given up: the positions of the recipients that the next one leaves out. Where it is accepted: those of
+    /// Where the request is given up: the positions of the recipients that the next one leaves out. Otherwise those of
     /// all who did not get it, if the provider has refused any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leaves_out: Vec<usize>,
@@ -101,7 +101,7 @@ pub(in crate::db) fn add(
     if let Some(accepted) = &accepted {
         transaction.add(query!("consume/accept", changes = accepted, now = now));
     }
-    if let Some(partly) = those(|change| change.message_id.is_some() && !change.leaves_out.is_empty()) {
+    if let Some(partly) = those(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
         transaction.add(query!("consume/leave_out", changes = partly));
     }
     if let Some(unknown) = those(|change| !change.suppresses.is_empty()) {

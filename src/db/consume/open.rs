@@ -79,8 +79,8 @@ pub struct OpenRequest<'a> {
     pub openings: &'a [Opening<'a>],
     /// The scopes of expired pauses that the first mail probes.
     pub probed_pauses: &'a [String],
-    /// The providers whose own pause has run out, and which one of the requests probes.
-    pub probed_providers: &'a [&'static str],
+    /// The providers whose own pause has run out and which this claim probes, each with the time when the answer is overdue.
+    pub probed_providers: &'a [(&'static str, Millis)],
     /// No call is planned later than this.
     pub latest: Millis,
 }
@@ -222,8 +222,8 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             probe_ends = request.probe_ends
         ));
     }
-    for provider in request.probed_providers {
-        transaction.add(super::providers::probe(provider, now, request.probe_ends));
+    for (provider, ends) in request.probed_providers {
+        transaction.add(super::providers::probe(provider, now, *ends));
     }
     transaction.add(query!(
         "consume/open_attempts",

@@ -36,12 +36,12 @@ pub(super) fn blame_other_sender(
             let is_usual = |sender| usual_senders.iter().flatten().any(|usual| part(sender) == part(usual));
             !senders.iter().all(|sender| is_usual(sender))
         };
-        if has_another(domain) {
-            return Answer::Refused { code };
-        }
-        // The whole domain may be at fault, so this mail waits too, but by itself.
+        // The whole domain or account may be at fault there, so the mail waits, but by itself.
         if provider.judges_each_sender() && has_another(email) {
             return Answer::Declined { code };
+        }
+        if has_another(domain) {
+            return Answer::Refused { code };
         }
     }
     answer
@@ -49,20 +49,20 @@ pub(super) fn blame_other_sender(
 
 /// Turns "recipient not allowed" from a fault of the account into one of this mail, unless this is the mail's first
 /// claim. The provider may refuse one recipient or nearly all, so the first such answer pauses sending. A probe does
-/// not renew that pause: every mail then gets its try, and those that are refused wait on their own. The same holds for a
-/// connection that ends once the recipients are named, which one mail could cause at every probe.
-pub(super) fn blame_recipient(answer: Answer, request: &ProviderRequest, probed_pauses: &[String]) -> Answer {
+/// not renew that pause: every mail then gets its try, and those that are refused wait on their own. The same holds for
+/// any outage or mistake that `may_be_the_mail`, which one mail could cause at every probe.
+pub(super) fn blame_recipient(
+    answer: Answer,
+    request: &ProviderRequest,
+    probed_pauses: &[String],
+    may_be_the_mail: bool,
+) -> Answer {
     let has_waited = request.mails.iter().any(|claimed| claimed.mail.claim_count > 1);
     if !has_waited && !is_probe(request, probed_pauses) {
         return answer;
     }
-    if let Answer::Misconfigured {
-        code: code @ ProviderCode::TestingRecipient,
-    }
-    | Answer::Unavailable {
-        code,
-        knew_the_mail: true,
-    } = answer
+    if let Answer::Misconfigured { code } | Answer::Unavailable { code } = answer
+        && (may_be_the_mail || code == ProviderCode::TestingRecipient)
     {
         return Answer::Declined { code };
     }

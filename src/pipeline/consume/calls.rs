@@ -202,12 +202,14 @@ impl<W: World> CallRound<'_, W> {
         };
         let family_sender = request.mails.first().and_then(|claimed| claimed.family?.from);
         let usual_senders = [Some(self.config.sender.from.as_str()), family_sender];
+        // With a fallback such a mail moves, and so holds nobody back.
+        let may_be_the_mail = !self.has_own_pause(request.provider) && provider.may_be_about_the_mail(&raw_answer);
         let answers: Vec<Answer> = provider
             .answers(&raw_answer, request.batch_size, now)
             .into_iter()
             .map(|answer| blame_sender(answer, provider, &raw_answer, request.body()))
             .map(|answer| blame_other_sender(answer, provider, request.body(), usual_senders))
-            .map(|answer| blame_recipient(answer, request, self.probed_pauses))
+            .map(|answer| blame_recipient(answer, request, self.probed_pauses, may_be_the_mail))
             .collect();
         let accepted = |answer: &&Answer| matches!(answer, Answer::Accepted { .. });
         if let (Some(claimed), Some(answer)) = (

@@ -91,7 +91,10 @@ impl<'a> Router<'a> {
 
 /// Adjusts the change of a mail whose answer has paused its provider alone.
 pub(super) fn after_outage(change: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
-    let was_not_taken = matches!(change.outcome, Some(Outcome::NotSent | Outcome::Throttled));
+    let was_not_taken = matches!(
+        change.outcome,
+        Some(Outcome::NotSent | Outcome::Throttled | Outcome::Refused)
+    );
     if was_not_taken && context.ambiguous_attempts == 0 {
         let cause = Cause::ProviderDown.as_str();
         choose_anew(Change { cause, ..change }, context, timing)

@@ -209,13 +209,16 @@ pub(super) fn after_answer(
             status: Status::Failed,
             ..counted(base(Outcome::Refused, code.as_str()))
         },
-        // The fault is in our set-up, so no try is counted. The request is frozen anew, since the remedy may be another
-        // `MAIL_FROM`.
-        Answer::Declined {
-            code: code @ ProviderCode::TestingRecipient,
-        } => {
+        // The fault may be in our set-up or at the provider, so no try is counted. The request is frozen anew, since the
+        // remedy may be another `MAIL_FROM`.
+        Answer::Declined { code } if code.is_of_the_set_up() || code.is_outage() => {
+            let first = if code.is_outage() {
+                timing.backoff_base
+            } else {
+                timing.pause
+            };
             let gives_up = (context.ambiguous_attempts == 0).then_some(GivesUp::Outdated);
-            let wait = backoff(timing.pause, context.idle_claims.saturating_add(1), context.random);
+            let wait = backoff(first, context.idle_claims.saturating_add(1), context.random);
             let base = base(Outcome::Refused, code.as_str());
             retry(Change { gives_up, ..base }, context, wait, timing)
         }
@@ -233,7 +236,7 @@ pub(super) fn after_answer(
             let wait = spread(timing.pause, timing.backoff_base, context.random);
             retry(held(Outcome::NotSent, code.as_str()), context, wait, timing)
         }
-        Answer::Unavailable { code, .. } => retry(
+        Answer::Unavailable { code } => retry(
             held(Outcome::NotSent, code.as_str()),
             context,
             UNAVAILABLE_PAUSE,

@@ -47,7 +47,7 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
             base_ms: whole_ms(timing.pause),
             cap_ms: PAUSE_CAP_MS,
         }),
-        Answer::Unavailable { code, .. } => Some(NewPause {
+        Answer::Unavailable { code } => Some(NewPause {
             scopes: Vec::new(),
             reason: code.as_str(),
             base_ms: whole_ms(UNAVAILABLE_PAUSE),
@@ -77,7 +77,9 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
 /// The pause of its provider alone that an answer asks for where there is a fallback. Any sign of an outage is enough: each further
 /// mail that meets it may have been accepted, and could not move any more.
 pub(super) fn provider_pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
-    if let Answer::Ambiguous { code, .. } | Answer::Unavailable { code, .. } = answer {
+    if let Answer::Ambiguous { code, .. } | Answer::Unavailable { code } | Answer::Declined { code } = answer
+        && (code.is_outage() || !matches!(answer, Answer::Declined { .. }))
+    {
         return Some(NewPause {
             scopes: Vec::new(),
             reason: code.as_str(),

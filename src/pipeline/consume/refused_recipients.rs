@@ -6,7 +6,8 @@ use crate::mail::proof::keys::{Secret, recipient_hash};
 use crate::mail::status::Status;
 use crate::provider::answer::RefusedRecipient;
 
-/// Adds them to the change of their mail: those who do not exist are suppressed, and an accepted mail was sent without them all.
+/// Adds them to the change of their mail: those who do not exist are suppressed, and a mail that was or may have been accepted went
+/// without them all.
 pub(super) fn with_refused(
     mut change: Change,
     claimed: &ClaimedMail,
@@ -19,7 +20,7 @@ pub(super) fn with_refused(
     }
     let hash = |one: &RefusedRecipient| recipient_hash(secret, &one.address);
     change.suppresses = refused.iter().filter(|one| one.is_unknown).map(hash).collect();
-    if change.status == Status::Sent {
+    if matches!(change.status, Status::Sent | Status::Unknown) {
         let hashes = Vec::from_iter(refused.iter().map(hash));
         let recipients = claimed.mail.recipients.iter().enumerate();
         let left_out = recipients.filter(|(at, one)| claimed.left_out.contains(at) || hashes.contains(&one.hash));

@@ -182,16 +182,18 @@ impl<W: World> Dispatch<'_, '_, W> {
             .iter()
             .filter_map(|call| call.request.opening(call.at, call.lane, &call.takes))
             .collect();
-        let probes_provider = |call: &&PlannedCall<'_>| self.probed_providers.contains(&call.request.provider);
-        let probed_providers = Vec::from_iter(planned.iter().filter(probes_provider).map(|call| call.request.provider));
-        let probes = planned
-            .iter()
-            .filter(|call| is_probe(call.request, self.probed_pauses) || probes_provider(call));
+        let overdue_at = |at: Millis| at.plus(config.timing.provider_timeout).plus(config.timing.skew);
+        // Others are kept from a provider from the first round on, though its probe may come in the last.
+        let probed_providers = Vec::from_iter(self.probed_providers.iter().map(|provider| {
+            let call = planned.iter().find(|call| call.request.provider == *provider);
+            (*provider, call.map_or(self.claim.ends, |call| overdue_at(call.at)))
+        }));
+        let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
         let probe_at = probes.map(|call| call.at).max().unwrap_or(now);
         let request = OpenRequest {
             token: &self.claim.token,
             now,
-            probe_ends: probe_at.plus(config.timing.provider_timeout).plus(config.timing.skew),
+            probe_ends: overdue_at(probe_at),
             provider_scope: &config.provider_scope,
             changes: &self.unwritten.changes,
             openings: &openings,

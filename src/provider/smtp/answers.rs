@@ -50,6 +50,8 @@ pub(super) struct Report {
     pub(super) reply: Reply,
     /// The recipients that were refused for good, each with its reply.
     pub(super) refused: Vec<(String, Reply)>,
+    #[serde(default)]
+    pub(super) has_timed_out: bool,
 }
 
 impl Report {
@@ -61,7 +63,7 @@ impl Report {
         }
     }
 
-    fn of(answer: &MailAnswer) -> Option<Self> {
+    pub(super) fn of(answer: &MailAnswer) -> Option<Self> {
         let MailAnswer::Response { body, .. } = answer else {
             return None;
         };
@@ -77,16 +79,13 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         step,
         reply,
         refused,
+        has_timed_out,
     }) = Report::of(answer)
     else {
-        return ambiguous(if *answer == MailAnswer::TimedOut {
-            Code::TimedOut
-        } else {
-            Code::Disconnected
-        });
+        return ambiguous(Code::Disconnected);
     };
     let misconfigured = |code| Answer::Misconfigured { code };
-    let unavailable = |code| unavailable(code, step);
+    let unavailable = |code| Answer::Unavailable { code };
     if let Some(answer) = about_everybody(step, &reply, now) {
         return answer;
     }
@@ -94,6 +93,8 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (Step::End, 200..=299) => Answer::Accepted {
             message_id: message_id(&id, &reply),
         },
+        (Step::End, 0) if has_timed_out => ambiguous(Code::TimedOut),
+        (Step::End, 0) => ambiguous(Code::Disconnected),
         (Step::End, ..400) => ambiguous(Code::StatusUnexpected),
         (Step::Tls, _) => misconfigured(Code::TlsFailed),
         // It may be this mail's size that ends each connection, and that must not pause the others.
@@ -104,6 +105,12 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (_, ..400) => unavailable(Code::Unreachable),
         (Step::Greeting, 500..) => misconfigured(Code::Forbidden),
         (Step::Greeting | Step::Login | Step::Sender, ..500) => unavailable(Code::ServiceUnavailable),
+        // The class 4.3 is about the server itself (RFC 3463), and 454 is how services ask to slow down.
+        (_, code) if code == 454 || reply.status().is_some_and(|status| status.starts_with("4.3.")) => {
+            Answer::Declined {
+                code: Code::ServiceUnavailable,
+            }
+        }
         _ if !reply.is_permanent() => Answer::Declined {
             code: Code::DeferredByServer,
         },
@@ -123,7 +130,9 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
 /// fails none.
 pub(super) fn about_everybody(step: Step, reply: &Reply, now: Millis) -> Option<Answer> {
     if reply.code == 421 {
-        return Some(unavailable(Code::ServiceUnavailable, step));
+        return Some(Answer::Unavailable {
+            code: Code::ServiceUnavailable,
+        });
     }
     let is_envelope = matches!(step, Step::Sender | Step::Recipient);
     let is_of_the_mail = is_envelope || matches!(step, Step::Content | Step::End);
@@ -144,10 +153,9 @@ pub(super) fn about_everybody(step: Step, reply: &Reply, now: Millis) -> Option<
         _ if !reply.is_permanent() => return None,
         // SES names the sender in the same words.
         _ if reply.says(&["identities failed"]) => Code::TestingRecipient,
+        _ if reply.text.contains("identity/") || (step == Step::Sender && denies_relay) => Code::DomainNotVerified,
         _ if matches!(reply.code, 530 | 535) || reply.says(&["not authorized to perform"]) => Code::Unauthorized,
-        _ if is_envelope && (denies_relay || reply.says(&["authenticat", "client host", "helo command"])) => {
-            Code::Unauthorized
-        }
+        _ if is_envelope && reply.says(&["authenticat", "client host", "helo command"]) => Code::Unauthorized,
         _ if reply.says(&["sending paused", "sending suspended"]) => Code::AccountSuspended,
         _ if matches!(reply.status(), Some("5.1.7" | "5.1.8" | "5.7.60")) || reply.says(&SENDER_REFUSED) => {
             Code::DomainNotVerified
@@ -158,11 +166,6 @@ pub(super) fn about_everybody(step: Step, reply: &Reply, now: Millis) -> Option<
         }
     };
     Some(Answer::Misconfigured { code })
-}
-
-const fn unavailable(code: Code, step: Step) -> Answer {
-    let knew_the_mail = matches!(step, Step::Recipient | Step::Content | Step::End);
-    Answer::Unavailable { code, knew_the_mail }
 }
 
 /// Those whom the server has refused for good.

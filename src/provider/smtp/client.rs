@@ -14,6 +14,8 @@ use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
 use crate::mail::time::Millis;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::ports::{Clock, MailAnswer};
+use crate::provider::answer::Answer;
+use crate::provider::code::ProviderCode;
 use crate::provider::mime::Mime;
 
 /// The timeout divided by this is kept for the last reply. A later dot would more likely make the mail unknown than sent.
@@ -78,12 +80,11 @@ impl<S: Sockets> Client<S> {
             Either::Left((ended, _)) => Some(ended),
             Either::Right(_) => None,
         };
-        match (ended, report.step) {
-            (Some(Ok(reply) | Err(Stop::Reply(reply))), _) => report.reply = reply,
-            (None, Step::End) => return MailAnswer::TimedOut,
-            (Some(Err(Stop::Broken)), Step::End) => return MailAnswer::Disconnected,
-            (Some(Err(Stop::Insecure)), _) => report.step = Step::Tls,
-            _ => {}
+        match ended {
+            Some(Ok(reply) | Err(Stop::Reply(reply))) => report.reply = reply,
+            Some(Err(Stop::Insecure)) => report.step = Step::Tls,
+            Some(Err(Stop::Broken)) => {}
+            None => report.has_timed_out = true,
         }
         report.into_answer()
     }
@@ -204,8 +205,17 @@ impl<S: Socket> Connection<S> {
                 continue;
             }
             named.push(email);
-            let is_personal = |reply: &Reply| {
-                reply.is_permanent() && about_everybody(Step::Recipient, reply, Millis::new(0)).is_none()
+            // Once the server has taken a recipient, our login and our sender are not what it refuses.
+            let has_taken_one = report.refused.len().saturating_add(1) < named.len();
+            let is_personal = |reply: &Reply| match about_everybody(Step::Recipient, reply, Millis::new(0)) {
+                None => reply.is_permanent(),
+                Some(answer) => {
+                    has_taken_one
+                        && answer
+                            == Answer::Misconfigured {
+                                code: ProviderCode::Unauthorized,
+                            }
+                }
             };
             match self.command(&format!("RCPT TO:<{email}>"), 2).await {
                 Ok(_) => {}

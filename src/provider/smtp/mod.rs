@@ -11,6 +11,7 @@ mod server;
 pub use client::Client;
 pub use server::Server;
 
+use self::answers::Step;
 use super::answer::{Answer, RefusedRecipient};
 use super::mime::{self, Mime};
 use super::outline::Outline;
@@ -108,7 +109,13 @@ impl Provider for Smtp {
     }
 
     fn blames_sender(&self, answer: &MailAnswer, body: &str) -> bool {
-        mime::names_sender(answer, body)
+        answers::Report::of(answer).is_some_and(|report| report.reply.says(&["identities failed"]))
+            && mime::names_sender(answer, body)
+    }
+
+    fn may_be_about_the_mail(&self, answer: &MailAnswer) -> bool {
+        answers::Report::of(answer)
+            .is_some_and(|report| matches!(report.step, Step::Recipient | Step::Content | Step::End))
     }
 
     fn refused_recipients(&self, answer: &MailAnswer) -> Vec<RefusedRecipient> {

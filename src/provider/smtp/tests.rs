@@ -79,6 +79,7 @@ const WELL: [&str; 11] = [
     "250 2.0.0 Ok: queued as 4XyZ",
 ];
 const SENDER: usize = 5;
+const TO: usize = 6;
 const CC: usize = 7;
 const DATA: usize = 9;
 const END: usize = 10;
@@ -188,11 +189,11 @@ fn what_each_reply_means() {
         (CC, "554 5.7.1 <bo@example.net>: Relay access denied", "Misconfigured TestingRecipient"),
         (CC, "553 5.7.1 <post@example.com>: Sender address rejected: not owned by user", "Misconfigured DomainNotVerified"),
         (CC, "550 5.1.0 <post@example.com>: Sender address rejected: User unknown", "Misconfigured DomainNotVerified"),
-        (CC, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
-        (SENDER, "550 5.7.0 Mail relay denied. Invalid credentials for relay", "Misconfigured Unauthorized"),
+        (TO, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
+        (SENDER, "550 5.7.0 Mail relay denied. Invalid credentials for relay", "Misconfigured DomainNotVerified"),
         (CC, "550 5.1.1 Sender verify failed", "Misconfigured DomainNotVerified"),
         (CC, "550 Sending domain not found", "Misconfigured DomainNotVerified"),
-        (CC, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
+        (TO, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
         (CC, "552 Too many recipients", "Declined DeferredByServer"),
         (DATA, "354 slowly", "Declined Unreachable"),
         (END, "554 5.2.252 SendAsDenied", "Misconfigured DomainNotVerified"),
@@ -202,7 +203,7 @@ fn what_each_reply_means() {
         (END, "554 Email address is not verified. The following identities failed the check", "Misconfigured TestingRecipient"),
         (DATA, "451 try later", "Declined DeferredByServer"),
         (DATA, "250 out of step", "Unavailable Unreachable"),
-        (END, "452 4.3.1 no room", "Declined DeferredByServer"),
+        (END, "452 4.3.1 no room", "Declined ServiceUnavailable"),
         (END, "554 5.7.1 spam", "Refused RefusedByServer"),
         (END, "550 5.4.5 Daily user sending limit exceeded", "Throttled Day"),
         (END, "554 Message rejected: Email address is not verified.", "Misconfigured DomainNotVerified"),
@@ -232,6 +233,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         ("552 5.2.2 Mailbox full", false),
         ("550 Your host is not found, and is blocked", false),
         ("550 Rejected", false),
+        ("550 5.7.1 RESOLVER.RST.AuthRequired; authentication required", false),
     ] {
         let (answer, _) = with(CC, reply);
         let refused = Smtp
