@@ -123,6 +123,47 @@ async fn a_server_that_takes_no_content_uses_no_try_and_hands_over_to_the_fallba
 }
 
 #[tokio::test]
+async fn a_sender_that_is_refused_at_each_recipient_keeps_sending_paused() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = world.notices(1).await.remove(0);
+    for _ in 0..3 {
+        let reply = json!({ "code": 553, "text": "5.7.1 Sender address rejected: not owned by user" });
+        let report = json!({ "id": "m", "step": "Recipient", "reply": reply, "refused": [] });
+        world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+            status: 553,
+            headers: Vec::new(),
+            body: Some(report.to_string().into_bytes()),
+        });
+        world.deliver_ids(&[&id]).await;
+        assert_eq!(world.state(&id).await, state("retry", "paused"));
+        world.clock.advance(HOUR);
+    }
+    assert_eq!(world.mailer.calls(), 3);
+}
+
+#[tokio::test]
+async fn a_mail_that_cannot_move_on_does_not_keep_the_fallback_paused() {
+    let settings = [("PROVIDER", "resend"), ("FALLBACK_PROVIDER", "smtp"), SETTINGS[1]];
+    let world = TestWorld::with(config_with(&settings)).await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+        status: 401,
+        headers: Vec::new(),
+        body: Some(br#"{"statusCode":401,"name":"missing_api_key","message":""}"#.to_vec()),
+    });
+    ends(&world, "Content", 0, &[]);
+    world.deliver_ids(&[&id]).await;
+    world.clock.advance(2 * SECOND);
+    world.deliver_ids(&[&id]).await;
+    assert_eq!(world.state(&id).await, state("retry", "unreachable"));
+    let pauses = items(&world, "/v1/pauses").await;
+    assert_eq!(
+        Vec::from_iter(pauses.iter().map(|pause| &pause["scope"])),
+        ["provider:resend"]
+    );
+}
+
+#[tokio::test]
 async fn a_refused_recipient_stays_left_out_when_the_last_reply_is_lost() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let ids = world

@@ -57,16 +57,22 @@ pub(super) fn blame_recipient(
     probed_pauses: &[String],
     may_be_the_mail: bool,
 ) -> Answer {
-    let has_waited = request.mails.iter().any(|claimed| claimed.mail.claim_count > 1);
-    if !has_waited && !is_probe(request, probed_pauses) {
+    if !has_waited(request) && !is_probe(request, probed_pauses) {
         return answer;
     }
     if let Answer::Misconfigured { code } | Answer::Unavailable { code } = answer
         && (may_be_the_mail || code == ProviderCode::TestingRecipient)
+        // That is about the usual sender here, which all mails have.
+        && code != ProviderCode::DomainNotVerified
     {
         return Answer::Declined { code };
     }
     answer
+}
+
+/// Whether this is not the first claim of its mails.
+pub(super) fn has_waited(request: &ProviderRequest) -> bool {
+    request.mails.iter().any(|claimed| claimed.mail.claim_count > 1)
 }
 
 fn email(mailbox: &str) -> Option<String> {

@@ -9,8 +9,8 @@ use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::FuturesUnordered;
 
-use super::blame::{blame_other_sender, blame_recipient, blame_sender};
-use super::fallback::{after_fallback, after_outage};
+use super::blame::{blame_other_sender, blame_recipient, blame_sender, has_waited};
+use super::fallback::{after_fallback, after_outage, is_last_way};
 use super::next_state::{self, MailContext, NotCalled};
 use super::pauses::{pause_of, provider_pause_of};
 use super::refused_recipients::with_refused;
@@ -202,8 +202,11 @@ impl<W: World> CallRound<'_, W> {
         };
         let family_sender = request.mails.first().and_then(|claimed| claimed.family?.from);
         let usual_senders = [Some(self.config.sender.from.as_str()), family_sender];
-        // With a fallback such a mail moves, and so holds nobody back.
-        let may_be_the_mail = !self.has_own_pause(request.provider) && provider.may_be_about_the_mail(&raw_answer);
+        // A mail that can still move to the fallback holds nobody back.
+        let may_move = self.has_own_pause(request.provider) && !is_last_way(request, &self.config.providers);
+        let may_be_the_mail = !may_move && provider.may_be_about_the_mail(&raw_answer);
+        let waits_alone =
+            |answer: &Answer| may_be_the_mail && matches!(answer, Answer::Declined { .. }) && has_waited(request);
         let answers: Vec<Answer> = provider
             .answers(&raw_answer, request.batch_size, now)
             .into_iter()
@@ -215,7 +218,8 @@ impl<W: World> CallRound<'_, W> {
         if let (Some(claimed), Some(answer)) = (
             request.mails.first(),
             answers.iter().find(accepted).or_else(|| answers.first()),
-        ) {
+        ) && !waits_alone(answer)
+        {
             self.react_to_answer(request.provider, answer, &claimed.mail.id, now);
         }
         // For a first call, the provider's window starts when the call began.
@@ -240,7 +244,10 @@ impl<W: World> CallRound<'_, W> {
             let change = spare_other_recipients(change, &context, (provider, request.body()), timing);
             let change = with_refused(change, context.claimed, &refused, &self.config.recipient_secret);
             Some(
-                if self.has_own_pause(request.provider) && provider_pause_of(answer, timing).is_some() {
+                if self.has_own_pause(request.provider)
+                    && provider_pause_of(answer, timing).is_some()
+                    && !waits_alone(answer)
+                {
                     after_outage(change, &context, timing)
                 } else if providers.ways_of(family).any(|way| way == request.provider) {
                     change

@@ -89,6 +89,18 @@ impl<'a> Router<'a> {
     }
 }
 
+/// Whether a request cannot move on: it is at the fallback, or the fallback has refused it.
+pub(super) fn is_last_way(request: &ProviderRequest, providers: &Providers) -> bool {
+    request.mails.iter().any(|claimed| {
+        let was_refused = claimed
+            .mail
+            .last_error
+            .as_deref()
+            .is_some_and(|error| Cause::FallbackRefused == error);
+        was_refused || providers.is_fallback_of(&claimed.mail.family, request.provider)
+    })
+}
+
 /// Adjusts the change of a mail whose answer has paused its provider alone.
 pub(super) fn after_outage(change: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
     let was_not_taken = matches!(

@@ -14,8 +14,6 @@ use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
 use crate::mail::time::Millis;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::ports::{Clock, MailAnswer};
-use crate::provider::answer::Answer;
-use crate::provider::code::ProviderCode;
 use crate::provider::mime::Mime;
 
 /// The timeout divided by this is kept for the last reply. A later dot would more likely make the mail unknown than sent.
@@ -205,17 +203,10 @@ impl<S: Socket> Connection<S> {
                 continue;
             }
             named.push(email);
-            // Once the server has taken a recipient, our login and our sender are not what it refuses.
-            let has_taken_one = report.refused.len().saturating_add(1) < named.len();
-            let is_personal = |reply: &Reply| match about_everybody(Step::Recipient, reply, Millis::new(0)) {
-                None => reply.is_permanent(),
-                Some(answer) => {
-                    has_taken_one
-                        && answer
-                            == Answer::Misconfigured {
-                                code: ProviderCode::Unauthorized,
-                            }
-                }
+            // Exchange says "authentication required" of a group that takes no mail from outside.
+            let is_personal = |reply: &Reply| {
+                let is_general = about_everybody(Step::Recipient, reply, Millis::new(0)).is_some();
+                reply.is_permanent() && (!is_general || reply.says(&["resolver.rst"]))
             };
             match self.command(&format!("RCPT TO:<{email}>"), 2).await {
                 Ok(_) => {}

@@ -247,6 +247,9 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
         );
         assert_eq!(meaning(&answer), "Accepted");
     }
+    // A server may take its own addresses without a login, and others only with one.
+    let (answer, _) = with(CC, "530 5.7.0 Authentication required");
+    assert_eq!(meaning(&answer), "Misconfigured Unauthorized");
 }
 
 #[test]
