@@ -128,14 +128,15 @@ describe('signed events of the provider', () => {
     // White space, a member twice and letters written as escapes: the signature is over the bytes, not over their meaning.
     const odd = `{ "type":"email.opened",\n "created_at": "${new Date().toISOString()}", "x": 1, "x": 1.0,\t"data": {"email\\u005fid":"${providerMessageId}"}}\n`;
     const plain = event('email.opened', providerMessageId);
-    const both = signed(plain);
-    const other = signed(plain, { secret: newSecret() })['svix-signature'];
+    const at = Date.now();
+    const both = signed(plain, { at });
+    const other = signed(plain, { at, secret: newSecret() })['svix-signature'];
     const rows = [
       [odd, signed(odd)],
       [plain, signed(plain, { secret: NEW })],
       [plain, signed(plain, { names: 'webhook' })],
       [plain, { ...both, 'svix-signature': `${other} ${both['svix-signature']}` }],
-      [plain, { ...both, 'svix-id': 'msg_two', 'svix-signature': `v2,abc ${signed(plain, { id: 'msg_two' })['svix-signature']} ${other}` }],
+      [plain, { ...both, 'svix-id': 'msg_two', 'svix-signature': `v2,abc ${signed(plain, { at, id: 'msg_two' })['svix-signature']} ${other}` }],
       [plain, signed(plain, { at: Date.now() - 280 * SECOND })],
       [plain, signed(plain, { at: Date.now() + 280 * SECOND })],
     ];

@@ -10,11 +10,12 @@ import { runInThisContext } from 'node:vm';
 import { buildDir } from '../../npm/lib/paths.mjs';
 
 const ENTRYPOINT = 'export class DurableObject {} export class WorkerEntrypoint { constructor(ctx, env) { this.ctx = ctx; this.env = env; } }';
+const PLATFORM = { 'cloudflare:workers': ENTRYPOINT, 'cloudflare:sockets': 'export function connect() {}' };
 
 registerHooks({
-  resolve: (specifier, context, next) => (specifier === 'cloudflare:workers' ? { url: specifier, shortCircuit: true } : next(specifier, context)),
+  resolve: (specifier, context, next) => (specifier in PLATFORM ? { url: specifier, shortCircuit: true } : next(specifier, context)),
   load(url, context, next) {
-    if (url === 'cloudflare:workers') return { format: 'module', source: ENTRYPOINT, shortCircuit: true };
+    if (url in PLATFORM) return { format: 'module', source: PLATFORM[url], shortCircuit: true };
     if (!url.endsWith('.wasm')) return next(url, context);
     globalThis.compiled = new WebAssembly.Module(readFileSync(new URL(url)));
     return { format: 'module', source: 'export default globalThis.compiled;', shortCircuit: true };

@@ -34,6 +34,7 @@ describe('Amazon SES', () => {
     const { method, url, headers } = incoming;
     if (method === 'GET') {
       gets.push(`http://${headers.host}${url}`);
+      if (fault === 'no certificate') return response.writeHead(500).end();
       return response.end(url.endsWith('.pem') ? CERTIFICATE : '<ConfirmSubscriptionResponse/>');
     }
     const call = { method, url, headers, body: await buffer(incoming) };
@@ -195,6 +196,12 @@ describe('Amazon SES', () => {
       [],
     );
     assert.deepEqual([(await stack.intent(id)).receipts, await suppressions(intent.to)], [[], []]);
+  });
+
+  test('SNS is asked to repeat a message whose certificate cannot be fetched', async () => {
+    fault = 'no certificate';
+    const { status, body } = await post(subscription());
+    assert.deepEqual([status, body.code], [503, 'provider_not_reached']);
   });
 
   test('each recipient has the event that names them', async () => {

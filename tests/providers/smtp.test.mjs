@@ -117,7 +117,7 @@ describe('SMTP', () => {
 
   const PAUSING = [
     ['421 as the greeting', 'service_unavailable', { replies: { greeting: '421 4.3.2 Too busy' } }],
-    ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.7.1 Try later' } }],
+    ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.3.0 Try later' } }],
     ['4xx at AUTH', 'service_unavailable', { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } }],
     ['4xx at MAIL FROM', 'service_unavailable', { replies: { MAIL: '451 4.3.0 Try later' } }],
     ['421 at RCPT TO', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
@@ -150,7 +150,7 @@ describe('SMTP', () => {
   });
 
   const ABOUT_ONE_MAIL = [
-    ['4xx at DATA', 'retry', 'deferred_by_server', { fault: { at: /DATA\r\n$/, answers: '451 4.3.0 Try later' } }],
+    ['4xx at DATA', 'retry', 'deferred_by_server', { fault: { at: /DATA\r\n$/, answers: '451 4.7.1 Try later' } }],
     ['4xx after the dot', 'retry', 'service_unavailable', { replies: { dot: '452 4.3.1 Out of storage' } }],
     ['5xx at DATA', 'failed', 'refused_by_server', { fault: { at: /DATA\r\n$/, answers: '554 5.5.0 No' } }],
     ['5xx after the dot', 'failed', 'refused_by_server', { replies: { dot: '554 5.7.1 Spam' } }],
