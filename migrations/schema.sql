@@ -103,7 +103,8 @@ CREATE TABLE outbox (
   via_emails INTEGER NOT NULL DEFAULT 0,
   batch_of TEXT,
   left_out TEXT,
-  copy_of TEXT, app_tokens TEXT,
+  copy_of TEXT,
+  app_tokens TEXT, search_text TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -249,6 +250,12 @@ BEGIN
   VALUES (NEW.id, NEW.status, NEW.status, NEW.cause, NEW.updated_at);
 END;
 
+CREATE TRIGGER outbox_search_text_ends AFTER UPDATE OF pruned_at, letter_gone ON outbox
+WHEN NEW.search_text IS NOT NULL AND (NEW.pruned_at IS NOT NULL OR NEW.letter_gone = 1)
+BEGIN
+  UPDATE outbox SET search_text = NULL WHERE seq = NEW.seq;
+END;
+
 CREATE INDEX outbox_send_id ON outbox (send_id) WHERE send_id IS NOT NULL AND relay_at IS NOT NULL;
 
 CREATE INDEX outbox_sent ON outbox (settled_at, seq, family) WHERE status = 'sent';
@@ -313,6 +320,10 @@ CREATE TRIGGER outbox_details_go_with_the_letter AFTER DELETE ON letters BEGIN
   UPDATE receipts SET details = NULL WHERE outbox_id = OLD.outbox_id AND details IS NOT NULL;
 END;
 
+CREATE TRIGGER outbox_replies_go_with_the_letter AFTER DELETE ON letters BEGIN
+  UPDATE attempts SET reply = NULL WHERE outbox_id = OLD.outbox_id AND reply IS NOT NULL;
+END;
+
 CREATE TABLE attempts (
   id TEXT NOT NULL PRIMARY KEY,
   outbox_id TEXT NOT NULL REFERENCES outbox (id),
@@ -326,7 +337,8 @@ CREATE TABLE attempts (
   http_status INTEGER,
   error TEXT,
   provider_message_id TEXT,
-  ruled_out_at INTEGER, request_id TEXT,
+  ruled_out_at INTEGER,
+  request_id TEXT, reply TEXT,
   CONSTRAINT closed_attempts_have_an_outcome CHECK ((closed_at IS NULL) = (outcome IS NULL))
 ) STRICT, WITHOUT ROWID;
 

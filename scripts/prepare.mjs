@@ -49,7 +49,7 @@ async function makePackage() {
   // The clone compiles the Worker, the package has it.
   const config = join(dist, 'starter', 'wrangler.toml');
   cpSync(join(root, 'wrangler.toml'), config);
-  change(config, /^# (?=RESEND_IDS = )/gm, '');
+  change(config, /^# (?=(?:RESEND_IDS|PERSONAL_DATA) = )/gm, '');
   change(config, /^command = .*$/m, 'command = "npx sealpost build"');
   change(config, /^# The Worker as it is deployed\..*$/m, '# The Worker as it is deployed. `sealpost dev` uses the same file with other variables.');
 }

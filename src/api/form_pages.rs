@@ -62,7 +62,7 @@ pub(crate) fn for_browser(request: &Request<'_>, answer: Response) -> Response {
     let media = request.content_type.and_then(|text| text.split(';').next());
     let is_sent = |encoding: &&str| media.is_some_and(|media| media.trim().eq_ignore_ascii_case(encoding));
     let by_browser = ENCODINGS.iter().any(is_sent);
-    if answer.status < 400 || answer.page.is_some() || !by_browser {
+    if answer.status < 400 || answer.content.is_some() || !by_browser {
         return answer;
     }
     let page = match answer.code() {

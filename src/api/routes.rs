@@ -2,7 +2,7 @@
 
 use super::endpoints::{Access, Endpoint, endpoint, methods};
 use super::{backup, emails, events, flows, forms, letters, mcp, receipts, replays, resubscribe, unsubscribe};
-use crate::config::{Config, Forms, Lookup, SettingError};
+use crate::config::{Config, Forms, Lookup, Role, SettingError};
 use crate::dashboard;
 use crate::http::auth;
 use crate::http::message::{Request, Response, is_json};
@@ -63,7 +63,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
         );
         return Ok(refusal.with_header("allow", allowed));
     };
-    let producer = || auth::require(&config.producers, request);
+    let producer = || auth::require(&config.producers, request).map(drop);
     let operator = || auth::operator(&config.operators, request);
     match access {
         Access::Producer => producer()?,
@@ -81,14 +81,16 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     Ok(match endpoint {
         Endpoint::Operation(operation, id) if operation.for_producers => match (producer(), operator()) {
             (Err(refusal), Err(_)) => refusal,
-            _ if !is_outbox_id(id) => no_such_intent(),
+            (Ok(()), _) if !is_outbox_id(id) => no_such_intent(),
             (Ok(()), _) => for_producer(world, of_app, request, operation, id).await?,
             (Err(_), Ok(operator)) => respond(operate(world, config, request, &operator, operation, id).await),
         },
         Endpoint::Operation(operation, value) => {
             respond(operate(world, config, request, &operator()?, operation, value).await)
         }
-        Endpoint::Backup(step) => backup::answer(world, config, request, &operator()?, step).await?,
+        Endpoint::Backup(step) => {
+            backup::answer(world, config, request, operator()?.require(Role::Admin)?, step).await?
+        }
         Endpoint::Dashboard(rest) => dashboard::answer(world, config, request, &rest).await,
         Endpoint::Emails(endpoint) => emails::answer(world, of_app, request, endpoint).await?,
         Endpoint::Events => events::answer(world, of_app, request).await?,

@@ -10,7 +10,8 @@ use super::stream::Chunks;
 use super::world::EdgeWorld;
 use super::{script, settings, webhook};
 use crate::api::{Body, answer, file_key, not_configured, with_body};
-use crate::http::{Request, Response};
+use crate::http::{Content, Request, Response};
+use crate::mail::message::attachment::FileContent;
 use crate::pipeline::after_intake::publish_and_send;
 use crate::pipeline::relay::sweep;
 
@@ -55,11 +56,7 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
     }
     let world = EdgeWorld::with_form_users(&config, &env);
     match file_key(&world, &config, &plain).await {
-        Some(Ok(key)) => {
-            let arguments = [JsValue::clone(&env), key.into(), request.inner().into()];
-            let response = script::call("transferFile", &arguments).await?;
-            return Ok(response.unchecked_into::<web_sys::Response>().into());
-        }
+        Some(Ok(key)) => return Ok(transfer(&env, &key, &request).await?.into()),
         Some(Err(refusal)) => return respond(&refusal),
         None => {}
     }
@@ -74,6 +71,17 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
         answer(&world, &config, &whole).await
     };
     let mut answer = with_body(&world, &config, &plain, parts, handle).await;
+    if let Some(Content::File(file)) = answer.content.as_deref()
+        && let FileContent::Stored(file) = &file.content
+    {
+        let response = transfer(&env, &file.key, &request).await?;
+        if response.ok() {
+            for (name, value) in &answer.headers {
+                response.headers().set(name, value)?;
+            }
+        }
+        return Ok(response.into());
+    }
     let (starts_webhook, sweeps) = (answer.starts_webhook(&method), answer.sweeps);
     let to_publish = core::mem::take(&mut answer.to_publish);
     if sweeps || starts_webhook || !to_publish.is_empty() {
@@ -91,12 +99,22 @@ pub(super) async fn handle(request: worker::Request, env: Env, context: Context)
     respond(&answer)
 }
 
+/// Streams a file between R2 and the caller, past the Wasm's memory.
+async fn transfer(env: &Env, key: &str, request: &worker::Request) -> worker::Result<web_sys::Response> {
+    let arguments = [JsValue::clone(env), key.into(), request.inner().into()];
+    Ok(script::call("transferFile", &arguments).await?.unchecked_into())
+}
+
 fn respond(answer: &Response) -> worker::Result<HttpResponse> {
     let headers = Headers::new();
     headers.set("content-type", answer.content_type)?;
     headers.set("x-content-type-options", "nosniff")?;
     for (name, value) in &answer.headers {
-        headers.set(name, value)?;
+        if *name == "set-cookie" {
+            headers.append(name, value)?
+        } else {
+            headers.set(name, value)?
+        }
     }
     // The platform refuses a body with these statuses, which an answer of Resend may have.
     let response = match answer.status {

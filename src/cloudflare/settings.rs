@@ -7,6 +7,7 @@
 use std::sync::{Arc, Mutex, PoisonError};
 
 use js_sys::{Object, Reflect};
+use wasm_bindgen::JsCast as _;
 use worker::Env;
 
 use super::world::EdgeWorld;
@@ -48,16 +49,26 @@ pub(super) fn as_set(env: &Env) -> Result<Arc<Config>, SettingError> {
 }
 
 /// Reads variables and secrets alike: both are plain bindings to the program.
-///
-/// A number or a truth value that stands in `wrangler.toml` without quotes reaches the Worker as such. What it says is
-/// taken like a text: ignored, it would leave the default in force without a word.
 pub(super) fn of(env: &Env) -> impl Lookup + '_ {
-    |name: &str| {
-        let value = Reflect::get(env, &name.into()).ok()?;
+    Bindings(env)
+}
+
+struct Bindings<'a>(&'a Env);
+
+impl Lookup for Bindings<'_> {
+    /// A number or a truth value that stands in `wrangler.toml` without quotes reaches the Worker as such. What it says is
+    /// taken like a text: ignored, it would leave the default in force without a word.
+    fn get(&self, name: &str) -> Option<String> {
+        let value = Reflect::get(self.0, &name.into()).ok()?;
         match value.as_string() {
             None if value.is_undefined() || value.is_null() => None,
             None => Some(Object::from(value).to_string().into()),
             text => text,
         }
+    }
+
+    fn names(&self) -> Vec<String> {
+        let names = Object::keys(self.0.unchecked_ref::<Object>());
+        names.iter().filter_map(|name| name.as_string()).collect()
     }
 }

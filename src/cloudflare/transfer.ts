@@ -1,4 +1,4 @@
-// Carries a file of a backup between R2 and the operator, as a stream. Rust has checked the request.
+// Carries a file between R2 and the operator, as a stream. Rust has checked the request.
 
 interface Bucket {
   get(key: string): Promise<{ body: ReadableStream } | null>;
@@ -8,7 +8,7 @@ interface Bucket {
 
 /** For src/cloudflare/http.rs. */
 export async function transferFile({ FILES: bucket }: { FILES: Bucket }, key: string, { method, body }: Request): Promise<Response> {
-  const headers = { 'content-type': 'application/octet-stream', 'cache-control': 'no-store' };
+  const headers = { 'content-type': 'application/octet-stream', 'cache-control': 'no-store', 'x-content-type-options': 'nosniff' };
   const object = await (method === 'PUT' ? bucket.put(key, body) : method === 'GET' ? bucket.get(key) : bucket.head(key));
   return new Response(method === 'GET' && object ? (object as { body: ReadableStream }).body : null, { status: object ? 200 : 404, headers });
 }

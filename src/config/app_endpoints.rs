@@ -78,7 +78,7 @@ pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, apps: &[App]) -> 
                 "must have one common address, and one name:address for each app",
             ));
         }
-        if !name.is_empty() && producers.hashes_called(name).next().is_none() {
+        if !name.is_empty() && !producers.has_name(name) {
             return Err(SettingError::invalid(
                 URLS,
                 "names an app that has no token in PRODUCER_TOKENS; a token is named as name:hash",

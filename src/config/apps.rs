@@ -22,6 +22,10 @@ pub struct App {
     sender_domains: Option<Vec<String>>,
     /// `resend=`: the areas of Resend's API that are passed on for it.
     pub resend_areas: Vec<&'static str>,
+    /// Its rules as they were written.
+    pub rules: String,
+    /// Whether they stand in `PRODUCER_RULES`, and not in the secret of one of its tokens.
+    pub is_in_settings: bool,
 }
 
 impl App {
@@ -51,53 +55,71 @@ impl App {
     }
 }
 
-/// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`.
+const MALFORMED: SettingError = SettingError::invalid(
+    NAME,
+    "must be like shop: mails=own families=a,b senders=shop.example resend=contacts; with each app and each rule once",
+);
+
+/// Reads rules such as `shop: mails=own families=receipt,emails senders=shop.example; blog: mails=own`. An app that is not among them
+/// has the rules in the secrets of its tokens.
 pub(super) fn read(lookup: &dyn Lookup, producers: &TokenList, policy: &Policy) -> Result<Vec<App>, SettingError> {
     let wrong = |rule| SettingError::invalid(NAME, rule);
-    let malformed = || {
-        wrong(
-            "must be like shop: mails=own families=a,b senders=shop.example resend=contacts; with each app and each rule once",
-        )
+    let app_of = |name: &str, rules: &str, is_in_settings| {
+        parse(rules).map(|app| App {
+            name: name.to_owned(),
+            tokens: producers.unnamed_of(name),
+            is_in_settings,
+            ..app
+        })
     };
     let text = read::optional(lookup, NAME).unwrap_or_default();
     let mut apps: Vec<App> = Vec::new();
-    for entry in text.split([';', '\n']).filter(|entry| !entry.trim().is_empty()) {
-        let (name, rules) = entry.split_once(':').ok_or_else(malformed)?;
-        let mut app = App {
-            name: name.trim().to_owned(),
-            tokens: producers.unnamed_of(name.trim()),
-            ..App::default()
-        };
+    for entry in read::entries(&text) {
+        let (name, rules) = entry.ok_or(MALFORMED)?;
         // A misspelt name would leave the token without its rules.
-        if producers.hashes_called(&app.name).next().is_none() {
+        if !producers.has_name(name) {
             return Err(wrong(
                 "names an app that has no token in PRODUCER_TOKENS; a token is named as name:hash",
             ));
         }
-        let rules = rules.split(',').map(str::trim).collect::<Vec<_>>().join(",");
-        for rule in rules.split_whitespace() {
-            match rule.split_once('=') {
-                Some(("mails", "own")) => app.has_own_mails = true,
-                Some(("families", list)) if app.families.is_none() => {
-                    let known = list.split(',').map(|name| policy.family(name).map(|_| name.to_owned()));
-                    let known: Option<_> = known.collect();
-                    app.families = Some(known.ok_or_else(|| wrong("names a family that families.toml does not have"))?);
-                }
-                Some(("senders", list)) if app.sender_domains.is_none() => {
-                    let domains: Option<_> = list.split(',').map(read::domain).collect();
-                    app.sender_domains = Some(domains.ok_or_else(|| wrong("has a sender that is no domain"))?);
-                }
-                Some(("resend", list)) if app.resend_areas.is_empty() => {
-                    let known: Option<_> = list.split(',').map(areas::named).collect();
-                    app.resend_areas = known.ok_or_else(|| wrong(areas::RULE))?;
-                }
-                _ => return Err(malformed()),
-            }
+        let app = app_of(name, rules, true)?;
+        if app.families.iter().flatten().any(|name| policy.family(name).is_none()) {
+            return Err(wrong("names a family that families.toml does not have"));
         }
-        if rules.is_empty() || apps.iter().any(|other| other.name == app.name) {
-            return Err(malformed());
+        if rules.is_empty() || apps.iter().any(|other| other.name == name) {
+            return Err(MALFORMED);
         }
         apps.push(app);
     }
+    for token in producers.all() {
+        if !token.rules.is_empty() && apps.iter().all(|app| app.name != token.name) {
+            apps.push(app_of(&token.name, &token.rules, false)?);
+        }
+    }
     Ok(apps)
+}
+
+/// Reads the rules of one app, which gets no name.
+pub(super) fn parse(rules: &str) -> Result<App, SettingError> {
+    let wrong = |rule| SettingError::invalid(NAME, rule);
+    let rules = rules.split(',').map(str::trim).collect::<Vec<_>>().join(",");
+    let mut app = App::default();
+    for rule in rules.split_whitespace() {
+        match rule.split_once('=') {
+            Some(("mails", "own")) => app.has_own_mails = true,
+            Some(("families", list)) if app.families.is_none() => {
+                app.families = Some(list.split(',').map(str::to_owned).collect());
+            }
+            Some(("senders", list)) if app.sender_domains.is_none() => {
+                let domains: Option<_> = list.split(',').map(read::domain).collect();
+                app.sender_domains = Some(domains.ok_or_else(|| wrong("has a sender that is no domain"))?);
+            }
+            Some(("resend", list)) if app.resend_areas.is_empty() => {
+                let known: Option<_> = list.split(',').map(areas::named).collect();
+                app.resend_areas = known.ok_or_else(|| wrong(areas::RULE))?;
+            }
+            _ => return Err(MALFORMED),
+        }
+    }
+    Ok(App { rules, ..app })
 }

@@ -4,6 +4,7 @@ mod allowed;
 mod app_endpoints;
 mod apps;
 mod forms;
+mod operators;
 mod owners;
 pub mod policy;
 mod providers;
@@ -15,11 +16,12 @@ mod tokens;
 pub use app_endpoints::AppEndpoint;
 pub use apps::App;
 pub use forms::Forms;
+pub use operators::{AccessApplication, Operators, Role};
 pub use owners::{KeySpaces, Owners};
 pub use read::{Lookup, SettingError, TimingError};
 pub use resend_api::ResendApi;
 pub use timing::Timing;
-pub use tokens::TokenList;
+pub use tokens::{Token, TokenList};
 
 use std::collections::BTreeMap;
 
@@ -78,7 +80,7 @@ pub struct Config {
     /// The only people who may be mailed; `None` for everybody.
     pub allowed: Option<AllowList>,
     /// Who may run operations and see the details of `/health`.
-    pub operators: TokenList,
+    pub operators: Operators,
     /// The secrets that sign the provider's events. An invalid setting closes only that endpoint, and mail still goes out.
     pub webhooks: WebhookSecrets,
     /// `PARKED_ALARM_AT`: how many parked inputs make `/health` report a trouble; 0 turns that off.
@@ -166,7 +168,7 @@ impl Config {
         };
         let timing = Timing::read(lookup)?.for_families(policy);
         let (providers, access) = providers::read(lookup, policy, &timing)?;
-        let producers = TokenList::parse("PRODUCER_TOKENS", read::list(lookup, "PRODUCER_TOKENS"))?;
+        let producers = TokenList::read(lookup, "PRODUCER_TOKENS", |rules| apps::parse(rules).is_ok())?;
         let apps = apps::read(lookup, &producers, policy)?;
         let backup = read::optional(lookup, "AWAITED_BACKUP");
         Ok(Self {
@@ -192,7 +194,7 @@ impl Config {
             caller: None,
             allowed: allowed::read(lookup)?,
             producers,
-            operators: TokenList::parse("OPERATOR_TOKENS", read::list(lookup, "OPERATOR_TOKENS"))?,
+            operators: Operators::read(lookup)?,
             webhooks: WebhookSecrets::parse(read::list(lookup, "WEBHOOK_SECRETS").as_deref()),
             parked_alarm_at: read::number(lookup, "PARKED_ALARM_AT", 1, (0, PARKED_ALARM_AT_MAX))?
                 .saturating_as::<u32>(),

@@ -7,6 +7,11 @@ use crate::mail::message::address;
 pub trait Lookup {
     /// The value of a variable or secret; `None` where it is not set.
     fn get(&self, name: &str) -> Option<String>;
+
+    /// The names of all variables and secrets, where they can be listed.
+    fn names(&self) -> Vec<String> {
+        Vec::new()
+    }
 }
 
 impl<F: Fn(&str) -> Option<String>> Lookup for F {
@@ -105,6 +110,12 @@ pub(super) fn list(lookup: &dyn Lookup, name: &str) -> Option<String> {
     let text = optional(lookup, name)?;
     let entries = text.trim_end_matches([',', ' ']);
     (!entries.is_empty()).then(|| entries.to_owned())
+}
+
+/// Splits a setting such as `shop: mails=own; blog: mails=own` into names and their rules. An entry without a colon is `None`.
+pub(super) fn entries(text: &str) -> impl Iterator<Item = Option<(&str, &str)>> {
+    let entries = text.split([';', '\n']).filter(|entry| !entry.trim().is_empty());
+    entries.map(|entry| entry.split_once(':').map(|(name, rules)| (name.trim(), rules.trim())))
 }
 
 pub(super) fn required(lookup: &dyn Lookup, name: &'static str) -> Result<String, SettingError> {

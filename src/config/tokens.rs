@@ -1,60 +1,109 @@
 //! Bearer tokens: only their SHA-256 is known here.
+//!
+//! They come from one list, and from secrets that hold one token each. Cloudflare never shows a secret again, so a list can only be
+//! replaced as a whole, whereas `sealpost token add` adds a secret and touches no other.
 
 use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq;
 
-use super::read::SettingError;
+use super::read::{self, Lookup, SettingError};
+use crate::mail::order::Order as _;
 
-/// Tokens of one role; several at a time, so that they can be rotated.
+/// Tokens of one list.
 const TOKENS_MAX: usize = 16;
 
 /// Characters of a token's name.
 const NAME_CHARS_MAX: usize = 32;
 
-/// The hashes of the tokens of one role. Empty means that the endpoint is closed.
+/// The tokens of the apps, or those of the operators. Without any, their endpoints are closed.
 #[derive(Clone, Default)]
-pub struct TokenList(Vec<Token>);
+pub struct TokenList {
+    tokens: Vec<Token>,
+    /// The names of the secrets that could not be read.
+    pub broken: Vec<String>,
+}
 
+/// One token. It has no `Debug`, because its hash goes into signatures.
 #[derive(Clone)]
-struct Token {
+#[allow(missing_debug_implementations, reason = "see above")]
+pub struct Token {
     /// What its holder is called in the operator log: the name that it was given, or the first eight digits of its hash.
-    name: String,
+    pub name: String,
     hash: [u8; 32],
+    /// The secret that it stands in.
+    pub secret: String,
+    /// The rules that follow it in a secret of its own.
+    pub(super) rules: String,
+}
+
+impl Token {
+    /// Its SHA-256 in hex.
+    pub fn hash(&self) -> String {
+        hex::encode(self.hash)
+    }
 }
 
 impl core::fmt::Debug for TokenList {
     fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
-        write!(out, "TokenList({})", self.0.len())
+        write!(out, "TokenList({})", self.tokens.len())
     }
 }
 
 impl TokenList {
-    /// Parses comma-separated SHA-256 hashes in hex, each with an optional name: `night-shift:9f86…`. An unset list closes the role.
-    pub(super) fn parse(name: &'static str, text: Option<String>) -> Result<Self, SettingError> {
-        let wrong = || {
-            SettingError::invalid(
-                name,
-                "must be up to 16 SHA-256 hashes in hex, comma separated, each with or without a name and a colon before it",
-            )
-        };
-        let Some(text) = text else {
-            return Ok(Self::default());
-        };
-        let tokens: Vec<Token> = text.split(',').map(token).collect::<Option<_>>().ok_or_else(wrong)?;
-        if tokens.len() > TOKENS_MAX {
-            return Err(wrong());
+    /// Reads the list `name`, such as `OPERATOR_TOKENS`, and the secrets like `OPERATOR_TOKEN_…`. The list has comma-separated SHA-256
+    /// hashes in hex, each with an optional name: `night-shift:9f86…`. A secret has one such entry, and then its rules.
+    ///
+    /// No deployment can check these secrets, so a wrong one admits nobody and does not stop the mail.
+    pub(super) fn read(
+        lookup: &dyn Lookup,
+        name: &'static str,
+        are_rules: fn(&str) -> bool,
+    ) -> Result<Self, SettingError> {
+        let mut list = Self::parse(name, read::list(lookup, name))?;
+        let prefix = format!("{}_", name.trim_end_matches('S'));
+        let mut secrets = lookup.names();
+        secrets.retain(|secret| secret.starts_with(&prefix));
+        secrets.order_by_key(String::clone);
+        for secret in secrets {
+            let text = read::optional(lookup, &secret).unwrap_or_default();
+            let (entry, rules) = text.split_once(char::is_whitespace).unwrap_or((&text, ""));
+            match token(entry, &secret).filter(|_| are_rules(rules.trim())) {
+                Some(token) => list.tokens.push(Token {
+                    rules: rules.trim().to_owned(),
+                    ..token
+                }),
+                None => list.broken.push(secret),
+            }
         }
-        Ok(Self(tokens))
+        Ok(list)
+    }
+
+    fn parse(name: &'static str, text: Option<String>) -> Result<Self, SettingError> {
+        let entries = text.iter().flat_map(|text| text.split(','));
+        let tokens: Option<Vec<Token>> = entries.map(|entry| token(entry, name)).collect();
+        let tokens = tokens.filter(|tokens| tokens.len() <= TOKENS_MAX).ok_or(SettingError::invalid(
+            name,
+            "must be up to 16 SHA-256 hashes in hex, comma separated, each with or without a name and a colon before it",
+        ))?;
+        Ok(Self {
+            tokens,
+            broken: Vec::new(),
+        })
+    }
+
+    /// All its tokens.
+    pub fn all(&self) -> &[Token] {
+        &self.tokens
     }
 
     /// The names of the holders; a holder with several tokens is named several times.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(|token| token.name.as_str())
+        self.tokens.iter().map(|token| token.name.as_str())
     }
 
     /// What the tokens with this name would be called without it, unless a token is called so.
     pub fn unnamed_of(&self, name: &str) -> Vec<String> {
-        let own = self.0.iter().filter(|token| token.name == name);
+        let own = self.tokens.iter().filter(|token| token.name == name);
         let unnamed = own.map(|token| unnamed(&token.hash));
         unnamed.filter(|one| self.names().all(|taken| taken != one)).collect()
     }
@@ -64,43 +113,35 @@ impl TokenList {
         [name.to_owned()].into_iter().chain(self.unnamed_of(name)).collect()
     }
 
-    /// Whether the role has no token, so that its endpoints are closed.
+    /// Whether there is no token, so that its endpoints are closed.
     pub fn is_closed(&self) -> bool {
-        self.0.is_empty()
+        self.tokens.is_empty()
+    }
+
+    /// The entry of `token`, if it is one of them. Hashes are compared in constant time.
+    pub fn find(&self, token: &str) -> Option<&Token> {
+        let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
+        self.tokens.iter().find(|known| bool::from(known.hash.ct_eq(&hash)))
     }
 
     /// What a log calls the holder of `token`; `None` where it is not one of them.
     pub fn name_of(&self, token: &str) -> Option<&str> {
-        let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
-        let token = self.0.iter().find(|known| bool::from(known.hash.ct_eq(&hash)))?;
-        Some(&token.name)
+        Some(&self.find(token)?.name)
     }
 
-    /// The whole hash of `token`, in hex; `None` where it is not one of them.
-    pub fn hash_of(&self, token: &str) -> Option<String> {
-        let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
-        self.admits(token).then(|| hex::encode(hash))
+    /// Whether a token has this name.
+    pub fn has_name(&self, name: &str) -> bool {
+        self.names().any(|other| other == name)
     }
 
-    /// The whole hashes, in hex, of the tokens with this name.
-    pub fn hashes_called(&self, name: &str) -> impl Iterator<Item = String> {
-        self.0
-            .iter()
-            .filter(move |token| token.name == name)
-            .map(|token| hex::encode(token.hash))
-    }
-
-    /// Whether `token` is one of them. Every hash is compared, in constant time.
+    /// Whether `token` is one of them.
     pub fn admits(&self, token: &str) -> bool {
-        let hash: [u8; 32] = Sha256::digest(token.as_bytes()).into();
-        self.0
-            .iter()
-            .fold(false, |found, known| found | bool::from(known.hash.ct_eq(&hash)))
+        self.find(token).is_some()
     }
 }
 
 /// A hash, or a name and a hash. The name stands in a cookie and in a log: letters, digits, hyphens and underscores.
-fn token(entry: &str) -> Option<Token> {
+fn token(entry: &str, secret: &str) -> Option<Token> {
     let (name, hash) = match entry.split_once(':') {
         Some((name, hash)) => (Some(name.trim()), hash),
         None => (None, entry),
@@ -113,6 +154,8 @@ fn token(entry: &str) -> Option<Token> {
     Some(Token {
         name: name.map_or_else(|| unnamed(&hash), str::to_owned),
         hash,
+        secret: secret.to_owned(),
+        rules: String::new(),
     })
 }
 

@@ -97,6 +97,13 @@ const VERDICTS: [(&str, &str); 4] = [
     ("send_again", "Send it again"),
 ];
 
+const CANCEL_WAITING: Field = optional(
+    "cancelWaiting",
+    "Also cancel and erase the mails that wait for them",
+    Input::Checkbox,
+);
+
+const FORGET: &str = "This erases what their mails said, and what they entered in forms. It cannot be undone. The states of the mails and any suppression stay, without the address.";
 const PURGE: &str =
     "A canceled mail is never sent. Mails that are being sent, or that may have gone out, are left alone.";
 const SUPPRESS: &str = "Sealpost stops every mail to a suppressed recipient, including those that are waiting.";
@@ -120,7 +127,7 @@ const fn action(
 }
 
 #[rustfmt::skip]
-const ACTIONS: [Action; 27] = [
+const ACTIONS: [Action; 28] = [
     action(("send_again", Some(("elsewhere", "*"))), "/mails", "Send the mail to another address",
         "Sealpost records a new mail with the same content. It goes to this address only.",
         &[MAIL, required("to", "Corrected email address", Input::Typed("text"))]),
@@ -131,14 +138,14 @@ const ACTIONS: [Action; 27] = [
         "Use this when the cause of its failure is over.", &[]),
     action(("try_now", None), "/mails", "Try failed mails now",
         "Mails that failed wait longer and longer between their tries. Use this when an outage is over.", &[FAMILY]),
-    action(("purge", Some(("scope", "dead"))), "/dead_letters?class=pipeline", "Cancel dead letters", PURGE,
+    action(("purge", Some(("scope", "dead"))), "/dead_letters", "Cancel dead letters", PURGE,
         &[FAMILY, FROM, UNTIL]),
     action(("purge", Some(("scope", "all"))), "/mails", "Cancel waiting mails and dead letters", PURGE,
         &[FAMILY, FROM, UNTIL]),
     action(("purge", None), "/mails", "Cancel waiting mails", PURGE, &[FAMILY, FROM, UNTIL]),
-    action(("retry_dead", Some(("ids", "*"))), "/dead_letters?class=pipeline", "Retry the mail",
+    action(("retry_dead", Some(("ids", "*"))), "/dead_letters", "Retry the mail",
         "It gets a fresh set of tries. Fix its cause first, or it ends as a dead letter again.", &[]),
-    action(("retry_dead", None), "/dead_letters?class=pipeline", "Retry dead letters",
+    action(("retry_dead", None), "/dead_letters", "Retry dead letters",
         "Each gets a fresh set of tries. Fix their cause first, or they end as dead letters again.", &[FAMILY]),
     action(("look_up", None), "/unknown", "Ask the provider",
         "If the provider has the mail, Sealpost marks it as sent. If not, that proves nothing, and the mail stays unknown.",
@@ -158,9 +165,8 @@ const ACTIONS: [Action; 27] = [
         &[ADDRESS, FAMILY, SUPPRESSION_REASON, SUPPRESSION_END]),
     action(("lift_suppression", Some(("recipientHash", "*"))), "/suppressions", "Lift the suppression", LIFT, &[]),
     action(("lift_suppression", None), "/suppressions", "Lift the suppression", LIFT, &[ADDRESS, FAMILY]),
-    action(("forget", None), "/suppressions", "Erase the person's data",
-        "This erases what their mails said, and what they entered in forms. It cannot be undone. The states of the mails and any suppression stay, without the address.",
-        &[ADDRESS, optional("keepPledges", "Keep their pledges, for the accounts", Input::Checkbox)]),
+    action(("forget", Some(("recipientHash", "*"))), "/mails", "Erase the person's data", FORGET, &[CANCEL_WAITING]),
+    action(("forget", None), "/suppressions", "Erase the person's data", FORGET, &[ADDRESS, CANCEL_WAITING]),
     action(("replay_parked", None), "/parking", "Read the input again",
         "This helps once the input is corrected, or a version runs that understands it.", &[INPUT]),
     action(("discard_parked", None), "/parking", "Discard the input", "This cannot be undone.", &[INPUT]),

@@ -9,8 +9,7 @@ use super::frame::PageContext;
 use super::lists::Listed;
 use super::mails::{MailRow, mail_table};
 use super::parts::{
-    Tone, badge, button, buttons, facts, family_filter, hidden, input, link, mail_link, mail_url, plain, switch, table,
-    tile,
+    Tone, badge, buttons, facts, family_filter, hidden, input, link, mail_link, mail_url, plain, switch, table, tile,
 };
 use super::words::{counted, grouped, or_empty, phrase, size, when};
 use super::{personal, troubles};
@@ -37,31 +36,55 @@ pub(super) async fn summary<W: World>(context: &PageContext<'_, W>) -> Response 
     context.visit.page(200, "/attention", &plain("Needs attention"), &body)
 }
 
-/// Shows a tile for each view whose count is known.
+/// Shows a tile for each thing that a person does next, as far as its count is known.
 pub(super) fn tiles(
     stats: Option<&QueueStats>,
     undelivered: Option<Paged<UndeliveredMail>>,
     events: Option<Paged<UndeliveredEvent>>,
 ) -> Markup {
-    let view = |name, path, meaning, figure: String, tone| {
+    let view = |name, path: &str, meaning: &str, figure: String, tone| {
         let tone = if figure == "0" { Tone::Plain } else { tone };
         tile(name, &format!("/dashboard/{path}"), &figure, meaning, tone)
     };
-    let count = |items: usize, next: Option<String>| grouped(items) + next.map_or("", |_| "+");
+    let has_more = undelivered.iter().any(|page| page.next.is_some()) || events.iter().any(|page| page.next.is_some());
+    let more = if has_more { "+" } else { "" };
+    let set_up = [
+        stats.map(|stats| ("parking", stats.parked, "unreadable input")),
+        events.map(|page| {
+            (
+                "undelivered_events",
+                page.items.len().saturating_as(),
+                "events that the app refused",
+            )
+        }),
+        undelivered.map(|page| {
+            (
+                "undelivered",
+                page.items.len().saturating_as(),
+                "mails without a report",
+            )
+        }),
+    ];
+    let set_up = Vec::from_iter(set_up.into_iter().flatten());
+    let found = set_up
+        .iter()
+        .filter(|(_, count, _)| *count > 0)
+        .map(|(.., meaning)| *meaning);
+    let meaning = match Vec::from_iter(found).join(", ") {
+        none if none.is_empty() => "reports, input and events".to_owned(),
+        some => some,
+    };
     html! {
         ul.tiles {
             @if let Some(QueueStats { unknown, dead, unreached, .. }) = stats {
-                (view("Unknown", "unknown", "may have gone out", grouped(*unknown), Tone::Bad))
-                (view("Dead letters", "dead_letters?class=pipeline", "cannot be sent", grouped(dead.pipeline), Tone::Bad))
-                (view("Declined", "dead_letters?class=recipient", "by the provider", grouped(dead.recipient), Tone::Bad))
-                (view("Not reached", "mails?which=unreached", "bounced or stopped in 24 hours", grouped(*unreached), Tone::Warn))
+                (view("Decide", "unknown", "mails that may have gone out", grouped(*unknown), Tone::Bad))
+                (view("Retry or cancel", "dead_letters", "mails that are stuck", grouped(dead.pipeline.saturating_add(dead.recipient)), Tone::Bad))
+                (view("Check the address", "mails?which=unreached", "bounced or stopped in 24 hours", grouped(*unreached), Tone::Warn))
             }
-            @if let Some(Paged { items, next }) = undelivered {
-                (view("Undelivered", "undelivered", "no report for a day", count(items.len(), next), Tone::Warn))
-            }
-            @if let Some(stats) = stats { (view("Unreadable", "parking", "input, set aside", grouped(stats.parked), Tone::Bad)) }
-            @if let Some(Paged { items, next }) = events {
-                (view("App events", "undelivered_events", "refused by the app", count(items.len(), next), Tone::Bad))
+            @if let Some((path, ..)) = set_up.iter().find(|(_, count, _)| *count > 0).or(set_up.first()) {
+                @let total = set_up.iter().fold(0i64, |total, (_, count, _)| total.saturating_add(*count));
+                @let tone = if *path == "undelivered" { Tone::Warn } else { Tone::Bad };
+                (view("Check the set-up", path, &meaning, grouped(total) + more, tone))
             }
         }
     }
@@ -108,7 +131,11 @@ pub(super) fn waiting(listed: &Listed<'_>, items: &[Mail]) -> Markup {
     };
     let mut actions = Vec::new();
     if items.iter().any(has_failed) {
-        actions.push(button(&url("try_now", &[("family", family)]), "Try failed mails now"));
+        actions.push(
+            listed
+                .visit
+                .button(&url("try_now", &[("family", family)]), "Try failed mails now"),
+        );
     }
     // A purge cannot filter by cause, so it would cancel more than this list shows.
     if cause.is_empty() && !items.is_empty() {
@@ -147,7 +174,14 @@ pub(super) fn unknown(listed: &Listed<'_>, items: &[UnknownMail]) -> Markup {
         cause: &mail.cause,
         time: Some(mail.since),
         is_repeat: mail.resend_of.is_some(),
-        buttons: button(&mail_url(&mail.id), "Open and decide"),
+        buttons: listed.visit.button(
+            &mail_url(&mail.id),
+            if listed.visit.may_open("/dashboard/resolve") {
+                "Open and decide"
+            } else {
+                "Open"
+            },
+        ),
         ..MailRow::default()
     });
     mails(listed, "Since", &rows.collect::<Vec<_>>())
@@ -161,7 +195,7 @@ pub(super) fn dead_letters(listed: &Listed<'_>, items: &[DeadMail]) -> Markup {
     let chosen = Fields::of(&["class", "family"].map(|name| (name, visit.given.get(name))));
     let mut actions = Vec::new();
     if items.iter().any(may_go) {
-        actions.push(button(&chosen.url("retry_dead"), "Retry all these"));
+        actions.push(listed.visit.button(&chosen.url("retry_dead"), "Retry all these"));
     }
     if !items.is_empty() {
         actions.push(listed.tried("purge", chosen.with("scope", "dead"), "Cancel all these"));
@@ -173,13 +207,14 @@ pub(super) fn dead_letters(listed: &Listed<'_>, items: &[DeadMail]) -> Markup {
         cause: &mail.cause,
         time: Some(mail.since),
         buttons: html! {
-            @if may_go(mail) { (button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
-            (button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
+            @if may_go(mail) { (listed.visit.button(&url("retry_dead", &[("ids", &mail.id)]), "Retry")) }
+            (listed.visit.button(&url("cancel", &[("id", &mail.id)]), "Cancel"))
         },
         ..MailRow::default()
     });
     let rows: Vec<_> = rows.collect();
     html! {
+        (switch("dead_letters", &visit.given, "class", &[("", "All"), ("pipeline", "Ours to fix"), ("recipient", "Declined by the provider")]))
         (filters(listed, &rows, "dead_letters", &html! {}, &actions))
         (mails(listed, "Since", &rows))
     }
@@ -221,10 +256,10 @@ fn parked_actions(listed: &Listed<'_>, entry: &Parked) -> Markup {
     let hash = [("hash", entry.hash.as_str())];
     html! {
         @if entry.source == "outbox" {
-            (button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
+            (listed.visit.button(&mail_url(or_empty(&entry.origin)), "Open the mail"))
         } @else if entry.state == State::Parked {
             (listed.tried("replay_parked", Fields::of(&hash), "Read again"))
-            (button(&url("discard_parked", &hash), "Discard"))
+            (listed.visit.button(&url("discard_parked", &hash), "Discard"))
         }
     }
 }
@@ -238,7 +273,7 @@ pub(super) fn parking(listed: &Listed<'_>, items: &[Parked]) -> Markup {
     ];
     let cells = |entry: &Parked| {
         vec![
-            link(&url("parked", &[("hash", &entry.hash)]), source(entry)),
+            visit.link(&url("parked", &[("hash", &entry.hash)]), &plain(source(entry))),
             plain(&phrase(&entry.reason)),
             plain(&counted(entry.times, "time")),
             when(entry.last_seen_at, visit.now),
@@ -249,7 +284,7 @@ pub(super) fn parking(listed: &Listed<'_>, items: &[Parked]) -> Markup {
         div.tools {
             (switch("parking", &visit.given, "state", &states))
             @if items.len() > 1 && items.iter().any(|entry| entry.state == State::Parked) {
-                (buttons(&[button("/dashboard/discard_many", "Discard all of one kind")]))
+                (buttons(&[listed.visit.button("/dashboard/discard_many", "Discard all of one kind")]))
             }
         }
         (table(&["Input", "Problem", "Arrived", "Last", ""], items, "There is no such input.", &cells))
@@ -295,12 +330,14 @@ pub(super) fn events(listed: &Listed<'_>, items: &[UndeliveredEvent]) -> Markup 
                 Some(at) => when(at, now),
                 None => badge("Given up", Tone::Bad),
             },
-            button(&url("retry_events", &[("event", &event.event)]), "Retry"),
+            listed
+                .visit
+                .button(&url("retry_events", &[("event", &event.event)]), "Retry"),
         ]
     };
     let columns = ["Event", "Mail", "App", "Last answer", "Next try", ""];
     html! {
-        @if !items.is_empty() { (buttons(&[button("/dashboard/retry_events", "Retry all events")])) }
+        @if !items.is_empty() { (buttons(&[listed.visit.button("/dashboard/retry_events", "Retry all events")])) }
         (table(&columns, items, "No event is waiting for the app.", &cells))
     }
 }

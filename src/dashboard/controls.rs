@@ -1,4 +1,4 @@
-//! What decides whether mails go out: suppressions, pauses, and the families' settings.
+//! What decides whether mails go out: suppressions, pauses, the families' settings, and the tokens.
 
 use az::SaturatingAs;
 use maud::{Markup, html};
@@ -7,11 +7,11 @@ use super::fields::url;
 use super::frame::Visit;
 use super::lists::Listed;
 use super::parts::{
-    Tone, alert, badge, button, buttons, facts, foreign, link, mail_link, mail_url, plain, recipient_link,
-    split_mailbox, switch, table,
+    Tone, alert, badge, buttons, facts, foreign, link, mail_link, mail_url, plain, recipient_link, split_mailbox,
+    switch, table,
 };
 use super::personal;
-use super::words::{duration, grouped, or_empty, phrase, refusal, scope, when};
+use super::words::{duration, grouped, or_empty, phrase, refusal, scope, short, when};
 use crate::http::message::Response;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
@@ -19,6 +19,7 @@ use crate::operate::pauses::ShownPause;
 use crate::operate::queues::{FamilySettings, Queue};
 use crate::operate::reveal::RevealedMail;
 use crate::operate::suppressions::{Recipient, Suppression, SuppressionChange};
+use crate::operate::tokens::{ListedToken, Tokens};
 
 /// Finds the address with this hash among the recipients of revealed mails.
 pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &str) -> Option<Markup> {
@@ -31,14 +32,14 @@ pub(super) fn address_of(visit: &Visit<'_>, revealed: &[RevealedMail], hash: &st
 }
 
 /// The button that lifts exactly this suppression, and not another family's or a newer one.
-fn lift(entry: &Suppression) -> Markup {
+fn lift(visit: &Visit<'_>, entry: &Suppression) -> Markup {
     let since = entry.created_at.0.to_string();
     let chosen = [
         ("recipientHash", &*entry.recipient_hash),
         ("family", &entry.family),
         ("createdAt", &since),
     ];
-    html! { @if entry.in_force { (button(&url("lift_suppression", &chosen), "Lift")) } }
+    html! { @if entry.in_force { (visit.button(&url("lift_suppression", &chosen), "Lift")) } }
 }
 
 pub(super) fn suppressions(listed: &Listed<'_>, items: &[Suppression]) -> Markup {
@@ -62,7 +63,7 @@ pub(super) fn suppressions(listed: &Listed<'_>, items: &[Suppression]) -> Markup
                 Some(at) => html! { "Lifted " (when(at, visit.now)) },
                 None => when(entry.until, visit.now),
             },
-            lift(entry),
+            lift(visit, entry),
         ]
     };
     let columns = ["Recipient", "Reason", "Applies to", "Since", "End", ""];
@@ -70,8 +71,8 @@ pub(super) fn suppressions(listed: &Listed<'_>, items: &[Suppression]) -> Markup
         div.tools {
             (switch("suppressions", &visit.given, "all", &[("", "In force"), ("true", "Also those that have ended")]))
             (buttons(&[
-                button("/dashboard/suppress", "Suppress an address"),
-                button("/dashboard/forget", "Erase a person's data"),
+                visit.button("/dashboard/suppress", "Suppress an address"),
+                visit.button("/dashboard/forget?cancelWaiting=true", "Erase a person's data"),
             ]))
         }
         @if items.iter().any(|entry| entry.outbox_id.is_some()) {
@@ -95,14 +96,15 @@ pub(super) fn suppressions_of(visit: &Visit<'_>, recipient: &Result<Recipient, R
                     " " (phrase(&entry.reason)) ", " (when(entry.created_at, visit.now)) "."
                     @if entry.until.is_some() { " It ends by itself: " (when(entry.until, visit.now)) "." }
                 }
-                (lift(entry))
+                (lift(visit, entry))
             }
         }
     }
 }
 
-/// Shows the history of one recipient's suppressions, and what can be done about the recipient.
-pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>) -> Markup {
+/// Shows the history of one recipient's suppressions, and what can be done about the recipient. `stored_as` is their hash
+/// if a stored mail tells their address, and otherwise empty.
+pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>, stored_as: &str) -> Markup {
     let is_stopped = |entry: &Suppression| entry.in_force && entry.family == "*";
     let cells = |change: &SuppressionChange| {
         vec![
@@ -116,9 +118,9 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>) -> Mar
     html! {
         p.buttons {
             @if let Some(known) = recipient.filter(|known| !known.entries.iter().any(is_stopped)) {
-                (button(&url("suppress", &[("recipientHash", &known.recipient_hash)]), "Suppress this recipient"))
+                (visit.button(&url("suppress", &[("recipientHash", &known.recipient_hash)]), "Suppress this recipient"))
             }
-            (button("/dashboard/forget", "Erase a person's data"))
+            (visit.button(&url("forget", &[("recipientHash", stored_as), ("cancelWaiting", "true")]), "Erase this person's data"))
         }
         @if let Some(known) = recipient.filter(|known| !known.history.is_empty()) {
             h2 { "History of suppressions" }
@@ -128,7 +130,7 @@ pub(super) fn recipient(visit: &Visit<'_>, recipient: Option<&Recipient>) -> Mar
 }
 
 pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
-    let now = listed.visit.now;
+    let (visit, now) = (listed.visit, listed.visit.now);
     let cells = |pause: &ShownPause| {
         let (state, tone, holds) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
@@ -147,12 +149,12 @@ pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
             plain(&phrase(&pause.reason)),
             html! { (by) small { (when(pause.since, now)) } },
             when(pause.until, now),
-            html! { @if holds { (button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
+            html! { @if holds { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },
         ]
     };
     let columns = ["Applies to", "State", "Reason", "Set by", "End", ""];
     html! {
-        (buttons(&[button("/dashboard/pause", "Pause sending")]))
+        (buttons(&[visit.button("/dashboard/pause", "Pause sending")]))
         (table(&columns, items, "Nothing is paused.", &cells))
     }
 }
@@ -188,5 +190,20 @@ pub(super) fn families(queues: &[Queue]) -> Markup {
                 ("Dead-letter queue", plain(&queue.dead_letter_queue)),
             ]))
         }
+    }
+}
+
+pub(super) fn tokens(tokens: &Tokens) -> Markup {
+    let cells = |token: &ListedToken| {
+        vec![
+            plain(&token.name),
+            plain(&phrase(token.kind)),
+            html! { @if token.rules.is_empty() { "None" } @else { code { (token.rules) } } },
+            html! { span.id { (short(&token.hash)) } },
+        ]
+    };
+    html! {
+        @for secret in &tokens.broken { (alert(&format!("The secret {secret} cannot be read, and admits nobody."))) }
+        (table(&["Name", "Held by", "Rules", "Id"], &tokens.items, "There are no tokens.", &cells))
     }
 }

@@ -19,7 +19,11 @@ impl Fields {
             "POST" => request.body.filter(|body| body.len() <= FORM_BYTES_MAX),
             _ => request.query.map(str::as_bytes),
         };
-        let pairs = form_urlencoded::parse(encoded.unwrap_or_default());
+        Self::parse(encoded.unwrap_or_default())
+    }
+
+    pub(super) fn parse(encoded: &[u8]) -> Self {
+        let pairs = form_urlencoded::parse(encoded);
         let trimmed = pairs.map(|(name, value)| (name.into_owned(), value.trim().to_owned()));
         Self(trimmed.filter(|(_, value)| !value.is_empty()).collect())
     }

@@ -5,11 +5,11 @@ use core::time::Duration;
 use maud::{Markup, html};
 
 use super::actions::{Action, Field, Input};
-use super::fields::Fields;
+use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
 use super::outcomes::{Tense, describe, has_effect, has_more, has_warning};
-use super::parts::{alert, button, families, hidden, input, link, mail_url, plain, select};
+use super::parts::{alert, families, hidden, input, link, mail_url, plain, select};
 use super::personal::Revealed;
 use super::words::refusal;
 use crate::http::answers::OrNull;
@@ -22,6 +22,7 @@ use crate::operate::search::FoundMails;
 use crate::ports::World;
 
 const NOTE: &str = "note";
+const KEEP_PLEDGES: &str = "keepPledges";
 /// The note of a dry run. The person gives the real one with the confirmation.
 pub(super) const TRIAL_NOTE: &str = "dry run";
 /// The most dead letters that one retry takes.
@@ -132,13 +133,8 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
 impl Form<'_> {
     fn page(&self, status: u16, body: &Markup) -> Response {
         let body = html! { p.lead { (self.action.about) } (self.mail) div.card.sheet { (body) } };
-        let declined = self.visit.given.get("class") == "recipient";
-        let tab = if declined {
-            "/dead_letters?class=recipient"
-        } else {
-            self.action.tab
-        };
-        self.visit.page(status, tab, &plain(self.action.title), &body)
+        self.visit
+            .page(status, self.action.tab, &plain(self.action.title), &body)
     }
 
     /// Whether the operation needs a note; `None` if it takes none.
@@ -163,8 +159,11 @@ impl Form<'_> {
 
     /// The page that the person came from.
     fn back(&self) -> String {
-        self.mail_id()
-            .map_or_else(|| format!("/dashboard{}", self.action.tab), mail_url)
+        match (self.mail_id(), self.visit.given.get("recipientHash")) {
+            (Some(id), _) => mail_url(id),
+            (None, hash) if self.action.name == "forget" && !hash.is_empty() => url("mails", &[("q", hash)]),
+            (None, _) => format!("/dashboard{}", self.action.tab),
+        }
     }
 
     /// The fields that a person fills in.
@@ -236,12 +235,28 @@ impl Form<'_> {
                 @if has_more(answer) {
                     p { "More match than one step takes. You can go on with the rest afterwards." }
                 }
+                (self.pledges(answer))
                 (self.confirmation(proof))
             } @else {
                 (self.onward(answer))
             }
             @if !self.asked().is_empty() { details { summary { "Change the details" } (self.fields()) } }
         }
+    }
+
+    /// Asks whether a person's pledges stay, if they have any. The answer leads to a new dry run.
+    fn pledges(&self, answer: &Answer) -> Markup {
+        let (text, value, button) = if matches!(answer, Answer::Forget(done) if done.removed.pledges > 0) {
+            ("Your accounts may need their pledges.", "true", "Keep the pledges")
+        } else if self.visit.given.has(KEEP_PLEDGES) {
+            ("Their pledges stay.", "", "Erase them too")
+        } else {
+            return html! {};
+        };
+        let content = html! {
+            (self.carried(&[NOTE, KEEP_PLEDGES])) (hidden(KEEP_PLEDGES, value)) span { (text) } button.quiet { (button) }
+        };
+        self.visit.form(self.action.name, "note info line", &content)
     }
 
     /// The form that carries the operation out. It repeats the arguments and holds the confirmation token.
@@ -281,7 +296,7 @@ impl Form<'_> {
         }
         html! {
             p.buttons {
-                @if has_more(answer) { (button(&next.url(self.action.name), "Go on with the rest")) }
+                @if has_more(answer) { (self.visit.button(&next.url(self.action.name), "Go on with the rest")) }
                 (link(&self.back(), if self.mail_id().is_some() { "Back to the mail" } else { "Back to the list" }))
             }
         }

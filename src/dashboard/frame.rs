@@ -1,16 +1,18 @@
-//! What every page of the dashboard shares: its context, the menu, and the HTML around its content.
+//! What every page of the dashboard shares: its context, and the HTML around its content.
 
 use maud::{DOCTYPE, Markup, html};
 use serde_json::Value;
 
+use super::access::SIGN_OUT;
 use super::fields::Fields;
 use super::forms::TRIAL_NOTE;
+use super::menu::{MENU, SET_UP, role_for_url};
 use super::outcomes::has_effect;
-use super::parts::hidden;
+use super::parts::{hidden, link};
 use super::session::Session;
 use crate::config::Config;
 use crate::http::lists::query_invalid;
-use crate::http::message::Response;
+use crate::http::message::{Content, Response};
 use crate::mail::time::Millis;
 use crate::operate::catalogue::{Answer, DRY_RUN, Effect, Operation, Shown};
 use crate::operate::run::run_call;
@@ -24,46 +26,11 @@ pub(super) const CSRF_FIELD: &str = "formWord";
 const POLICY: &str = "default-src 'none'; style-src 'self' 'unsafe-inline'; script-src 'self'; connect-src 'self'; \
     img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// The menu: each entry's name, and its pages as path and name. An entry with several pages shows them as tabs.
-const MENU: [(&str, &[(&str, &str)]); 6] = [
-    ("Overview", &[("", "")]),
-    ("Mails", &[("/mails", "")]),
-    (
-        "Attention",
-        &[
-            ("/attention", "Summary"),
-            ("/unknown", "Unknown"),
-            ("/dead_letters?class=pipeline", "Dead letters"),
-            ("/dead_letters?class=recipient", "Declined"),
-            ("/mails?which=unreached", "Not reached"),
-            ("/undelivered", "Undelivered"),
-            ("/parking", "Unreadable"),
-            ("/undelivered_events", "App events"),
-        ],
-    ),
-    ("Rates", &[("/rates", "")]),
-    (
-        "Controls",
-        &[
-            ("/suppressions", "Suppressions"),
-            ("/pauses", "Pauses"),
-            ("/queues", "Families"),
-        ],
-    ),
-    (
-        "Logs",
-        &[
-            ("/audit", "Operator log"),
-            ("/reconciliation", "Daily check"),
-            ("/replays", "Replays"),
-        ],
-    ),
-];
-
 /// What a page needs to render itself.
 pub(super) struct Visit<'a> {
     pub(super) config: &'a Config,
     pub(super) now: Millis,
+    pub(super) session: &'a Session,
     /// The fields of the query, or of the posted form.
     pub(super) given: Fields,
     pub(super) is_posted: bool,
@@ -73,12 +40,14 @@ pub(super) struct Visit<'a> {
     pub(super) csrf_token: String,
     /// Set while personal data is shown: the note for the operator log, which may be empty.
     pub(super) reveals: Option<String>,
+    /// The words of the last search by parts.
+    pub(super) words: Option<String>,
 }
 
 /// What a page needs to run operations.
 pub(super) struct PageContext<'a, W: World> {
     pub(super) world: &'a W,
-    pub(super) session: Session,
+    pub(super) session: &'a Session,
     pub(super) visit: Visit<'a>,
 }
 
@@ -110,6 +79,21 @@ impl<W: World> PageContext<'_, W> {
 }
 
 impl Visit<'_> {
+    /// Whether the operator's role allows the page with this URL.
+    pub(super) fn may_open(&self, url: &str) -> bool {
+        self.session.operator.role >= role_for_url(url)
+    }
+
+    /// A link that leads to an action, or to a page, and looks like a button. It is left out if the role does not allow it.
+    pub(super) fn button(&self, url: &str, text: &str) -> Markup {
+        html! { @if self.may_open(url) { a.button href=(url) { (text) } } }
+    }
+
+    /// A link, or only its text if the role does not allow it.
+    pub(super) fn link(&self, url: &str, text: &Markup) -> Markup {
+        html! { @if self.may_open(url) { a href=(url) { (text) } } @else { (text) } }
+    }
+
     /// A form that posts to a page of the dashboard.
     pub(super) fn form(&self, page: &str, class: &str, content: &Markup) -> Markup {
         html! {
@@ -121,32 +105,25 @@ impl Visit<'_> {
 
     /// Wraps `body` in a whole page. `tab` is the page's path in the menu, or that of the list which it belongs to.
     pub(super) fn page(&self, status: u16, tab: &str, title: &Markup, body: &Markup) -> Response {
+        let is_set_up = SET_UP.iter().any(|(path, _)| *path == tab);
+        let (page, tab) = (tab, SET_UP.first().filter(|_| is_set_up).map_or(tab, |(path, _)| path));
         let current = MENU.iter().find(|(_, tabs)| tabs.iter().any(|(path, _)| *path == tab));
         let (section, tabs) = current.copied().unwrap_or(("Dashboard", &[]));
+        let is_allowed = |(path, _): &&(&str, &str)| self.may_open(&format!("/dashboard{path}"));
+        let operator = &self.session.operator;
         let header = html! {
-            search {
-                (self.form("search", "find", &html! {
-                    input type="search" name="q" required autocomplete="off" spellcheck="false" aria-label="Search mails"
-                        placeholder="Email address, id or key";
-                    button { "Search" }
-                    @if self.reveals.is_none() {
-                        label {
-                            input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)"
-                        }
-                    }
-                }))
-                @if self.reveals.is_some() {
-                    (self.form("hide", "visible warn", &html! {
-                        (hidden("back", &self.here))
-                        span { "Personal data is visible; views are logged." }
-                        button.quiet { "Hide" }
-                    }))
+            @if self.may_open("/dashboard/search") { (self.search_box()) }
+            div.out {
+                small { (operator.name) " · " (operator.role.as_str()) }
+                @if self.session.is_of_access() {
+                    (link(SIGN_OUT, "Sign out"))
+                } @else {
+                    (self.form("sign-out", "", &html! { button.quiet { "Sign out" } }))
                 }
             }
-            (self.form("sign-out", "out", &html! { button.quiet { "Sign out" } }))
             nav aria-label="Main" {
                 @for (name, tabs) in MENU {
-                    a href={ "/dashboard" (tabs.first().map_or("", |(path, _)| path)) } aria-current=[(name == section).then_some("true")] {
+                    a href={ "/dashboard" (tabs.iter().find(is_allowed).map_or("", |(path, _)| path)) } aria-current=[(name == section).then_some("true")] {
                         (name)
                     }
                 }
@@ -155,8 +132,15 @@ impl Visit<'_> {
         let main = html! {
             @if tabs.len() > 1 {
                 nav.tabs aria-label=(section) {
-                    @for (path, name) in tabs {
+                    @for (path, name) in tabs.iter().filter(is_allowed) {
                         a href={ "/dashboard" (path) } aria-current=[(*path == tab).then_some("page")] { (name) }
+                    }
+                }
+            }
+            @if is_set_up {
+                p.switch {
+                    @for (path, name) in SET_UP {
+                        a href={ "/dashboard" (path) } aria-current=[(*path == page).then_some("true")] { (name) }
                     }
                 }
             }
@@ -167,6 +151,41 @@ impl Visit<'_> {
         let name = tabs.iter().find(|(path, name)| *path == tab && !name.is_empty());
         document(status, name.map_or(section, |(_, name)| name), &header, &main)
     }
+
+    fn search_box(&self) -> Markup {
+        html! {
+            search {
+                (self.form("search", "find", &html! {
+                    input type="search" name="q" required autocomplete="off" spellcheck="false" aria-label="Search mails"
+                        placeholder="Address, name, subject, id or key";
+                    button { "Search" }
+                    @if self.reveals.is_none() {
+                        label {
+                            input type="checkbox" name="reveal" value="true"; "Show recipients and subjects (logged)"
+                        }
+                    }
+                }))
+                @if self.config.operators.see_personal_data {
+                    small { "Each view of personal data is logged." }
+                } @else if self.reveals.is_some() {
+                    (self.form("hide", "visible warn", &html! {
+                        (hidden("back", &self.here))
+                        span { "Personal data is visible; views are logged." }
+                        button.quiet { "Hide" }
+                    }))
+                }
+            }
+        }
+    }
+}
+
+/// A page without the menu that says one thing.
+pub(super) fn notice(status: u16, title: &str, text: &str) -> Response {
+    bare_page(
+        status,
+        title,
+        &html! { p { (text) } p { (link("/dashboard", "Go to the overview")) } },
+    )
 }
 
 pub(super) fn redirect(address: &str) -> Response {
@@ -203,7 +222,7 @@ fn document(status: u16, title: &str, header: &Markup, main: &Markup) -> Respons
     };
     Response {
         content_type: "text/html; charset=utf-8",
-        page: Some(page.into_string().into()),
+        content: Some(Content::Text(page.into_string()).into()),
         ..Response::json(status, Value::Null)
     }
     .with_header("content-security-policy", POLICY)

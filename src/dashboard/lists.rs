@@ -6,7 +6,7 @@ use maud::{Markup, html};
 
 use super::fields::Fields;
 use super::frame::{PageContext, Visit};
-use super::parts::{alert, button, link, paging, plain};
+use super::parts::{alert, link, paging, plain, switch};
 use super::personal::Revealed;
 use super::words::refusal;
 use super::{attention, controls, logs, rates};
@@ -31,7 +31,7 @@ impl Listed<'_> {
     pub(super) fn tried(&self, name: &'static str, fields: Fields, text: &str) -> Markup {
         let url = fields.url(name);
         self.wanted.borrow_mut().push((name, fields));
-        html! { @if self.working.contains(&url) { (button(&url, text)) } }
+        html! { @if self.working.contains(&url) { (self.visit.button(&url, text)) } }
     }
 }
 
@@ -62,7 +62,7 @@ const fn list(
 }
 
 #[rustfmt::skip]
-const LISTS: [List; 19] = [
+const LISTS: [List; 20] = [
     list(("mails", Some(("which", "unreached"))), "/mails?which=unreached", "Mails that did not arrive",
         "These mails bounced, failed, expired or were suppressed, for at least one recipient. Open one to see why, and to send it again."),
     list(("mails", Some(("which", "sent"))), "/mails", "Sent mails",
@@ -71,10 +71,10 @@ const LISTS: [List; 19] = [
         "These mails have not gone out yet. Those whose turn comes first are at the top."),
     list(("unknown", None), "/unknown", "Mails with an unknown outcome",
         "The provider may have accepted these mails, but its answer was lost. Sealpost does not risk sending them twice. Open each one and decide."),
-    list(("dead_letters", Some(("class", "recipient"))), "/dead_letters?class=recipient", "Declined mails",
+    list(("dead_letters", Some(("class", "recipient"))), "/dead_letters", "Declined mails",
         "The provider declined these mails until their tries were used up. None of them went out."),
-    list(("dead_letters", None), "/dead_letters?class=pipeline", "Dead letters",
-        "These mails did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them."),
+    list(("dead_letters", None), "/dead_letters", "Mails that are stuck",
+        "These dead letters did not go out, and cannot go on by themselves. Fix the cause and retry them, or cancel them."),
     list(("undelivered", None), "/undelivered", "Mails without a delivery report",
         "The provider accepted these mails, and has reported neither a delivery nor a bounce. If every mail is here, check the provider's webhook."),
     list(("parking", None), "/parking", "Unreadable input",
@@ -91,6 +91,8 @@ const LISTS: [List; 19] = [
         "During a pause, mails are recorded and wait. Sealpost also pauses by itself when the provider refuses every call."),
     list(("queues", None), "/queues", "Families",
         "A family is a kind of mail. To change one, edit families.toml and deploy."),
+    list(("tokens", None), "/tokens", "Tokens",
+        "Apps and operators are known by these tokens. The command sealpost token adds and removes them."),
     list(("audit", None), "/audit", "Operator log",
         "Every change by an operator, and every view of personal data."),
     list(("reconciliation", None), "/reconciliation", "Daily check",
@@ -158,7 +160,10 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>, list: &List) ->
         shown = render(&listed, answer.as_ref());
     }
     let (content, next) = shown;
-    let body = html! { p.lead { (list.about) } (content) (paging(list.name, &visit.given, next.as_deref())) };
+    // Without the search, these lists are the way through the mails.
+    let kinds = [("waiting", "Waiting"), ("sent", "Sent")];
+    let has_switch = list.tab == "/mails" && !visit.may_open("/dashboard/search");
+    let body = html! { p.lead { (list.about) } @if has_switch { (switch("mails", &visit.given.with("cause", "").with("settledFrom", "").with("settledUntil", ""), "which", &kinds)) } (content) (paging(list.name, &visit.given, next.as_deref())) };
     visit.page(200, list.tab, &plain(list.title), &body)
 }
 
@@ -180,7 +185,7 @@ fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a O
         Some(Answer::Pauses(pauses)) => (controls::pauses(listed, &pauses.items), &None),
         Some(Answer::Queues(queues)) => (controls::families(&queues.items), &None),
         Some(Answer::Audit(page)) => (logs::audit(listed, &page.items), &page.next),
-        Some(Answer::Reconciliation(days)) => (logs::days(&days.items), &None),
+        Some(Answer::Reconciliation(days)) => (logs::days(listed, &days.items), &None),
         Some(Answer::Differences(day)) => (logs::differences(listed, day), &None),
         Some(Answer::Replays(all)) => {
             let entries: Vec<_> = all.items.iter().map(|one| (&one.batch, &one.totals)).collect();
@@ -190,6 +195,7 @@ fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a O
             let entries: Vec<_> = one.modes.iter().map(|totals| (&one.batch, totals)).collect();
             (logs::replays(listed, &entries), &None)
         }
+        Some(Answer::Tokens(tokens)) => (controls::tokens(tokens), &None),
         // These have no list.
         #[rustfmt::skip]
         Some(Answer::Alarms(_) | Answer::Causes(_) | Answer::Stats(_) | Answer::Search(_) | Answer::RevealMails(_)
@@ -198,6 +204,6 @@ fn render<'a>(listed: &Listed<'_>, answer: Option<&'a Answer>) -> (Markup, &'a O
              | Answer::Resolve(_) | Answer::LookUp(_) | Answer::Suppress(_) | Answer::LiftSuppression(_)
              | Answer::Recipient(_) | Answer::Forget(_) | Answer::ReplayParked(_) | Answer::DiscardParked(_)
              | Answer::DiscardMany(_) | Answer::Pause(_) | Answer::LiftPause(_) | Answer::RetryEvents(_)
-             | Answer::AcceptMissing(_)) => (html! {}, &None),
+             | Answer::AcceptMissing(_) | Answer::Find(_) | Answer::File(_)) => (html! {}, &None),
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::fields::{Fields, url};
 use super::lists::Listed;
 use super::mails::{MailRow, mail_table};
-use super::parts::{Tone, badge, button, buttons, foreign, link, mail_link, plain, recipient_link, switch, table};
+use super::parts::{Tone, badge, buttons, foreign, link, mail_link, plain, recipient_link, switch, table};
 use super::words::{counted, date, grouped, or_empty, phrase, scope, short, when};
 use crate::operate::replays::ReplayTotals;
 use crate::operate::watch::{Differences, LogEntry, ReconciledDay, StrayNews};
@@ -51,6 +51,8 @@ fn deed(entry: &LogEntry) -> (String, Markup) {
         "recipient_revealed" => ("Viewed a mail's recipient", mail()),
         "message_revealed" => ("Viewed a mail's content", mail()),
         "mails_revealed" => ("Viewed recipients and subjects", revealed(entry)),
+        "mails_searched" => ("Searched by a name, an address or a subject", plain("All mails")),
+        "file_revealed" => ("Asked for a mail's file", mail()),
         "unknown_look_up" => ("Asked the provider about a mail", mail()),
         "unknown_resolve" if result == "sent" => ("Marked an unknown mail as sent", mail()),
         "unknown_resolve" if result == "not_sent" => ("Marked an unknown mail as not sent", mail()),
@@ -88,7 +90,7 @@ fn revealed(entry: &LogEntry) -> Markup {
     }
 }
 
-pub(super) fn days(items: &[ReconciledDay]) -> Markup {
+pub(super) fn days(listed: &Listed<'_>, items: &[ReconciledDay]) -> Markup {
     let cells = |day: &ReconciledDay| {
         let chosen = [("day", day.day.as_str())];
         let missing = day.missing;
@@ -109,7 +111,7 @@ pub(super) fn days(items: &[ReconciledDay]) -> Markup {
             },
             plain(&grouped(day.sent)),
             plain(&grouped(day.recorded)),
-            html! { @if !is_clean { (button(&url("differences", &chosen), "See the findings")) } },
+            html! { @if !is_clean { (listed.visit.button(&url("differences", &chosen), "See the findings")) } },
         ]
     };
     let columns = ["Day", "Result", "Sent that day", "Recorded in all", ""];

@@ -5,13 +5,14 @@ use maud::{Markup, html};
 
 use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit, redirect};
-use super::parts::{Tone, alert, badge, button, buttons, facts, foreign, link, mail_link, mailboxes, plain};
+use super::parts::{Tone, alert, badge, buttons, facts, foreign, link, mail_link, mailboxes, plain};
 use super::states::{UNCLEAR, standing, state_badge, step_tone};
 use super::words::{moment, or_empty, phrase, refusal, when};
 use super::{message, personal};
 use crate::db::operate::send_again::original;
+use crate::http::answers::Time;
 use crate::http::message::Response;
-use crate::mail::explain::May;
+use crate::mail::explain::{May, Why};
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
 use crate::operate::catalogue::Answer;
@@ -70,7 +71,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         // The answers above do not tell whether these would work, and a dry run does.
         let is_doubtful = name == "retry_dead" || (name == "resolve" && fields.get("verdict") != "sent");
         if !is_doubtful || context.would_work(name, &fields).await {
-            actions.push(button(&fields.url(name), text));
+            actions.push(visit.button(&fields.url(name), text));
         }
     }
     render(visit, explained, story, course, message, again, &actions)
@@ -162,10 +163,10 @@ fn render(
     let body = html! {
         div.card {
             p.standing { (state_badge(state)) " " (standing(explained, each)) }
-            (recipients(each))
+            (recipients(visit, each))
             (facts(&[
                 ("Reason", plain(&reason)),
-                ("Waits until", when(explained.until, visit.now)),
+                (if explained.why == Why::WillExpire { "Expires" } else { "Goes out" }, goes_out(visit, explained)),
                 ("Wrong data", html! {
                     @for error in &explained.errors {
                         div { code { (foreign(&error.path)) } " " (error.detail) }
@@ -174,6 +175,7 @@ fn render(
                 ("Repeats", mail_link(or_empty(&course.resend_of))),
                 ("Sent again as", html! { @for id in &course.sent_again_as { div { (mail_link(id)) } } }),
             ]))
+            @if let Some(message) = message { (message::reports(message, visit.now)) }
             (buttons(actions))
             @if let (Again::No(why), Some(_)) = (again, story.settled_at) {
                 p { small { "It cannot be sent again. " (why) } }
@@ -184,8 +186,10 @@ fn render(
                 h2 { "Content" }
                 @if let Some(message) = message {
                     div.card { (message::show(message)) }
+                } @else if visit.may_open("/dashboard/message") {
+                    (personal::offer(visit, "The recipient, the content and the words of any refusal are hidden.", "Show the mail"))
                 } @else {
-                    (personal::offer(visit, "The recipient and the content are hidden.", "Show the mail"))
+                    p.empty { "Your role does not show recipients or content." }
                 }
             }
             section {
@@ -217,7 +221,7 @@ fn render(
                     }),
                     ("Family", link(&url("mails", &[("family", family)]), family)),
                     ("App", plain(or_empty(&story.app))),
-                    ("Recipient", html! { @if each.is_empty() {
+                    ("Recipient", html! { @if each.is_empty() && visit.may_open("/dashboard/search") {
                         (link(&url("mails", &[("q", &explained.recipient_hash)]), "All mails to this recipient"))
                     } }),
                     ("Not after", when(story.not_after, visit.now)),
@@ -229,17 +233,39 @@ fn render(
     visit.page(200, "/mails", &title, &body)
 }
 
+/// Says when a waiting mail gets its next try; empty for any other.
+fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
+    if let Some(Time(at)) = explained.until.filter(|_| explained.why != Why::BeingSent) {
+        return html! {
+            @if explained.why == Why::Paused { "When the pause is lifted, or else " } @else if explained.why == Why::WaitsForTry { "Next try " }
+            (when(Time(at), visit.now)) " " small { (moment(&at.to_string())) }
+        };
+    }
+    let texts = [
+        (Why::Queued, "Within seconds"),
+        (Why::ToBePublished, "Within a minute"),
+        (Why::WaitsForPace, "When the mails before it have gone out"),
+        (Why::OnHold, "When its family is no longer on hold"),
+    ];
+    plain(
+        texts
+            .iter()
+            .find(|(why, _)| *why == explained.why)
+            .map_or("", |(_, text)| text),
+    )
+}
+
 /// Shows what is known of each recipient. The timeline knows them by their numbers.
-fn recipients(each: &[RecipientState]) -> Markup {
+fn recipients(visit: &Visit<'_>, each: &[RecipientState]) -> Markup {
     html! {
         @if !each.is_empty() {
             ol.recipients {
                 @for (one, number) in each.iter().zip(1..) {
                     li {
-                        a href=(url("mails", &[("q", &one.recipient_hash)])) {
+                        (visit.link(&url("mails", &[("q", &one.recipient_hash)]), &html! {
                             "Recipient " (number)
                             @if one.address.is_some() { ": " (mailboxes(one.address.as_slice())) }
-                        }
+                        }))
                         " "
                         @if one.left_out { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.state)) }
                     }

@@ -159,7 +159,13 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
             }
             Answer::Forget(done) => {
                 @let kinds = erased(&done.removed);
-                "Of the data about " b { (foreign(given.get("address"))) } ", "
+                @if done.canceled > 0 { (some(done.canceled.saturating_as(), "waiting mail", "canceled")) " " }
+                "Of the data about "
+                @match given.get("address") {
+                    "" => (recipient_link(&done.recipient_hash)),
+                    address => b { (foreign(address)) },
+                }
+                ", "
                 @if kinds.is_empty() {
                     "nothing can be erased"
                 } @else {
@@ -189,7 +195,7 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
             | Answer::Unknown(_) | Answer::Suppressions(_) | Answer::Recipient(_) | Answer::Parking(_)
             | Answer::Parked(_) | Answer::Pauses(_) | Answer::Undelivered(_) | Answer::UndeliveredEvents(_)
             | Answer::Reconciliation(_) | Answer::Differences(_) | Answer::Audit(_) | Answer::Replays(_)
-            | Answer::Replay(_) => {}
+            | Answer::Replay(_) | Answer::Find(_) | Answer::File(_) | Answer::Tokens(_) => {}
         }
     }
 }

@@ -70,11 +70,6 @@ pub(super) fn link(address: &str, text: &str) -> Markup {
     html! { a href=(address) { (text) } }
 }
 
-/// A link that leads to an action, or to a page, and looks like a button.
-pub(super) fn button(address: &str, text: &str) -> Markup {
-    html! { a.button href=(address) { (text) } }
-}
-
 pub(super) fn buttons(all: &[Markup]) -> Markup {
     html! { @if all.iter().any(|one| !one.0.is_empty()) { p.buttons { @for one in all { (one) } } } }
 }
@@ -152,6 +147,7 @@ fn table_of_rows(columns: &[&str], rows: &[Vec<Markup>], empty: &str) -> Markup 
 
 /// Links to the next page of a list, and back to its first.
 pub(super) fn paging(page: &str, given: &Fields, next: Option<&str>) -> Markup {
+    let button = |url: &str, text| html! { a.button href=(url) { (text) } };
     let mut links = Vec::new();
     if given.has("after") {
         links.push(button(&given.with("after", "").url(page), "First page"));

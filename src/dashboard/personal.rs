@@ -16,9 +16,9 @@ use crate::ports::World;
 /// Characters of the reason. It travels in a cookie, which has 4096 bytes.
 const NOTE_CHARS_MAX: usize = 200;
 
-/// Offers the step, unless it was taken. `what` says what is hidden.
+/// Offers the step, unless it was taken or the role does not allow it. `what` says what is hidden.
 pub(super) fn offer(visit: &Visit<'_>, what: &str, button: &str) -> Markup {
-    if visit.reveals.is_some() {
+    if visit.reveals.is_some() || !visit.may_open("/dashboard/show") {
         return html! {};
     }
     let content = html! {

@@ -7,13 +7,15 @@ use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit, redirect};
 use super::mail::{Again, again};
 use super::mails::{MailRow, mail_table};
-use super::parts::{alert, button, buttons, family_filter, hidden, input, link, mail_url, paging, plain, select};
+use super::parts::{alert, buttons, family_filter, hidden, input, link, mail_url, paging, plain, select};
 use super::personal::{self, Revealed};
 use super::states::STATES;
 use super::words::{or_empty, refusal, short};
 use crate::http::message::Response;
 
 use crate::operate::catalogue::Need;
+use crate::operate::find::FoundByParts;
+use crate::operate::forget::address_of;
 use crate::operate::search::FoundMails;
 use crate::operate::suppressions::Recipient;
 use crate::ports::World;
@@ -48,38 +50,48 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let found: FoundMails = match context.read(&Fields::of(&[("q", text)])).await {
         Ok(found) => found,
-        Err(refused) => return nothing_found(visit, Some(&refused)),
+        Err(refused) => {
+            let body = html! { (alert(refusal(&refused))) p { (link("/dashboard/mails", "See all mails")) } };
+            let status = if refused.status >= 500 { 503 } else { 200 };
+            return visit.page(status, "/mails", &plain("No mail found"), &body);
+        }
     };
     let address = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
-        ("", []) => return nothing_found(visit, None),
+        ("", []) => return by_parts(visit, text),
         // A key may hold an address, too.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
+        (_, []) if text.contains('@') && is_part_of_an_address(context, text).await => return by_parts(visit, text),
         (hash, _) => url("mails", &[("q", hash)]),
     };
     redirect(&address)
 }
 
-fn nothing_found(visit: &Visit<'_>, refused: Option<&Response>) -> Response {
-    let body = html! {
-        @if let Some(refused) = refused { (alert(refusal(refused))) }
-        p.lead { "The search needs one of these, whole and exact. It does not look into names, subjects or texts." }
-        ul {
-            li { "A recipient's email address" }
-            li { "The id that Sealpost gave the mail, or the id that the provider gave it" }
-            li {
-                "The key that the app gave the mail. If the key has several fields, enter their values in order, with spaces."
-            }
-        }
-        p { (link("/dashboard/mails", "See all mails")) }
-    };
-    let has_failed = refused.is_some_and(|refused| refused.status >= 500);
-    let status = if has_failed { 503 } else { 200 };
-    visit.page(status, "/mails", &plain("No mail found"), &body)
+/// Whether an address that has no mails is cut short, as `ada@example.co` is, and nobody whose page could show a suppression.
+async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &str) -> bool {
+    let known = context.read::<Recipient>(&Fields::of(&[("address", text)])).await;
+    if !known.is_ok_and(|known| known.entries.is_empty()) {
+        return false;
+    }
+    let found = context
+        .read::<FoundByParts>(&Fields::of(&[("q", text), ("limit", "1")]))
+        .await;
+    found.is_ok_and(|found| !found.items.is_empty())
+}
+
+/// Leads to the search by parts. The words travel in a cookie.
+fn by_parts(visit: &Visit<'_>, text: &str) -> Response {
+    redirect("/dashboard/find").with_header("set-cookie", visit.session.keep_words(visit.config, text, visit.now))
 }
 
 /// Lists the mails that the URL selects.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+    if !context.visit.may_open("/dashboard/search") {
+        return redirect(&url(
+            "mails",
+            &[("which", "sent"), ("family", context.visit.given.get("family"))],
+        ));
+    }
     if context.visit.given.get("q").contains('@') {
         return find(context).await;
     }
@@ -105,10 +117,13 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
         for row in rows.iter_mut().take(SEND_AGAIN_ROWS_MAX) {
             let is_shown = revealed.mail(row.id).is_some_and(|mail| !mail.to.is_empty());
             if row.status == "sent" && is_shown && !matches!(again(context, row.id).await, Again::No(_)) {
-                row.buttons = button(&url("send_again", &[("id", row.id)]), "Send again");
+                row.buttons = visit.button(&url("send_again", &[("id", row.id)]), "Send again");
             }
         }
     }
+    let may_erase = !hash.is_empty() && visit.may_open("/dashboard/forget");
+    let is_stored = may_erase && matches!(address_of(context.world, visit.config, hash).await, Ok(Some(_)));
+    let stored_as = if is_stored { hash } else { "" };
     let title = match (hash, controls::address_of(visit, &revealed.mails, hash)) {
         ("", _) if given.has("q") => plain("Search results"),
         ("", _) => plain("Mails"),
@@ -123,9 +138,7 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let body = html! {
         @if let Some(recipient) = &recipient { (controls::suppressions_of(visit, recipient)) }
-        @if !given.has("q") || rows.len() > UNFILTERED_ROWS_MAX || FILTERS.iter().any(|name| given.has(name)) {
-            (filters(visit))
-        }
+        (filters(visit, "mails", if given.has("q") { rows.len() } else { usize::MAX }))
         @if let Some(refused) = &refused {
             (alert(refusal(refused)))
         } @else {
@@ -136,21 +149,25 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
             (paging("mails", given, found.next.as_deref()))
         }
         @if let Some(recipient) = &recipient {
-            (controls::recipient(visit, recipient.as_ref().ok()))
+            (controls::recipient(visit, recipient.as_ref().ok(), stored_as))
         } @else if given.get("state") == "waiting" && !rows.is_empty() {
-            (buttons(&[button(&url("mails", &[("which", "waiting"), ("family", given.get("family"))]), "See what they wait for")]))
+            (buttons(&[visit.button(&url("mails", &[("which", "waiting"), ("family", given.get("family"))]), "See what they wait for")]))
         }
     };
     visit.page(refused.map_or(200, |refused| refused.status), "/mails", &title, &body)
 }
 
-fn filters(visit: &Visit<'_>) -> Markup {
+/// The filter of a page that shows so many rows. It is left out where it is not needed.
+pub(super) fn filters(visit: &Visit<'_>, page: &str, rows: usize) -> Markup {
     let given = &visit.given;
+    if rows <= UNFILTERED_ROWS_MAX && !FILTERS.iter().any(|name| given.has(name)) {
+        return html! {};
+    }
     let mut states = vec![("", "All states")];
     states.extend(STATES.iter().map(|(state, name, _)| (*state, *name)));
     let day = |name: &str| given.get(name).get(..10).unwrap_or_default();
     html! {
-        form.filters action="/dashboard/mails" {
+        form.filters action=(url(page, &[])) {
             (hidden("q", given.get("q")))
             (select("State", "state", &states, given.get("state"), Need::Optional))
             (family_filter(visit.config, given))
@@ -158,7 +175,7 @@ fn filters(visit: &Visit<'_>) -> Markup {
             (input("Until (UTC)", "recordedUntil", "date", day("recordedUntil"), Need::Optional))
             button.quiet { "Filter" }
             @if FILTERS.iter().any(|name| given.has(name)) {
-                (link(&url("mails", &[("q", given.get("q"))]), "Clear the filters"))
+                (link(&url(page, &[("q", given.get("q"))]), "Clear the filters"))
             }
         }
     }

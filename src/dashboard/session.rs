@@ -1,14 +1,16 @@
 //! Dashboard sessions. An operator shows a token once and gets a signed cookie, and every form carries a CSRF token. A session
 //! ends when it expires, at sign-out, or when its token is removed from the configuration. Only signed-out sessions are stored.
+//! A person whom Cloudflare Access signs in needs no such cookie.
 //!
-//! A second signed cookie says that the operator has asked to see personal data, and why.
+//! A second signed cookie says that the operator has asked to see personal data, and why. A third holds the words of their
+//! last search, which must stand in no URL.
 
 use core::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use crate::config::Config;
+use crate::config::{Config, Token};
 use crate::http::auth::Operator;
 use crate::http::message::Request;
 use crate::mail::proof::confirmation::{ConfirmedRequest, confirmation, is_confirmed};
@@ -22,25 +24,46 @@ const SESSION: Duration = Duration::from_secs(8 * 3_600);
 const REVEAL_COOKIE: &str = "sealpost_reveal";
 /// How long personal data is shown after one request for it: enough for one support case.
 pub(super) const REVEAL: Duration = Duration::from_secs(15 * 60);
-/// The paths that are signed into the two cookies and into a CSRF token. They differ, so that none can pass for another.
+/// Name of the cookie with the words of a search, and how long it keeps them.
+const WORDS_COOKIE: &str = "sealpost_words";
+const WORDS: Duration = Duration::from_secs(3_600);
+/// The paths that are signed into the cookies and into a CSRF token. They differ, so that none can pass for another.
 const SESSION_PATH: &str = "/dashboard";
 const FORM_PATH: &str = "/dashboard form";
 const REVEAL_PATH: &str = "/dashboard reveal";
+const WORDS_PATH: &str = "/dashboard words";
 
 /// Somebody who signed in.
 pub(super) struct Session {
     /// The operator, as the operator log names them.
     pub(super) operator: Operator,
+    /// The signature of its cookie; empty for a person of Cloudflare Access.
     proof: String,
 }
 
 impl Session {
-    /// Returns the cookie for an operator whose token has this hash. Forging it takes both the hash and the signing secret, and
+    /// Returns the cookie for the holder of a token. Forging it takes both the token's hash and the signing secret, and
     /// it is valid only while the token is configured.
-    pub(super) fn begin(config: &Config, operator: &Operator, token_hash: &str, now: Millis) -> String {
-        let signed = session(&operator.name, token_hash);
-        let proof = confirmation(&config.recipient_secret, &signed, now.plus(SESSION));
-        cookie(config, COOKIE, &format!("{}.{proof}", operator.name), SESSION.as_secs())
+    pub(super) fn begin(config: &Config, token: &Token, now: Millis) -> String {
+        let proof = confirmation(
+            &config.recipient_secret,
+            &session(&token.name, &token.hash()),
+            now.plus(SESSION),
+        );
+        cookie(config, COOKIE, &format!("{}.{proof}", token.name), SESSION.as_secs())
+    }
+
+    /// The session of a person whom Cloudflare Access has signed in.
+    pub(super) const fn of_person(operator: Operator) -> Self {
+        Self {
+            operator,
+            proof: String::new(),
+        }
+    }
+
+    /// Whether Cloudflare Access keeps this session, and has to end it.
+    pub(super) const fn is_of_access(&self) -> bool {
+        self.proof.is_empty()
     }
 
     /// Returns the cookie that signs out.
@@ -51,12 +74,11 @@ impl Session {
     /// Returns the session of a request that has a valid cookie.
     pub(super) fn of(config: &Config, request: &Request<'_>, now: Millis) -> Option<Self> {
         let (name, proof) = sent_cookie(request, COOKIE)?.split_once('.')?;
-        let good = config
-            .operators
-            .hashes_called(name)
-            .any(|hash| is_confirmed(&config.recipient_secret, &session(name, &hash), proof, now));
-        good.then(|| Self {
-            operator: Operator { name: name.to_owned() },
+        let is_its = |token: &&Token| {
+            token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
+        };
+        Some(Self {
+            operator: Operator::of(&config.operators, config.operators.tokens.all().iter().find(is_its)?),
             proof: proof.to_owned(),
         })
     }
@@ -90,9 +112,29 @@ impl Session {
 
     /// Returns the note, which may be empty, if this session shows personal data.
     pub(super) fn reveals(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
-        let (note, proof) = sent_cookie(request, REVEAL_COOKIE)?.split_once('.')?;
-        let note = String::from_utf8(URL_SAFE_NO_PAD.decode(note).ok()?).ok()?;
-        is_confirmed(&config.recipient_secret, &self.signed(REVEAL_PATH), proof, now).then_some(note)
+        self.text_of(config, sent_cookie(request, REVEAL_COOKIE)?, REVEAL_PATH, now)
+    }
+
+    /// Returns the cookie that keeps the words of a search for this session.
+    pub(super) fn keep_words(&self, config: &Config, words: &str, now: Millis) -> String {
+        let proof = confirmation(&config.recipient_secret, &self.signed(WORDS_PATH), now.plus(WORDS));
+        cookie(
+            config,
+            WORDS_COOKIE,
+            &format!("{}.{proof}", URL_SAFE_NO_PAD.encode(words)),
+            WORDS.as_secs(),
+        )
+    }
+
+    /// Returns the words of this session's last search.
+    pub(super) fn words(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
+        self.text_of(config, sent_cookie(request, WORDS_COOKIE)?, WORDS_PATH, now)
+    }
+
+    fn text_of(&self, config: &Config, cookie: &str, path: &'static str, now: Millis) -> Option<String> {
+        let (text, proof) = cookie.split_once('.')?;
+        let text = String::from_utf8(URL_SAFE_NO_PAD.decode(text).ok()?).ok()?;
+        is_confirmed(&config.recipient_secret, &self.signed(path), proof, now).then_some(text)
     }
 
     fn signed(&self, path: &'static str) -> ConfirmedRequest<'_> {

@@ -7,7 +7,7 @@ use maud::{Markup, html};
 
 use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit};
-use super::parts::{Tone, alert, badge, button, buttons, link, mail_url};
+use super::parts::{Tone, alert, badge, buttons, link, mail_url};
 use super::words::{counted, duration, or_empty, phrase, when};
 use crate::db::watch::causes::CAUSE_ROWS_MAX;
 use crate::db::watch::samples::{self, Sample};
@@ -95,7 +95,7 @@ pub(super) async fn read<W: World>(context: &PageContext<'_, W>) -> Troubles {
         }
         @if has_stopped { (relay(silence.map(whole_ms), stats.as_ref())) }
         @for group in &wrong { (cause(visit, group)) }
-        @for code in &codes { (other(code)) }
+        @for code in &codes { (other(visit, code)) }
         @if is_read && !has_stopped && wrong.is_empty() && codes.is_empty() {
             p.note.good { "Mail is going out, and no alarm is raised." }
         }
@@ -145,7 +145,7 @@ fn cause(visit: &Visit<'_>, group: &[Holdup]) -> Markup {
     // Causes with one title can allow different things. The retry of a group leaves out the mails that it cannot help.
     let allowing = group.iter().find(|cause| !cause.may.is_empty());
     let may = allowing.map(|cause| cause.may).unwrap_or_default();
-    let actions: Vec<Markup> = may.iter().filter_map(|may| action(*may, group)).collect();
+    let actions: Vec<Markup> = may.iter().filter_map(|may| action(visit, *may, group)).collect();
     trouble(&label, first.title, &mails, first.text, &actions)
 }
 
@@ -183,7 +183,7 @@ fn mails_of(cause: &Holdup) -> String {
 }
 
 /// Returns the button for an operation on a group's mails; `None` if it could not help them.
-fn action(may: May, group: &[Holdup]) -> Option<Markup> {
+fn action(visit: &Visit<'_>, may: May, group: &[Holdup]) -> Option<Markup> {
     let first = group.first()?;
     let is_one = group.len() == 1 && first.mails == 1;
     // Such mails go on by themselves once a version can write them, and no retry helps before.
@@ -193,7 +193,9 @@ fn action(may: May, group: &[Holdup]) -> Option<Markup> {
     };
     let (scope, class) = (or_empty(&first.paused_for), or_empty(&first.dead_class));
     let (address, text) = match may {
-        May::Resolve if is_one => (mail_url(or_empty(&first.example)), "Open and decide"),
+        May::Resolve if is_one && visit.may_open("/dashboard/resolve") => {
+            (mail_url(or_empty(&first.example)), "Open and decide")
+        }
         May::Resolve => (url("unknown", &[]), "See the mails"),
         // Each family of a provider has a pause of its own.
         May::LiftPause if group.len() > 1 => (url("pauses", &[]), "See the pauses"),
@@ -203,7 +205,7 @@ fn action(may: May, group: &[Holdup]) -> Option<Markup> {
         May::RetryEvents => (url("retry_events", &[]), "Retry the events"),
         May::Cancel | May::RetryDead | May::LookUp | May::LiftSuppression => return None,
     };
-    Some(button(&address, text))
+    Some(visit.button(&address, text))
 }
 
 /// Shows the trouble that the relay has stopped.
@@ -220,13 +222,13 @@ fn relay(silent_ms: Option<i64>, stats: Option<&QueueStats>) -> Markup {
 }
 
 /// Shows any other trouble of `/health`, or an alarm.
-fn other(code: &str) -> Markup {
+fn other(visit: &Visit<'_>, code: &str) -> Markup {
     let alarm = Alarm::of(code);
     let (title, page) = alarm.map_or(("", ""), about);
     let (title, advice) = match code {
         "producer_door_closed" => (
             "No app can send mails",
-            "No token for apps is configured. Set PRODUCER_TOKENS.",
+            "No app has a token. Make one with: sealpost token add NAME --app",
         ),
         "receipt_door_closed" => (
             "Bounces and complaints are not reported",
@@ -241,10 +243,6 @@ fn other(code: &str) -> Markup {
             "The database does not fit this version",
             "Run sealpost migrate, or deploy the newer Worker. Nothing is written meanwhile.",
         ),
-        "input_parked" => (
-            title,
-            "Sealpost has set it aside. Look at it, and have it read again or discard it.",
-        ),
         "database_closed" => (
             "The database is closed",
             "It takes no mail during a move or a restore. Finish that with sealpost restore.",
@@ -255,7 +253,7 @@ fn other(code: &str) -> Markup {
         ),
         _ => (
             title,
-            alarm.map_or("The manual's page on operating says what it means.", Alarm::text),
+            alarm.map_or("The manual's page on operating says what it means.", advice),
         ),
     };
     let title = if title.is_empty() {
@@ -263,7 +261,7 @@ fn other(code: &str) -> Markup {
     } else {
         title.to_owned()
     };
-    let actions = (!page.is_empty()).then(|| button(&format!("/dashboard/{page}"), "See the details"));
+    let actions = (!page.is_empty()).then(|| visit.button(&format!("/dashboard/{page}"), "See the details"));
     trouble(
         &badge("Alarm", Tone::Bad),
         &title,
@@ -271,6 +269,32 @@ fn other(code: &str) -> Markup {
         advice,
         actions.as_slice(),
     )
+}
+
+/// The alarm's own text, unless that advises a command where the page has a link.
+fn advice(alarm: Alarm) -> &'static str {
+    match alarm.as_str() {
+        "rows_late" => "Mails have been owed for more than ten minutes. Each mail's page says what it waits for.",
+        "provider_fails" => {
+            "The provider gives errors or no answer, and mails wait for their next try. Look at its status page."
+        }
+        "sending_paused" => "The mails wait. Fix the reason of the pause, and then lift it.",
+        "provider_down" => {
+            "Mails that it has certainly not taken go through the fallback until it works again. The pause names its reason."
+        }
+        "input_parked" => "Sealpost has set it aside. Look at it, and have it read again or discard it.",
+        "dead_letters" => "Each mail's page says why, and whether to retry it or to cancel it.",
+        "webhook_fails" => {
+            "Mail is not affected. See what the app's endpoint answers, and retry the events when it works again."
+        }
+        "bounces_high" => {
+            "At least 3% of the recent mails have bounced, and a provider may stop an account at 4%. See which family it is, and check where its addresses come from."
+        }
+        "complaints_high" => {
+            "At least 0.06% of the recent mails were marked as spam, and a provider may stop an account at 0.08%. See which family it is, and pause it if its mails are unwanted."
+        }
+        _ => alarm.text(),
+    }
 }
 
 /// Returns an alarm's title, and the page with its details if there is one.

@@ -116,6 +116,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0014_backups.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 15,
+        name: "0015_support_answers",
+        script: include_str!("../../migrations/0015_support_answers.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -48,6 +48,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "is_in_stored_request",
     "is_of_renamed_app_apart",
     "known_mail",
+    "listed_letter",
     "live_copies",
     "mail_and_resends",
     "mail_of_event",

@@ -19,7 +19,7 @@ row!(Reach {
 json_lists!(String, RecipientNews);
 
 /// A mail with its letter. It has no `Debug`, because it is personal data.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 #[allow(missing_docs, reason = "the fields are the columns of the fragment stored_mail")]
 #[derive_with(row)]
 pub struct StoredMail {

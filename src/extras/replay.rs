@@ -253,6 +253,7 @@ fn new_facts<W: World>(world: &W, config: &Config, facts: &[Fact]) -> Vec<NewInt
                 app_tokens: config.caller_tokens(),
                 via_emails: false,
                 batch_of: None,
+                search_text: None,
                 priority: PRIORITY_LAST,
                 bulk: false,
                 idempotency_key: format!("sealpost-{}-0", hashes.minted().key),

@@ -1,39 +1,57 @@
 //! Authenticates callers by their bearer tokens.
 
-use crate::config::TokenList;
+use crate::config::{Operators, Role, Token, TokenList};
 use crate::db::operate::operator_log::Attribution;
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
-/// Requires a bearer token of this role (RFC 6750, section 2.1).
+/// Requires one of these bearer tokens (RFC 6750, section 2.1).
 ///
 /// # Errors
-/// The answer to give: 403 where the role has no token at all (the endpoint is closed), 401 otherwise.
-pub(crate) fn require(role: &TokenList, request: &Request<'_>) -> Result<(), Response> {
-    if role.is_closed() {
+/// The answer to give: 403 where there is no such token at all (the endpoint is closed), 401 otherwise.
+pub(crate) fn require<'a>(tokens: &'a TokenList, request: &Request<'_>) -> Result<&'a Token, Response> {
+    if tokens.is_closed() {
         return Err(Response::problem(
             RefusalCode::DoorClosed,
-            "No token is configured for this role. Set its hash and deploy again.",
+            "No token is configured for this endpoint. Make one with sealpost token add.",
         ));
     }
-    if bearer(request).is_some_and(|token| role.admits(token)) {
-        return Ok(());
-    }
-    Err(Response::problem(
-        RefusalCode::TokenRequired,
-        "Send a valid token as Authorization: Bearer <token>.",
-    )
-    .with_header("www-authenticate", "Bearer"))
+    bearer(request).and_then(|token| tokens.find(token)).ok_or_else(|| {
+        Response::problem(
+            RefusalCode::TokenRequired,
+            "Send a valid token as Authorization: Bearer <token>.",
+        )
+        .with_header("www-authenticate", "Bearer")
+    })
 }
 
-/// An authenticated operator, as the operator log names them.
+/// An authenticated operator.
 pub(crate) struct Operator {
-    /// The name of their token, or the beginning of its hash.
+    /// What the operator log calls them: the name of their token, the beginning of its hash, or their address.
     pub(crate) name: String,
+    pub(crate) role: Role,
 }
 
 impl Operator {
+    /// The holder of a token.
+    pub(crate) fn of(operators: &Operators, token: &Token) -> Self {
+        Self {
+            name: token.name.clone(),
+            role: operators.role_of(token),
+        }
+    }
+
+    /// Requires this role or a higher one.
+    pub(crate) fn require(&self, role: Role) -> Result<&Self, Response> {
+        let detail = match role {
+            _ if self.role >= role => return Ok(self),
+            Role::Viewer | Role::Support => "This needs the role support or admin. Ask an admin for it.",
+            Role::Admin => "This needs the role admin. Ask an admin to do it.",
+        };
+        Err(Response::problem(RefusalCode::RoleTooLow, detail))
+    }
+
     /// Attributes a change at `now` to this operator, for the operator log.
     pub(crate) fn attribution<'a>(&'a self, note: Option<&'a str>, now: Millis) -> Attribution<'a> {
         Attribution {
@@ -46,12 +64,8 @@ impl Operator {
 }
 
 /// Requires an operator token, and returns its holder.
-pub(crate) fn operator(role: &TokenList, request: &Request<'_>) -> Result<Operator, Response> {
-    require(role, request)?;
-    let name = bearer(request)
-        .and_then(|token| role.name_of(token))
-        .unwrap_or_default();
-    Ok(Operator { name: name.to_owned() })
+pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<Operator, Response> {
+    Ok(Operator::of(operators, require(&operators.tokens, request)?))
 }
 
 pub(crate) fn bearer<'a>(request: &Request<'a>) -> Option<&'a str> {

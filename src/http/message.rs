@@ -9,7 +9,7 @@ use serde_json::Value;
 use super::answers::ProblemDocument;
 use crate::db::publish::Reservation;
 use crate::mail::codes::RefusalCode;
-use crate::mail::message::attachment::Upload;
+use crate::mail::message::attachment::{Attachment, FileContent, Upload};
 use crate::mail::problem::{FieldError, Problem};
 use crate::pipeline::after_intake::all_wait;
 
@@ -110,16 +110,25 @@ pub struct Response {
     pub headers: Vec<(&'static str, String)>,
     /// `application/json`, `application/problem+json` or `text/html; charset=utf-8`.
     pub content_type: &'static str,
-    /// The JSON body. Where `page` is set, it holds what the page reports and is not sent.
+    /// The JSON body. Where `content` is set, it holds what a page reports and is not sent.
     pub body: Value,
     /// Of a refusal: what `body` was made of. Code that needs to know more than the status reads this.
     pub(crate) problem: Option<Box<ProblemDocument>>,
-    /// The body, where it is a page or an answer of Resend.
-    pub page: Option<Box<str>>,
+    /// The body, where it is not that JSON.
+    pub content: Option<Box<Content>>,
     /// Rows to publish after the answer.
     pub to_publish: Vec<Reservation>,
     /// Whether the request made mails due. The relay's sweep then runs after the answer, without waiting for a tick.
     pub sweeps: bool,
+}
+
+/// A body that is not our own JSON.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// A page, or an answer of Resend.
+    Text(String),
+    /// A download. The platform streams one that is in the file store.
+    File(Attachment),
 }
 
 impl Response {
@@ -136,7 +145,7 @@ impl Response {
             content_type: "application/json",
             body,
             problem: None,
-            page: None,
+            content: None,
             to_publish: Vec::new(),
             sweeps: false,
         }
@@ -149,11 +158,11 @@ impl Response {
     }
 
     /// The same answer, sent as such a page.
-    pub(crate) fn with_page(mut self, page: impl Into<Box<str>>) -> Self {
+    pub(crate) fn with_page(mut self, page: impl Into<String>) -> Self {
         let headers = PAGE_HEADERS.iter().map(|&(name, value)| (name, value.to_owned()));
         self.headers.extend(headers);
         self.content_type = "text/html; charset=utf-8";
-        self.page = Some(page.into());
+        self.content = Some(Content::Text(page.into()).into());
         self
     }
 
@@ -161,15 +170,20 @@ impl Response {
     pub(crate) fn without_body(self) -> Self {
         Self {
             body: Value::Null,
-            page: Some(Box::default()),
+            content: Some(Content::Text(String::new()).into()),
             ..self
         }
     }
 
     /// The bytes that go out.
     pub fn bytes(&self) -> Vec<u8> {
-        match &self.page {
-            Some(page) => page.as_bytes().to_vec(),
+        match self.content.as_deref() {
+            Some(Content::Text(text)) => text.as_bytes().to_vec(),
+            Some(Content::File(Attachment {
+                content: FileContent::Bytes(bytes),
+                ..
+            })) => Vec::from_iter(bytes.pieces()).concat(),
+            Some(Content::File(_)) => Vec::new(),
             None => self.body.to_string().into_bytes(),
         }
     }

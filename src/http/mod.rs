@@ -5,4 +5,4 @@ pub(crate) mod auth;
 pub(crate) mod lists;
 pub(crate) mod message;
 
-pub use message::{Request, Response};
+pub use message::{Content, Request, Response};

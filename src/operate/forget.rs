@@ -4,18 +4,25 @@ use az::SaturatingAs;
 use serde::Deserialize;
 
 use super::handler::{Context, Failure};
-use crate::db::operate::forget::{Person, Removed, forget};
+use crate::config::Config;
+use crate::db::operate::forget::{Person, Removed, forget, newest_letter};
 use crate::http::answers::answers;
 use crate::http::lists::note;
-use crate::mail::codes::RefusalCode;
-use crate::mail::message::address;
+use crate::mail::codes::{LogCode, RefusalCode};
+use crate::mail::message::address::{self, Address};
 use crate::mail::proof::keys::recipient_hash;
+use crate::mail::status::Status;
 use crate::pipeline::files::delete_unnamed;
-use crate::ports::{Clock as _, World};
+use crate::pipeline::view::MailView;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// The warning where some data had to stay.
 const STILL_THERE: &str =
     "Mails to this person are still owed, or nobody has decided about them. Run this again when they are over.";
+
+/// The same where waiting mails were to be canceled.
+const NOT_CANCELED: &str = "Some mails to this person stay: they have other recipients too, are being sent, or may have gone out. Run this again when they are over, or decided.";
 
 /// The warning where other texts name the person.
 const MENTIONS_STAY: &str = "Mails to the team or letters in the letterbox name this person, and are not finished. Run this again when they are.";
@@ -30,7 +37,10 @@ const FILES_STAY: &str =
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct ForgetArguments {
-    address: String,
+    address: Option<String>,
+    recipient_hash: Option<String>,
+    #[serde(default)]
+    cancel_waiting: bool,
     #[serde(default)]
     keep_pledges: bool,
     note: Option<String>,
@@ -40,11 +50,25 @@ struct ForgetArguments {
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotten, Failure> {
     let Context { world, config, .. } = context;
     let arguments: ForgetArguments = context.request.json_body()?;
-    let Ok(address) = address::parse(&arguments.address) else {
-        return Err(Failure::refused(
-            RefusalCode::AddressInvalid,
-            "Send one address, as an intent has it in to.",
-        ));
+    let address = match (&arguments.address, &arguments.recipient_hash) {
+        (Some(address), None) => address::parse(address).map_err(|_| {
+            Failure::refused(
+                RefusalCode::AddressInvalid,
+                "Send one address, as an intent has it in to.",
+            )
+        })?,
+        (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
+            Failure::refused(
+                RefusalCode::NoSuchLetter,
+                "No stored mail tells this person's address, by which their other data are found. Give the address.",
+            )
+        })?,
+        _ => {
+            return Err(Failure::refused(
+                RefusalCode::OrderInvalid,
+                "Send either address or recipientHash.",
+            ));
+        }
     };
     let note = note(arguments.note)?;
     let hash = recipient_hash(&config.recipient_secret, &address);
@@ -55,12 +79,24 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotte
         team_hash: &team_hash,
         address: &address,
         keeps_pledges: arguments.keep_pledges,
+        cancels_waiting: arguments.cancel_waiting,
     };
     let attribution = context.operator.attribution(note.as_deref(), world.clock().now());
     let done = forget(world.database(), person, &attribution).await?;
+    for mail in done.stopped.iter().filter(|mail| mail.status == Status::Unknown) {
+        world.log().write(
+            Level::Alarm,
+            LogCode::OutcomeUnknown,
+            &[("outboxId", Field::Id(&mail.id))],
+        );
+    }
     let are_files_gone = world.is_dry_run() || delete_unnamed(world, &done.objects).await;
     let warnings = [
-        (done.kept.unfinished > 0).then_some(STILL_THERE),
+        (done.kept.unfinished > 0).then_some(if arguments.cancel_waiting {
+            NOT_CANCELED
+        } else {
+            STILL_THERE
+        }),
         (done.kept.mentions > 0).then_some(MENTIONS_STAY),
         (done.kept.shared > 0).then_some(SHARED_CALL_STAYS),
         (!are_files_gone).then_some(FILES_STAY),
@@ -69,6 +105,11 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotte
     Ok(Forgotten {
         recipient_hash: hash,
         removed: done.removed,
+        canceled: done
+            .stopped
+            .iter()
+            .filter(|mail| mail.status == Status::Canceled)
+            .count(),
         open: done
             .kept
             .unfinished
@@ -79,11 +120,28 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotte
     })
 }
 
+/// The address with this hash, if a stored mail has it.
+pub(crate) async fn address_of<W: World>(
+    world: &W,
+    config: &Config,
+    hash: &str,
+) -> Result<Option<Address>, DatabaseError> {
+    let hash = hash.to_ascii_lowercase();
+    let mail = newest_letter(world.database(), &hash).await?;
+    let view = mail.as_ref().and_then(|mail| MailView::of(mail, config));
+    let mut named = view.iter().flat_map(MailView::named).map(|(_, address)| address);
+    Ok(named
+        .find(|address| recipient_hash(&config.recipient_secret, address) == hash)
+        .cloned())
+}
+
 answers! {
     /// What was removed of one person's data.
     struct Forgotten {
         recipient_hash: String,
         removed: Removed,
+        /// Waiting mails that were canceled.
+        canceled: usize,
         /// Mails whose data had to stay: they are still owed or undecided, or share a call with mails that are still owed.
         open: i64,
         /// Unfinished mails to the team, and waiting letters of the letterbox, that name the person. They stay too.

@@ -61,7 +61,7 @@ const fn trouble_of(error: &DatabaseError) -> Trouble {
 /// 200 where intake and pipeline work, 503 otherwise; details for operators only.
 pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Request<'_>) -> Response {
     let mut health = health(world, config).await;
-    let is_operator = bearer(request).is_some_and(|token| config.operators.admits(token));
+    let is_operator = bearer(request).is_some_and(|token| config.operators.tokens.admits(token));
     health.details = health.details.filter(|_| is_operator);
     Response::json(if health.troubles.is_empty() { 200 } else { 503 }, health).with_header("cache-control", "no-store")
 }

@@ -1,15 +1,18 @@
 //! `POST /v1/intents/{id}/message`: the mail itself, with its files' names and its timeline. The operator log records it first.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::handler::{Context, Failure};
 use super::send_again::sendable;
-use super::story::{intent_id, no_such_intent};
+use super::story::{intent_id, no_such_intent, time};
 use super::timeline::{Timeline, timeline};
-use crate::db::operate::message::{FileRow, message};
+use crate::db::operate::message::{FileRow, ReportRow, message};
 use crate::db::stored_mail::StoredMail;
-use crate::http::answers::answers;
+use crate::http::answers::{Time, answers};
 use crate::http::lists::note;
+use crate::mail::delivery::Details;
 use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
 use crate::ports::{Clock as _, World};
 
@@ -64,7 +67,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
     let id = intent_id(context.value)?;
     let (note, now) = (note(context.only_note()?)?, world.clock().now());
     let attribution = context.operator.attribution(note.as_deref(), now);
-    let (mail, files, course) = message(world.database(), id, &attribution)
+    let (mail, files, reports, course) = message(world.database(), id, &attribution)
         .await?
         .ok_or_else(no_such_intent)?;
     let again = sendable(world, config, &mail, now).map(|(_, letter)| letter.secret.is_empty());
@@ -102,6 +105,8 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
         text: wording.text,
         hidden: view.map(MailView::secret_names).unwrap_or_default(),
         files: files.iter().map(|row| file(row, view)).collect(),
+        tags: view.map(MailView::tags).unwrap_or_default(),
+        reports: reports.iter().rev().filter_map(|row| report(row, view?)).collect(),
         send_again: MaySendAgain {
             possible: again.is_ok(),
             to_another_address: again == Ok(true),
@@ -110,8 +115,25 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<ShownMes
     })
 }
 
+fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
+    let details: Details = serde_json::from_str(row.details.as_deref().unwrap_or("{}")).ok()?;
+    let said = ["diagnosticCode", "message", "reason"]
+        .iter()
+        .filter_map(|name| details.get(*name));
+    let mut lines = Vec::from_iter(row.reply.iter().chain(said).map(|line| line.trim()));
+    lines.retain(|line| !line.is_empty());
+    lines.dedup();
+    (!lines.is_empty()).then(|| Report {
+        at: time(row.at),
+        about: row.kind.clone(),
+        text: view.hide_in_report(&lines.join("\n")),
+    })
+}
+
 fn file(row: &FileRow, view: Option<&MailView<'_>>) -> ShownFile {
     ShownFile {
+        position: row.position,
+        can_be_downloaded: row.bytes().is_some() && view.is_some_and(|view| view.secret_names().is_empty()),
         name: view.map(|view| view.hide(&row.name)).unwrap_or_default(),
         content_type: row.content_type.clone(),
         bytes: row.bytes(),
@@ -122,12 +144,23 @@ fn file(row: &FileRow, view: Option<&MailView<'_>>) -> ShownFile {
 answers! {
     /// A file of a mail, without its content.
     struct ShownFile {
+        position: usize,
+        /// False for a file that the provider fetches, and in a mail with one-time codes or links.
+        can_be_downloaded: bool,
         /// Empty if the mail's letter cannot be read.
         name: String,
         content_type: Option<String>,
         /// Null for a file that the provider fetches.
         bytes: Option<i64>,
         inline: bool,
+    }
+
+    /// What the provider or the receiving server said, in its own words. Show it as text only.
+    struct Report {
+        at: Time,
+        /// `attempt` for the answer to an attempt, or else the type of the provider's event, such as `bounced`.
+        about: String,
+        text: String,
     }
 
     /// Whether the mail can be sent again, if its recipient is not suppressed.
@@ -160,6 +193,9 @@ answers! {
         /// The names of the secrets that are hidden.
         hidden: Vec<String>,
         files: Vec<ShownFile>,
+        tags: BTreeMap<String, String>,
+        /// The oldest first.
+        reports: Vec<Report>,
         send_again: MaySendAgain,
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::config::Config;
 use crate::db::watch::metrics::{Figures, Tally, metrics};
 use crate::db::watch::rates::RateRow;
-use crate::http::message::Response;
+use crate::http::message::{Content, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::rates::{Counts, WAIT_BOUNDS_MS};
 use crate::ports::database::DatabaseError;
@@ -26,7 +26,7 @@ pub(crate) async fn show<W: World>(world: &W, config: &Config) -> Result<Respons
     let ages_ms = [age_of(figures.waiting_since), age_of(figures.bulk_waiting_since)];
     Ok(Response {
         content_type: CONTENT_TYPE,
-        page: Some((text(&figures, &tallies, ages_ms) + &rates_text(&rates)).into()),
+        content: Some(Content::Text(text(&figures, &tallies, ages_ms) + &rates_text(&rates)).into()),
         ..Response::json(200, serde_json::Value::Null).with_header("cache-control", "no-store")
     })
 }

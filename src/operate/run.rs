@@ -126,6 +126,7 @@ pub(crate) async fn operate<W: World>(
     operation: &Operation,
     value: &str,
 ) -> Outcome {
+    operator.require(operation.role)?;
     let options = options(request)?;
     if options.dry && operation.effect == Effect::Reveals {
         // Revealed data cannot be rolled back, so its line in the operator log must not be either.

@@ -29,22 +29,31 @@ const KEYS_MAX: usize = 1_000;
 /// The most ways in which one text is read as one family's key: each field of digits may be a text or a number.
 const READINGS_MAX: usize = 16;
 
+/// The arguments of both searches.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct SearchArguments {
-    q: Option<String>,
+pub(super) struct SearchArguments {
+    pub(super) q: Option<String>,
     family: Option<String>,
     state: Option<String>,
     recorded_from: Option<String>,
     recorded_until: Option<String>,
-    limit: Option<usize>,
-    after: Option<String>,
+    pub(super) limit: Option<usize>,
+    pub(super) after: Option<String>,
+    /// Only a search by parts is logged, and takes one.
+    pub(super) note: Option<String>,
 }
 
 /// Answers with a page of mails.
 pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundMails, Failure> {
     let Context { world, config, .. } = context;
     let arguments: SearchArguments = context.request.json_body()?;
+    if arguments.note.is_some() {
+        return Err(Failure::refused(
+            RefusalCode::OrderInvalid,
+            "Leave note out: this search is not logged.",
+        ));
+    }
     let page = Page::new(arguments.limit, arguments.after.clone())?;
     let filter = filter(&arguments, &page)?;
     let text = arguments.q.as_deref().unwrap_or_default().trim();
@@ -82,7 +91,7 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundMai
     })
 }
 
-fn filter<'a>(arguments: &'a SearchArguments, page: &Page) -> Result<Filter<'a>, Response> {
+pub(super) fn filter<'a>(arguments: &'a SearchArguments, page: &Page) -> Result<Filter<'a>, Response> {
     let time = |text: &Option<String>, otherwise: i64| {
         let at = text
             .as_deref()
@@ -176,7 +185,7 @@ fn identities(family: &Family, text: &str) -> Vec<Identity> {
 }
 
 /// A mail as it stands for the person who was sought, if one was.
-fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
+pub(super) fn shown(row: &FoundRow, hash: Option<&str>) -> FoundMail {
     let reached = row.reach.of(hash);
     FoundMail {
         id: row.id.clone(),

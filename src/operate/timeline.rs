@@ -204,7 +204,7 @@ fn deliveries(story: &Story) -> Vec<Timed> {
             (EventKind::Clicked, _) => "A link in it was clicked.",
             (EventKind::Failed, _) => "The provider could not send it after all.",
             (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
-            (EventKind::Bounced, Some("permanent")) => "It bounced: the address takes no mail.",
+            (EventKind::Bounced, Some("permanent")) => "It bounced: the recipient's mail server refused it for good.",
             (EventKind::Bounced, Some("transient")) if receipt.is_some_and(|one| one.is_refusal) => {
                 "It bounced for a passing reason, such as a full mailbox."
             }

@@ -1,6 +1,7 @@
 //! A stored mail as events, `GET /emails` and the operators' answers show it: from whom, to whom it really went, and what it says
 //! without its secrets.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use serde_json::Value;
@@ -15,16 +16,17 @@ use crate::mail::message::recipients::{AllowList, Role};
 use crate::mail::message::secrets::{Secrets, stand_in};
 use crate::mail::message::unsubscribe;
 use crate::mail::order::Gather;
+use crate::mail::search;
 use crate::provider;
-use crate::render::Context;
 use crate::render::message::message_id;
 use crate::render::template::{Rendered, fill};
+use crate::render::{Context, Parts};
 
 /// A mail whose letter can be read. It has no `Debug`, because it is personal data.
 pub(crate) struct MailView<'a> {
     mail: &'a StoredMail,
     config: &'a Config,
-    letter: Letter,
+    letter: Cow<'a, Letter>,
     secrets: Secrets,
 }
 
@@ -51,12 +53,21 @@ impl<'a> MailView<'a> {
     /// `None` if the letter is gone or unreadable. Nobody knows its secrets then, so no text about the mail may be shown.
     pub(crate) fn of(mail: &'a StoredMail, config: &'a Config) -> Option<Self> {
         let letter = Letter::from_json(mail.letter.as_deref()?).ok()?;
-        Some(Self {
+        Some(Self::new(mail, Cow::Owned(letter), config))
+    }
+
+    /// The view of a mail whose letter is at hand.
+    pub(crate) fn of_letter(mail: &'a StoredMail, letter: &'a Letter, config: &'a Config) -> Self {
+        Self::new(mail, Cow::Borrowed(letter), config)
+    }
+
+    fn new(mail: &'a StoredMail, letter: Cow<'a, Letter>, config: &'a Config) -> Self {
+        Self {
             secrets: Secrets::of(letter.secret.values().map(String::as_str)),
             mail,
             config,
             letter,
-        })
+        }
     }
 
     /// Where the letter names no sender or reply addresses, they are those of today's settings.
@@ -79,7 +90,7 @@ impl<'a> MailView<'a> {
             time_zone: _,
             locale: _,
             attachments: _,
-        } = &self.letter;
+        } = &*self.letter;
         let family = self.config.policy.family(&self.mail.family);
         let (from, reply_to) = self.config.sender.mailboxes(family, head);
         let shown = |mailbox| self.secrets.hide(&without_needless_quotes(mailbox));
@@ -167,9 +178,18 @@ impl<'a> MailView<'a> {
         then.is_some_and(|(name, version)| self.config.policy.version_of(name) != Some(version))
     }
 
-    /// The subject alone, which spares the rendering where the app gave one.
+    /// The subject alone, which spares the rendering of the rest.
     pub(crate) fn subject(&self) -> Option<String> {
-        self.own_subject().or_else(|| self.wording().subject)
+        self.own_subject()
+            .or_else(|| Some(self.harmless(Parts::Subject)?.subject))
+    }
+
+    /// What a search by parts looks through. It has no secret, so that no search can guess one.
+    pub(crate) fn search_text(&self) -> String {
+        search::text_of(
+            self.named().map(|(_, address)| address),
+            &self.subject().unwrap_or_default(),
+        )
     }
 
     /// The subject that the app gave, if it gave one.
@@ -188,7 +208,7 @@ impl<'a> MailView<'a> {
             let [html, text] = [&content.html, &content.text].map(|part| Some(self.hide(part.as_ref()?)));
             return Wording { subject, html, text };
         }
-        match self.harmless() {
+        match self.harmless(Parts::All) {
             Some(rendered) => Wording {
                 subject: subject.or(Some(rendered.subject)),
                 html: Some(rendered.html).filter(|html| !html.is_empty()),
@@ -220,7 +240,10 @@ impl<'a> MailView<'a> {
         let mut secrets = Secrets::of(values.chain(token.rsplit('.').next()));
         if !self.letter.secret.is_empty() {
             let whole = |mail: Rendered| [mail.subject, mail.html, mail.text].join("\n");
-            let (real, harmless) = (self.render(&self.letter).map(whole), self.harmless().map(whole));
+            let (real, harmless) = (
+                self.render(&self.letter, Parts::All).map(whole),
+                self.harmless(Parts::All).map(whole),
+            );
             if let Some((real, harmless)) = real.as_ref().zip(harmless.as_ref()) {
                 secrets.add_difference(real, harmless);
             }
@@ -233,32 +256,35 @@ impl<'a> MailView<'a> {
     }
 
     /// Renders the mail with stand-ins. The template never sees a secret, so no filter can print it in a form that is not found.
-    fn harmless(&self) -> Option<Rendered> {
+    fn harmless(&self, parts: Parts) -> Option<Rendered> {
         if self.letter.secret.is_empty() {
-            return self.render(&self.letter);
+            return self.render(&self.letter, parts);
         }
         // A date or an amount may look like a revision's own code, and the template may need it.
-        self.render_hiding(&|text| self.hide(text))
-            .or_else(|| self.render_hiding(&|text| self.secrets.hide(text)))
+        self.render_hiding(&|text| self.hide(text), parts)
+            .or_else(|| self.render_hiding(&|text| self.secrets.hide(text), parts))
     }
 
-    fn render_hiding(&self, hide: &dyn Fn(&str) -> String) -> Option<Rendered> {
-        let mut letter = self.letter.clone();
+    fn render_hiding(&self, hide: &dyn Fn(&str) -> String, parts: Parts) -> Option<Rendered> {
+        let mut letter = Letter::clone(&self.letter);
         for secret in letter.secret.values_mut() {
             *secret = stand_in(secret).to_owned();
         }
         if let Body::Data(data) = &mut letter.body {
             data.values_mut().for_each(|value| self.hide_in_data(value, hide));
         }
-        self.render(&letter)
+        self.render(&letter, parts)
     }
 
-    fn render(&self, letter: &Letter) -> Option<Rendered> {
+    fn render(&self, letter: &Letter, parts: Parts) -> Option<Rendered> {
         let Body::Data(data) = &letter.body else {
             return None;
         };
         let family = self.config.policy.family(&self.mail.family);
-        let context = Context::of(letter, family, &self.config.sender.company);
+        let context = Context {
+            parts,
+            ..Context::of(letter, family, &self.config.sender.company)
+        };
         fill(self.mail.template.as_deref()?, &letter.template_data(data), &context).ok()
     }
 

@@ -30,7 +30,7 @@ use self::settings::{BadSetting, Settings};
 use self::summary::MailSummary;
 use self::webhook::{EventWays, ForeignEvent, Trust, Verified, Webhook, WebhookRefusal};
 use crate::mail::codes::RefusalCode;
-use crate::mail::delivery::{Details, EventKind, Reading};
+use crate::mail::delivery::{Details, EventKind, Reading, details_in};
 use crate::mail::message::head::Head;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
@@ -140,6 +140,19 @@ pub trait Provider: Debug + Sync {
         false
     }
 
+    /// Personal data: its own words, if it did not take a single mail, or not for everybody. The default is the `message` of a JSON body.
+    fn reply(&self, answer: &MailAnswer) -> Option<String> {
+        let MailAnswer::Response {
+            status: 300..,
+            body: Some(body),
+            ..
+        } = answer
+        else {
+            return None;
+        };
+        details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
+    }
+
     /// The recipients whom the answer to a single mail refuses for good.
     fn refused_recipients(&self, _answer: &MailAnswer) -> Vec<RefusedRecipient> {
         Vec::new()
@@ -183,7 +196,7 @@ pub trait Provider: Debug + Sync {
         Reading::NotAboutAMail
     }
 
-    /// What an event of this type says beyond that, for the app.
+    /// What an event of this type says beyond that, for the app and for support.
     fn event_details(&self, _body: &[u8], _event_type: EventKind) -> Details {
         Details::new()
     }

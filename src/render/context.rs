@@ -19,6 +19,18 @@ pub struct Context<'a> {
     pub company: Option<&'a str>,
     /// The mail's unsubscribe link.
     pub unsubscribe_url: Option<&'a str>,
+    /// What is rendered.
+    pub parts: Parts,
+}
+
+/// How much of a mail is rendered.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Parts {
+    /// The subject, the HTML and the text.
+    #[default]
+    All,
+    /// The subject alone.
+    Subject,
 }
 
 impl<'a> Context<'a> {

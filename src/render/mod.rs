@@ -16,7 +16,7 @@ mod plain_text;
 pub mod template;
 mod times;
 
-pub use context::Context;
+pub use context::{Context, Parts};
 pub use message::{Draft, Message, Sender, compose};
 pub use template::RenderError;
 

@@ -32,6 +32,9 @@ const ELSEWHERE = {
   'they need other settings: tests/paths/passed_on.rs': 'resend_rule_missing resend_key_missing resend_closed resend_would_send resend_pace_full resend_unreachable',
   'the app is down: tests/paths/resend_handlers.rs': 'event_not_forwarded',
   'tests/object and tests/paths/backups.rs': 'no_letterbox backup_replaced database_in_use restore_incomplete',
+  'SNS does not answer: tests/providers/ses.test.mjs': 'provider_not_reached',
+  'tests/paths/roles.rs': 'role_too_low',
+  'tests/paths/support.rs': 'file_withheld',
   'R2 fails: tests/paths/file_store.rs': 'files_unavailable',
   'events are kept for an hour at least: tests/paths/feed.rs': 'cursor_expired',
   'they need time to pass, or other settings: tests/paths/send_again.rs': 'window_closed secret_for_other_recipient not_sendable already_sent_again',
@@ -148,6 +151,12 @@ describe('the HTTP surface', () => {
     await done(`POST /v1/intents/${mail.sent}/reveal`, { note: NOTE });
     await done(`POST /v1/intents/${mail.canceled}/cancel`, { note: NOTE });
     await done('POST /v1/mails/search', { q: known.to });
+    await done('POST /v1/mails/find', { q: known.to.split('@')[0] });
+    const withFile = { family: 'report_test', attachments: [{ filename: 'a.txt', content: 'YQ==' }], notBefore: LATER };
+    const [waiting] = await record(notices('surface-file', 1, withFile));
+    await done(`POST /v1/intents/${waiting}/file`, { position: 0 });
+    await done(`POST /v1/intents/${waiting}/cancel`, {});
+    await done('GET /v1/tokens');
     await done('POST /v1/mails/reveal', { ids: [mail.sent] });
     await done(`GET /v1/intents/${mail.sent}/timeline`);
     await done(`POST /v1/intents/${mail.sent}/message`, { note: NOTE });

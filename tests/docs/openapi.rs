@@ -242,6 +242,7 @@ fn described(operation: &Operation, types: &mut Types) -> Value {
             json!([{ "operator": [] }])
         },
         "responses": responses(200, &bodies, &answer, types),
+        "x-role": operation.role.as_str(),
         "x-effect": match operation.effect {
             Effect::Reads => "reads",
             Effect::Reveals => "reveals",

@@ -224,7 +224,7 @@ proptest! {
                 ..Request::default()
             };
             let answer = now(answer(&world, &config, &request));
-            let page = answer.page.as_deref().unwrap_or_default();
+            let page = &String::from_utf8(answer.bytes()).unwrap();
             prop_assert!(!page.contains(MARK) && !said_by_us(&answer).contains(MARK) && !world.notes.take().contains(MARK));
             if token.contains('/') && path == &foreign {
                 prop_assert_eq!(answer.status, 404);

@@ -1,111 +1,24 @@
 //! The dashboard, used as a browser without scripts uses it. `tests/browser/` looks at it in a real one.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use sealpost::operate::catalogue::OPERATIONS;
 use sealpost_testkit::{
-    MINUTE, Request, TestWorld, file, hear, look, message_ids, notice_with_key, one_sent, post_event, unknown_row,
-    without,
+    MINUTE, TestWorld, file, hear, look, message_ids, notice_with_key, one_sent, post_event, unknown_row, without,
 };
 use serde_json::{Value as Json, json};
 
-/// An operator's browser: it keeps cookies, follows redirects and sends forms.
-struct Browser<'a> {
-    world: &'a TestWorld,
-    cookies: BTreeMap<String, String>,
-    url: String,
-    status: u16,
-    page: String,
-}
-
-impl<'a> Browser<'a> {
-    async fn sign_in(world: &'a TestWorld) -> Self {
-        let mut browser = Self {
-            world,
-            cookies: BTreeMap::new(),
-            url: String::new(),
-            status: 0,
-            page: String::new(),
-        };
-        browser.send("/dashboard/sign-in", Some("token=operator")).await;
-        browser
-    }
-
-    async fn send(&mut self, url: &str, mut form: Option<&str>) -> &str {
-        self.url = url.to_owned();
-        loop {
-            let (path, query) = self.url.split_once('?').unwrap_or((&self.url, ""));
-            let cookies: Vec<String> = self
-                .cookies
-                .iter()
-                .map(|(name, value)| format!("{name}={value}"))
-                .collect();
-            let request = Request {
-                method: if form.is_some() { "POST" } else { "GET" },
-                path,
-                query: Some(query),
-                cookie: Some(&cookies.join("; ")),
-                body: form.take().map(str::as_bytes),
-                ..Request::default()
-            };
-            let answer = self.world.ask(&request).await;
-            let header = |name| answer.headers.iter().find(|(other, _)| *other == name);
-            if let Some((_, cookie)) = header("set-cookie") {
-                let (name, value) = cookie.split(';').next().unwrap().split_once('=').unwrap();
-                self.cookies.insert(name.to_owned(), value.to_owned());
-            }
-            let Some((_, location)) = header("location") else {
-                (self.status, self.page) = (answer.status, answer.page.unwrap().into());
-                return &self.page;
-            };
-            assert!(!location.contains("%40") && !location.contains('@'), "{location}");
-            self.url = location.clone();
-        }
-    }
-
-    async fn open(&mut self, url: &str) -> &str {
-        self.send(url, None).await
-    }
-
-    /// Follows the first link with this text.
-    async fn click(&mut self, text: &str) -> &str {
-        let (before, _) = self.page.split_once(&format!(">{text}</a>")).expect(text);
-        let url = attributes(before, " href").pop().unwrap();
-        self.open(&url).await
-    }
-
-    /// Sends the form that has this button, with its hidden fields and those that were typed.
-    async fn submit(&mut self, button: &str, typed: &[(&str, &str)]) -> &str {
-        let (before, _) = self.page.split_once(&format!(">{button}</button>")).expect(button);
-        let (_, form) = before.rsplit_once("<form").unwrap();
-        let mut fields = form_urlencoded::Serializer::new(String::new());
-        for input in form.split("<input type=\"hidden\"").skip(1) {
-            fields.append_pair(&attributes(input, " name")[0], &attributes(input, " value")[0]);
-        }
-        let (action, fields) = (
-            attributes(form, " action").remove(0),
-            fields.extend_pairs(typed).finish(),
-        );
-        self.send(&action, Some(&fields)).await
-    }
-}
-
-/// The values of all attributes with this name.
-fn attributes(page: &str, name: &str) -> Vec<String> {
-    let start = format!("{name}=\"");
-    let values = page.split(&start).skip(1).map(|rest| rest.split('"').next().unwrap());
-    values.map(|value| value.replace("&amp;", "&")).collect()
-}
+use crate::browser::{Browser, attributes};
 
 /// The action and the note of each entry of the operator log, oldest first.
-async fn logged(world: &TestWorld) -> Vec<Json> {
+pub async fn logged(world: &TestWorld) -> Vec<Json> {
     let log = look(world, "/v1/audit?first=oldest").await.body;
     let entries = log["items"].as_array().unwrap().iter();
     entries.map(|entry| json!([entry["action"], entry["note"]])).collect()
 }
 
 /// A world with something on every page.
-async fn troubled() -> TestWorld {
+pub async fn troubled() -> TestWorld {
     let mut world = TestWorld::with(crate::webhook::config()).await;
     world.run_webhook().await;
     unknown_row(&world).await;
@@ -215,7 +128,8 @@ async fn markup_in_every_field_of_a_mail_stays_text() {
         "Mails",
         "Logs",
         "Attention",
-        "Unreadable",
+        "Check the set-up",
+        "Unreadable input",
         "Event of the provider",
     ] {
         pages += browser.click(link).await;

@@ -163,12 +163,17 @@ async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_befo
     let (world, id, message_id) = one_sent().await;
     hear(&world, "e1", &message_id, "email.bounced", json!({})).await;
     click(&world, &id).await;
+    let opened = json!({ "open": { "ipAddress": "192.0.2.1" } });
+    hear(&world, "e2", &message_id, "email.opened", opened).await;
     world.tick().await;
     let rows = "SELECT 1 FROM outbox_feed UNION ALL SELECT 1 FROM events WHERE news IS NOT NULL
-        UNION ALL SELECT 1 FROM receipts WHERE details IS NOT NULL";
+        UNION ALL SELECT 1 FROM receipts WHERE details IS NOT NULL AND news <> 'bounced'";
     assert!(world.sql(rows, vec![]).await.is_empty());
     let events = all(&world).await;
-    assert_eq!(types(&events), ["email.sent", "email.bounced", "sealpost.unsubscribed"]);
+    assert_eq!(
+        types(&events),
+        ["email.sent", "email.bounced", "sealpost.unsubscribed", "email.opened"]
+    );
     assert_eq!(all(&world).await, events);
 }
 

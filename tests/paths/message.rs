@@ -49,7 +49,10 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
     world.transport.take_requests();
     let mail = message(&world, &id).await;
     assert_eq!(world.transport.take_requests(), 1);
-    let pdf = |name, bytes| json!({ "name": name, "contentType": "application/pdf", "bytes": bytes, "inline": false });
+    let pdf = |position, name, bytes| {
+        json!({ "position": position, "canBeDownloaded": true,
+        "name": name, "contentType": "application/pdf", "bytes": bytes, "inline": false })
+    };
     for (name, wanted) in [
         ("content", json!("stored")),
         ("from", json!("Reports <reports@example.com>")),
@@ -58,7 +61,7 @@ async fn an_operator_reads_a_mail_with_its_files_in_one_logged_round_trip() {
         ("subject", json!("Report of w1")),
         ("html", json!("<p>Hello</p>")),
         ("text", json!("See the attachments.")),
-        ("files", json!([pdf("small.pdf", 4), pdf("large.pdf", 70_000)])),
+        ("files", json!([pdf(0, "small.pdf", 4), pdf(1, "large.pdf", 70_000)])),
     ] {
         assert_eq!(mail[name], wanted, "{name}");
     }

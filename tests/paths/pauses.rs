@@ -374,7 +374,7 @@ pub async fn sign_in(world: &TestWorld) -> String {
 
 /// A page of the dashboard, or its answer to a form.
 pub async fn dashboard(world: &TestWorld, cookie: &str, path: &str, form: Option<&str>) -> String {
-    send(world, path, Some(cookie), form).await.page.expect("a page").into()
+    String::from_utf8(send(world, path, Some(cookie), form).await.bytes()).expect("a page")
 }
 
 #[tokio::test]

@@ -422,6 +422,23 @@ impl Tour {
         for search in [json!({}), json!({ "q": "w0@example.com" })] {
             assert_eq!(order(&self.world, "/v1/mails/search", &search).await.status, 200);
         }
+        self.keep();
+        self.world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
+        self.world.transport.take_requests();
+        self.order("/v1/mails/find", json!({ "q": "w0" })).await;
+        let no_file = order(
+            &self.world,
+            &format!("/v1/intents/{waits}/file"),
+            &json!({ "position": 0 }),
+        )
+        .await;
+        assert_eq!(no_file.status, 404);
+        let person = &self.look(&format!("/v1/explain/{waits}")).await["recipientHash"];
+        self.order(
+            "/v1/recipients/forget",
+            json!({ "recipientHash": person, "cancelWaiting": true }),
+        )
+        .await;
         self.order(&format!("{day}/accept"), json!({})).await;
         self.order("/v1/queues/main/try-now", json!({})).await;
         self.order("/v1/recipients/forget", json!({ "address": "w0@example.com" }))

@@ -13,11 +13,14 @@ const NEEDLE: &str = "needle";
 /// "Needle" as the content of an attachment.
 const NEEDLE_IN_BASE64: &str = "TmVlZGxl";
 /// Where personal data may stand.
-const PLACES: [&str; 4] = [
+const PLACES: [&str; 7] = [
     "attachments.body",
+    "attempts.reply",
     "letters.body",
+    "outbox.search_text",
     "parking.body",
     "provider_requests.body",
+    "receipts.details",
 ];
 
 /// Faults that stop one mail, and faults that pause everything.
@@ -88,12 +91,20 @@ async fn places(world: &TestWorld) -> Vec<String> {
 async fn the_search_finds_what_stands_in_a_wrong_place() {
     let world = TestWorld::new().await;
     world.record(&[personal("a")]).await;
-    assert_eq!(places(&world).await, ["attachments.body", "letters.body"]);
+    assert_eq!(
+        places(&world).await,
+        ["attachments.body", "letters.body", "outbox.search_text"]
+    );
     let wrong = "UPDATE outbox SET last_error = 'refused: A.NEEDLE@example.com'";
     world.sql(wrong, vec![]).await;
     assert_eq!(
         places(&world).await,
-        ["attachments.body", "letters.body", "outbox.last_error"]
+        [
+            "attachments.body",
+            "letters.body",
+            "outbox.last_error",
+            "outbox.search_text"
+        ]
     );
 }
 

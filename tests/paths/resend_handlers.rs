@@ -84,10 +84,7 @@ async fn a_uuid_works_wherever_an_id_does() {
             .contains(&link)
     );
     assert!(
-        world
-            .get(&link, None)
-            .await
-            .page
+        String::from_utf8(world.get(&link, None).await.bytes())
             .unwrap()
             .to_lowercase()
             .contains("announcement")

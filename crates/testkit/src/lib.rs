@@ -61,7 +61,7 @@ pub use sealpost::mail::family::{Family, Mode};
 pub use sealpost::mail::time::Millis;
 pub use sealpost::pipeline::consume::AckOrRetry;
 pub use sealpost::ports::MailAnswer;
-pub use settings::{config_with, tokens_of};
+pub use settings::{config_with, tokens_of, try_config};
 pub use situations::{
     bulk, calls_by_domain, file, one_sent, report, unknown_row, unknown_rows, unreadable, with_provider, without,
     without_quiet_hours,

@@ -1,6 +1,6 @@
 //! Settings for tests.
 
-use sealpost::config::Config;
+use sealpost::config::{Config, Lookup, SettingError};
 use sealpost::mail::message::attachment::Bytes;
 
 /// Signs the provider's events.
@@ -45,13 +45,25 @@ pub fn config() -> Config {
 
 /// The usual settings with some changed; an empty value takes one away.
 pub fn config_with(changes: &[(&str, &str)]) -> Config {
-    let lookup = |name: &str| {
-        changes
-            .iter()
-            .chain(USUAL)
-            .find(|(other, _)| *other == name)
+    try_config(changes).expect("the settings of a test are right")
+}
+
+/// The same for settings that may be wrong.
+pub fn try_config(changes: &[(&str, &str)]) -> Result<Config, SettingError> {
+    Config::read(&Changed(changes))
+}
+
+struct Changed<'a>(&'a [(&'a str, &'a str)]);
+
+impl Lookup for Changed<'_> {
+    fn get(&self, name: &str) -> Option<String> {
+        let found = self.0.iter().chain(USUAL).find(|(other, _)| *other == name);
+        found
             .map(|(_, value)| (*value).to_owned())
             .filter(|value| !value.is_empty())
-    };
-    Config::read(&lookup).expect("the settings of a test are right")
+    }
+
+    fn names(&self) -> Vec<String> {
+        self.0.iter().map(|(name, _)| (*name).to_owned()).collect()
+    }
 }

@@ -6,7 +6,7 @@ mod take;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
 
-use crate::config::Config;
+use crate::config::{Config, Role};
 use crate::db::backup::{self, REPLACED, State, TABLES, Table, load};
 use crate::db::guard::SCHEMA_VERSION;
 use crate::db::migrations::scripts;
@@ -140,7 +140,7 @@ pub async fn file_key<W: World>(world: &W, config: &Config, request: &Request<'_
         return None;
     }
     let key = async {
-        auth::operator(&config.operators, request)?;
+        auth::operator(&config.operators, request)?.require(Role::Admin)?;
         let [id, key] = ["backup", "key"].map(|name| request.parameter(name).unwrap_or_default());
         if world.file_store().is_none() {
             return Err(Failure::refused(

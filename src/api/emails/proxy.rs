@@ -8,7 +8,7 @@ use core::time::Duration;
 use super::refusals::count_refusals;
 use crate::config::Config;
 use crate::db::passed::take_slot;
-use crate::http::message::{Request, Response};
+use crate::http::message::{Content, Request, Response};
 use crate::mail::codes::{LogCode, RefusalCode};
 use crate::mail::time::pace::Lane;
 use crate::ports::proxy::{Passed, Proxy as _, Returned};
@@ -173,7 +173,7 @@ fn as_answered(returned: Returned) -> Response {
         } else {
             "text/plain; charset=utf-8"
         },
-        page: Some(String::from_utf8_lossy(&returned.body).into()),
+        content: Some(Content::Text(String::from_utf8_lossy(&returned.body).into()).into()),
         ..Response::json(returned.status, ())
     }
 }

@@ -77,7 +77,7 @@ pub(crate) async fn answer<W: World>(
         "initialize" if !modern => Ok(Response::json(200, initialized(params))),
         "server/discover" if modern => Ok(Response::json(200, discovered())),
         "ping" if !modern => Ok(Response::json(200, json!({}))),
-        "tools/list" => Ok(Response::json(200, tools())),
+        "tools/list" => Ok(Response::json(200, tools(operator))),
         "tools/call" => call(world, config, operator, params).await,
         _ => Err(refusal(
             if modern { 404 } else { 200 },
@@ -152,8 +152,10 @@ fn offered() -> impl Iterator<Item = &'static Operation> {
         .filter(|operation| operation.effect != Effect::Reveals)
 }
 
-fn tools() -> Value {
+/// The tools that this operator's role allows.
+fn tools(operator: &Operator) -> Value {
     let tools: Vec<Value> = offered()
+        .filter(|operation| operation.role <= operator.role)
         .map(|operation| {
             let changes = operation.effect == Effect::Changes;
             let mut schema = operation.schema();
@@ -188,6 +190,9 @@ async fn call<W: World>(
     let Some(operation) = offered().find(|operation| operation.name == name) else {
         return Err(refusal(200, -32602, "There is no such tool."));
     };
+    if let Err(refused) = operator.require(operation.role) {
+        return Ok(tool_result(refused, None));
+    }
     let mut arguments = params
         .get("arguments")
         .and_then(Value::as_object)

@@ -19,12 +19,12 @@ const OF_REQUEST: &str = "(SELECT sum(request_bytes) FROM outbox WHERE request_i
 
 /// Every table with data, each after those that it refers to.
 pub const TABLES: &[Table] = &[
-    table("outbox", "seq"),
+    table("outbox", "seq").with_bytes("length(t.search_text)"),
     table("intent_keys", "key"),
     table("letters", "outbox_id").with_bytes(OF_MAIL),
     table("attachments", "outbox_id,position").with_bytes(OF_MAIL),
     table("provider_requests", "id").with_bytes(OF_REQUEST),
-    table("attempts", "id"),
+    table("attempts", "id").with_bytes("length(t.reply)"),
     table("events", "seq"),
     table("receipts", "event_id").with_bytes("length(t.details)"),
     table("outbox_recipients", "outbox_id,position"),

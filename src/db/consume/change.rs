@@ -25,6 +25,9 @@ pub struct Change {
     /// The provider's HTTP status, where one arrived.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub http_status: Option<u16>,
+    /// The provider's own words, where it did not take the mail, or not for everybody.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reply: Option<Reply>,
     /// The proof that the provider has accepted the mail.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message_id: Option<String>,
@@ -66,6 +69,31 @@ pub struct Change {
     /// family's pauses.
     #[serde(skip)]
     pub went_elsewhere: bool,
+}
+
+/// A provider's words. `Debug` does not show them, because they may quote the mail.
+#[derive(Clone, Serialize)]
+pub struct Reply(String);
+
+impl Reply {
+    /// Characters that are kept.
+    const CHARS_MAX: usize = 2_000;
+
+    /// The beginning of a text.
+    pub fn of(text: &str) -> Self {
+        Self(
+            text.chars()
+                .filter(|letter| *letter != '\0')
+                .take(Self::CHARS_MAX)
+                .collect(),
+        )
+    }
+}
+
+impl core::fmt::Debug for Reply {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        out.write_str("Reply(..)")
+    }
 }
 
 /// Why a frozen request is given up that is known not to have been accepted.

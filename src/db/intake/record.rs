@@ -82,6 +82,8 @@ pub struct NewIntent {
     /// The letter as JSON. It travels in a list of its own.
     #[serde(skip)]
     pub letter: Arc<str>,
+    /// What a search by parts looks through, unless that is too long to be stored.
+    pub search_text: Option<String>,
     /// Its length, with that of its attachments.
     pub letter_bytes: usize,
     /// The attachments in their order. They travel in lists of their own.

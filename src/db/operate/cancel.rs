@@ -10,7 +10,7 @@ use crate::ports::database::{Database, DatabaseError, Statement};
 /// The cause of a mail that its producer has canceled.
 pub(in crate::db) const BY_PRODUCER: &str = "canceled_by_producer";
 /// The cause of a mail that an operator has canceled.
-const BY_OPERATOR: &str = "canceled_by_operator";
+pub(super) const BY_OPERATOR: &str = "canceled_by_operator";
 
 /// Whether this cause means that a producer or an operator has canceled the mail.
 pub fn is_called_off(cause: &str) -> bool {

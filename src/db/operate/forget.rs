@@ -2,11 +2,15 @@
 
 use serde::Serialize;
 
+use super::cancel::BY_OPERATOR;
 use super::operator_log::{Attribution, line};
+use super::reveal::LISTED_DATA_BYTES_MAX;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
-use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::db::stored_mail::StoredMail;
+use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::message::address::Address;
+use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
 /// The bytes of text that one round trip of the search reads. Its last text may go beyond that.
@@ -23,6 +27,8 @@ pub struct Person<'a> {
     pub team_hash: &'a str,
     /// Whether pledges and their forms stay, because accounts have to be kept for years.
     pub keeps_pledges: bool,
+    /// Whether the mails that wait for them alone are canceled first.
+    pub cancels_waiting: bool,
 }
 
 /// How much was removed, kind by kind.
@@ -70,11 +76,22 @@ struct Found {
     team_mails: Vec<String>,
 }
 
+/// A waiting mail that was stopped. It is `unknown` if it may have gone out, and otherwise `canceled`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the fields are the columns of the outbox")]
+#[derive_with(row)]
+pub struct Stopped {
+    pub id: String,
+    pub status: Status,
+}
+
 /// The result of forgetting a person.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forgotten {
     /// What was removed.
     pub removed: Removed,
+    /// The waiting mails that were stopped.
+    pub stopped: Vec<Stopped>,
     /// What had to stay.
     pub kept: Kept,
     /// The keys of the removed attachments in the file store. The caller deletes their objects.
@@ -95,6 +112,19 @@ pub async fn forget(
     let (email, counted_as) = (person.address.hash_input(), person.address.counted_as());
     let (email, counted_as) = (email.as_str(), counted_as.as_str());
     let mut transaction = TransactionBuilder::write();
+    let stopped = person.cancels_waiting.then(|| {
+        transaction.fetch(query!(
+            "operate/forget_waiting",
+            recipient_hash = recipient_hash,
+            now = by.now,
+            cause = BY_OPERATOR
+        ))
+    });
+    transaction.add(query!(
+        "operate/forget_search_texts",
+        recipient_hash = recipient_hash,
+        team_mails = &team_mails
+    ));
     let attachments = transaction.fetch(query!(
         "operate/forget_attachments",
         recipient_hash = recipient_hash,
@@ -176,12 +206,29 @@ pub async fn forget(
             form_submissions: results.count(&form_submissions)?,
             shared_calls: Some(results.count(&shared_calls)?).filter(|count| *count > 0),
         },
+        stopped: stopped.map_or(Ok(Vec::new()), |stopped| results.all(&stopped))?,
         kept: Kept {
             mentions: kept.mentions.saturating_add(in_letterbox),
             ..kept
         },
         objects: attachments.into_iter().filter(|key| !key.is_empty()).collect(),
     })
+}
+
+/// The newest stored mail to the recipient with this hash.
+pub async fn newest_letter(
+    database: &impl Database,
+    recipient_hash: &str,
+) -> Result<Option<StoredMail>, DatabaseError> {
+    read_first(
+        database,
+        query!(
+            "operate/newest_letter",
+            recipient_hash = recipient_hash,
+            data_bytes_max = LISTED_DATA_BYTES_MAX
+        ),
+    )
+    .await
 }
 
 /// Reads the texts that may name a person, and finds those that have the whole address. It changes nothing.

@@ -63,6 +63,7 @@ pub struct CopyRow {
 #[allow(missing_docs, reason = "the fields are the columns of operate/files")]
 #[derive_with(row)]
 pub struct FileRow {
+    pub position: usize,
     pub name: String,
     pub content_type: Option<String>,
     bytes: Option<i64>,
@@ -78,6 +79,19 @@ impl FileRow {
         self.bytes.or(bytes)
     }
 }
+
+/// The words of a provider or a mail server about a mail. It has no `Debug`, because it is personal data.
+#[allow(missing_docs, reason = "the fields are the columns of operate/reports")]
+#[derive_with(row)]
+pub struct ReportRow {
+    pub at: i64,
+    pub kind: String,
+    pub reply: Option<String>,
+    pub details: Option<String>,
+}
+
+/// The most reports that are shown of one mail: one for each of its recipients.
+const REPORTS_MAX: i64 = 50;
 
 /// An event for the app, and how far the webhook has come with it.
 #[derive(Clone, Debug)]
@@ -137,20 +151,39 @@ pub async fn course(database: &impl Database, id: &str) -> Result<Option<Course>
     course.read(&transaction.run(database).await?)
 }
 
+/// A mail with its files, the reports about it (the newest first), and its course.
+pub type Message = (Original, Vec<FileRow>, Vec<ReportRow>, Course);
+
 /// Logs the access if there is a letter to show, and reads the mail; `None` if there is no such mail.
 pub async fn message(
     database: &impl Database,
     id: &str,
     by: &Attribution<'_>,
-) -> Result<Option<(Original, Vec<FileRow>, Course)>, DatabaseError> {
+) -> Result<Option<Message>, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
     transaction.add(reveal_line("message_revealed", id, by));
     let original = transaction.fetch(query!("operate/original", id = id));
     let files = transaction.fetch(query!("operate/files", id = id));
+    let reports = transaction.fetch(query!("operate/reports", id = id, rows_max = REPORTS_MAX));
     let course = CourseRead::add(&mut transaction, id);
     let results = transaction.run(database).await?;
-    let (files, mail) = (results.all(&files)?, results.first(&original)?);
+    let (files, reports, mail) = (results.all(&files)?, results.all(&reports)?, results.first(&original)?);
     Ok(mail
         .zip(course.read(&results)?)
-        .map(|(mail, course)| (mail, files, course)))
+        .map(|(mail, course)| (mail, files, reports, course)))
+}
+
+/// Logs the access, and reads a mail with the JSON of its file at this position; `None` if either is gone.
+pub async fn file(
+    database: &impl Database,
+    id: &str,
+    position: u8,
+    by: &Attribution<'_>,
+) -> Result<Option<(StoredMail, String)>, DatabaseError> {
+    let mut transaction = TransactionBuilder::write();
+    transaction.add(reveal_line("file_revealed", id, by));
+    let mail = transaction.fetch(query!("operate/reveal", id = id));
+    let file = transaction.fetch(query!("operate/file", id = id, position = i64::from(position)));
+    let results = transaction.run(database).await?;
+    Ok(results.first(&mail)?.zip(results.first(&file)?))
 }

@@ -3,6 +3,7 @@
 pub mod cancel;
 pub mod discard;
 pub mod explain;
+pub mod find;
 pub mod forget;
 pub mod inspect;
 pub mod mails;

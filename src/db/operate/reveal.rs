@@ -8,7 +8,7 @@ use crate::db::transaction::TransactionBuilder;
 use crate::ports::database::{Database, DatabaseError, Statement};
 
 /// A list reads the template data of letters up to this size, in bytes, so that a hundred of them stay below 4 MB.
-const LISTED_DATA_BYTES_MAX: i64 = 40_000;
+pub(super) const LISTED_DATA_BYTES_MAX: i64 = 40_000;
 
 /// Returns the mail with its letter. If the letter is gone or there is no such mail, it returns `None` and logs nothing.
 pub async fn reveal(

@@ -8,7 +8,7 @@ use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError};
 
 /// Mails that one page of the newest looks through. No index knows the filters, because each would cost every mail a row.
-const WINDOW_ROWS: i64 = 100_000;
+pub(super) const WINDOW_ROWS: i64 = 100_000;
 
 /// One mail.
 #[derive(Clone, Debug)]

@@ -16,13 +16,17 @@ codes! {
         401 => TokenRequired = "token_required";
         /// Check the signing secret, and the sender's clock, which may be off by five minutes at most.
         401 => SignatureExpired = "signature_expired", SignatureInvalid = "signature_invalid";
-        /// The endpoint is closed because a setting is missing or invalid. Set `PRODUCER_TOKENS` for apps, `OPERATOR_TOKENS` for operators, `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
+        /// The endpoint is closed because a setting is missing or invalid. Add a [token](deployment.md#tokens) for an app or an operator, or set `FORM_ORIGINS` for forms, or `WEBHOOK_SECRETS` for the provider's events.
         403 =>
             DoorClosed = "door_closed",
             ReceiptDoorClosed = "receipt_door_closed",
             ReceiptSecretInvalid = "receipt_secret_invalid";
         /// [The rules for this token](security.md#keeping-apps-apart) forbid the request. Change the request or `PRODUCER_RULES`.
         403 => NotAllowed = "not_allowed";
+        /// The operator's [role](team.md#roles) does not allow this. Ask an admin.
+        403 => RoleTooLow = "role_too_low";
+        /// The mail has one-time codes or links, which its files may contain. They cannot be downloaded.
+        403 => FileWithheld = "file_withheld";
         /// To have [contacts, domains and the like](from-resend.md#contacts-domains-and-the-rest) passed on to Resend, give the app the rule `resend=` in `PRODUCER_RULES`, and set `RESEND_ACCOUNT_KEY`. In Resend's shape the status is 401.
         403 => ResendRuleMissing = "resend_rule_missing", ResendKeyMissing = "resend_key_missing";
         /// Use a client with Resend's own key. Keys, webhooks, logs and bodies over 8 MiB are never passed on, nor anything that can send while `ALLOWED_RECIPIENTS` is set. In Resend's shape the status is 401.

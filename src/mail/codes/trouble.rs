@@ -23,7 +23,7 @@ codes! {
         InputParked = "input_parked";
         /// An [alarm](monitoring.md#alarms) could not be posted to `ALARM_URL`. Check that address, and run `sealpost alarms` to see what you missed.
         AlarmsUnheard = "alarms_unheard";
-        /// No app can send mail. Set `PRODUCER_TOKENS`.
+        /// No app can send mail. Add a [token](deployment.md#tokens) for one.
         ProducerDoorClosed = "producer_door_closed";
         /// The provider's events cannot arrive. For Resend, set `WEBHOOK_SECRETS` to the webhook's signing secret; for Cloudflare, set `EVENTS_QUEUE_NAME`; for SES, `SES_TOPIC_ARN`. Then have the provider send the missed events again.
         ReceiptDoorClosed = "receipt_door_closed", ReceiptSecretInvalid = "receipt_secret_invalid";

@@ -38,8 +38,13 @@ pub struct FamilyShape {
 
 /// Finds families by name.
 pub trait FamilyLookup {
+    /// All families.
+    fn shapes(&self) -> &[FamilyShape];
+
     /// The family of this name, if there is one.
-    fn shape(&self, name: &str) -> Option<&FamilyShape>;
+    fn shape(&self, name: &str) -> Option<&FamilyShape> {
+        self.shapes().iter().find(|family| family.name == name)
+    }
 
     /// Whether a time zone of this well-formed name exists.
     fn has_zone(&self, name: &str) -> bool;
@@ -92,8 +97,8 @@ impl AnySettings {
 }
 
 impl FamilyLookup for AnySettings {
-    fn shape(&self, _name: &str) -> Option<&FamilyShape> {
-        Some(&self.0)
+    fn shapes(&self) -> &[FamilyShape] {
+        core::slice::from_ref(&self.0)
     }
 
     fn has_zone(&self, _name: &str) -> bool {
@@ -110,8 +115,8 @@ impl FamilyLookup for AnySettings {
 }
 
 impl FamilyLookup for Vec<FamilyShape> {
-    fn shape(&self, name: &str) -> Option<&FamilyShape> {
-        self.iter().find(|family| family.name == name)
+    fn shapes(&self) -> &[FamilyShape] {
+        self
     }
 
     /// Without a platform, only UTC is known.

@@ -7,6 +7,7 @@ use super::schedule::{self, ScheduleRequest};
 use super::send::{self, SendRequest};
 use super::{Intent, invalid, tags};
 use crate::mail::codes::{FieldCode, RefusalCode};
+use crate::mail::meant;
 use crate::mail::message::attachment::check::{AttachmentRequest, Rules};
 use crate::mail::message::attachment::{self, Attachment, SMALL_FILE_BYTES_MAX, Upload, base64_len};
 use crate::mail::message::content::{self, ContentRequest};
@@ -24,6 +25,10 @@ use crate::mail::proof::identity::{Identity, IdentityRequest};
 const FAMILY_UNKNOWN: Fault = Fault::new(
     FieldCode::FamilyUnknown,
     "Send the name of a family that is configured.",
+);
+const SUBJECT_MISPLACED: Fault = Fault::new(
+    FieldCode::FieldUnknown,
+    "Send this as content.subject; this family has no template.",
 );
 const REVISION_INVALID: Fault = Fault::new(FieldCode::RevisionInvalid, "Send a whole number from 0 to 4294967295.");
 const LOCALE_INVALID: Fault = Fault::new(FieldCode::LocaleInvalid, "Send a language tag such as de or de-AT.");
@@ -87,12 +92,21 @@ impl FactRequest<'_> {
         families: &'f dyn FamilyLookup,
         problems: &mut Problems,
     ) -> (Option<&'f FamilyShape>, Option<Identity>, u32) {
-        let family = self
-            .family
-            .required(problems, |value| match families.shape(fields::text(value)?) {
-                Some(family) if family.is_forbidden => Err(FAMILY_NOT_ALLOWED),
-                family => family.ok_or(FAMILY_UNKNOWN),
-            });
+        let family = self.family.required(problems, fields::text).and_then(|name| {
+            let mut error = match families.shape(name) {
+                Some(family) if family.is_forbidden => FAMILY_NOT_ALLOWED.at(&self.family.place),
+                Some(family) => return Some(family),
+                None => FAMILY_UNKNOWN.at(&self.family.place),
+            };
+            let allowed = families.shapes().iter().filter(|family| !family.is_forbidden);
+            if error.code == FieldCode::FamilyUnknown
+                && let Some(meant) = meant::nearest(name, allowed.map(|family| &*family.name))
+            {
+                error.detail = format!("{} The nearest is {meant}.", error.detail).into();
+            }
+            problems.add(error);
+            None
+        });
         let identity = self.identity.check(family.map(|family| &*family.key_fields), problems);
         let revision = self.revision.optional(problems, revision);
         (family, identity, revision.unwrap_or(0))
@@ -176,7 +190,7 @@ impl<'a> Checks<'a> {
         let inner_head = content.map(|content| &content.head);
         let head = request.head.check(inner_head, allowance, problems);
         let subject = request.subject.optional(problems, |value| match family {
-            Some(family) if !family.has_template => Err(fields::FIELD_UNKNOWN),
+            Some(family) if !family.has_template => Err(SUBJECT_MISPLACED),
             _ => content::subject(value),
         });
         let spelling = if is_via_emails {

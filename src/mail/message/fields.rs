@@ -7,6 +7,7 @@ use std::borrow::Cow;
 use serde_json::{Map, Value};
 
 use crate::mail::codes::FieldCode;
+use crate::mail::meant;
 use crate::mail::problem::{Fault, Pointer, Problems};
 use crate::mail::time::{Millis, TimeError};
 
@@ -187,6 +188,7 @@ impl<'a, T> Member<'a, T> {
             place: &self.place,
             is_left_out,
             taken: Vec::new(),
+            declared: Vec::new(),
         }
     }
 }
@@ -197,6 +199,8 @@ pub(crate) struct Object<'a> {
     place: &'a Pointer,
     is_left_out: fn(&Value) -> bool,
     taken: Vec<&'a String>,
+    /// The names of all members that it may have, in snake case.
+    declared: Vec<&'static str>,
 }
 
 impl<'a> Object<'a> {
@@ -206,7 +210,8 @@ impl<'a> Object<'a> {
         Member::new(self.place.field(name), value.filter(|value| !(self.is_left_out)(value)))
     }
 
-    pub(crate) fn take_in_camel_case<T>(&mut self, name: &str) -> Member<'a, T> {
+    pub(crate) fn take_in_camel_case<T>(&mut self, name: &'static str) -> Member<'a, T> {
+        self.declared.push(name);
         self.take(&camel_case(name))
     }
 
@@ -227,7 +232,13 @@ impl<'a> Object<'a> {
     fn refuse_others(&self, problems: &mut Problems) {
         let names = self.members.into_iter().flat_map(Map::keys);
         for name in names.filter(|name| !self.taken.contains(name)) {
-            problems.refuse(&self.place.field(name), FIELD_UNKNOWN);
+            let mut error = FIELD_UNKNOWN.at(&self.place.field(name));
+            if !problems.is_full()
+                && let Some(meant) = meant::field(name, &self.declared)
+            {
+                error.detail = format!("Send this as {meant}, or remove it.").into();
+            }
+            problems.add(error);
         }
     }
 }

@@ -11,6 +11,8 @@ use core::fmt::Write as _;
 
 use serde_json::{Map, Value, json};
 
+use crate::config::Role;
+
 pub use columns::{label, names_entry, place};
 pub use list::OPERATIONS;
 #[cfg(feature = "schemas")]
@@ -32,6 +34,8 @@ pub struct Operation {
     pub about: &'static str,
     /// Whether it changes anything.
     pub effect: Effect,
+    /// The lowest role that may run it.
+    pub role: Role,
     /// The method of its endpoint.
     pub method: Method,
     /// The path of its endpoint, with the names of arguments in braces.

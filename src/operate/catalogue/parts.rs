@@ -2,17 +2,19 @@
 //! the list.
 
 use super::{Argument, ArgumentType, Effect, Method, Need, Operation};
+use crate::config::Role;
+use crate::mail::status::STATES;
 
 /// Generates the table of operations, the type of their answers and the dispatch to their handlers from one list. Handlers are
 /// generic over the world, so the table cannot hold them.
 macro_rules! operations {
     ($(
-        $kind:ident($name:literal, $path:literal, $handler:path => $variant:ident($answer:ty), $about:literal, [$($argument:expr),* $(,)?])
+        $kind:ident($role:ident, $name:literal, $path:literal, $handler:path => $variant:ident($answer:ty), $about:literal, [$($argument:expr),* $(,)?])
         $(.$more:ident())*
     ),* $(,)?) => {
         /// Every operation.
         pub const OPERATIONS: &[Operation] = &[
-            $($kind($name, $path, $about, &[$($argument),*])$(.$more())*),*
+            $($kind(Role::$role, $name, $path, $about, &[$($argument),*])$(.$more())*),*
         ];
 
         /// What an operation answers.
@@ -61,6 +63,7 @@ pub(super) use {operations, shown};
 
 /// An operation that changes nothing, by GET.
 pub(super) const fn shows(
+    role: Role,
     name: &'static str,
     path: &'static str,
     about: &'static str,
@@ -70,6 +73,7 @@ pub(super) const fn shows(
         name,
         about,
         effect: Effect::Reads,
+        role,
         method: Method::Get,
         path,
         arguments,
@@ -80,6 +84,7 @@ pub(super) const fn shows(
 
 /// An operation that changes something, by POST and in one transaction that writes.
 pub(super) const fn changes(
+    role: Role,
     name: &'static str,
     path: &'static str,
     about: &'static str,
@@ -88,7 +93,7 @@ pub(super) const fn changes(
     Operation {
         effect: Effect::Changes,
         is_one_write: true,
-        ..shows(name, path, about, arguments).by_post()
+        ..shows(role, name, path, about, arguments).by_post()
     }
 }
 
@@ -179,3 +184,8 @@ pub(super) const RECIPIENT: Argument = optional(
     "The recipient's hash, or else address",
 );
 pub(super) const IDS: Argument = optional("ids", ArgumentType::Texts(100), "These intents");
+pub(super) const STATE: Argument = optional("state", ArgumentType::Word(STATES), "In this state alone");
+pub(super) const RECORDED_FROM: Argument =
+    optional("recordedFrom", ArgumentType::Time, "Recorded at or after this time");
+pub(super) const RECORDED_UNTIL: Argument =
+    optional("recordedUntil", ArgumentType::Time, "Recorded at or before this time");

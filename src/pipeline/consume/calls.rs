@@ -18,7 +18,7 @@ use super::request::ProviderRequest;
 use super::send_or_wait::is_probe;
 use super::suppressed_by_provider::spare_other_recipients;
 use crate::config::Config;
-use crate::db::consume::change::Change;
+use crate::db::consume::change::{Change, Reply};
 use crate::db::consume::providers::ProviderStates;
 use crate::db::consume::settle::NewPause;
 use crate::mail::codes::{Cause, LogCode};
@@ -231,6 +231,8 @@ impl<W: World> CallRound<'_, W> {
             next_state::after_answer
         };
         let (providers, refused) = (&self.config.providers, provider.refused_recipients(&raw_answer));
+        // The answer to a batch may quote another person's mail.
+        let reply = provider.reply(&raw_answer).filter(|_| request.batch_size.is_none());
         let after_answer = contexts.iter().filter_map(|context| {
             let context = MailContext {
                 key_first_seen_at,
@@ -238,6 +240,7 @@ impl<W: World> CallRound<'_, W> {
             };
             let (answer, family) = (answers.get(context.claimed.position)?, &context.claimed.mail.family);
             let mut change = decide(&context, answer, http_status, timing);
+            change.reply = reply.as_deref().map(Reply::of);
             if providers.is_fallback_of(family, request.provider) {
                 change = after_fallback(change, &context, timing);
             }

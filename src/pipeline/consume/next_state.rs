@@ -363,6 +363,7 @@ fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
         attempt: Some(context.claimed.attempt.clone()),
         outcome: None,
         http_status: None,
+        reply: None,
         message_id: None,
         status: Status::Unknown,
         cause: code,

@@ -55,8 +55,8 @@ impl<'a, Z> Families<'a, Z> {
 }
 
 impl<Z: Zones> FamilyLookup for Families<'_, Z> {
-    fn shape(&self, name: &str) -> Option<&FamilyShape> {
-        self.shapes.iter().find(|family| family.name == name)
+    fn shapes(&self) -> &[FamilyShape] {
+        &self.shapes
     }
 
     fn has_zone(&self, name: &str) -> bool {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::keys::Hashes;
 use crate::config::{Config, Owners};
 use crate::db::intake::record::{NewAttachment, NewIntent};
+use crate::db::stored_mail::StoredMail;
 use crate::mail::codes::Cause;
 use crate::mail::facts::Recipient;
 use crate::mail::family::{Family, Mode};
@@ -15,10 +16,12 @@ use crate::mail::message::attachment::{
 };
 use crate::mail::message::recipients::{Recipients, Role};
 use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, recipient_hash};
+use crate::mail::search;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files::object_key;
 use crate::pipeline::quiet_hours::QuietHours;
+use crate::pipeline::view::MailView;
 use crate::ports::{World, Zones};
 
 /// Bytes that the secret of an earlier revision may add to a letter: names, texts and the marks around them.
@@ -202,9 +205,21 @@ fn new_intent(
         .first()
         .map(|first| (first.hash.clone(), first.domain_hash.clone()))
         .unwrap_or_default();
-    NewIntent {
+    let template = family.and_then(|family: &Family| family.template);
+    let stored = StoredMail {
         family: intent.family.clone(),
-        template: family.and_then(|family: &Family| family.template),
+        template: template.map(str::to_owned),
+        revision: intent.revision,
+        ..StoredMail::default()
+    };
+    let search_text = intent
+        .refusal
+        .is_none()
+        .then(|| MailView::of_letter(&stored, &intent.letter, config).search_text());
+    NewIntent {
+        family: stored.family,
+        template,
+        search_text: search_text.filter(|text| text.len() <= search::STORED_BYTES_MAX),
         revision: intent.revision,
         fingerprint: minted.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,

@@ -89,7 +89,7 @@ pub(super) fn read(body: &[u8], environment: &str) -> Reading {
     })
 }
 
-/// What an event of this type says beyond that, for the app.
+/// What an event of this type says beyond that, for the app and for support.
 pub(super) fn details(body: &[u8], event_type: EventKind) -> Details {
     let pointers: &[_] = match event_type {
         EventKind::Bounced => &[
@@ -112,9 +112,8 @@ pub(super) fn details(body: &[u8], event_type: EventKind) -> Details {
             ("ipAddress", "/click/ipAddress"),
             ("userAgent", "/click/userAgent"),
         ],
-        EventKind::Scheduled | EventKind::Sent | EventKind::Delayed | EventKind::Delivered | EventKind::Complained => {
-            &[]
-        }
+        EventKind::Delayed => &[("message", "/deliveryDelay/delayedRecipients/0/diagnosticCode")],
+        EventKind::Scheduled | EventKind::Sent | EventKind::Delivered | EventKind::Complained => &[],
     };
     details_in(message(body).unwrap_or_default().as_bytes(), pointers)
 }

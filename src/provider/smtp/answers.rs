@@ -180,6 +180,19 @@ pub(super) fn refused_recipients(answer: &MailAnswer) -> Vec<RefusedRecipient> {
     each.collect()
 }
 
+/// The replies that refuse the mail or one of its recipients, each on a line. One to the login is left out: it may quote the password.
+pub(super) fn refusing_replies(answer: &MailAnswer) -> Option<String> {
+    let Report {
+        step, reply, refused, ..
+    } = Report::of(answer)?;
+    let line = |reply: &Reply| format!("{} {}", reply.code, reply.text);
+    let mut lines = Vec::from_iter(refused.iter().map(|(email, reply)| format!("{email}: {}", line(reply))));
+    if reply.code >= 400 && step != Step::Login && refused.last().is_none_or(|(_, last)| *last != reply) {
+        lines.push(line(&reply));
+    }
+    (!lines.is_empty()).then(|| lines.join("\n"))
+}
+
 /// Our id, and the server's if its reply ends with one. A server's own ids repeat, so they are not enough.
 fn message_id(id: &str, reply: &Reply) -> String {
     let word = reply.text.split([' ', '=', '\n']).next_back().unwrap_or_default();

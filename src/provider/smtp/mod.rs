@@ -118,6 +118,10 @@ impl Provider for Smtp {
             .is_some_and(|report| matches!(report.step, Step::Recipient | Step::Content | Step::End))
     }
 
+    fn reply(&self, answer: &MailAnswer) -> Option<String> {
+        answers::refusing_replies(answer)
+    }
+
     fn refused_recipients(&self, answer: &MailAnswer) -> Vec<RefusedRecipient> {
         answers::refused_recipients(answer)
     }

@@ -13,11 +13,11 @@ use serde_json::Value as Json;
 use crate::mail::message::locale;
 use crate::mail::order::{Gather, Order};
 use crate::ports::intl::Intl;
-use crate::render::Context;
 use crate::render::blame::blame;
 use crate::render::data::{Trail, value_of};
 use crate::render::engine::{self, Part, SETTING, Setting};
 pub use crate::render::error::{InvalidData, LETTER_BYTES_MAX, RenderError, SUBJECT_BYTES_MAX, check_subject};
+use crate::render::{Context, Parts};
 use crate::render::{marks, plain_text};
 
 /// The language of a family that names none.
@@ -177,6 +177,14 @@ impl Templates {
             room = room.saturating_sub(text.len());
             if part == Part::Subject {
                 check_subject(text)?;
+                if context.parts == Parts::Subject {
+                    return Ok(Rendered {
+                        subject: core::mem::take(text),
+                        html: String::new(),
+                        text: String::new(),
+                        lang,
+                    });
+                }
             }
         }
         let [subject, mut html, mut text] = parts;

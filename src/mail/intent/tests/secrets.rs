@@ -6,8 +6,8 @@ use super::*;
 struct Printing(&'static [&'static str], Vec<FamilyShape>);
 
 impl FamilyLookup for Printing {
-    fn shape(&self, name: &str) -> Option<&FamilyShape> {
-        self.1.shape(name)
+    fn shapes(&self) -> &[FamilyShape] {
+        &self.1
     }
 
     fn has_zone(&self, name: &str) -> bool {

@@ -148,7 +148,11 @@ fn has_label(data: &Map<String, Json>) -> bool {
 /// Where an event of this type has its details.
 pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'static str, &'static str)] {
     match event_type {
-        EventKind::Bounced => &[("subType", "/data/bounce/subType"), ("message", "/data/bounce/message")],
+        EventKind::Bounced => &[
+            ("subType", "/data/bounce/subType"),
+            ("message", "/data/bounce/message"),
+            ("diagnosticCode", "/data/bounce/diagnosticCode/0"),
+        ],
         EventKind::Opened => &[
             ("timestamp", "/data/open/timestamp"),
             ("ipAddress", "/data/open/ipAddress"),
@@ -164,6 +168,7 @@ pub(super) const fn detail_pointers(event_type: EventKind) -> &'static [(&'stati
         EventKind::Suppressed => &[
             ("type", "/data/suppressed/type"),
             ("message", "/data/suppressed/message"),
+            ("diagnosticCode", "/data/suppressed/diagnosticCode/0"),
         ],
         EventKind::Scheduled | EventKind::Sent | EventKind::Delayed | EventKind::Delivered | EventKind::Complained => {
             &[]

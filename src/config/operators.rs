@@ -1,0 +1,154 @@
+//! Who may run operations, and with which role: the holders of tokens, and the people whom Cloudflare Access signs in.
+
+use super::read::{self, Lookup, SettingError};
+use super::tokens::{Token, TokenList};
+use crate::mail::message::address;
+
+const RULES: &str = "OPERATOR_RULES";
+const TEAM_DOMAIN: &str = "ACCESS_TEAM_DOMAIN";
+const AUDIENCE: &str = "ACCESS_AUDIENCE";
+
+/// What an operator may do. Each role may do all that those before it may.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Role {
+    /// Sees states, rates and metrics, and no person.
+    Viewer,
+    /// Also searches, reads mails, sends them again and lifts suppressions.
+    Support,
+    /// Does everything.
+    Admin,
+}
+
+impl Role {
+    /// As it stands in a rule.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Viewer => "viewer",
+            Self::Support => "support",
+            Self::Admin => "admin",
+        }
+    }
+
+    fn of_rule(rule: &str) -> Option<Self> {
+        let (name, word) = rule.split_once('=')?;
+        let mut all = [Self::Viewer, Self::Support, Self::Admin].into_iter();
+        all.find(|role| name.trim() == "role" && role.as_str() == word.trim())
+    }
+}
+
+/// The application of Cloudflare Access that stands in front of the dashboard.
+#[derive(Clone, Debug)]
+pub struct AccessApplication {
+    /// The team's domain as an address. It issues the tokens, and publishes their keys.
+    pub issuer: String,
+    /// The application's audience tag.
+    pub audience: String,
+}
+
+/// The operators. `Debug` shows nobody.
+#[derive(Clone)]
+pub struct Operators {
+    /// Their tokens.
+    pub tokens: TokenList,
+    /// `OPERATOR_RULES`: the name of a token, an address or `@domain`, each with its role.
+    rules: Vec<(String, Role)>,
+    /// Set if people sign in by Cloudflare Access.
+    pub access: Option<AccessApplication>,
+    /// `PERSONAL_DATA = "shown"`: the dashboard needs no deliberate step before it shows personal data.
+    pub see_personal_data: bool,
+}
+
+impl core::fmt::Debug for Operators {
+    fn fmt(&self, out: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        write!(out, "Operators({:?})", self.tokens)
+    }
+}
+
+impl Operators {
+    pub(super) fn read(lookup: &dyn Lookup) -> Result<Self, SettingError> {
+        let is_rule = |rule: &str| rule.is_empty() || Role::of_rule(rule).is_some();
+        let tokens = TokenList::read(lookup, "OPERATOR_TOKENS", is_rule)?;
+        Ok(Self {
+            rules: rules(lookup, &tokens)?,
+            tokens,
+            access: access(lookup)?,
+            see_personal_data: match read::optional(lookup, "PERSONAL_DATA").as_deref() {
+                None | Some("on_request") => false,
+                Some("shown") => true,
+                Some(_) => return Err(SettingError::invalid("PERSONAL_DATA", "must be shown or on_request")),
+            },
+        })
+    }
+
+    /// The role that `OPERATOR_RULES` gives this name.
+    pub fn rule_of(&self, name: &str) -> Option<Role> {
+        self.rules
+            .iter()
+            .find(|(other, _)| other == name)
+            .map(|(_, role)| *role)
+    }
+
+    /// The role of a token: the lower of its own and that of its name. Without either, it is an admin.
+    pub fn role_of(&self, token: &Token) -> Role {
+        let given = [Role::of_rule(&token.rules), self.rule_of(&token.name)];
+        given.into_iter().flatten().min().unwrap_or(Role::Admin)
+    }
+
+    /// The role of the person with this address: its own, or else that of its domain. Without either, they have none.
+    pub fn role_of_person(&self, email: &str) -> Option<Role> {
+        let email = normal(email)?;
+        let domain = email.get(email.rfind('@')?..)?;
+        self.rule_of(&email).or_else(|| self.rule_of(domain))
+    }
+}
+
+/// An address in the form in which it is compared. Letters outside ASCII keep their case, since some have a lower case within it.
+fn normal(email: &str) -> Option<String> {
+    Some(address::from_parts(email, None).ok()?.email.to_ascii_lowercase())
+}
+
+/// Reads rules such as `helpdesk: role=support; ada@acme.example: role=admin; @acme.example: role=viewer`.
+fn rules(lookup: &dyn Lookup, tokens: &TokenList) -> Result<Vec<(String, Role)>, SettingError> {
+    const MALFORMED: SettingError = SettingError::invalid(
+        RULES,
+        "must be like helpdesk: role=support; ada@example.com: role=admin; @example.com: role=viewer; with each name once",
+    );
+    let mut rules: Vec<(String, Role)> = Vec::new();
+    for entry in read::entries(&read::optional(lookup, RULES).unwrap_or_default()) {
+        let (name, rule) = entry.ok_or(MALFORMED)?;
+        let name = match name.split_once('@') {
+            Some(("", domain)) => format!("@{}", read::domain(domain).ok_or(MALFORMED)?),
+            Some(_) => normal(name).ok_or(MALFORMED)?,
+            None if tokens.has_name(name) => name.to_owned(),
+            // A misspelt name would leave the token an admin.
+            None => {
+                let rule = "names an operator who has no token; sealpost token add makes one";
+                return Err(SettingError::invalid(RULES, rule));
+            }
+        };
+        let is_new = rules.iter().all(|(other, _)| *other != name);
+        rules.push((name, Role::of_rule(rule).filter(|_| is_new).ok_or(MALFORMED)?));
+    }
+    Ok(rules)
+}
+
+fn access(lookup: &dyn Lookup) -> Result<Option<AccessApplication>, SettingError> {
+    let Some(domain) = read::optional(lookup, TEAM_DOMAIN).map(|domain| domain.to_ascii_lowercase()) else {
+        let lacks_domain = SettingError::invalid(AUDIENCE, "needs ACCESS_TEAM_DOMAIN");
+        return read::optional(lookup, AUDIENCE).map_or(Ok(None), |_| Err(lacks_domain));
+    };
+    let url = if domain.contains("://") {
+        domain
+    } else {
+        format!("https://{domain}")
+    };
+    let issuer = read::address(&|_: &str| Some(url.clone()), TEAM_DOMAIN).ok();
+    let issuer = issuer.filter(|url| url.contains('.') && url.matches('/').count() == 2);
+    Ok(Some(AccessApplication {
+        issuer: issuer.ok_or(SettingError::invalid(
+            TEAM_DOMAIN,
+            "must be like acme.cloudflareaccess.com",
+        ))?,
+        audience: read::required(lookup, AUDIENCE)?,
+    }))
+}

@@ -1,0 +1,121 @@
+//! Checks the token with which Cloudflare Access says who has signed in: a JWT (RFC 7519) that is signed with RS256.
+//!
+//! The keys are fetched for each request, so a new key works at once, and a withdrawn one never.
+//!
+//! Source: <https://developers.cloudflare.com/cloudflare-one/access-controls/applications/http-apps/authorization-cookie/validating-json/>.
+
+use core::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use rsa::{BoxedUint, Pkcs1v15Sign, PublicKey};
+use serde_json::Value;
+use sha2::{Digest as _, Sha256};
+
+use crate::config::AccessApplication;
+use crate::mail::json;
+use crate::mail::time::Millis;
+use crate::ports::{Clock as _, MailAnswer, Mailer as _, World};
+
+/// The header that has the token.
+pub(super) const HEADER: &str = "cf-access-jwt-assertion";
+/// Signing out happens at Access.
+pub(super) const SIGN_OUT: &str = "/cdn-cgi/access/logout";
+/// Bytes of a token. Those of Access have about a thousand.
+const TOKEN_BYTES_MAX: usize = 16 * 1024;
+/// How far the clock of Access may be ahead of ours.
+const SKEW: Duration = Duration::from_secs(60);
+
+/// Why a token signs nobody in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum NotSignedIn {
+    /// It is forged, has expired, is for another application, or names no person.
+    Invalid,
+    /// The team's keys could not be fetched.
+    NoKeys,
+}
+
+/// Returns the address of the person whom a token names.
+pub(super) async fn person<W: World>(
+    world: &W,
+    application: &AccessApplication,
+    token: &str,
+) -> Result<String, NotSignedIn> {
+    let token = Token::read(token).ok_or(NotSignedIn::Invalid)?;
+    // The claims come first, so that a stray token costs no request.
+    let email = token
+        .email(application, world.clock().now())
+        .ok_or(NotSignedIn::Invalid)?;
+    let url = format!("{}/cdn-cgi/access/certs", application.issuer);
+    let MailAnswer::Response {
+        status: 200,
+        body: Some(body),
+        ..
+    } = world.mailer().get(&url).await
+    else {
+        return Err(NotSignedIn::NoKeys);
+    };
+    let published = json::read(&body).unwrap_or_default();
+    let keys = published
+        .get("keys")
+        .and_then(Value::as_array)
+        .ok_or(NotSignedIn::NoKeys)?;
+    let key = keys.iter().find(|key| key.get("kid") == token.header.get("kid"));
+    key.and_then(|key| token.is_signed_by(key))
+        .ok_or(NotSignedIn::Invalid)?;
+    Ok(email.to_ascii_lowercase())
+}
+
+/// A token of which nothing is checked yet.
+struct Token<'a> {
+    header: Value,
+    claims: Value,
+    /// What the signature covers.
+    signed: &'a str,
+    signature: Vec<u8>,
+}
+
+impl<'a> Token<'a> {
+    fn read(text: &'a str) -> Option<Self> {
+        let (signed, signature) = text.rsplit_once('.').filter(|_| text.len() <= TOKEN_BYTES_MAX)?;
+        let (header, claims) = signed.split_once('.')?;
+        let part = |part| json::read(&URL_SAFE_NO_PAD.decode(part).ok()?).ok();
+        Some(Self {
+            header: part(header).filter(|header| header.get("alg").is_some_and(|name| name == "RS256"))?,
+            claims: part(claims)?,
+            signed,
+            signature: URL_SAFE_NO_PAD.decode(signature).ok()?,
+        })
+    }
+
+    /// The address in it, if it is for this application and this moment. A service token has none.
+    fn email(&self, application: &AccessApplication, now: Millis) -> Option<&str> {
+        let claim = |name| self.claims.get(name);
+        let time = |claim: &Value| Some(Millis::new(claim.as_i64()?.saturating_mul(1_000)));
+        let audience = claim("aud")?;
+        let audiences = audience
+            .as_array()
+            .map_or(core::slice::from_ref(audience), Vec::as_slice);
+        let is_valid = *claim("iss")? == application.issuer
+            && audiences.iter().any(|one| *one == application.audience)
+            && now < time(claim("exp")?)?
+            && claim("nbf").map_or(Some(now), time)? <= now.plus(SKEW);
+        claim("email")?.as_str().filter(|email| is_valid && !email.is_empty())
+    }
+
+    /// `key` is a JSON Web Key (RFC 7517).
+    fn is_signed_by(&self, key: &Value) -> Option<()> {
+        let number = |name| {
+            Some(BoxedUint::from_be_slice_vartime(
+                &URL_SAFE_NO_PAD.decode(key.get(name)?.as_str()?).ok()?,
+            ))
+        };
+        let key = PublicKey::new(number("n")?, number("e")?).ok()?;
+        key.verify(
+            Pkcs1v15Sign::new::<Sha256>(),
+            &Sha256::digest(self.signed),
+            &self.signature,
+        )
+        .ok()
+    }
+}

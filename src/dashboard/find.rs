@@ -1,0 +1,62 @@
+//! The results of a search by parts of an address, a name or a subject.
+
+use maud::html;
+
+use super::frame::{PageContext, redirect};
+use super::mails::{MailRow, mail_table};
+use super::parts::{alert, buttons, foreign};
+use super::personal::{self, Revealed};
+use super::search::filters;
+use super::words::{moment, refusal};
+use crate::http::answers::Time;
+use crate::http::message::Response;
+use crate::mail::codes::RefusalCode;
+use crate::operate::find::FoundByParts;
+use crate::ports::World;
+
+/// Shows a page of the mails that have the words of the last search.
+pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
+    let (visit, given) = (&context.visit, &context.visit.given.with("q", ""));
+    let Some(words) = &visit.words else {
+        return redirect("/dashboard/mails");
+    };
+    let title = html! { "Mails with “" (foreign(words)) "”" };
+    let asked = given
+        .with("q", words)
+        .with("note", visit.reveals.as_deref().unwrap_or_default());
+    let found: FoundByParts = match context.read(&asked).await {
+        Ok(found) => found,
+        Err(refused) => {
+            let is_too_long = refused.code() == Some(RefusalCode::QueryInvalid) && given.url("") == "/dashboard";
+            let text = if is_too_long {
+                "Search for one to eight words."
+            } else {
+                refusal(&refused)
+            };
+            return visit.page(refused.status, "/mails", &title, &alert(text));
+        }
+    };
+    let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
+    let rows = Vec::from_iter(found.items.iter().map(MailRow::from));
+    let empty = "No mail has all these words in its recipients' addresses and names, or in its subject. Try a shorter part. An id or a key has to be whole.";
+    let further = found
+        .next
+        .as_ref()
+        .map(|next| visit.button(&given.with("after", next).url("find"), "Look further back"));
+    let body = html! {
+        (filters(visit, "find", rows.len()))
+        @if !rows.is_empty() {
+            (personal::offer(visit, "Recipients and subjects are hidden.", "Show recipients and subjects"))
+        }
+        (mail_table(visit, &rows, &revealed, "Recorded", empty))
+        p { small {
+            @match found.looked_back_to.filter(|_| further.is_some()) {
+                Some(Time(at)) => { "The search looked back to " (moment(&at.to_string())) "." }
+                None => "The search looked back to the first mail.",
+            }
+            " Mails past their retention cannot be found this way."
+        } }
+        (buttons(further.as_slice()))
+    };
+    visit.page(200, "/mails", &title, &body)
+}

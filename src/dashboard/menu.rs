@@ -1,0 +1,68 @@
+//! The menu, and the role that each page needs.
+
+use super::fields::Fields;
+use crate::config::Role;
+use crate::operate::catalogue::Operation;
+
+/// Pages as path and name.
+pub(super) type Pages = &'static [(&'static str, &'static str)];
+
+/// Each entry's name, and its pages. An entry with several shows them as tabs. Those of Attention say what a person does next.
+pub(super) const MENU: [(&str, Pages); 6] = [
+    ("Overview", &[("", "")]),
+    ("Mails", &[("/mails", "")]),
+    (
+        "Attention",
+        &[
+            ("/attention", "Summary"),
+            ("/unknown", "Decide"),
+            ("/dead_letters", "Retry or cancel"),
+            ("/mails?which=unreached", "Check the address"),
+            ("/undelivered", "Check the set-up"),
+        ],
+    ),
+    ("Rates", &[("/rates", "")]),
+    (
+        "Controls",
+        &[
+            ("/suppressions", "Suppressions"),
+            ("/pauses", "Pauses"),
+            ("/queues", "Families"),
+            ("/tokens", "Tokens"),
+        ],
+    ),
+    (
+        "Logs",
+        &[
+            ("/audit", "Operator log"),
+            ("/reconciliation", "Daily check"),
+            ("/replays", "Replays"),
+        ],
+    ),
+];
+
+/// The pages that share the tab of the first.
+pub(super) const SET_UP: Pages = &[
+    ("/undelivered", "No delivery report"),
+    ("/parking", "Unreadable input"),
+    ("/undelivered_events", "Events for the app"),
+];
+
+/// The lowest role that may open a page: that of the operation of its name.
+pub(super) fn role_for(page: &str, given: &Fields) -> Role {
+    let operation = match page {
+        "mails" if given.has("q") => "search",
+        "show" | "hide" => "reveal_mails",
+        other => other,
+    };
+    Operation::named(operation).map_or(Role::Viewer, |operation| operation.role)
+}
+
+/// The same for a URL of the dashboard.
+pub(super) fn role_for_url(url: &str) -> Role {
+    let (path, query) = url.split_once('?').unwrap_or((url, ""));
+    role_for(
+        path.split('/').nth(2).unwrap_or_default(),
+        &Fields::parse(query.as_bytes()),
+    )
+}

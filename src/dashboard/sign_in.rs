@@ -1,0 +1,89 @@
+//! Finds out who asks for a page: a person whom Cloudflare Access has signed in, or else the holder of a token.
+
+use maud::html;
+
+use super::access::{self, NotSignedIn};
+use super::fields::Fields;
+use super::frame::{bare_page, notice, redirect};
+use super::parts::{alert, hidden};
+use super::session::Session;
+use crate::config::Config;
+use crate::db::operate::once;
+use crate::http::auth::Operator;
+use crate::http::message::{Request, Response};
+use crate::mail::time::Millis;
+use crate::ports::{Clock as _, World};
+
+/// Returns the session of a request, or the page that says how to get one. `here` is where a sign-in leads.
+pub(super) async fn session<W: World>(
+    world: &W,
+    config: &Config,
+    request: &Request<'_>,
+    here: &str,
+) -> Result<Session, Response> {
+    let mut trouble = (401, None);
+    if let Some((application, token)) = config.operators.access.as_ref().zip(request.header(access::HEADER)) {
+        trouble = match access::person(world, application, token).await {
+            Ok(name) => match config.operators.role_of_person(&name) {
+                Some(role) => return Ok(Session::of_person(Operator { name, role })),
+                None => (
+                    403,
+                    Some(
+                        "Cloudflare Access has signed you in, but you have no role here. Ask an admin to add your address to OPERATOR_RULES.",
+                    ),
+                ),
+            },
+            Err(NotSignedIn::Invalid) => (
+                401,
+                Some(
+                    "Your sign-in at Cloudflare Access is not valid here. Sign in again. If that does not help, ask an admin to check ACCESS_TEAM_DOMAIN and ACCESS_AUDIENCE.",
+                ),
+            ),
+            Err(NotSignedIn::NoKeys) => (
+                503,
+                Some(
+                    "Your sign-in could not be checked, because Cloudflare Access did not give its keys. Try again in a moment, or ask an admin to check ACCESS_TEAM_DOMAIN.",
+                ),
+            ),
+        };
+    }
+    let ask = || page(trouble.0, here, trouble.1);
+    let session = Session::of(config, request, world.clock().now()).ok_or_else(ask)?;
+    match once::is_over(world.database(), &session.end_id()).await {
+        Ok(false) => Ok(session),
+        Ok(true) => Err(ask()),
+        // Without the database, it is unknown whether this session was signed out.
+        Err(_) => {
+            let text = "What is recorded is safe, and nothing was changed. Try again in a moment.";
+            Err(notice(503, "The database does not answer", text))
+        }
+    }
+}
+
+/// Answers the form that asks for a token.
+pub(super) fn with_token(config: &Config, given: &Fields, now: Millis) -> Response {
+    match config.operators.tokens.find(given.get("token")) {
+        Some(token) => redirect(given.back()).with_header("set-cookie", Session::begin(config, token, now)),
+        None => page(
+            401,
+            given.back(),
+            Some("This is not an operator token. An app's token does not open the dashboard."),
+        ),
+    }
+}
+
+/// Asks for the token, and leads to `back` afterwards.
+fn page(status: u16, back: &str, error: Option<&str>) -> Response {
+    let form = html! {
+        form.stack method="post" action="/dashboard/sign-in" {
+            @if let Some(error) = error { (alert(error)) }
+            (hidden("back", back))
+            label {
+                "Operator token" input name="token" type="password" autocomplete="current-password" required autofocus;
+            }
+            button { "Sign in" }
+            small { "You stay signed in for eight hours, in this browser only." }
+        }
+    };
+    bare_page(status, "Sign in", &form)
+}

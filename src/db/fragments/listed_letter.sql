@@ -1,0 +1,3 @@
+-- The letter `l` without HTML and text. Template data above :data_bytes_max are left out, too.
+iif(json_valid(l.body), json_remove(iif(length(CAST(l.body AS BLOB)) > :data_bytes_max,
+  json_replace(l.body, '$.data', json_object()), l.body), '$.content.html', '$.content.text'), NULL)

@@ -1,0 +1,74 @@
+//! `POST /v1/intents/{id}/file`: one file of a mail. The operator log records it first.
+
+use serde::Deserialize;
+
+use super::handler::{Context, Failure};
+use super::story::intent_id;
+use crate::db::operate::message::file;
+use crate::http::answers::answers;
+use crate::http::lists::note;
+use crate::mail::codes::RefusalCode;
+use crate::mail::message::attachment::{Attachment, DATABASE_BYTES_MAX, FileContent};
+use crate::pipeline::view::MailView;
+use crate::ports::file_store::FileStore as _;
+use crate::ports::{Clock as _, World};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FileArguments {
+    position: u8,
+    note: Option<String>,
+}
+
+/// Logs the access, and answers with the file.
+pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<MailFile, Failure> {
+    let Context { world, config, .. } = context;
+    let id = intent_id(context.value)?;
+    let FileArguments { position, note: text } = context.request.json_body()?;
+    let note = note(text)?;
+    let by = context.operator.attribution(note.as_deref(), world.clock().now());
+    let gone = || Failure::refused(RefusalCode::NoSuchLetter, "This file is not stored, or not any more.");
+    let (mail, json) = file(world.database(), id, position, &by).await?.ok_or_else(gone)?;
+    if !MailView::of(&mail, config).ok_or_else(gone)?.secret_names().is_empty() {
+        let detail = "This mail has one-time codes or links, which its files may contain. Send it again instead.";
+        return Err(Failure::refused(RefusalCode::FileWithheld, detail));
+    }
+    let files = Attachment::list_from_json(&format!("[{json}]")).unwrap_or_default();
+    let mut file = files
+        .into_iter()
+        .find(|file| file.content.url().is_none())
+        .ok_or_else(gone)?;
+    if let FileContent::Stored(stored) = &file.content {
+        let unavailable = || Failure::refused(RefusalCode::FilesUnavailable, "R2 did not give the file. Try again.");
+        let store = world.file_store().ok_or_else(unavailable)?;
+        // In base64, a larger file could take the memory that mails need. The platform streams it to the dashboard.
+        if stored.bytes <= DATABASE_BYTES_MAX {
+            let bytes = store.get(&stored.key, stored.bytes).await.map_err(|_| unavailable())?;
+            file.content = FileContent::Bytes(bytes.ok_or_else(gone)?);
+        }
+    }
+    Ok(MailFile {
+        name: file.file_name.clone(),
+        content_type: file.content_type.clone(),
+        bytes: file.content.size(),
+        content: file
+            .content
+            .base64()
+            .filter(|_| matches!(file.content, FileContent::Bytes(_))),
+        file,
+    })
+}
+
+answers! {
+    /// One file of a mail.
+    struct MailFile {
+        name: String,
+        /// As the app gave it. Do not let a browser act on it.
+        content_type: Option<String>,
+        bytes: usize,
+        /// In base64. Null for a file over 2 MiB: download that in the dashboard.
+        content: Option<String>,
+        #[serde(skip)]
+        file: Attachment,
+    }
+}

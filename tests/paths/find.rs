@@ -1,0 +1,156 @@
+//! The search by parts of an address, a name or a subject.
+
+use sealpost_testkit::{DAY, TestWorld, copy_rows, items, look, notice_to, ok, order, refusal};
+use serde_json::{Value as Json, json};
+
+async fn find(world: &TestWorld, arguments: Json) -> Json {
+    ok(order(world, "/v1/mails/find", &arguments).await)
+}
+
+async fn found(world: &TestWorld, q: &str) -> Vec<String> {
+    let page = find(world, json!({ "q": q })).await;
+    let items = page["items"].as_array().unwrap().iter();
+    items.map(|item| item["id"].as_str().unwrap().to_owned()).collect()
+}
+
+fn mail(to: &str, subject: &str) -> Json {
+    let mut intent = notice_to(&hex::encode(subject), to);
+    intent["content"]["subject"] = subject.into();
+    intent
+}
+
+#[tokio::test]
+async fn a_part_in_any_case_and_script_finds_its_mail_also_without_a_stored_search_text() {
+    let world = TestWorld::new().await;
+    let mut copied = mail("team@corp.example", "100% of_it");
+    copied["bcc"] = json!("Grace O'Neil <grace@b\u{fc}cher.example>");
+    let ids = world
+        .record(&[
+            mail("Ada Lovelace <ada@example.com>", "Your invoice #4711"),
+            mail("J\u{fc}rgen Gro\u{df} <j@example.org>", "Invoice 4712"),
+            mail("Иван Петров <ivan@example.net>", "ΟΔΟΣ ご注文 ＡＢＣ"),
+            copied,
+        ])
+        .await;
+    let rows: [(&str, &[usize]); 19] = [
+        ("lovelace", &[0]),
+        ("VELA", &[0]),
+        ("@example.com", &[0]),
+        ("\"Lovelace, Ada\"", &[0]),
+        ("invoice 4711", &[0]),
+        ("invoice", &[1, 0]),
+        ("invoice lovelace 4712", &[]),
+        ("JU\u{308}RGEN", &[1]),
+        ("jurgen gross", &[1]),
+        ("пЕТР", &[2]),
+        ("οδος", &[2]),
+        ("注文 abc", &[2]),
+        ("こ注文", &[]),
+        ("b\u{fc}cher", &[3]),
+        ("o\u{2019}neil", &[3]),
+        ("%", &[3]),
+        ("of_it", &[3]),
+        ("inv_ice", &[]),
+        ("' OR 1=1 --", &[]),
+    ];
+    for is_stored in [true, false] {
+        for (q, wanted) in rows {
+            if !is_stored {
+                world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
+            }
+            assert_eq!(
+                found(&world, q).await,
+                Vec::from_iter(wanted.iter().map(|at| ids[*at].clone())),
+                "{q}"
+            );
+        }
+    }
+    assert!(
+        world
+            .sql("SELECT 1 FROM outbox WHERE search_text IS NULL", vec![])
+            .await
+            .is_empty()
+    );
+}
+
+#[tokio::test]
+async fn a_template_s_subject_is_found_and_no_secret() {
+    let world = TestWorld::new().await;
+    let mut own_subject = crate::message::with_link();
+    (own_subject["subject"], own_subject["idempotencyKey"]) = (json!("Your code is S3CR3T"), json!("own"));
+    let ids = world.record(&[crate::message::with_link(), own_subject]).await;
+    assert_eq!(found(&world, "TEA").await, ids[..1]);
+    assert_eq!(found(&world, "your code").await, ids[1..]);
+    assert_eq!(found(&world, "s3c").await, [] as [String; 0]);
+}
+
+#[tokio::test]
+async fn a_search_is_logged_without_its_words_and_ends_with_the_retention() {
+    let world = TestWorld::new().await;
+    let ids = world.record(&[mail("ada@example.com", "Hello")]).await;
+    world.deliver().await;
+    assert_eq!(found(&world, "hell").await, ids);
+    let log = look(&world, "/v1/audit").await.body;
+    assert_eq!(log["items"][0]["action"], "mails_searched");
+    assert!(!log.to_string().contains("hell"));
+    for q in [" ", "a b c d e f g h i"] {
+        assert_eq!(
+            refusal(&order(&world, "/v1/mails/find", &json!({ "q": q })).await).1,
+            "query_invalid"
+        );
+    }
+    assert_eq!(items(&world, "/v1/audit").await.len(), 1);
+    world.clock.advance(400 * DAY);
+    world.tick().await;
+    assert_eq!(found(&world, "hell").await, [] as [String; 0]);
+}
+
+#[tokio::test]
+async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing() {
+    let world = TestWorld::new().await;
+    let oldest = world.record(&[mail("ada@example.com", "Hello")]).await.remove(0);
+    copy_rows(&world, "outbox", "'id', 'idempotency_key'", 1_200).await;
+    copy_rows(&world, "letters", "'outbox_id'", 1_200).await;
+    world.sql("UPDATE outbox SET search_text = NULL", vec![]).await;
+    world
+        .sql(
+            "UPDATE letters SET body = replace(body, 'Hello', 'Other') WHERE outbox_id <> ?1",
+            vec![oldest.clone().into()],
+        )
+        .await;
+    let first = find(&world, json!({ "q": "hello" })).await;
+    assert_eq!((&first["items"], first["lookedBackTo"].is_string()), (&json!([]), true));
+    let second = find(&world, json!({ "q": "hello", "after": first["next"] })).await;
+    assert_eq!(
+        (&second["items"][0]["id"], &second["next"]),
+        (&json!(oldest), &Json::Null)
+    );
+    assert_eq!(
+        found(&world, "hello").await,
+        [oldest.clone()],
+        "the texts are stored now"
+    );
+
+    let (mut seqs, mut after) = (Vec::new(), Json::Null);
+    while seqs.is_empty() || !after.is_null() {
+        let page = find(&world, json!({ "q": "ada", "limit": 100, "after": after })).await;
+        seqs.extend(
+            page["items"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|item| item["seq"].as_i64().unwrap()),
+        );
+        after = page["next"].clone();
+    }
+    assert_eq!(seqs, Vec::from_iter((1..=1_201).rev()));
+
+    world.lose_mails(150_000).await;
+    world.record(&[mail("bo@example.com", "Later")]).await;
+    let first = find(&world, json!({ "q": "hello" })).await;
+    let second = find(&world, json!({ "q": "hello", "after": first["next"] })).await;
+    assert_eq!(
+        (&first["items"], &second["items"][0]["id"]),
+        (&json!([]), &json!(oldest))
+    );
+}

@@ -1,0 +1,243 @@
+//! Each role may do exactly its operations, over HTTP, in the dashboard and over MCP. The command uses HTTP.
+
+use std::collections::BTreeSet;
+
+use sealpost::operate::catalogue::{Need, OPERATIONS, Operation};
+use sealpost_testkit::{TestWorld, config_with, look, notice_with_key, one_sent, refusal, tokens_of, try_config};
+use serde_json::{Value as Json, json};
+
+use crate::browser::{Browser, attributes};
+use crate::dashboard::troubled;
+
+/// Written out here, so that a change in the catalogue has to be made twice.
+const OF_VIEWER: &str = "alarms causes dead_letters differences explain intent mails parking pauses queues rates \
+    reconciliation replay replays stats timeline undelivered undelivered_events unknown";
+const OF_SUPPORT: &str = "file find lift_suppression look_up message parked recipient retry_dead reveal reveal_mails search \
+    send_again suppressions try_now";
+/// Each is also the name of a token, and the token itself. `operator` has no rule.
+const ROLES: [&str; 4] = ["viewer", "support", "admin", "operator"];
+
+fn may(role: &str, operation: &str) -> bool {
+    let has = |list: &str| list.split_whitespace().any(|name| name == operation);
+    has(OF_VIEWER) || (has(OF_SUPPORT) && role != "viewer") || matches!(role, "admin" | "operator")
+}
+
+pub fn give_roles(world: &mut TestWorld) {
+    let rules = "viewer: role=viewer; support: role=support\nadmin: role=admin";
+    world.config.operators =
+        config_with(&[("OPERATOR_TOKENS", &tokens_of(&ROLES)), ("OPERATOR_RULES", rules)]).operators;
+}
+
+/// Arguments with which a request can be built.
+fn arguments(operation: &Operation, id: &str) -> serde_json::Map<String, Json> {
+    let needed = operation
+        .arguments
+        .iter()
+        .filter(|argument| argument.need == Need::Required);
+    needed.map(|argument| (argument.name.to_owned(), id.into())).collect()
+}
+
+#[tokio::test]
+async fn every_operation_with_every_role_on_every_surface() {
+    let (mut world, id, _) = one_sent().await;
+    give_roles(&mut world);
+    for role in ROLES {
+        let (token, mut browser) = (format!("Bearer {role}"), Browser::with_token(&world, role).await);
+        let mcp = async |method: &str, params: Json| {
+            let message = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
+            world.post("/mcp", token.as_str(), &message).await.body["result"].clone()
+        };
+        let tools = mcp("tools/list", json!({})).await;
+        let csrf_token = format!("formWord={}", attributes(&browser.page, " value")[0]);
+        for operation in OPERATIONS {
+            let (name, may, before) = (operation.name, may(role, operation.name), world.everything().await);
+            let call = operation.call(&arguments(operation, &id)).unwrap();
+            let answer = match &call.body {
+                Some(body) => {
+                    world
+                        .post(&call.path, token.as_str(), &serde_json::from_str(body).unwrap())
+                        .await
+                }
+                None => {
+                    world
+                        .get(&format!("{}?{}", call.path, call.query), token.as_str())
+                        .await
+                }
+            };
+            assert_eq!(answer.body["code"] == "role_too_low", !may, "{role} {name}");
+            assert_eq!(answer.status == 403, !may, "{role} {name}");
+
+            for form in [None, Some(format!("{csrf_token}&id={id}"))] {
+                browser
+                    .send(&format!("/dashboard/{name}?id={id}"), form.as_deref())
+                    .await;
+                assert_eq!(browser.status == 403, !may, "{role} {name} in the dashboard");
+            }
+
+            let is_tool = operation.effect != sealpost::operate::catalogue::Effect::Reveals;
+            let is_listed = tools["tools"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .any(|tool| tool["name"] == name);
+            let result = mcp(
+                "tools/call",
+                json!({ "name": name, "arguments": arguments(operation, &id) }),
+            )
+            .await;
+            let is_refused = result["structuredContent"]["code"] == "role_too_low";
+            assert_eq!(
+                (is_listed, is_refused),
+                (is_tool && may, is_tool && !may),
+                "{role} {name} as a tool"
+            );
+            assert!(
+                may || world.everything().await == before,
+                "{role} {name} has written something"
+            );
+        }
+        let backup = world.post("/v1/backup/state", token.as_str(), &json!({})).await;
+        assert_eq!(backup.status, if may(role, "backup") { 200 } else { 403 }, "{role}");
+        assert_eq!(world.get("/metrics", token.as_str()).await.status, 200);
+    }
+}
+
+#[tokio::test]
+async fn no_link_leads_to_a_refusal_and_a_viewer_sees_nobody() {
+    let mut world = troubled().await;
+    give_roles(&mut world);
+    world.config.operators.see_personal_data = true;
+    for role in ["viewer", "support"] {
+        let mut browser = Browser::with_token(&world, role).await;
+        let (mut seen, mut waiting, mut has_seen_somebody) = (BTreeSet::new(), vec!["/dashboard".to_owned()], false);
+        while let Some(url) = waiting.pop() {
+            if !url.starts_with("/dashboard") || url.ends_with(".css") || !seen.insert(url.clone()) {
+                continue;
+            }
+            let page = browser.open(&url).await.to_owned();
+            assert_eq!(browser.status, 200, "{role} {url}");
+            assert!(
+                !page.contains("Ask an admin") && !page.contains("Run sealpost"),
+                "{role} {url}"
+            );
+            has_seen_somebody |= page.contains("@example.com");
+            for action in attributes(&page, " action") {
+                let name = action.trim_start_matches("/dashboard/");
+                assert!(
+                    name == "sign-out" || may(role, name),
+                    "{role} {url} has a form for {name}"
+                );
+            }
+            waiting.extend(attributes(&page, " href"));
+        }
+        assert!(seen.len() > 30, "{seen:?}");
+        assert_eq!(has_seen_somebody, role == "support");
+    }
+}
+
+#[tokio::test]
+async fn a_session_loses_at_once_what_its_role_has_lost() {
+    let mut world = TestWorld::new().await;
+    give_roles(&mut world);
+    let signed_in = crate::access::send(&world, "/dashboard/sign-in", None, Some("token=operator")).await;
+    let (_, cookie) = signed_in
+        .headers
+        .iter()
+        .find(|(name, _)| *name == "set-cookie")
+        .unwrap();
+    assert_eq!(
+        crate::access::send(&world, "/dashboard/audit", Some(cookie), None)
+            .await
+            .status,
+        200
+    );
+    world.config = config_with(&[
+        ("OPERATOR_TOKENS", &tokens_of(&ROLES)),
+        ("OPERATOR_RULES", "operator: role=viewer"),
+    ]);
+    assert_eq!(
+        crate::access::send(&world, "/dashboard/audit", Some(cookie), None)
+            .await
+            .status,
+        403
+    );
+}
+
+#[tokio::test]
+async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_nothing() {
+    let secret = |name: &str, rules: &str| format!("{} {rules}", tokens_of(&[name]).trim_end_matches(','));
+    let world = TestWorld::with(config_with(&[
+        ("OPERATOR_TOKEN_A", &secret("helpdesk", "role=support")),
+        ("OPERATOR_TOKEN_B", &secret("lowered", "role=admin")),
+        ("OPERATOR_TOKEN_C", &secret("misspelt", "role=suport")),
+        ("OPERATOR_RULES", "lowered: role=viewer; helpdesk: role=admin"),
+        (
+            "PRODUCER_TOKEN_A",
+            &secret("shop", "mails=own families=removed, campaign"),
+        ),
+        ("PRODUCER_TOKEN_B", &secret("blog", "mail=own")),
+    ]))
+    .await;
+    let listed = look(&world, "/v1/tokens").await.body;
+    let items = listed["items"].as_array().unwrap().iter();
+    let own = items.filter(|token| !token["secret"].as_str().unwrap().ends_with("TOKENS"));
+    assert_eq!(
+        json!(Vec::from_iter(own.map(|token| [
+            &token["name"],
+            &token["rules"],
+            &token["namedIn"]
+        ]))),
+        json!([
+            ["shop", "mails=own families=removed,campaign", []],
+            ["helpdesk", "role=support", ["OPERATOR_RULES"]],
+            ["lowered", "role=viewer", ["OPERATOR_RULES"]],
+        ])
+    );
+    assert_eq!(listed["broken"], json!(["PRODUCER_TOKEN_B", "OPERATOR_TOKEN_C"]));
+    assert_eq!(world.get("/v1/alarms", "Bearer misspelt").await.status, 401);
+    let mail = [notice_with_key("a")];
+    assert_eq!(world.submit("Bearer blog", &mail).await.status, 401);
+    assert_eq!(refusal(&world.submit("Bearer shop", &mail).await), (403, "not_allowed"));
+}
+
+#[test]
+fn a_rule_that_could_leave_somebody_an_admin_is_a_wrong_setting() {
+    let tokens = tokens_of(&["helpdesk"]);
+    for (name, value) in [
+        ("OPERATOR_RULES", "helpdsk: role=support"),
+        ("OPERATOR_RULES", "helpdesk: role=suport"),
+        ("OPERATOR_RULES", "helpdesk: support"),
+        ("OPERATOR_RULES", "helpdesk role=support"),
+        ("OPERATOR_RULES", "helpdesk:"),
+        ("OPERATOR_RULES", "helpdesk: role=viewer; helpdesk: role=admin"),
+        ("OPERATOR_RULES", "@: role=viewer"),
+        ("PERSONAL_DATA", "yes"),
+        ("ACCESS_TEAM_DOMAIN", "acme"),
+        ("ACCESS_TEAM_DOMAIN", "http://acme.cloudflareaccess.com"),
+    ] {
+        let error = try_config(&[(name, value), ("OPERATOR_TOKENS", &tokens)]).unwrap_err();
+        assert!(error.to_string().starts_with(name), "{value}: {error}");
+    }
+}
+
+#[test]
+fn a_person_has_the_role_of_their_address_or_else_of_their_own_domain() {
+    let rules = "@Acme.example: role=support; Ada@acme.example: role=admin; intern@acme.example: role=viewer";
+    let operators = config_with(&[("OPERATOR_RULES", rules)]).operators;
+    for (email, role) in [
+        ("ADA@acme.example", Some("admin")),
+        ("intern@acme.example", Some("viewer")),
+        ("bo@ACME.example", Some("support")),
+        ("bo@sub.acme.example", None),
+        ("bo@notacme.example", None),
+        ("bo@acme.example.evil.example", None),
+        ("\"bo@acme.example\"@evil.example", None),
+        ("@acme.example", None),
+    ] {
+        assert_eq!(
+            operators.role_of_person(email).map(|role| role.as_str()),
+            role,
+            "{email}"
+        );
+    }
+}

@@ -1,0 +1,257 @@
+//! What support asks of one mail or one person: the words of a refusal, the files, and erasing in one step.
+
+use sealpost_testkit::{
+    DAY, Request, TestWorld, config_with, file, hear, items, message_ids, notice_to, ok, order, refusal, report, state,
+};
+use serde_json::{Value as Json, json};
+
+use crate::browser::Browser;
+use crate::roles::give_roles;
+
+async fn reports(world: &TestWorld, id: &str) -> Json {
+    let message = ok(order(world, &format!("/v1/intents/{id}/message"), &json!({})).await);
+    let reports = message["reports"].as_array().unwrap().iter();
+    reports.map(|report| json!([report["about"], report["text"]])).collect()
+}
+
+#[tokio::test]
+async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends_it_to_the_right_address() {
+    let mut world = TestWorld::new().await;
+    give_roles(&mut world);
+    world.config.operators.see_personal_data = true;
+    let mut intent = report(
+        "1",
+        json!([{ "filename": "invoice \u{e4}.html", "content": "PGI+NDcxMTwvYj4=" }]),
+    );
+    (intent["to"], intent["tags"]) = (json!("Ada Lovelace <ada@exmaple.com>"), json!({ "order": "4711" }));
+    let id = world.record(&[intent]).await.remove(0);
+    world.deliver().await;
+    let bounce = json!({ "bounce": { "type": "Permanent", "message": "Refused.", "diagnosticCode": ["550 5.7.26 <b>DMARC</b> failed"] } });
+    hear(&world, "e1", &message_ids(&world)[0], "email.bounced", bounce).await;
+    assert_eq!(
+        reports(&world, &id).await,
+        json!([["bounced", "550 5.7.26 <b>DMARC</b> failed\nRefused."]])
+    );
+
+    let mut browser = Browser::with_token(&world, "support").await;
+    assert!(
+        browser
+            .submit("Search", &[("q", "lovel")])
+            .await
+            .contains("ada@exmaple.com")
+    );
+    assert_eq!(browser.url, "/dashboard/find");
+    let page = browser.open(&format!("/dashboard/mail/{id}")).await;
+    assert!(
+        page.contains("5.7.26 &lt;b&gt;DMARC&lt;/b&gt; failed") && page.contains("<bdi>order</bdi>"),
+        "{page}"
+    );
+    assert!(!page.contains("takes no mail"));
+    assert_eq!(browser.click("<bdi>invoice \u{e4}.html</bdi>").await, "<b>4711</b>");
+    browser.open(&format!("/dashboard/mail/{id}")).await;
+    browser.click("Send to another address").await;
+    browser.submit("Preview", &[("to", "ada@example.com")]).await;
+    browser.submit("Send the mail to another address", &[]).await;
+    world
+        .run_queue_for(sealpost_testkit::MINUTE, sealpost_testkit::MINUTE)
+        .await;
+    assert_eq!(world.mailer.messages()[1]["to"], json!(["ada@example.com"]));
+    let log = items(&world, "/v1/audit").await;
+    for action in ["mails_searched", "file_revealed", "mail_sent_again"] {
+        assert!(
+            log.iter()
+                .any(|line| line["action"] == action && line["operator"] == "support"),
+            "{action}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_file_is_only_ever_a_download_and_none_is_given_out_beside_a_secret() {
+    let world = TestWorld::new().await.with_file_store();
+    let files = json!([
+        file("a\u{e4} b.html", 4),
+        file("stored.pdf", 100_000),
+        file("large.pdf", 3_000_000)
+    ]);
+    let id = world.record(&[report("1", files)]).await.remove(0);
+    let ask = async |id: &str, position: u8| {
+        order(
+            &world,
+            &format!("/v1/intents/{id}/file"),
+            &json!({ "position": position }),
+        )
+        .await
+    };
+    assert_eq!(ok(ask(&id, 1).await)["content"], file("", 100_000)["content"]);
+    assert_eq!(ok(ask(&id, 2).await)["content"], Json::Null);
+    assert_eq!(refusal(&ask(&id, 3).await), (404, "no_such_letter"));
+
+    let mut world = world;
+    world.config.operators.see_personal_data = true;
+    let signed_in = crate::access::send(&world, "/dashboard/sign-in", None, Some("token=operator")).await;
+    let (_, cookie) = signed_in
+        .headers
+        .iter()
+        .find(|(name, _)| *name == "set-cookie")
+        .unwrap();
+    let query = format!("id={id}&position=0");
+    let download = world
+        .ask(&Request {
+            method: "GET",
+            path: "/dashboard/file",
+            query: Some(&query),
+            cookie: Some(cookie),
+            ..Request::default()
+        })
+        .await;
+    assert_eq!(download.content_type, "application/octet-stream");
+    let disposition = (
+        "content-disposition",
+        "attachment; filename*=UTF-8''a%C3%A4%20b%2Ehtml".to_owned(),
+    );
+    assert!(download.headers.contains(&disposition), "{:?}", download.headers);
+
+    world
+        .sql(
+            "UPDATE letters SET body = json_set(body, '$.secret', json_object('code', '493817'))",
+            vec![],
+        )
+        .await;
+    let withheld = order(&world, &format!("/v1/intents/{id}/file"), &json!({ "position": 0 })).await;
+    assert_eq!(refusal(&withheld), (403, "file_withheld"));
+}
+
+#[tokio::test]
+async fn the_words_of_a_refusal_are_kept_as_long_as_the_letter() {
+    let world = TestWorld::new().await;
+    world.mailer.fault("refuse", 1);
+    let id = world.notices(1).await.remove(0);
+    world.deliver().await;
+    let told = reports(&world, &id).await;
+    assert!(
+        told[0][0] == "attempt" && told[0][1].as_str().unwrap().len() > 10,
+        "{told}"
+    );
+    ok(order(&world, "/v1/recipients/forget", &json!({ "address": "n0@example.com" })).await);
+    assert!(
+        world
+            .sql("SELECT 1 FROM attempts WHERE reply IS NOT NULL", vec![])
+            .await
+            .is_empty()
+    );
+
+    let world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
+    let id = crate::smtp::partly_refused(&world).await;
+    let lines = "nobody@example.com: 550 5.1.1 User unknown\nfull@example.com: 550 5.2.2 Mailbox full";
+    assert_eq!(reports(&world, &id).await, json!([["attempt", lines]]));
+}
+
+#[tokio::test]
+async fn erasing_cancels_what_waits_for_the_person_alone_and_never_calls_a_doubtful_mail_canceled() {
+    let world = TestWorld::new().await;
+    let doubtful = world
+        .record(&[notice_to("doubtful", "ada@example.com")])
+        .await
+        .remove(0);
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    let mails = [
+        notice_to("alone", "Ada <ada@example.com>"),
+        notice_to("shared", json!(["ada@example.com", "bo@example.com"])),
+        notice_to("other", "bo@example.com"),
+    ];
+    let ids = world.record(&mails).await;
+    let forget = async |arguments: Json| ok(order(&world, "/v1/recipients/forget", &arguments).await);
+    let plain = forget(json!({ "address": "ada@example.com" })).await;
+    assert_eq!((&plain["canceled"], &plain["open"]), (&json!(0), &json!(3)));
+    let done = forget(json!({ "recipientHash": plain["recipientHash"], "cancelWaiting": true })).await;
+    assert_eq!(
+        json!([done["canceled"], done["removed"]["letters"], done["open"]]),
+        json!([1, 1, 2])
+    );
+    world.run_queue_for(DAY, DAY / 4).await;
+    assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
+    assert_eq!(world.state(&doubtful).await, state("unknown", "canceled_by_operator"));
+    assert_eq!(world.mailer.accepted(), 3);
+}
+
+#[tokio::test]
+async fn erasing_is_one_step_from_the_person_s_page() {
+    let world = TestWorld::new().await;
+    let id = world.record(&[notice_to("waits", "ada@example.com")]).await.remove(0);
+    let mut browser = Browser::sign_in(&world).await;
+    browser.submit("Search", &[("q", "ada@example.com")]).await;
+    let review = browser.click("Erase this person's data").await;
+    assert!(review.contains("1 waiting mail will be canceled"), "{review}");
+    assert!(!review.contains("pledges"));
+    browser.submit("Erase the person's data", &[]).await;
+    assert_eq!(world.status(&id).await, "canceled");
+    assert!(!world.everything().await.iter().any(|text| text.contains("ada@")));
+}
+
+#[tokio::test]
+async fn erasing_asks_about_pledges_where_there_are_some() {
+    let world = TestWorld::new().await;
+    assert_eq!(
+        world
+            .post(
+                "/v1/flows/pledges",
+                sealpost_testkit::PRODUCER,
+                &crate::deployments::pledge()
+            )
+            .await
+            .status,
+        202
+    );
+    let mut browser = Browser::sign_in(&world).await;
+    browser.submit("Search", &[("q", "ada@example.com")]).await;
+    browser.click("Erase this person's data").await;
+    assert!(
+        browser
+            .submit("Keep the pledges", &[])
+            .await
+            .contains("Their pledges stay.")
+    );
+    browser.submit("Erase the person's data", &[]).await;
+    assert_eq!(world.sql("SELECT 1 FROM pledges", vec![]).await.len(), 1);
+    assert_eq!(world.count("canceled").await, 1);
+}
+
+#[tokio::test]
+async fn a_refusal_names_the_cure() {
+    let world = TestWorld::new().await;
+    for (change, cure) in [
+        (json!({ "family": "notise" }), "The nearest is notice."),
+        (json!({ "family": "Notices" }), "The nearest is notice."),
+        (json!({ "family": "xyz" }), "that is configured."),
+        (json!({ "html": "<p>" }), "content.html, or remove it."),
+        (
+            json!({ "scheduledAt": "2099-01-01T00:00:00Z" }),
+            "notBefore, or remove it.",
+        ),
+        (json!({ "reply_to": "a@example.com" }), "replyTo, or remove it."),
+        (
+            json!({ "subject": "Hello" }),
+            "content.subject; this family has no template.",
+        ),
+        (json!({ "colour": 1 }), "correct its name."),
+        (
+            json!({ "attachments": [file("a.txt", 1)] }),
+            "attachments = true in families.toml and deploy, or remove the attachments.",
+        ),
+    ] {
+        let mut intent = notice_to("a", "ada@example.com");
+        intent
+            .as_object_mut()
+            .unwrap()
+            .extend(change.as_object().unwrap().clone());
+        let errors = world.submit(sealpost_testkit::PRODUCER, &[intent]).await.body["errors"].clone();
+        assert!(
+            errors[0]["detail"]
+                .as_str()
+                .is_some_and(|detail| detail.ends_with(cure)),
+            "{change}: {errors}"
+        );
+    }
+}
