@@ -22,6 +22,8 @@ const WATCH: &str = "watch";
 const AUDIT: &str = "audit";
 const VERIFY: &str = "verify";
 const SINCE: &str = "since";
+/// The operation that the help leaves out, because `token list` shows its answer.
+const TOKENS: &str = "tokens";
 /// The text of a search.
 const SOUGHT: &str = "q";
 
@@ -48,7 +50,11 @@ pub(super) fn command(variable: impl Fn(&str) -> Option<String>) -> Command {
 fn verb(operation: &'static Operation) -> Command {
     let mut command = Command::new(kebab_case(operation.name))
         .about(operation.about.trim_end_matches('.'))
-        .after_help(EXIT_CODES)
+        .hide(operation.name == TOKENS)
+        .after_help(format!(
+            "Lowest role that may do this: {}\n\n{EXIT_CODES}",
+            operation.role.as_str()
+        ))
         .args(settings::arguments())
         .arg(
             Arg::new(JSON)

@@ -6,10 +6,10 @@ use clap::Command;
 
 /// Each group's heading and verbs, in the order of the help.
 const GROUPS: [(&str, &str); 9] = [
-    ("Set up and deploy", "init dev build deploy check migrate"),
+    ("Set up and deploy", "init dev build deploy check token migrate"),
     (
         "Find and read mails",
-        "search mails timeline explain intent message reveal reveal-mails",
+        "search mails timeline explain intent message file reveal reveal-mails",
     ),
     ("Act on mails", "send-again cancel try-now purge"),
     (
@@ -59,7 +59,8 @@ mod tests {
     #[test]
     fn the_help_lists_each_verb_once_below_a_heading() {
         let mut command = command(|_| None);
-        let verbs: Vec<String> = command.get_subcommands().map(|verb| verb.get_name().into()).collect();
+        let shown = command.get_subcommands().filter(|verb| !verb.is_hide_set());
+        let verbs: Vec<String> = shown.map(|verb| verb.get_name().into()).collect();
         let help = command.render_help().to_string();
         for verb in verbs {
             let lines = help.matches(&format!("\n  {verb}  ")).count();

@@ -57,6 +57,11 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
             Ok(DONE)
         }
         _ => {
+            // The host knows `token add` by both words.
+            let (words, given) = match given.subcommand() {
+                Some((second, given)) => (format!("{verb} {second}"), given),
+                None => (verb.to_owned(), given),
+            };
             let typed = |id: &clap::Id| {
                 let value = given.get_raw(id.as_str())?.next()?.to_str()?;
                 Some((id.to_string(), value.into()))
@@ -69,7 +74,7 @@ async fn dispatch(host: &impl Host, given: &ArgMatches, mut command: Command) ->
                     (tools::TOKEN.to_owned(), worker.token.into()),
                 ]);
             }
-            Ok(host.run(verb, options).await)
+            Ok(host.run(&words, options).await)
         }
     }
 }

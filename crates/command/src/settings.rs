@@ -9,7 +9,7 @@ use super::host::Host;
 use super::tools::{TOKEN, URL};
 
 const CONFIG: &str = "config";
-const ENV: &str = "env";
+pub(super) const ENV: &str = "env";
 
 /// The Worker's address under `npm start`.
 const LOCAL: &str = "http://127.0.0.1:8787";

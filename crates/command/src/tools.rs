@@ -23,11 +23,11 @@ pub(super) const SHELL: &str = "shell";
 /// The highest latency of the provider model, in milliseconds.
 const PROVIDER_LATENCY_MS_MAX: u64 = 600_000;
 
-/// The longest wait of `deploy` and `check`, in seconds.
+/// The longest wait of `deploy`, `check` and `token`, in seconds.
 const WAIT_SECONDS_MAX: u64 = 3_600;
 
 /// The subcommands. The host runs all of them but `migrate` and `completions`.
-pub(super) fn tools() -> [Command; 11] {
+pub(super) fn tools() -> [Command; 12] {
     [
         init(),
         Command::new("dev").about("Runs Worker, queues, database, inbox and preview on this machine until Ctrl-C"),
@@ -38,6 +38,7 @@ pub(super) fn tools() -> [Command; 11] {
             .arg(wait("30").help("How long the new Worker may take to answer at PUBLIC_URL"))
             .arg(flag("leave-mails").help("Change the database although the mails of the present one stay behind")),
         check(),
+        token(),
         Command::new(BACKUP)
             .about("Writes the whole database and its files into a SQLite file, while mails flow")
             .arg(file().required(true).help("The file to write; it holds personal data"))
@@ -132,6 +133,45 @@ fn check() -> Command {
                 .help("The kind of mail; it must have no template [default: notice, or the first that fits]"),
         )
         .arg(wait("120").help("How long the mail may take"))
+}
+
+fn token() -> Command {
+    let name = Arg::new("name").value_name("NAME").required(true);
+    let wait = wait("30").help("How long the Worker may take to follow the change");
+    let add = Command::new("add")
+        .about("Makes a token and prints it, once")
+        .arg(name.clone().help("Whose it is: 1 to 32 letters, digits, - and _"))
+        .arg(
+            Arg::new("role")
+                .long("role")
+                .value_name("ROLE")
+                .value_parser(["viewer", "support", "admin"])
+                .required_unless_present("app")
+                .help("For an operator: a viewer sees no person, support helps people, an admin may do all"),
+        )
+        .arg(flag("app").conflicts_with("role").help("For an app that sends mails"))
+        .arg(
+            Arg::new("rules")
+                .long("rules")
+                .value_name("RULES")
+                .conflicts_with("role")
+                .help("What the app is limited to, such as 'mails=own families=receipt'"),
+        )
+        .arg(wait.clone());
+    let list = Command::new("list").about("Lists the tokens with their ids and rules; needs the role admin");
+    let remove = Command::new("remove")
+        .about("Removes one token; needs the role admin")
+        .arg(name.help("The token's name, or its id from `token list`"))
+        .arg(wait);
+    let environment = Arg::new(settings::ENV)
+        .long(settings::ENV)
+        .value_name("ENVIRONMENT")
+        .help("The deployment, such as production or staging; without it, the local stack");
+    Command::new("token")
+        .about("Adds, lists and removes the tokens of apps and operators")
+        .subcommand_required(true)
+        .arg_required_else_help(true)
+        .subcommands([add, list, remove].map(|verb| verb.arg(environment.clone())))
 }
 
 fn migrate() -> Command {
