@@ -19,6 +19,9 @@ const verbs = {
     await verbOf('deploy', 'deploy')(options);
   },
   check: verbOf('deploy', 'check'),
+  'token add': verbOf('deploy', 'addToken'),
+  'token list': verbOf('deploy', 'listTokens'),
+  'token remove': verbOf('deploy', 'removeToken'),
   backup: verbOf('backup', 'backup'),
   restore: verbOf('backup', 'restore'),
   database: verbOf('local', 'runDatabase'),

@@ -55,10 +55,13 @@ interface Result {
 
 export class Account {
   readonly #environment: Environment;
+  /** Other verbs keep their standard output free of progress, and are not cured by a deployment. */
+  readonly #isDeploying: boolean;
   #api: Api | undefined;
 
-  constructor(environment: Environment) {
+  constructor(environment: Environment, { isDeploying = true } = {}) {
     this.#environment = environment;
+    this.#isDeploying = isDeploying;
   }
 
   /** Fails unless Cloudflare takes the login. */
@@ -83,6 +86,14 @@ export class Account {
     // Going on could replace secrets that are there, and mails that went out would go out again.
     const { stdout } = this.#must('Cloudflare does not say which secrets the Worker has.', result);
     return (JSON.parse(stdout.slice(stdout.indexOf('['))) as { name: string }[]).map(({ name }) => name);
+  }
+
+  async putSecret(name: string, value: string): Promise<void> {
+    this.#must(`The secret ${name} could not be set.`, await this.#wrangler(['secret', 'put', name], {}, projectConfig, value));
+  }
+
+  async deleteSecret(name: string): Promise<void> {
+    this.#must(`The secret ${name} could not be deleted.`, await this.#wrangler(['secret', 'delete', name]));
   }
 
   async hasQueue(queue: string): Promise<boolean> {
@@ -161,12 +172,13 @@ export class Account {
     return raw;
   }
 
-  async #wrangler(args: string[], env: Record<string, string> = {}, configPath: string = projectConfig): Promise<Result> {
+  async #wrangler(args: string[], env: Record<string, string> = {}, configPath: string = projectConfig, input?: string): Promise<Result> {
     // Without `--config`, wrangler takes the wrangler.jsonc of an app in a folder above.
     const words = [wranglerProgram, ...args, `--config=${configPath}`, `--env=${this.#environment.name}`];
     const options = {
       cwd: project,
-      label: `wrangler ${args[0]}`,
+      label: this.#isDeploying && `wrangler ${args[0]}`,
+      input,
       env: { WRANGLER_HIDE_BANNER: 'true', WRANGLER_LOG: 'log', NO_COLOR: '1', FORCE_COLOR: '0', ...env },
     };
     const { code, stdout, stderr } = (await run(process.execPath, words, options)) as { code: number; stdout: string; stderr: string };
@@ -176,6 +188,6 @@ export class Account {
   #must(what: string, result: Result, Kind = Failure): Result {
     if (result.code === 0) return result;
     const cause = CAUSES.find(([pattern]) => pattern.test(result.said))?.[1] ?? `${what} wrangler said:\n${result.said.slice(-SHOWN_CHARS)}`;
-    throw new Kind(`${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.`);
+    throw new Kind(this.#isDeploying ? `${cause}\nNothing is lost: \`${this.#environment.command('deploy')}\` goes on from here.` : cause);
   }
 }

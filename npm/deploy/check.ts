@@ -41,7 +41,7 @@ export async function check({ environment: name = '', to, family: wanted, wait =
   const operatorToken = kept.operatorToken ?? process.env.SEALPOST_OPERATOR_TOKEN;
   if (!producerToken || !operatorToken) {
     throw new Failure(
-      `${keptPath(environment)} has no tokens. Run \`${environment.command('deploy')}\` first; if somebody else deployed it, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN.`,
+      `${keptPath(environment)} lacks a token. Run \`${environment.command('deploy')}\` first; if it is deployed, set SEALPOST_PRODUCER_TOKEN and SEALPOST_OPERATOR_TOKEN. ${howToMake(environment, producerToken ? 'operator' : 'producer')}`,
     );
   }
   const settings = readSettings(environment);
@@ -158,8 +158,12 @@ async function followEvents({ environment, url, operatorToken }: Deployment, id:
   }
 }
 
-function tokenRefused(environment: Environment, url: string, role: string): string {
-  return `The Worker at ${url} refuses the ${role} token. If PUBLIC_URL is the address of ${environment.title}, write the token that it has into ${keptPath(environment)}.`;
+function tokenRefused(environment: Environment, url: string, kind: 'producer' | 'operator'): string {
+  return `The Worker at ${url} refuses the ${kind} token. If PUBLIC_URL is the address of ${environment.title}, write a token that it has into ${keptPath(environment)}, as ${kind}Token. ${howToMake(environment, kind)}`;
+}
+
+function howToMake({ title }: Environment, kind: 'producer' | 'operator'): string {
+  return `This makes a new one:\n  npx sealpost token add check ${kind === 'producer' ? '--app' : '--role admin'} --env ${title}`;
 }
 
 function stop(environment: Environment, step: string, what: string): Failure {

@@ -16,6 +16,7 @@ import { ensureQueues } from './queues.ts';
 import { whoGetsMail } from './recipients.ts';
 import { keptPath, Secrets } from './secrets.ts';
 import { checkNoneIsPlain, checkPlaceholders, checkWiring, readSettings } from './settings.ts';
+import { checkNamesHaveTokens } from './tokens/deployed.ts';
 import { ask, faultOf, type Health } from './worker.ts';
 
 /** Time between two questions to a Worker that does not answer yet. */
@@ -44,6 +45,7 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   const secrets = new Secrets(environment, deployed, needs);
   await secrets.bring();
   readSettings(environment, secrets.toUpload(), deployed);
+  if (deployed.length > 0) await checkNamesHaveTokens(environment);
   const running = await findRunning(environment, await account.api(), secrets.kept, deployed.length > 0);
   const turso = settings.databaseUrl ? await prepareDatabase(environment, settings.databaseUrl, secrets.kept) : undefined;
   const awaited = awaitedBackup(environment, running, { leavesMails: leavesMails === 'true', turso });
@@ -67,9 +69,9 @@ export async function deploy({ environment: name = '', wait = '0', 'leave-mails'
   secrets.save();
   sayPart('worker', `uploaded${hosts.length > 0 ? ` to ${hosts.join(', ')}` : ''}`);
   say(
-    secrets.kept.producerToken
+    secrets.kept.producerToken && secrets.kept.operatorToken
       ? `\nThe tokens of your app and of its operators are in ${keptPath(environment)}. Keep a copy in a safe place: Cloudflare does not show them again.\n`
-      : '\nThe tokens of your app and of its operators are with whoever deployed it first.\n',
+      : `\nThe tokens of your app and of its operators are with whoever deployed it first or added them. \`npx sealpost token add --env ${environment.title}\` makes more.\n`,
   );
 
   const waits = isBackup(awaited);

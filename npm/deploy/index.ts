@@ -1,3 +1,4 @@
 // The verbs that concern a deployment.
 export { check } from './check.ts';
 export { deploy } from './deploy.ts';
+export { addToken, listTokens, removeToken } from './tokens/verbs.ts';

@@ -4,8 +4,8 @@ import { Failure } from '../lib/say.mjs';
 import type { Api, Binding } from './api.ts';
 import type { Found } from './database.ts';
 import { databaseName, type Environment, OBJECT_CLASS } from './environment.ts';
-import type { Kept } from './secrets.ts';
-import { ask } from './worker.ts';
+import { adminTokens, type Kept } from './secrets.ts';
+import { askAsAdmin } from './worker.ts';
 
 /** What is read of `POST /v1/backup/state`. */
 interface State {
@@ -53,9 +53,9 @@ If your login reaches several accounts, set account_id in wrangler.toml.`);
   const remembered = isDeployed || isObject(kept.database) ? kept.database : undefined;
   const database = url?.trim() || object ? databaseName(url, object?.script_name ?? name) : remembered;
   const awaited = bindings.length > 0 ? bound('AWAITED_BACKUP')?.text || undefined : isDeployed ? kept.awaitedBackup : undefined;
-  const [address, token] = [kept.workerUrl ?? environment.variable('PUBLIC_URL'), kept.operatorToken ?? process.env.SEALPOST_OPERATOR_TOKEN];
+  const [address, tokens] = [kept.workerUrl ?? environment.variable('PUBLIC_URL'), adminTokens(kept)];
   const needsState = database && (isObject(database) || database !== environment.database || awaited);
-  const answer = needsState && address && token ? await ask<State>(`${address}/v1/backup/state`, token, {}) : undefined;
+  const answer = needsState && address && tokens.length > 0 ? await askAsAdmin<State>(`${address}/v1/backup/state`, tokens, {}) : undefined;
   const state = answer?.status === 200 ? answer.body : undefined;
   return { name, database, awaited, state, hasFiles: Boolean(needsState) && (state?.holdsFiles ?? Boolean(bound('FILES'))), hasObject: Boolean(object) };
 }
@@ -86,7 +86,7 @@ ${leave}`);
 If it is the same database, run \`${deploy} --leave-mails\`; no mail is left behind then.
 A copy lacks the latest mails, and would send its waiting ones a second time. Name a new, empty database, and run \`${deploy}\` for the steps of a move.`);
   const where = `--env ${environment.title}`;
-  const what = state ? 'has mails' : 'may have mails; the running Worker does not tell, or SEALPOST_OPERATOR_TOKEN is missing';
+  const what = state ? 'has mails' : 'may have mails; the running Worker does not tell, or SEALPOST_OPERATOR_TOKEN is missing or no admin token';
   throw new Failure(`wrangler.toml changes the database from ${database} to ${environment.database}, and the first ${what}. Nothing was uploaded.
 To move them, run:
   npx sealpost backup --close --file mail.db ${where}

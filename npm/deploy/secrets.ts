@@ -1,15 +1,16 @@
 // The secrets of a deployment: those that a person brings, those that are made here, and the file that keeps both.
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { stackHome } from '../lib/paths.mjs';
 import { Failure, say, sayPart } from '../lib/say.mjs';
-import { producerTokens } from '../lib/settings.mjs';
+import { operatorTokens, producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import type { Environment } from './environment.ts';
 import type { Needs } from './needs.ts';
+import { sha256 } from './tokens/token.ts';
 
 /** What this machine keeps of a deployment: its secrets, `workerUrl`, `database`, `databaseCreatedAt`, `awaitedBackup`, `filesAt`, `webhookId`, `webhookEndpoint` and `appWebhookSha256`. */
 export type Kept = Record<string, string | undefined>;
@@ -21,7 +22,7 @@ interface Made {
   isLasting?: true;
   create(): string;
   /** What the Worker gets. */
-  sent(value: string): string;
+  sent(value: string, environment: Environment): string;
 }
 
 /** Bytes of every secret that is made. */
@@ -34,12 +35,15 @@ const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 const ACCOUNT_KEY = 'RESEND_ACCOUNT_KEY';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
-const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** Secrets that are made here, by the Worker's names for them. */
 const MADE: Record<string, Made> = {
   PRODUCER_TOKENS: { name: 'producerToken', create: () => `producer_${random('base64url')}`, sent: (token) => producerTokens(sha256(token)) },
-  OPERATOR_TOKENS: { name: 'operatorToken', create: () => `operator_${random('base64url')}`, sent: sha256 },
+  OPERATOR_TOKENS: {
+    name: 'operatorToken',
+    create: () => `operator_${random('base64url')}`,
+    sent: (token, environment) => operatorTokens(sha256(token), environment.variable('OPERATOR_RULES')),
+  },
   KEY_SECRETS: { name: 'keySecrets', isLasting: true, create: () => `k1:${random('base64')}`, sent: String },
   RECIPIENT_SECRET: { name: 'recipientSecret', isLasting: true, create: () => random('base64'), sent: String },
 };
@@ -56,6 +60,16 @@ export function readKept(environment: Environment): Kept {
   } catch {
     throw new Failure(`${path} cannot be read as JSON. Repair it, or restore your copy: it has the secrets of ${environment.title}.`);
   }
+}
+
+export function writeKept(environment: Environment, kept: Kept): void {
+  mkdirSync(stackHome, { recursive: true, mode: 0o700 });
+  writeFileSync(keptPath(environment), `${JSON.stringify(kept, null, 2)}\n`, { mode: 0o600 });
+}
+
+/** The tokens on this machine that may be an admin's. The kept one may have been removed from another machine. */
+export function adminTokens(kept: Kept): string[] {
+  return [kept.operatorToken, process.env.SEALPOST_OPERATOR_TOKEN].flatMap((token) => token || []);
 }
 
 export class Secrets {
@@ -130,8 +144,7 @@ If it is the database of another environment, take a new one. Otherwise write th
   }
 
   save(): void {
-    mkdirSync(stackHome, { recursive: true, mode: 0o700 });
-    writeFileSync(keptPath(this.#environment), `${JSON.stringify(this.kept, null, 2)}\n`, { mode: 0o600 });
+    writeKept(this.#environment, this.kept);
   }
 
   /** What the Worker lacks, and what a person brought just now. Made secrets that it has stay: with others, repeated requests would be second mails. */
@@ -139,7 +152,7 @@ If it is the database of another environment, take a new one. Otherwise write th
     const upload: Record<string, string> = {};
     for (const [binding, { name, sent }] of Object.entries(MADE)) {
       const value = this.kept[name];
-      if (value && !this.#deployed.includes(binding)) upload[binding] = sent(value);
+      if (value && !this.#deployed.includes(binding)) upload[binding] = sent(value, this.#environment);
     }
     for (const name of this.#brought) {
       const value = this.kept[name];

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { programDir } from '../lib/paths.mjs';
 import { compileProject } from '../lib/project.mjs';
 import { Failure } from '../lib/say.mjs';
-import { NOBODYS_HASH, PLACEHOLDER, producerTokens } from '../lib/settings.mjs';
+import { NOBODYS_HASH, operatorTokens, PLACEHOLDER, producerTokens } from '../lib/settings.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
 import { type Environment, OBJECT_CLASS } from './environment.ts';
 import { NEEDS } from './needs.ts';
@@ -76,6 +76,7 @@ export function readSettings(environment: Environment, secrets: Record<string, s
     PRODUCER_TOKENS: mayBeDeployed('PRODUCER_TOKENS')
       ? producerTokens(NOBODYS_HASH, environment.variable('PRODUCER_RULES'), apps)
       : producerTokens(NOBODYS_HASH),
+    OPERATOR_TOKENS: operatorTokens(NOBODYS_HASH, environment.variable('OPERATOR_RULES')),
     APP_WEBHOOK_SECRETS: withSecrets(environment.endpoints),
   } as typeof STAND_INS;
   const { send_email: senders, services = [] } = environment.config;
@@ -96,12 +97,32 @@ export function readSettings(environment: Environment, secrets: Record<string, s
 
 /** The rule of `MAIL_FROM` that a sender breaks, if any. */
 export function senderFault(from: string): string | undefined {
-  const settings: Record<string, string> = { ENVIRONMENT: 'a', DATABASE: 'a', PUBLIC_URL: 'http://localhost', MAIL_FROM: from };
+  return faultIn('MAIL_FROM', from, []);
+}
+
+/** What is wrong with the rules of one app, if anything. */
+export function rulesFault(rules: string): string | undefined {
+  // In PRODUCER_RULES these would begin the rules of another app.
+  const fault = /[;\n]/.test(rules) ? 'must be like' : faultIn('PRODUCER_RULES', `app: ${rules}`, compileProject().families);
+  return fault?.replace(/^must be like.*/, "must be like 'mails=own families=a,b senders=shop.example resend=contacts', with each rule once");
+}
+
+/** What the Worker has against one setting. It must be one that is read before those that are missing here. */
+function faultIn(name: string, value: string, families: unknown[]): string | undefined {
+  const settings: Record<string, string> = {
+    ...STAND_INS,
+    ENVIRONMENT: 'a',
+    DATABASE: 'a',
+    PUBLIC_URL: 'http://localhost',
+    PROVIDER_URL: 'http://localhost',
+    MAIL_FROM: UNKNOWN_SENDER,
+    PRODUCER_TOKENS: producerTokens(NOBODYS_HASH),
+    [name]: value,
+  };
   try {
-    program().readSettings('[]', (name) => settings[name]);
+    program().readSettings(JSON.stringify(families), (wanted) => settings[wanted]);
   } catch (error) {
-    // The sender is read before the settings that are missing here.
-    return /^MAIL_FROM (.*)/.exec(String(error))?.[1];
+    return new RegExp(`^${name} (.*)`).exec(String(error))?.[1];
   }
   return undefined;
 }

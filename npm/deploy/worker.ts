@@ -28,7 +28,7 @@ const FATAL: Record<string, string> = {
   database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
   schema_mismatch: "its database's schema belongs to another version",
   database_closed: 'its database is closed: run `npx sealpost restore` with --env, and with --file for a backup or with --reopen',
-  producer_door_closed: 'it has no PRODUCER_TOKENS',
+  producer_door_closed: 'no app has a token: run `npx sealpost token add NAME --app` with --env',
 };
 
 /** One request, by default a POST where it has a body. It never fails. */
@@ -41,6 +41,12 @@ export async function ask<Body>(url: string, token?: string, body?: unknown, met
   } catch (error) {
     return { status: 0, body: {}, error: (error as { code?: string }).code ?? 'no answer' };
   }
+}
+
+/** The same with each of these tokens, until one is not refused. */
+export async function askAsAdmin<Body>(url: string, [token, ...others]: string[], body?: unknown): Promise<Answer<Body>> {
+  const answer = await ask<Body>(url, token, body);
+  return [401, 403].includes(answer.status) && others.length > 0 ? askAsAdmin(url, others, body) : answer;
 }
 
 /** Why the Worker that gave this answer to `/health` cannot take a mail; nothing where it can, but for the `expected` trouble. */

@@ -4,15 +4,23 @@
 /** Where the provider model brings its events; in production they come through a queue. */
 const EVENTS_PATH = '/_/events';
 
+/** Where the Worker says which settings it runs with, by their `SETTINGS_STAMP`. */
+export const STAMP_PATH = '/_/settings';
+
 /** The built Worker as it runs on this machine. This module runs inside it. */
 export function onThisMachine(Worker) {
   return class extends Worker {
+    #stamp;
+
     constructor(context, env) {
       super(context, { ...env, EMAIL: binding(env.PROVIDER_URL), EVENTS_QUEUE_NAME: EVENTS_PATH });
+      this.#stamp = env.SETTINGS_STAMP;
     }
 
     async fetch(request) {
-      if (new URL(request.url).pathname !== EVENTS_PATH) return super.fetch(request);
+      const { pathname } = new URL(request.url);
+      if (pathname === STAMP_PATH) return new Response(this.#stamp);
+      if (pathname !== EVENTS_PATH) return super.fetch(request);
       // Any site in a developer's browser could otherwise say what became of mails.
       if (request.headers.has('origin')) return new Response(null, { status: 403 });
       let taken = false;

@@ -1,20 +1,21 @@
 // The whole of Sealpost on this machine, until Ctrl-C.
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { exchange } from './http.mjs';
 import { ensureFreePort } from './part.mjs';
 import { project, stackHome } from './paths.mjs';
 import { watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
-import { loadSecrets } from './secrets.mjs';
+import { loadSecrets, loadTokens, tokensFolder } from './secrets.mjs';
 import { projectVariables, providerVariables, readSettings, SES_EVENTS, usesSmtp } from './settings.mjs';
-import { connectWebhook, migrate, startDatabase, startProvider, startWorker } from './stack.mjs';
+import { connectWebhook, migrate, reloadWorker, startDatabase, startProvider, startWorker } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
 import { localEndpoints, webhookVariables } from './webhook.mjs';
 import { printWelcome } from './welcome.mjs';
-import { readConfig, usesObject } from './wrangler.mjs';
+import { devVariablesPath, projectConfig, readConfig, usesObject } from './wrangler.mjs';
 
 /**
  * When the relay sends a message again that it takes for lost. The local queues live in memory, and the Worker starts anew with
@@ -24,6 +25,9 @@ const ENQUEUED_PATIENCE_MS = 5_000;
 
 /** How long the Worker may take to say how it is. */
 const HEALTH_MS = 15_000;
+
+/** How often the files with settings and tokens are looked at. */
+const WATCH_MS = 200;
 
 /** Runs it. `build` brings the Worker up to date; `example` is an app that runs beside it, as `app.mjs` has it. */
 export async function runStack({ build, example }) {
@@ -44,15 +48,23 @@ export async function runStack({ build, example }) {
   };
   let ticker;
   let unwatch;
+  let unfollow;
   try {
     await build();
     const withoutApp = await example?.prepareApp(settings.appPort);
     const secrets = loadSecrets(stackHome);
+    const files = readFiles();
     const config = readConfig('');
     if (usesObject(config)) settings.databaseUrl = undefined;
     const exampleUrl = example && !withoutApp ? settings.appUrl + example.WEBHOOK_PATH : undefined;
-    const endpoints = localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl);
-    const webhook = webhookVariables(endpoints, secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS);
+    const endpointsOf = (config, tokens) => localEndpoints(config, settings.appPort, settings.webhookUrl || exampleUrl, appsOf(tokens));
+    const variablesOf = (config, tokens) => ({
+      ...projectVariables(settings, secrets, config.vars),
+      ...webhookVariables(endpointsOf(config, tokens), secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS),
+      ...tokens,
+      ENQUEUED_PATIENCE_MS,
+    });
+    const endpoints = endpointsOf(config, files.tokens);
     const home = stackHome;
     if (settings.databaseUrl) {
       await ensureFreePort(settings.databasePort, 'database', 'SEALPOST_DB_PORT');
@@ -65,7 +77,7 @@ export async function runStack({ build, example }) {
     // Without a mail server of its own, the stack sends to none: an empty value counts as not set.
     settings.smtpUrl = provider.smtpUrl ?? '';
     sayPart('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
-    const variables = { ...projectVariables(settings, secrets, config.vars), ...webhook, ENQUEUED_PATIENCE_MS };
+    const variables = variablesOf(config, files.tokens);
     await up(() => startWorker({ home, port: settings.workerPort, variables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
     await refuseWrongSetting(settings.workerUrl);
     sayPart('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
@@ -75,6 +87,7 @@ export async function runStack({ build, example }) {
     sayPart('ticker', `fires the schedule every ${seconds(settings.tickMs)}`);
 
     unwatch = await watchProject();
+    unfollow = followSettings(settings, files, variablesOf);
 
     // The app is an example beside the stack. Nobody waits for it, and the others outlive it.
     const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort, workerUrl: settings.workerUrl, secrets });
@@ -98,12 +111,52 @@ export async function runStack({ build, example }) {
     // Whatever ends from here on was asked to.
     stop.asked = true;
     ticker?.stop();
+    unfollow?.();
     await unwatch?.();
     // The Worker and the app first: they must not see the database go.
     for (const part of parts.reverse()) await part.stop();
     forgetStack(stackHome);
   }
   say('\nended; nothing is left running');
+}
+
+/** What the files with settings and tokens hold. `sealpost token` copies its tokens into .dev.vars, which is no news. */
+function readFiles() {
+  const textOf = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+  const devVariables = textOf(devVariablesPath).replace(/^(PRODUCER|OPERATOR)_TOKEN_.*\n/gm, '').trim();
+  return { config: textOf(projectConfig), tokens: loadTokens(stackHome), devVariables };
+}
+
+function appsOf(tokens) {
+  return Object.entries(tokens).flatMap(([secret, value]) => (secret.startsWith('PRODUCER') ? value.split(':')[0] : []));
+}
+
+/** Gives the Worker each change of the `files` that it started with, or says why not. Returns what ends that. */
+function followSettings(settings, files, variablesOf) {
+  const tell = (text) => sayPart('settings', text);
+  let known = files;
+  const take = async () => {
+    const before = known;
+    known = readFiles();
+    if (known.devVariables !== before.devVariables) tell('.dev.vars is only for a plain `wrangler dev`; this stack takes [vars] of wrangler.toml');
+    if (known.config === before.config && isDeepStrictEqual(known.tokens, before.tokens)) return;
+    const config = readConfig('');
+    if (usesObject(config) === Boolean(settings.databaseUrl)) return tell('another database needs a restart; until then the Worker stays as it is');
+    if (usesSmtp(config.vars) && !settings.smtpUrl) return tell('sending by SMTP needs a restart; until then the Worker stays as it is');
+    const isTaken = await reloadWorker({ home: stackHome, workerUrl: settings.workerUrl, variables: variablesOf(config, known.tokens) });
+    if (!isTaken) return tell(`the Worker has not taken the change, so it needs a restart (log: ${stackHome}/logs/worker.log)`);
+    await refuseWrongSetting(settings.workerUrl);
+    return tell(`the Worker has the changed ${known.config === before.config ? 'tokens' : 'wrangler.toml'}`);
+  };
+  let taking = Promise.resolve();
+  const changed = () => {
+    taking = taking.then(take).catch((error) => tell(error.message));
+  };
+  // By their paths, so that it also sees a file that is replaced or not there yet.
+  const paths = [projectConfig, devVariablesPath, tokensFolder(stackHome)];
+  for (const path of paths) watchFile(path, { interval: WATCH_MS }, changed);
+  changed();
+  return () => paths.forEach((path) => unwatchFile(path));
 }
 
 /** With a wrong setting the Worker would answer 503 to everything. */

@@ -57,7 +57,8 @@ export function writeProject({ families, templates, types }, folder = buildDir) 
   return writeChanged(join(folder, 'project.js'), `globalThis.sealpost = ${JSON.stringify({ families, templates, stamp })};\n`);
 }
 
-function writeChanged(path, text) {
+/** Writes a file unless it has this text, so that no watcher wakes for nothing. Returns whether it did. */
+export function writeChanged(path, text) {
   if (existsSync(path) && readFileSync(path, 'utf8') === text) return false;
   writeFileSync(path, text);
   return true;

@@ -50,7 +50,8 @@ export async function endLeftovers(home) {
   rmSync(join(home, 'dev.json'), { force: true });
 }
 
-function readRecord(home) {
+/** What dev.json has; nothing where no stack is up. */
+export function readRecord(home) {
   const path = join(home, 'dev.json');
   if (!existsSync(path)) return undefined;
   try {

@@ -1,6 +1,6 @@
 // The secrets of a local stack: random on its first start, kept beside its database, never in the tree.
 import { createHash, randomBytes } from 'node:crypto';
-import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from './say.mjs';
 
@@ -21,6 +21,18 @@ export function loadSecrets(home) {
   writeFileSync(path, `${JSON.stringify(secrets, null, 2)}\n`, { mode: 0o600 });
   chmodSync(path, 0o600);
   return secrets;
+}
+
+/** Where `sealpost token add` keeps the local tokens: a file for each, with the name and the value of its secret. */
+export function tokensFolder(home) {
+  return join(home, 'tokens');
+}
+
+/** Those secrets. They hold hashes, and no token. @returns {Record<string, string>} */
+export function loadTokens(home) {
+  const folder = tokensFolder(home);
+  const names = existsSync(folder) ? readdirSync(folder).filter((name) => /^(PRODUCER|OPERATOR)_TOKEN_\w+$/.test(name)) : [];
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8').trim()]));
 }
 
 /** A secret that signs the requests of a webhook. */

@@ -99,9 +99,11 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
     ...(!hasSender && { MAIL_FROM }),
     FORM_ORIGINS: [...new Set(origins.filter(Boolean))].slice(0, ORIGINS_MAX).join(','),
     PRODUCER_TOKENS: producerTokens(local.PRODUCER_TOKENS, vars.PRODUCER_RULES),
-    // Nothing on this machine alarms real people, or asks the real Turnstile. An empty value counts as not set.
+    OPERATOR_TOKENS: operatorTokens(local.OPERATOR_TOKENS, vars.OPERATOR_RULES),
+    // Nothing on this machine alarms real people, or asks the real Turnstile or Access. An empty value counts as not set.
     ...(!isOnThisMachine(vars.ALARM_URL) && { ALARM_URL: '' }),
     ...(!isOnThisMachine(vars.TURNSTILE_URL) && { TURNSTILE_SECRET: '' }),
+    ...(!isOnThisMachine(vars.ACCESS_TEAM_DOMAIN) && { ACCESS_TEAM_DOMAIN: '', ACCESS_AUDIENCE: '' }),
   };
 }
 
@@ -111,9 +113,24 @@ export function projectVariables(settings, secrets, vars, env = process.env) {
  * @param {string} hash @param {unknown} [rules] @param {string[]} [names]
  */
 export function producerTokens(hash, rules = '', names = []) {
-  const ruled = [...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]+)\s*:/g)].map(([, name]) => name);
-  const others = [...new Set([...ruled, ...names])].filter((name) => name && name !== 'app');
+  const others = [...new Set([...rulesByName(rules).keys(), ...names])].filter((name) => name && name !== 'app');
   return [`app:${hash}`, ...others.map((name) => `${name}:${NOBODYS_HASH}`)].join(',');
+}
+
+/**
+ * `OPERATOR_TOKENS` with this hash, and with a token that nobody has for each name in `rules`.
+ * @param {string} hash @param {unknown} [rules]
+ */
+export function operatorTokens(hash, rules = '') {
+  return [hash, ...[...rulesByName(rules).keys()].map((name) => `${name}:${NOBODYS_HASH}`)].join(',');
+}
+
+/**
+ * The entries of `PRODUCER_RULES` or `OPERATOR_RULES` that name a token; people, whose names have an @, are left out.
+ * @param {unknown} [rules] @returns {Map<string, string>}
+ */
+export function rulesByName(rules = '') {
+  return new Map([...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]+)\s*:([^;\n]*)/g)].map(([, name, own]) => [name, own.trim()]));
 }
 
 function number(env, name, standard, least, most) {

@@ -1,6 +1,9 @@
 // The parts of a local stack, for `npm start` and for the end-to-end tests alike.
+import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { STAMP_PATH } from './binding.mjs';
 import { exchange } from './http.mjs';
 import { Part } from './part.mjs';
 import { Machine, sealpost } from './machine.mjs';
@@ -13,6 +16,10 @@ const SERVER_READY_MS = 20_000;
 
 /** `wrangler dev` takes 2 to 4 s on a quiet machine of 2 cores, and several times that while something compiles. */
 export const WORKER_READY_MS = 90_000;
+
+/** A running Worker takes new settings within a second or two; how long it may take, and how often it is asked. */
+const RELOAD_MS = 30_000;
+const RELOAD_POLL_MS = 100;
 
 /** The longest that one question to a starting Worker may take. */
 const ANSWER_MS = 5_000;
@@ -67,10 +74,7 @@ async function startServer(name, { home, port, env = {} }, options) {
 
 /** Starts the Worker in `wrangler dev` with these variables laid over wrangler.toml's, and waits for an answer. Nothing overrides the `fixed` ones. */
 export async function startWorker({ home, port, variables, fixed }) {
-  const configPath = join(home, 'wrangler.toml');
-  const envPath = join(home, 'worker.env');
-  writeLocalConfig(configPath);
-  writeEnvFile(envPath, variables);
+  const { configPath, envPath } = writeWorkerFiles(home, variables);
   const part = new Part({
     name: 'worker',
     program: pinnedNode,
@@ -79,6 +83,26 @@ export async function startWorker({ home, port, variables, fixed }) {
     logPath: join(home, 'logs', 'worker.log'),
   });
   return readyOrStopped(part, () => answers(`http://127.0.0.1:${port}/health`), WORKER_READY_MS);
+}
+
+/** Gives the running Worker wrangler.toml as it is now, and these variables. Resolves with whether it has taken them. */
+export async function reloadWorker({ home, workerUrl, variables }) {
+  const SETTINGS_STAMP = randomUUID();
+  writeWorkerFiles(home, { ...variables, SETTINGS_STAMP });
+  // The wait keeps no stack alive that was asked to end.
+  for (const deadline = Date.now() + RELOAD_MS; Date.now() < deadline; await sleep(RELOAD_POLL_MS, undefined, { ref: false })) {
+    const answer = await exchange(workerUrl + STAMP_PATH, { timeoutMs: ANSWER_MS }).catch(() => undefined);
+    if (answer?.text === SETTINGS_STAMP) return true;
+  }
+  return false;
+}
+
+function writeWorkerFiles(home, variables) {
+  const [configPath, envPath] = [join(home, 'wrangler.toml'), join(home, 'worker.env')];
+  // In this order: wrangler watches only its configuration, and reads both when that is written.
+  writeEnvFile(envPath, variables);
+  writeLocalConfig(configPath);
+  return { configPath, envPath };
 }
 
 /**

@@ -28,14 +28,14 @@ export function withSecrets(endpoints, known) {
 
 /**
  * Where a local stack posts events. It never calls a real host: the app's endpoint becomes the `given` address, or else keeps its
- * path and moves to `appPort` of this machine. Those of other apps are left out, since only `app` has a token here.
+ * path and moves to `appPort` of this machine. Those of apps that have no token here are left out; `app` and the other `apps` have one.
  * @returns {Endpoint[]}
  */
-export function localEndpoints(config, appPort, given) {
+export function localEndpoints(config, appPort, given, apps = []) {
   if (given && (!isOnThisMachine(given) || /[,\n]/.test(given))) {
     throw new Failure('SEALPOST_WEBHOOK_URL must be one address on this machine, such as http://localhost:3000/webhooks/sealpost.');
   }
-  const own = endpointsOf(config).filter(({ name }) => name === '' || name === 'app');
+  const own = endpointsOf(config).filter(({ name }) => ['', 'app', ...apps].includes(name));
   if (given) return (own.length > 0 ? own : [{ name: '' }]).map(({ name }) => ({ name, url: given }));
   return own.map(({ name, url = 'https://app/' }) => {
     if (isOnThisMachine(url)) return { name, url };

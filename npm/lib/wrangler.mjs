@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { writeChanged } from './project.mjs';
 import { Failure } from './say.mjs';
 import { buildDir, nodeModule, project } from './paths.mjs';
 
@@ -10,6 +11,9 @@ export const wranglerProgram = nodeModule('wrangler', 'bin', 'wrangler.js');
 
 /** The project's own configuration. */
 export const projectConfig = join(project, 'wrangler.toml');
+
+/** The variables and secrets of a plain `wrangler dev`. */
+export const devVariablesPath = join(project, '.dev.vars');
 
 /** One environment of it, as wrangler's own code reads it; '' is the file's top level. */
 export function readConfig(env) {
@@ -62,7 +66,7 @@ export function wranglerDevArguments({ configPath, envPath, home, port, fixed })
     'dev',
     ...['--config', configPath],
     ...['--env-file', envPath],
-    // With a table `[secrets]`, or at the shell's wish, wrangler leaves out lines of that file or lets the shell's variables win.
+    // At the shell's wish, wrangler ignores that file or lets the shell's variables win.
     ...Object.entries(fixed).flatMap(([name, value]) => ['--var', `${name}:${value}`]),
     ...['--persist-to', join(home, 'wrangler-state')],
     ...['--ip', '127.0.0.1'],
@@ -80,19 +84,22 @@ export function wranglerDevArguments({ configPath, envPath, home, port, fixed })
 export function writeLocalConfig(path) {
   const main = join(dirname(path), 'worker.mjs');
   const [worker, binding] = [join(buildDir, 'index.js'), join(import.meta.dirname, 'binding.mjs')].map((file) => JSON.stringify(file));
-  writeFileSync(main, `import Worker, { SealpostDatabase as Database } from ${worker};
+  const text = localConfig(readFileSync(projectConfig, 'utf8'), main);
+  writeChanged(main, `import Worker, { SealpostDatabase as Database } from ${worker};
 import { onThisMachine, withoutWebhookBindings } from ${binding};
 export default withoutWebhookBindings(onThisMachine(Worker));
 export const SealpostDatabase = withoutWebhookBindings(onThisMachine(Database));
 `);
-  writeFileSync(path, localConfig(readFileSync(projectConfig, 'utf8'), main));
+  writeFileSync(path, text);
 }
 
 /** The text of such a configuration, from one that any editor may have saved. */
 export function localConfig(text, main) {
   const plain = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   const built = replaceOnce(plain, /^\s*main\s*=.*$/m, `main = ${JSON.stringify(main)}`, 'main');
-  return replaceOnce(built, /^\s*\[build\].*\n(?:(?!\s*\[).*\n)*/m, '', '[build]');
+  const table = (name) => new RegExp(`^\\s*\\[${name}\\].*\\n(?:(?!\\s*\\[).*(?:\\n|$))*`, 'm');
+  // With `[secrets]`, wrangler passes on only the secrets that it names, and so no token that was added.
+  return replaceOnce(built, table('build'), '', '[build]').replace(table('secrets'), '');
 }
 
 /** Writes variables and secrets as an env file that only this user may read. */

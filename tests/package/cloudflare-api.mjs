@@ -110,6 +110,13 @@ async function aboutBucket(account, method, asked, body) {
 async function aboutWorker(account, method, { kind, name, rest }, body) {
   const worker = account.workers[name];
   if (!worker) throw new Refusal(404, kind === 'services' ? 10090 : 10007, 'This Worker does not exist on your account.');
+  if (rest.startsWith('/secrets') && method !== 'GET') {
+    const { name: secret = rest.split('/')[2], text } = method === 'PUT' ? await body.json() : {};
+    // A changed secret is a new version of the Worker.
+    account.workers[name] = { ...worker, secrets: { ...worker.secrets, [secret]: text } };
+    if (method === 'DELETE') delete account.workers[name].secrets[secret];
+    return { name: secret, type: 'secret_text' };
+  }
   if (rest === '/subdomain' && method === 'POST') worker.isPublic = (await body.json()).enabled;
   if (rest === '/schedules' && method === 'PUT') worker.schedules = await body.json();
   const subdomain = { enabled: Boolean(worker.isPublic), previews_enabled: Boolean(worker.isPublic) };

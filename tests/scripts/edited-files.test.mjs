@@ -14,3 +14,8 @@ test('a configuration for local use is made of wrangler.toml as any editor saves
   const local = 'name = "a"\nmain = "/x/index.js"\n\n[vars] # theirs\nD = "e"\n';
   for (const saved of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`]) assert.equal(localConfig(saved, '/x/index.js').replace(/\n+/g, '\n'), local.replace(/\n+/g, '\n'));
 });
+
+test('that configuration names no required secrets, because wrangler would drop all others', () => {
+  const text = 'main = "b.js"\n[build]\ncommand = "c"\n[secrets]\nrequired = [\n  "A",\n]\n[vars]\nD = "e"\n';
+  assert.equal(localConfig(text, 'b.js'), 'main = "b.js"\n[vars]\nD = "e"\n');
+});

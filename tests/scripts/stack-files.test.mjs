@@ -82,6 +82,7 @@ test('events go to the app on this machine, and never to a real host', () => {
   assert.deepEqual([local(undefined, { given }), local('app:https://real.example/', { given })], [[given, 'S'], [`app:${given}`, 'app:S']]);
   for (const given of ['https://real.example/', 'http://localhost/,app:https://real.example/']) assert.throws(() => local('', { given }), /one address on this machine/);
   assert.throws(() => local('real.example/hook'), /APP_WEBHOOK_URL must be a whole address/);
+  assert.deepEqual(localEndpoints({ vars: { APP_WEBHOOK_URL: 'shop:https://real.example/a,blog:https://real.example/b' } }, 3000, '', ['shop']), [{ name: 'shop', url: 'http://localhost:3000/a' }]);
   const types = 'email.*, shop:email.sent, email.failed, app:email.opened, email.clicked';
   assert.equal(webhookVariables([{ name: '' }, { name: 'app' }], 'S', types).APP_WEBHOOK_EVENTS, 'email.*,app:email.opened,app:email.clicked');
 
@@ -110,6 +111,8 @@ test("a project's own stack keeps its sender and its pages, and reaches no real 
   assert.doesNotMatch(JSON.stringify(local), /real\.example/);
   assert.equal(laidOver(own, { SEALPOST_FORM_ORIGINS: 'http://localhost:1' }).FORM_ORIGINS, 'http://localhost:1');
   assert.equal(laidOver({ ALARM_URL: 'http://127.0.0.1:9/hook' }).ALARM_URL, 'http://127.0.0.1:9/hook');
+  const access = (ACCESS_TEAM_DOMAIN) => Object.entries(laidOver({ ACCESS_TEAM_DOMAIN, ACCESS_AUDIENCE: 'a' })).flatMap(([name, value]) => (name.startsWith('ACCESS_') ? value : []));
+  assert.deepEqual([access('acme.cloudflareaccess.com'), access('http://127.0.0.1:9')], [['', ''], ['http://127.0.0.1:9', 'a']]);
 });
 
 test('the provider is told the endpoint of the Worker that has the secret; a refusal ends the start', async () => {

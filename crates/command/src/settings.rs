@@ -27,7 +27,8 @@ struct File {
 #[serde(rename_all = "camelCase")]
 struct Stack {
     worker_url: String,
-    operator_token: String,
+    /// `sealpost token remove` takes it out of the file.
+    operator_token: Option<String>,
 }
 
 /// What a request to the Worker needs.
@@ -60,7 +61,7 @@ pub(super) fn arguments() -> [Arg; 4] {
             Arg::new(ENV)
                 .long(ENV)
                 .value_name("ENVIRONMENT")
-                .help("Ask what `sealpost deploy` deployed from this folder, such as production or staging; outranks url and token"),
+                .help("Ask what `sealpost deploy` deployed from this folder, such as production or staging; outranks url, and token if one is kept"),
 ]
 }
 
@@ -68,7 +69,7 @@ pub(super) fn arguments() -> [Arg; 4] {
 pub(super) fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Settings> {
     let given = |name: &str| matches.get_one::<String>(name).filter(|text| !text.is_empty()).cloned();
     if let Some(environment) = given(ENV) {
-        return deployed(host, &environment);
+        return deployed(host, &environment, given(TOKEN));
     }
     let file = match given(CONFIG) {
         Some(path) => parse(host, &path, true)?,
@@ -78,9 +79,9 @@ pub(super) fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Set
         },
     };
     let (url, token) = match (given(URL).or(file.url), given(TOKEN).or(file.token)) {
-        (None, None) => stack(host, "dev.json").map_or((None, None), |stack| {
-            (Some(stack.worker_url), Some(stack.operator_token))
-        }),
+        (None, None) => {
+            stack(host, "dev.json").map_or((None, None), |stack| (Some(stack.worker_url), stack.operator_token))
+        }
         given => given,
     };
     let url = url.unwrap_or_else(|| LOCAL.to_owned());
@@ -94,15 +95,18 @@ pub(super) fn read(host: &impl Host, matches: &ArgMatches) -> anyhow::Result<Set
 }
 
 /// The deployment of an environment of `wrangler.toml`. The file's top level is production, unless an environment has that name.
-fn deployed(host: &impl Host, environment: &str) -> anyhow::Result<Settings> {
+fn deployed(host: &impl Host, environment: &str, token: Option<String>) -> anyhow::Result<Settings> {
     let top_level = || stack(host, "deployed.json").filter(|_| environment == "production");
     let found = stack(host, &format!("deployed-{environment}.json")).or_else(top_level);
     let found = found.with_context(|| {
         format!("this folder has no address and operator token of {environment}: run `sealpost deploy {environment}` here, or give --url and a token")
     })?;
+    let token = found.operator_token.or(token).with_context(|| {
+        format!("this folder has no operator token of {environment}: set SEALPOST_OPERATOR_TOKEN. `sealpost token add NAME --role admin --env {environment}` makes one")
+    })?;
     Ok(Settings {
         url: found.worker_url,
-        token: found.operator_token,
+        token,
     })
 }
 

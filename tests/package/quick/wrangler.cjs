@@ -3,31 +3,34 @@
 const { readFileSync } = require('node:fs');
 const { request } = require('node:http');
 const Module = require('node:module');
-const { json } = require('node:stream/consumers');
+const { json, text } = require('node:stream/consumers');
 
 const [, program = '', ...words] = process.argv;
 const { CLOUDFLARE_API_BASE_URL: api, CLOUDFLARE_API_TOKEN: token, WRANGLER_HAS_READ: hasRead } = process.env;
 
-async function ask(path, body) {
-  const options = { method: body ? 'POST' : 'GET', headers: { authorization: `Bearer ${token}` } };
+async function ask(path, body, method = body ? 'POST' : 'GET') {
+  const options = { method, headers: { authorization: `Bearer ${token}` } };
   return (await json(await new Promise((resolve) => request(api + path, options, resolve).end(JSON.stringify(body))))).result;
 }
 
-function end(code, text = '') {
-  console.log(text);
+function end(code, said = '') {
+  console.log(said);
   process.exit(code);
 }
 
-/** The calls that every deployment repeats. Uploads, buckets, subscriptions and whatever the mock refuses are left to wrangler. */
+/** The calls that every deployment repeats, and those for secrets. Uploads, buckets, subscriptions and whatever the mock refuses are left to wrangler. */
 async function answerInsteadOfWrangler() {
   if ((await ask('/accounts'))?.length !== 1) return;
   const [verb, [queue, , seconds]] = [words.slice(0, 2).join(' '), words.slice(2)];
   if (verb === 'whoami --json') end(0);
   if (verb === 'queues info') end((await ask(`/queues?name=${queue}`)).length > 0 ? 0 : 1);
   if (verb === 'queues create' && (await ask('/queues', { queue_name: queue, settings: { message_retention_period: Number(seconds) } }))) end(0);
-  if (verb !== 'secret list') return;
+  if (words[0] !== 'secret') return;
   const { name } = JSON.parse(hasRead).environments[words.at(-1).replace('--env=', '')];
-  const secrets = await ask(`/workers/scripts/${name}/secrets`);
+  const [path, secret] = [`/workers/scripts/${name}/secrets`, words[2]];
+  if (verb === 'secret put') end((await ask(path, { name: secret, text: await text(process.stdin) }, 'PUT')) ? 0 : 1);
+  if (verb === 'secret delete') end((await ask(`${path}/${secret}`, undefined, 'DELETE')) ? 0 : 1);
+  const secrets = await ask(path);
   end(secrets ? 0 : 1, secrets ? JSON.stringify(secrets) : `Worker "${name}" not found`);
 }
 

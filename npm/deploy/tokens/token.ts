@@ -1,0 +1,74 @@
+// A token as the Worker knows it: a hash with a name and rules.
+import { createHash } from 'node:crypto';
+import { NOBODYS_HASH } from '../../lib/settings.mjs';
+
+export type Kind = 'app' | 'operator';
+
+/** An item of `GET /v1/tokens`. */
+export interface Token {
+  kind: Kind;
+  name: string;
+  hash: string;
+  /** Those in force. */
+  rules: string;
+  /** Its own secret, or the list that it is in. */
+  secret: string;
+  /** The settings that need a token of its name. */
+  namedIn: string[];
+}
+
+export interface Listing {
+  items: Token[];
+  /** The secrets that the Worker cannot read. */
+  broken: string[];
+}
+
+/** Where tokens are: at a deployment, or in the local stack's folder. */
+export interface Place {
+  title: string;
+  /** The Worker's address, if it is known. */
+  url: string | undefined;
+  /** The tokens that may be an admin's. */
+  admins: string[];
+  /** A variable of wrangler.toml. */
+  variable(name: string): string | undefined;
+  /** A whole command for this place. */
+  command(words: string): string;
+  /** The names of its secrets. Fails where they cannot be changed. */
+  secretNames(): Promise<string[]>;
+  /** Its tokens, or why they are not known. */
+  list(): Promise<Listing | string>;
+  put(secret: string, value: string): Promise<void>;
+  /** Takes a token out of its secret, and keeps the `others` that are in it. */
+  remove(secret: string, others: Token[]): Promise<void>;
+  /** Drops this machine's copy of a token that was removed. */
+  forget?(hash: string): void;
+}
+
+/** The roles, lowest first. */
+const ROLES = ['viewer', 'support', 'admin'];
+
+/** How the Worker's settings and the tokens of each kind begin. */
+export const PREFIX = { app: 'PRODUCER', operator: 'OPERATOR' } as const;
+
+export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+export const idOf = (hash: string): string => hash.slice(0, 8);
+
+export const isList = (secret: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secret);
+
+/** Whether somebody has it. The others only keep a setting valid that names them. */
+export const isReal = ({ hash }: Token): boolean => hash !== NOBODYS_HASH;
+
+/** The name of a token's own secret, without the id at its end. */
+export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}_TOKEN_${name.toUpperCase().replaceAll('-', '_')}_`;
+
+/** The lowest role in these rules. */
+export const roleIn = (rules: string): string => ROLES.find((role) => rules.includes(`role=${role}`)) ?? 'admin';
+
+/** Rules in one spelling, so that they can be compared. */
+export function plainRules(rules: string): string {
+  const sorted = (rule: string): string => rule.replace(/(?<==).*/, (list) => list.split(',').sort().join(','));
+  const words = rules.replace(/\s*,\s*/g, ',').match(/\S+/g) ?? [];
+  return words.map(sorted).sort().join(' ');
+}

@@ -1,0 +1,155 @@
+// `sealpost token add`, `list` and `remove`. Each token that is added has a secret of its own, so adding one cannot lose another.
+// Standard output has only the token or the list; everything else goes to standard error.
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Failure, say } from '../../lib/say.mjs';
+import { rulesByName } from '../../lib/settings.mjs';
+import { findEnvironment } from '../environment.ts';
+import { rulesFault } from '../settings.ts';
+import { type Answer, ask, askAsAdmin } from '../worker.ts';
+import { deployedPlace } from './deployed.ts';
+import { localPlace } from './local.ts';
+import { idOf, isReal, type Listing, type Place, PREFIX, plainRules, roleIn, secretStem, sha256, type Token } from './token.ts';
+
+type Options = Record<string, string>;
+
+const TOKEN_BYTES = 32;
+
+/** Time between two questions to a Worker that has not followed a change yet. */
+const POLL_MS = 250;
+
+export async function addToken({ name = '', role, rules: given, env, wait = '0' }: Options): Promise<void> {
+  if (!/^[\w-]{1,32}$/.test(name)) throw new Failure("A token's name is 1 to 32 letters, digits, - and _.");
+  const fault = given?.trim() && rulesFault(given);
+  if (fault) throw new Failure(`--rules ${fault}.`);
+  const place = placeOf(env);
+  const secrets = await place.secretNames();
+  const kind = role ? 'operator' : 'app';
+  const rules = role ? `role=${role}` : await appRules(place, secrets, name, given);
+  const token = `${PREFIX[kind].toLowerCase()}_${randomBytes(TOKEN_BYTES).toString('base64url')}`;
+  const hash = sha256(token);
+  await place.put(secretStem(kind, name) + idOf(hash).toUpperCase(), `${name}:${hash} ${rules}`.trimEnd());
+
+  tell(`Added to ${place.title}: the ${kind} ${name} (id ${idOf(hash)}${rules && `, ${rules}`}). Its token is shown only now:`);
+  say(token);
+  const set = rulesByName(place.variable(`${PREFIX[kind]}_RULES`)).get(name);
+  if (set && (!role || roleIn(`${set} ${rules}`) !== role))
+    tell(`${PREFIX[kind]}_RULES in wrangler.toml gives it "${set}"${env ? ', once that is deployed' : ''}.`);
+  if (env && rules.includes('resend=') && !secrets.includes('RESEND_ACCOUNT_KEY'))
+    tell('The rule resend= needs a key of Resend with full access: deploy with it in the environment variable RESEND_ACCOUNT_KEY.');
+  if (!env) tell('For a deployment, add --env production.');
+  // Each of the two checks the token first, and changes nothing.
+  const path = role ? '/v1/tokens' : '/v1/intents';
+  await untilFollowed(place, wait, async (url) => {
+    const answer = await ask(url + path, token);
+    return { answer, hasFollowed: isOfWorker(answer) ? answer.status !== 401 && answer.body.code !== 'door_closed' : undefined };
+  });
+}
+
+/** The rules for a new token of an app. They belong to the name, so a further token gets those of the others. */
+async function appRules(place: Place, secrets: string[], name: string, given: string | undefined): Promise<string> {
+  const listing = await place.list();
+  // `deploy` puts the token of `app` into the list, whose other names only the Worker knows.
+  const isTaken = secrets.some((secret) => secret.slice(0, -8) === secretStem('app', name)) || (name === 'app' && given !== undefined);
+  if (typeof listing === 'string' && isTaken) throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
+  const twin = typeof listing === 'string' ? undefined : listing.items.find((token) => token.kind === 'app' && token.name === name);
+  const present = twin?.rules ?? rulesByName(place.variable('PRODUCER_RULES')).get(name);
+  if (given !== undefined && present !== undefined && plainRules(given) !== plainRules(present))
+    throw new Failure(
+      `The app ${name} has ${present ? `the rules "${present}"` : 'no rules'}, and all its tokens share that. Leave out --rules. To change them, set PRODUCER_RULES in wrangler.toml.`,
+    );
+  // A copy of an entry of PRODUCER_RULES would outlive it.
+  return plainRules(given ?? (twin && !twin.namedIn.includes('PRODUCER_RULES') ? twin.rules : ''));
+}
+
+export async function listTokens({ env }: Options): Promise<void> {
+  const place = placeOf(env);
+  const { items, broken } = await listingOf(place);
+  tell(`The tokens of ${place.title}:`);
+  say(table(items.filter(isReal)));
+  for (const secret of broken) tell(`The secret ${secret} cannot be read, and admits nobody: \`${place.command(`token remove ${secret}`)}\` removes it.`);
+}
+
+export async function removeToken({ name = '', env, wait = '0' }: Options): Promise<void> {
+  const place = placeOf(env);
+  const secrets = await place.secretNames();
+  const { items, broken } = await listingOf(place);
+  if (broken.includes(name)) {
+    await place.remove(name, []);
+    return tell(`Removed from ${place.title}: the secret ${name}.`);
+  }
+  const token = findToken(place, items, name);
+  const [gone, left] = [items.filter(({ hash }) => hash === token.hash), items.filter(({ hash }) => hash !== token.hash)];
+  for (const each of gone) checkIsSpare(place, each, left, secrets);
+  for (const secret of new Set(gone.map((each) => each.secret))) {
+    const others = left.filter((other) => other.secret === secret);
+    await place.remove(secret, others);
+  }
+  place.forget?.(token.hash);
+  tell(`Removed from ${place.title}: the ${token.kind} ${token.name} (id ${idOf(token.hash)}).`);
+  // Until then the Worker lists it, and the next removal from a list would bring it back.
+  await untilFollowed(place, wait, async (url) => {
+    const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);
+    return { answer, hasFollowed: isOfWorker(answer) ? !answer.body.items?.some(({ hash }) => hash === token.hash) : undefined };
+  });
+}
+
+function findToken(place: Place, items: Token[], wanted: string): Token {
+  const found = items.filter((token) => isReal(token) && [token.name, idOf(token.hash)].includes(wanted));
+  const [first] = found;
+  if (!first) throw new Failure(`No token of ${place.title} has the name or id ${wanted}. \`${place.command('token list')}\` shows them.`);
+  if (found.some(({ hash }) => hash !== first.hash))
+    throw new Failure(`Several tokens of ${place.title} are called ${wanted}. Nothing was removed; name one by its id:\n${table(found)}`);
+  return first;
+}
+
+/** Fails unless the Worker and its admins can do with the tokens that are `left`. */
+function checkIsSpare(place: Place, token: Token, left: Token[], secrets: string[]): void {
+  const { kind, name, namedIn, secret } = token;
+  const isAdmin = (each: Token): boolean => each.kind === 'operator' && isReal(each) && roleIn(each.rules) === 'admin';
+  if (isAdmin(token) && !left.some(isAdmin))
+    throw new Failure(`${name} is the last admin token of ${place.title}. Add another first:\n  ${place.command('token add NAME --role admin')}`);
+  if (namedIn.length > 0 && !left.some((other) => other.kind === kind && other.name === name))
+    throw new Failure(
+      `${name} is named in ${namedIn.join(' and ')}, so the Worker would stop without its last token. Take it out of wrangler.toml and deploy, or add another token of that name first.`,
+    );
+  if (!secrets.includes(secret))
+    throw new Failure(`The token is in ${secret}, which is no secret of ${place.title}. If wrangler.toml has it as a variable, change it there and deploy.`);
+}
+
+/** Waits until the Worker has a change. `hasFollowed` is undefined where its answer does not tell. */
+async function untilFollowed(place: Place, wait: string, look: (url: string) => Promise<{ answer: Answer<object>; hasFollowed?: boolean }>): Promise<void> {
+  if (!place.url) return;
+  for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
+    const { answer, hasFollowed } = await look(place.url);
+    if (hasFollowed) return;
+    if (Date.now() < deadline && answer.error !== 'ECONNREFUSED') continue;
+    const why = hasFollowed === false ? `it has not after ${wait} s` : `it does not tell (${answer.body.code ?? answer.error ?? answer.status})`;
+    return tell(`The change is stored, and the Worker at ${place.url} should follow it; ${why}.`);
+  }
+}
+
+function isOfWorker({ status, body }: Answer<object>): boolean {
+  return status === 200 || (status < 500 && body.code !== undefined);
+}
+
+function placeOf(env: string | undefined): Place {
+  return env ? deployedPlace(findEnvironment(env)) : localPlace();
+}
+
+async function listingOf(place: Place): Promise<Listing> {
+  const listing = await place.list();
+  if (typeof listing === 'string') throw new Failure(listing);
+  return listing;
+}
+
+function table(tokens: Token[]): string {
+  const width = Math.max(4, ...tokens.map(({ name }) => name.length));
+  const row = (id: string, kind: string, name: string, rules: string): string =>
+    `${id.padEnd(8)}  ${kind.padEnd(8)}  ${name.padEnd(width)}  ${rules}`.trimEnd();
+  return [row('ID', 'Kind', 'Name', 'Rules'), ...tokens.map(({ hash, kind, name, rules }) => row(idOf(hash), kind, name, rules))].join('\n');
+}
+
+function tell(text: string): void {
+  process.stderr.write(`${text}\n`);
+}

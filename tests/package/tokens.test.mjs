@@ -1,0 +1,143 @@
+// `sealpost token`, for a deployment that is made as in deploy.test.mjs and for the local stack; and the settings of a running stack.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { hash } from 'node:crypto';
+import { once } from 'node:events';
+import { appendFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { suite, test } from 'node:test';
+import { serve } from '../../npm/local/serve.ts';
+import { request } from '../e2e/control.mjs';
+import { until } from '../e2e/harness.mjs';
+import { freePort } from '../e2e/ports.mjs';
+import { MAIL_FROM, STAGING } from './deployed.mjs';
+import { env } from './installed.mjs';
+import { newProject, printed } from './project.mjs';
+
+const INIT = `--database cloudflare --provider cloudflare --from '${MAIL_FROM}'`;
+
+const idOf = (token) => hash('sha256', token).slice(0, 8);
+const get = (url, token) => request(url, { headers: { authorization: `Bearer ${token}` } });
+
+/** Runs a line as on a machine that has kept nothing. */
+const elsewhere = (line) => `export SEALPOST_HOME=elsewhere; ${line}`;
+
+/** Takes the token as a script does. */
+async function add(project, line) {
+  const said = await project.says(`${line} 2>said.txt`, 0, /^(producer|operator)_[\w-]{43}\n$/);
+  assert.doesNotMatch(readFileSync(join(project.home, 'said.txt'), 'utf8'), /should follow/);
+  return said.trim();
+}
+
+suite('sealpost token', { concurrency: 2 }, () => {
+  test('changes the tokens of one environment, from any machine, and never locks its admins out', async (context) => {
+    const project = await newProject(context, { init: INIT });
+    const { account, says } = project;
+    const { url } = await project.edge('sealpost-staging');
+    const token = (words) => `npx sealpost token ${words} --env staging`;
+    const secrets = () => account.workers['sealpost-staging'].secrets;
+    project.edit(`\n[${STAGING}]`, `\n[${STAGING}]\nOPERATOR_RULES = "lead: role=admin; ada@acme.example: role=admin"\nPRODUCER_RULES = "app: mails=own"`);
+    await says('npx sealpost deploy staging', 0, /answers, and reaches its database/);
+    const { operatorToken: first, producerToken } = project.kept('deployed-staging');
+    await says('npx sealpost token add ada --role admin --env production', 1, /production is not deployed yet/);
+    await says(token(`remove ${idOf(first)}`), 1, /last admin token of staging/);
+    await says(token('remove app'), 1, /named in PRODUCER_RULES, so the Worker would stop/);
+
+    const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
+    const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
+    project.isQuick = false;
+    const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
+    project.isQuick = true;
+    assert.equal(secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`], `night-shift:${hash('sha256', admin)} role=admin`);
+    const asAdmin = (line) => `export SEALPOST_OPERATOR_TOKEN=${admin}; ${line}`;
+    await says(token('add shop --app --rules mails=own'), 1, /has the rules .* all its tokens share that/);
+    const second = await add(project, elsewhere(asAdmin(token('add shop --app'))));
+    await says(token('remove shop'), 1, /name one by its id/, new RegExp(idOf(shop)), new RegExp(idOf(second)));
+    project.isQuick = false;
+    await says(token(`remove ${idOf(shop)}`), 0, /Removed from staging: the app shop/);
+    project.isQuick = true;
+
+    await says(asAdmin(token(`remove ${idOf(first)}`)), 0);
+    assert.equal(project.kept('deployed-staging').operatorToken, undefined);
+    await says('npx sealpost check staging', 1, /token add check --role admin --env staging/);
+    await says('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
+    project.set({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING);
+    await says(asAdmin('npx sealpost deploy staging'), 1, /would stop the Worker\. Nothing was uploaded.*token add nigt-shift/s);
+    const listed = await says(asAdmin(token('list')), 0, /tokens of staging/, /app +shop +families=\S+ mails=own$|app +shop +mails=own families=\S+$/m);
+    assert.deepEqual(listed.match(/^[0-9a-f]{8}/gm).sort(), [producerToken, second, admin].map(idOf).sort());
+    const statuses = await Promise.all([get(`${url}/v1/events`, shop), get(`${url}/v1/events`, second), get(`${url}/v1/tokens`, first)]);
+    assert.deepEqual([statuses.map(({ status }) => status), Object.keys(account.workers)], [[401, 200, 401], ['sealpost-staging']]);
+  });
+
+  test('keeps the other tokens of a list, and an emptied list', async (context) => {
+    const project = await newProject(context, { init: INIT });
+    const [a, b, c] = [...'abc'].map((digit) => digit.repeat(64));
+    const worker = { secrets: { PRODUCER_TOKENS: `app:${a}`, OPERATOR_TOKENS: `ada:${b},${c},bob:${'d'.repeat(64)}`, OPERATOR_TOKEN_X: 'x' } };
+    project.account.workers.sealpost = { ...worker, metadata: { bindings: [] } };
+    const secrets = () => project.account.workers.sealpost.secrets;
+    const itemsOf = (kind, secret) =>
+      (secrets()[secret].match(/[^,]+/g) ?? []).map((entry) => {
+        const name = entry.includes(':') ? entry.split(':')[0] : entry.slice(0, 8);
+        return { kind, name, hash: entry.slice(-64), rules: '', secret, namedIn: [] };
+      });
+    let isOld = true;
+    // It stands in for the Worker, which takes a second to start after each change.
+    const { url, close } = await serve('127.0.0.1:0', async (_, response) => {
+      const items = [...itemsOf('app', 'PRODUCER_TOKENS'), ...itemsOf('operator', 'OPERATOR_TOKENS')];
+      response.writeHead(isOld ? 404 : 200).end(JSON.stringify(isOld ? { code: 'no_such_endpoint' } : { items, broken: ['OPERATOR_TOKEN_X'] }));
+    });
+    context.after(close);
+    project.set({ PUBLIC_URL: url });
+    await project.says('npx sealpost token add ada --role viewer --env production', 1, /earlier release.*sealpost deploy` first/);
+    isOld = false;
+    for (const name of ['bob', 'app', 'OPERATOR_TOKEN_X']) await project.says(`npx sealpost token remove ${name} --env production`, 0);
+    assert.deepEqual(secrets(), { PRODUCER_TOKENS: ',', OPERATOR_TOKENS: `ada:${b},${c}` });
+  });
+
+  test('changes the tokens of the local stack, which also takes a changed wrangler.toml', async (context) => {
+    const project = await newProject(context, { init: INIT });
+    const { home, says } = project;
+    const devVariables = () => readFileSync(join(home, '.dev.vars'), 'utf8');
+    const before = devVariables();
+    project.edit('\n[vars]', '\n[vars]\nOPERATOR_RULES = "lead: role=viewer"');
+    appendFileSync(join(home, 'wrangler.toml'), '\n[secrets]\nrequired = ["KEY_SECRETS"]\n');
+    await says('npx sealpost token add a:b --app', 1, /1 to 32 letters/);
+    await says('npx sealpost token add shop --app --rules families=none', 1, /--rules names a family/);
+    await says("npx sealpost token add shop --app --rules 'mails=own; app: mails=own'", 1, /--rules must be like/);
+    const ada = await add(project, 'npx sealpost token add ada --role admin');
+
+    const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
+    const child = spawn('sealpost', ['dev'], { cwd: home, env: { ...process.env, ...env, ...ports }, stdio: ['ignore', 'pipe', 'inherit'] });
+    const ended = once(child, 'exit');
+    let said = '';
+    child.stdout.on('data', (text) => (said += text));
+    const hears = (pattern) => until(() => pattern.test(said), { what: `sealpost dev says ${pattern}`, timeoutMs: 90_000 });
+    const status = async (path, token) => (await get(`http://127.0.0.1:${ports.SEALPOST_PORT}${path}`, token)).status;
+    try {
+      await hears(/sealpost ready/);
+      assert.equal(await status('/v1/tokens', ada), 200);
+      const shop = await add(project, 'npx sealpost token add shop --app --rules mails=own');
+      assert.equal(await status('/v1/events', shop), 200);
+      assert.match(devVariables(), new RegExp(`^PRODUCER_TOKEN_SHOP_\\w{8}='shop:${hash('sha256', shop)} mails=own'$`, 'm'));
+
+      project.set({ OPERATOR_RULES: 'ada: role=chief' });
+      await hears(/^settings +wrangler\.toml: OPERATOR_RULES /m);
+      project.set({ OPERATOR_RULES: 'ada: role=viewer' });
+      await hears(/^settings +the Worker has the changed wrangler\.toml/m);
+      assert.equal(await status('/v1/tokens', ada), 403);
+      await says('npx sealpost token list', 0, /the local stack/, /operator +ada +role=viewer$/m, /app +shop +mails=own$/m);
+      await says('npx sealpost token remove app', 1, /needs the two tokens that it has made itself/);
+      await says('npx sealpost token remove ada', 0);
+      assert.deepEqual([await status('/v1/tokens', ada), devVariables().replace(/^PRODUCER_TOKEN_.*\n/m, '')], [401, before]);
+
+      assert.doesNotMatch(said, /\.dev\.vars/);
+      appendFileSync(join(home, '.dev.vars'), 'COMPANY_NAME=Acme\n');
+      project.edit('\n[vars]', '\n[vars]\nFALLBACK_PROVIDER = "smtp"');
+      await hears(/\.dev\.vars is only for a plain/);
+      await hears(/SMTP needs a restart/);
+    } finally {
+      child.kill('SIGINT');
+      await ended;
+    }
+  });
+});
