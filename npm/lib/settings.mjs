@@ -1,4 +1,5 @@
 // The settings of the local stack: environment variables with defaults, checked before anything starts.
+import { randomBytes } from 'node:crypto';
 import { Failure } from './say.mjs';
 import { secretBindings } from './secrets.mjs';
 import { isOnThisMachine } from './webhook.mjs';
@@ -11,6 +12,9 @@ export const PLACEHOLDER = 'change-me';
 
 /** A SHA-256 of which no text is known. */
 export const NOBODYS_HASH = '0'.repeat(64);
+
+/** How each such hash begins. */
+export const NOBODYS_PREFIX = '0'.repeat(32);
 
 /** Origins that the Worker takes in `FORM_ORIGINS`. */
 const ORIGINS_MAX = 16;
@@ -118,11 +122,12 @@ export function producerTokens(hash, rules = '', names = []) {
 }
 
 /**
- * `OPERATOR_TOKENS` with this hash, and with a token that nobody has for each name in `rules`.
+ * `OPERATOR_TOKENS` with this hash, and with a token that nobody has for each name in `rules`. The end of its hash is random,
+ * because a token's hash signs its sessions in the dashboard.
  * @param {string} hash @param {unknown} [rules]
  */
 export function operatorTokens(hash, rules = '') {
-  return [hash, ...[...rulesByName(rules).keys()].map((name) => `${name}:${NOBODYS_HASH}`)].join(',');
+  return [hash, ...[...rulesByName(rules).keys()].map((name) => `${name}:${NOBODYS_PREFIX}${randomBytes(16).toString('hex')}`)].join(',');
 }
 
 /**

@@ -1,6 +1,6 @@
 // A token as the Worker knows it: a hash with a name and rules.
 import { createHash } from 'node:crypto';
-import { NOBODYS_HASH } from '../../lib/settings.mjs';
+import { NOBODYS_PREFIX } from '../../lib/settings.mjs';
 
 export type Kind = 'app' | 'operator';
 
@@ -58,7 +58,7 @@ export const idOf = (hash: string): string => hash.slice(0, 8);
 export const isList = (secret: string): boolean => /^(PRODUCER|OPERATOR)_TOKENS$/.test(secret);
 
 /** Whether somebody has it. The others only keep a setting valid that names them. */
-export const isReal = ({ hash }: Token): boolean => hash !== NOBODYS_HASH;
+export const isReal = ({ hash }: Token): boolean => !hash.startsWith(NOBODYS_PREFIX);
 
 /** The name of a token's own secret, without the id at its end. */
 export const secretStem = (kind: Kind, name: string): string => `${PREFIX[kind]}_TOKEN_${name.toUpperCase().replaceAll('-', '_')}_`;
