@@ -127,7 +127,7 @@ async fn each_page_is_bounded_says_how_far_it_looked_and_the_pages_miss_nothing(
     );
     assert_eq!(
         found(&world, "hello").await,
-        [oldest.clone()],
+        [oldest.as_str()],
         "the texts are stored now"
     );
 

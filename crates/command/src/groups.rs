@@ -9,7 +9,7 @@ const GROUPS: [(&str, &str); 9] = [
     ("Set up and deploy", "init dev build deploy check token migrate"),
     (
         "Find and read mails",
-        "search mails timeline explain intent message file reveal reveal-mails",
+        "search find mails timeline explain intent message file reveal reveal-mails",
     ),
     ("Act on mails", "send-again cancel try-now purge"),
     (

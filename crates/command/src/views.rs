@@ -8,14 +8,17 @@ use sealpost::operate::catalogue::Operation;
 pub(super) fn for_people(operation: &Operation, body: &Value) -> Value {
     match operation.name {
         "rates" => rates(body),
-        "search" => {
+        "search" | "find" => {
             let row = |mail| Value::Object(pick(mail, &["id", "family", "state", "createdAt"]));
-            json!({ "items": list(body, "items").map(row).collect::<Vec<_>>(), "next": body.get("next") })
+            let mut shown = pick(body, &["next", "lookedBackTo"]);
+            shown.insert("items".to_owned(), list(body, "items").map(row).collect());
+            Value::Object(shown)
         }
         "timeline" => Value::Object(course(body)),
         "message" => {
             let head = [
-                "from", "to", "cc", "bcc", "leftOut", "replyTo", "subject", "notice", "hidden", "files",
+                "from", "to", "cc", "bcc", "leftOut", "replyTo", "subject", "notice", "hidden", "files", "tags",
+                "reports",
             ];
             let mut shown = course(body);
             shown.extend(pick(body, &head));
