@@ -194,7 +194,7 @@ impl Store {
         found.expect("the letter is there")
     }
 
-    /// Every text of every table that must not hold personal data.
+    /// Every text that must not hold personal data. Three columns may, for as long as their mail has its letter.
     pub fn public_texts(&self) -> Vec<(String, String)> {
         const PERSONAL: [&str; 11] = [
             "attachments",
@@ -221,14 +221,19 @@ impl Store {
             .collect();
         let mut texts = Vec::new();
         for table in tables {
-            let mut rows = self
-                .connection
-                .prepare_cached(&format!("SELECT * FROM {table}"))
-                .expect("a table of the schema");
-            let width = rows.column_count();
+            let (personal, id) = match table.as_str() {
+                "outbox" => ("search_text", "t.id"),
+                "attempts" => ("reply", "t.outbox_id"),
+                "receipts" => ("details", "t.outbox_id"),
+                _ => ("", "NULL"),
+            };
+            let all = format!("SELECT *, EXISTS (SELECT 1 FROM letters WHERE outbox_id = {id}) FROM {table} t");
+            let mut rows = self.connection.prepare_cached(&all).expect("a table of the schema");
+            let (width, personal) = (rows.column_count() - 1, rows.column_index(personal).ok());
             let mut rows = rows.query([]).expect("its rows");
             while let Some(row) = rows.next().expect("a row") {
-                for at in 0..width {
+                let has_letter: bool = row.get(width).expect("a truth value");
+                for at in (0..width).filter(|at| !has_letter || Some(*at) != personal) {
                     if let Ok(ValueRef::Text(bytes)) = row.get_ref(at) {
                         texts.push((table.clone(), String::from_utf8_lossy(bytes).into_owned()));
                     }
