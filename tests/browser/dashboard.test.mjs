@@ -1,5 +1,7 @@
 // The dashboard in a real browser: signed in by a token, every page, and an order given without a script.
 import assert from 'node:assert/strict';
+import { createHash, randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { before, test } from 'node:test';
 import { assertSentOnce, notices, record, settled } from '../e2e/checks.mjs';
@@ -30,12 +32,26 @@ async function fill() {
 }
 
 /** A page of somebody who has signed in. */
-async function signedIn(script = true) {
+async function signedIn(script = true, token = stack.secrets.operatorToken) {
   const page = await pages.visit('/dashboard', { baseURL: stack.settings.workerUrl, script });
-  await page.getByLabel('Operator token').fill(stack.secrets.operatorToken);
+  await page.getByLabel('Operator token').fill(token);
   await page.getByRole('button', { name: 'Sign in' }).click();
   await page.getByRole('heading', { name: 'Overview' }).waitFor();
   return page;
+}
+
+/** The same for somebody with this role, whose token is the only one until the test ends. */
+async function signedInAs(t, role, settings = {}) {
+  const token = randomBytes(32).toString('hex');
+  const OPERATOR_TOKENS = `colleague:${createHash('sha256').update(token).digest('hex')}`;
+  await stack.configure({ OPERATOR_TOKENS, OPERATOR_RULES: `colleague: role=${role}`, ...settings });
+  t.after(() => stack.configure({}));
+  return signedIn(true, token);
+}
+
+async function search(page, words) {
+  await page.getByRole('searchbox').fill(words);
+  await page.getByRole('button', { name: 'Search' }).click();
 }
 
 const PAGES = () => [
@@ -50,6 +66,8 @@ const PAGES = () => [
   ['dead-letters', '/dashboard/dead_letters'],
   ['parking', '/dashboard/parking'],
   ['undelivered', '/dashboard/undelivered'],
+  ['events', '/dashboard/undelivered_events'],
+  ['tokens', '/dashboard/tokens'],
   ['pauses', '/dashboard/pauses'],
   ['suppressions', '/dashboard/suppressions'],
   ['days', '/dashboard/reconciliation'],
@@ -57,6 +75,7 @@ const PAGES = () => [
   ['mail', `/dashboard/mail/${mails.sent[0]}`],
   ['mail-unknown', `/dashboard/mail/${mails.unknown}`],
   ['order', `/dashboard/resolve?id=${mails.unknown}`],
+  ['elsewhere', `/dashboard/send_again?id=${mails.sent[0]}&elsewhere=true`],
   ['pause', '/dashboard/pause'],
   ['retry', `/dashboard/retry_dead?ids=${mails.dead}`],
 ];
@@ -152,6 +171,72 @@ test('support finds a mail by its address, reads it and sends it again, without 
   assert.doesNotMatch(urls.join(), /@|%40/);
 });
 
+test('support finds a bounced mail by half a name, reads why, and sends it to the corrected address', async (t) => {
+  const attachments = [{ filename: 'invoice.pdf', content: btoa('%PDF-1.4') }];
+  const more = { family: 'report', to: 'Ada Byron <byron@exmaple.example>', tags: { invoice: '1042' }, attachments };
+  const [id] = await record(stack, notices('mistyped', 1, more));
+  await settled(stack, [id]);
+  const bounce = { type: 'Permanent', message: 'Refused.', diagnosticCode: ['smtp; 550 5.7.26 DMARC failed'] };
+  await stack.deliver((await stack.intent(id)).providerMessageId, 'email.bounced', { bounce });
+  const page = await signedInAs(t, 'support', { PERSONAL_DATA: 'shown' });
+  const urls = [];
+  page.on('request', (request) => urls.push(request.url()));
+  await search(page, 'byronic');
+  await page.getByText('No mail has all these words').waitFor();
+  await look(page, 'dashboard-found-nothing');
+  await search(page, 'ada byr');
+  await page.getByRole('heading', { name: 'Mails with “ada byr”' }).waitFor();
+  await look(page, 'dashboard-found');
+  await page.getByRole('link', { name: 'Number 0 of mistyped' }).click();
+  for (const text of ['550 5.7.26 DMARC failed', 'invoice: 1042', 'invoice.pdf']) await page.getByText(text).waitFor();
+  await look(page, 'dashboard-mail-bounced');
+  await page.getByRole('link', { name: 'Send to another address' }).click();
+  await page.getByLabel('Corrected email address').fill('byron@corrected.example');
+  await page.getByRole('button', { name: 'Preview' }).click();
+  await page.getByRole('button', { name: 'Send the mail to another address' }).click();
+  await page.getByRole('link', { name: 'Open the new mail' }).waitFor();
+  await pages.settledWith('byron@corrected.example', 1);
+  assert.doesNotMatch(urls.join(), /byron|ada(\+|%20)byr/i);
+});
+
+test('an attached page is saved as a file, and nothing of it runs', async (t) => {
+  const html = "<script>localStorage.setItem('ran', 'yes')</script>";
+  const attachments = [{ filename: 'page.html', contentType: 'text/html', content: btoa(html) }];
+  const [id] = await record(stack, notices('attached', 1, { family: 'report', attachments }));
+  await settled(stack, [id]);
+  const page = await signedInAs(t, 'support', { PERSONAL_DATA: 'shown' });
+  await page.goto(`/dashboard/mail/${id}`);
+  const link = page.getByRole('link', { name: 'page.html' });
+  assert.equal(await link.getAttribute('download'), null, 'the answer alone makes it a download');
+  const [download] = await Promise.all([page.waitForEvent('download'), link.click()]);
+  assert.deepEqual([download.suggestedFilename(), readFileSync(await download.path(), 'utf8')], ['page.html', html]);
+  assert.equal(new URL(page.url()).pathname, `/dashboard/mail/${id}`);
+  assert.deepEqual([await page.evaluate(() => localStorage.length), page.context().pages().length], [0, 1]);
+});
+
+test("a viewer's pages and refusals keep nobody out, and show nobody's address", async (t) => {
+  const page = await signedInAs(t, 'viewer', { PERSONAL_DATA: 'shown' });
+  for (const [name, address, status] of [['mails', '/dashboard/mails', 200], ['mail', `/dashboard/mail/${mails.sent[0]}`, 200], ['refused', '/dashboard/tokens', 403]]) {
+    assert.equal((await page.goto(address)).status(), status, address);
+    await look(page, `dashboard-viewer-${name}`);
+    assert.doesNotMatch(await page.content(), /@example/, 'addresses are hidden');
+  }
+});
+
+test('the preview of an erasure offers to keep pledges', async () => {
+  const body = { id: crypto.randomUUID(), name: 'Grace', email: 'donor@pledge.example', amount: '5', currency: 'EUR', beneficiary: 'The library' };
+  assert.equal((await stack.fetch('/v1/flows/pledges', { method: 'POST', token: stack.secrets.producerToken, body })).status, 202);
+  await pages.settledWith(body.email, 1);
+  const page = await signedIn();
+  await search(page, body.email);
+  await page.getByRole('link', { name: "Erase this person's data" }).click();
+  assert.match(await page.locator('.outcome').innerText(), /1 pledge/);
+  await look(page, 'dashboard-erase');
+  await page.getByText('Keep the pledges').click();
+  await page.getByText('Erase them too').waitFor();
+  assert.doesNotMatch(await page.locator('.outcome').innerText(), /1 pledge/);
+});
+
 test('a mail in its frame runs nothing, loads nothing and leads nowhere', async (t) => {
   const asked = [];
   const server = createServer((request, response) => response.end(`${asked.push(request.url)}`));
@@ -179,7 +264,7 @@ test('a mail in its frame runs nothing, loads nothing and leads nowhere', async 
 
 test('the overview follows by itself', async () => {
   const page = await signedIn();
-  const parked = page.getByRole('listitem').filter({ hasText: 'Unreadable' }).locator('b');
+  const parked = page.getByRole('listitem').filter({ hasText: 'Check the set-up' }).locator('b');
   assert.equal(await parked.innerText(), '0', 'the dead letter has a figure of its own');
   await stack.sql("INSERT INTO parking (hash, source, reason, body, body_bytes, first_seen_at, last_seen_at) VALUES (?1, 'queue', 'envelope_unreadable', '', 0, 1, 1)", ['a'.repeat(64)]);
   await until(async () => (await parked.innerText()) === '1', { what: 'the figure to follow' });
