@@ -93,7 +93,8 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
   });
 
   test('runs under sealpost dev and under a plain wrangler dev', async (context) => {
-    const { home } = await newProject(context, { init: '--database cloudflare --provider cloudflare' });
+    const { home, says } = await newProject(context, { init: '--database cloudflare --provider cloudflare' });
+    const added = (await says('npx sealpost token add shop --app 2>/dev/null', 0)).trim();
     for (const line of ['sealpost dev', 'wrangler dev --ip 127.0.0.1 --port $SEALPOST_PORT --inspector-port 0']) {
       const ports = { SEALPOST_PORT: await freePort(), SEALPOST_PROVIDER_PORT: await freePort() };
       const child = spawn('sh', ['-c', `exec ${line}`], {
@@ -105,6 +106,7 @@ suite('a project with the Durable Object', { concurrency: 2 }, () => {
       try {
         const [url, secrets] = [`http://127.0.0.1:${ports.SEALPOST_PORT}`, JSON.parse(readFileSync(join(home, '.sealpost', 'secrets.json'), 'utf8'))];
         await until(async () => (await post(url, secrets)).body.intents[0].status === 'sent', { what: `${line} sends a mail`, timeoutMs: 90_000 });
+        assert.equal((await post(url, { producerToken: added })).status, 202);
       } finally {
         process.kill(-child.pid, 'SIGINT');
         await once(child, 'exit');

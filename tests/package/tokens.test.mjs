@@ -45,17 +45,13 @@ suite('sealpost token', { concurrency: 2 }, () => {
 
     const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
     const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
-    project.isQuick = false;
-    const admin = await add(project, elsewhere(printed(refused, '--role admin').replace('NAME', 'night-shift')));
-    project.isQuick = true;
+    const admin = await add(project, elsewhere(`LEFT_TO_WRANGLER='secret put' ${printed(refused, '--role admin').replace('NAME', 'night-shift')}`));
     assert.equal(secrets()[`OPERATOR_TOKEN_NIGHT_SHIFT_${idOf(admin).toUpperCase()}`], `night-shift:${hash('sha256', admin)} role=admin`);
     const asAdmin = (line) => `export SEALPOST_OPERATOR_TOKEN=${admin}; ${line}`;
     await says(token('add shop --app --rules mails=own'), 1, /has the rules .* all its tokens share that/);
     const second = await add(project, elsewhere(asAdmin(token('add shop --app'))));
     await says(token('remove shop'), 1, /name one by its id/, new RegExp(idOf(shop)), new RegExp(idOf(second)));
-    project.isQuick = false;
-    await says(token(`remove ${idOf(shop)}`), 0, /Removed from staging: the app shop/);
-    project.isQuick = true;
+    await says(`LEFT_TO_WRANGLER='secret delete' ${token(`remove ${idOf(shop)}`)}`, 0, /Removed from staging: the app token "shop"/);
 
     await says(asAdmin(token(`remove ${idOf(first)}`)), 0);
     assert.equal(project.kept('deployed-staging').operatorToken, undefined);
@@ -63,7 +59,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
     project.set({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING);
     await says(asAdmin('npx sealpost deploy staging'), 1, /would stop the Worker\. Nothing was uploaded.*token add nigt-shift/s);
-    const listed = await says(asAdmin(token('list')), 0, /tokens of staging/, /app +shop +families=\S+ mails=own$|app +shop +mails=own families=\S+$/m);
+    const listed = await says(asAdmin(token('list')), 0, /tokens of staging/, /app +shop +families=notice,receipt mails=own$/m);
     assert.deepEqual(listed.match(/^[0-9a-f]{8}/gm).sort(), [producerToken, second, admin].map(idOf).sort());
     const statuses = await Promise.all([get(`${url}/v1/events`, shop), get(`${url}/v1/events`, second), get(`${url}/v1/tokens`, first)]);
     assert.deepEqual([statuses.map(({ status }) => status), Object.keys(account.workers)], [[401, 200, 401], ['sealpost-staging']]);

@@ -140,6 +140,7 @@ fn token() -> Command {
     let wait = wait("30").help("How long the Worker may take to follow the change");
     let add = Command::new("add")
         .about("Makes a token and prints it, once")
+        .override_usage("sealpost token add <NAME> <--role <ROLE>|--app> [OPTIONS]")
         .arg(name.clone().help("Whose it is: 1 to 32 letters, digits, - and _"))
         .arg(
             Arg::new("role")

@@ -30,7 +30,7 @@ export async function addToken({ name = '', role, rules: given, env, wait = '0' 
   const hash = sha256(token);
   await place.put(secretStem(kind, name) + idOf(hash).toUpperCase(), `${name}:${hash} ${rules}`.trimEnd());
 
-  tell(`Added to ${place.title}: the ${kind} ${name} (id ${idOf(hash)}${rules && `, ${rules}`}). Its token is shown only now:`);
+  tell(`Added to ${place.title}: the ${kind} token "${name}" (id ${idOf(hash)}${rules && `, ${rules}`}). It is shown only now:`);
   say(token);
   const set = rulesByName(place.variable(`${PREFIX[kind]}_RULES`)).get(name);
   if (set && (!role || roleIn(`${set} ${rules}`) !== role))
@@ -86,7 +86,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
     await place.remove(secret, others);
   }
   place.forget?.(token.hash);
-  tell(`Removed from ${place.title}: the ${token.kind} ${token.name} (id ${idOf(token.hash)}).`);
+  tell(`Removed from ${place.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
   // Until then the Worker lists it, and the next removal from a list would bring it back.
   await untilFollowed(place, wait, async (url) => {
     const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);

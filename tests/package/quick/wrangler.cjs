@@ -18,10 +18,14 @@ function end(code, said = '') {
   process.exit(code);
 }
 
-/** The calls that every deployment repeats, and those for secrets. Uploads, buckets, subscriptions and whatever the mock refuses are left to wrangler. */
+/**
+ * The calls that every deployment repeats, and those for secrets. Uploads, buckets, subscriptions and whatever the mock refuses are left to
+ * wrangler, and so is the call in `LEFT_TO_WRANGLER`.
+ */
 async function answerInsteadOfWrangler() {
   if ((await ask('/accounts'))?.length !== 1) return;
   const [verb, [queue, , seconds]] = [words.slice(0, 2).join(' '), words.slice(2)];
+  if (verb === process.env.LEFT_TO_WRANGLER) return;
   if (verb === 'whoami --json') end(0);
   if (verb === 'queues info') end((await ask(`/queues?name=${queue}`)).length > 0 ? 0 : 1);
   if (verb === 'queues create' && (await ask('/queues', { queue_name: queue, settings: { message_retention_period: Number(seconds) } }))) end(0);
