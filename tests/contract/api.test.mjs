@@ -435,12 +435,14 @@ describe('the HTTP surface', () => {
       }
       if (method === 'GET') continue;
       const body = Object.fromEntries(members.filter(({ place }) => place === 'body').map(({ name, schema }) => [name, sample(schema)]));
-      if (refusal(await call(request, body))[1] === 'order_invalid') wrong.push([request, body]);
+      // Erasing takes exactly one of the two members that name a person.
+      const [byAddress, byHash] = ['recipientHash', 'address'].map((other) => (route.path === '/v1/recipients/forget' ? { ...body, [other]: undefined } : body));
+      for (const whole of new Set([byAddress, byHash])) if (refusal(await call(request, whole))[1] === 'order_invalid') wrong.push([request, whole]);
       for (const { name, takesNull } of members.filter(({ place, required }) => place === 'body' && !required)) {
-        const [, code] = refusal(await call(request, { ...body, [name]: null }));
+        const [, code] = refusal(await call(request, { ...(name === 'address' ? byHash : byAddress), [name]: null }));
         if ((code === 'order_invalid') === takesNull) wrong.push([request, name, null, code]);
       }
-      if (refusal(await ask(request, { ...body, colour: 1 }))[1] !== 'order_invalid') wrong.push([request, 'colour']);
+      if (refusal(await ask(request, { ...byAddress, colour: 1 }))[1] !== 'order_invalid') wrong.push([request, 'colour']);
     }
     assert.deepEqual(wrong, []);
   });

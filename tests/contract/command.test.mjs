@@ -1,6 +1,7 @@
 // The command `sealpost`: its verbs and flags as they were released, and what it does against the running stack.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
@@ -8,9 +9,10 @@ import { before, describe, test } from 'node:test';
 import { Machine, sealpost as runCommand } from '../../npm/lib/machine.mjs';
 import { pinnedNode, sealpostCommand } from '../../npm/lib/paths.mjs';
 import { until } from '../e2e/harness.mjs';
-import { call, notices, record } from './calls.mjs';
+import { call, notices, record, settled } from './calls.mjs';
 import { assertReleased } from './released.mjs';
 import { isObject, stack } from './stack.mjs';
+import { signed } from './steps.mjs';
 
 const environment = () => ({ SEALPOST_URL: stack.settings.workerUrl, SEALPOST_OPERATOR_TOKEN: stack.secrets.operatorToken });
 const LATER = { notBefore: '2099-01-01T00:00:00Z' };
@@ -79,6 +81,18 @@ const STEPS = [
   ['intent {sent}', 0, /^ ID +{sent}$/m],
   ['reveal {sent} --note test', 0, /command-sent-0@example\.org/],
   ['search command-sent-0@example.org --recorded-from 7d', 0, /^ {sent} +notice /m],
+  ['find AND-SENT-0@ --family notice --note test', 0, /^ {sent} .*notice +sent /m],
+  ['find and-sent-0@ --state waiting --json', 0, /"items":\[\]/],
+  ['find *', 3, /1 to 8 words.*\(query_invalid\)/s],
+  ['file {withFile} --position 0 --note test', 0, /^ Content +AID\/$/m],
+  ['file {withFile} --position 1', 3, /\(no_such_letter\)/],
+  ['forget --address command-file-0@example.org --yes', 0, /^ Open +1$/m],
+  ['forget --address command-file-0@example.org --cancel-waiting --dry-run', 0, /^ Canceled +1$/m],
+  ['intent {withFile}', 0, /^ Status +pending$/m],
+  ['forget --address command-file-0@example.org --cancel-waiting --yes', 0, /^ Canceled +1$/m],
+  ['intent {withFile}', 0, /^ Status +canceled$/m],
+  ['file {withFile} --position 0', 3, /\(no_such_letter\)/],
+  ['find command-file --json', 0, /"items":\[\]/],
   ['reveal-mails --ids {sent}', 0, /command-sent-0@example\.org/],
   ['timeline {sent}', 0, /The provider accepted it\./],
   ['message {sent}', 0, /^ To +.*command-sent-0@example\.org/m],
@@ -138,11 +152,12 @@ describe('the command', () => {
   before(async () => {
     await stack.provider.faults([{ kind: 'accept_then_drop', match: { to: 'command-doubtful' } }]);
     const [sent, doubtful, waiting] = await record([...notices('command-sent', 1), ...notices('command-doubtful', 1), ...notices('command-waiting', 1, LATER)]);
+    const [withFile] = await record(notices('command-file', 1, { ...LATER, family: 'report_test', attachments: [{ filename: 'a.bin', content: 'AID/' }] }));
     await stack.knock('send', [{ type: 'json', body: { this: 'is not an envelope' } }]);
     const stands = async (id, status) => (await stack.intent(id)).status === status;
     await until(async () => (await stands(sent, 'sent')) && (await stands(doubtful, 'retry')), { what: 'one mail is sent, and one may have been' });
     const parked = await until(async () => (await call('GET /v1/parking')).body.items.find((entry) => entry.source === 'queue')?.hash);
-    ids = { sent, doubtful, waiting, parked, database: stack.settings.databaseUrl, host: new URL(stack.settings.databaseUrl).host };
+    ids = { sent, doubtful, waiting, withFile, parked, database: stack.settings.databaseUrl, host: new URL(stack.settings.databaseUrl).host };
   });
 
   test('has the released verbs, arguments and flags', async () => {
@@ -165,6 +180,38 @@ describe('the command', () => {
       assert.match([0, 6].includes(code) ? out : err, new RegExp(filled(said.source), said.flags));
     });
   }
+
+  test('a role that is too low ends with 3, and names the role that may do it', async (context) => {
+    const roles = ['viewer', 'support'];
+    const OPERATOR_TOKENS = roles.map((role) => `${role}:${createHash('sha256').update(role).digest('hex')}`).join(',');
+    await stack.configure({ OPERATOR_TOKENS, OPERATOR_RULES: roles.map((role) => `${role}: role=${role}`).join(';') });
+    context.after(() => stack.configure({}));
+    for (const [role, allowed, refused, needed] of [
+      ['viewer', 'stats', 'find command-sent', 'support or admin'],
+      ['support', 'find command-sent', 'forget --address command-sent-0@example.org --yes', 'admin'],
+    ]) {
+      const env = { ...environment(), SEALPOST_OPERATOR_TOKEN: role };
+      assert.equal((await sealpost(allowed, env)).code, 0);
+      const { code, out, err } = await sealpost(refused, env);
+      assert.deepEqual([code, out], [3, '']);
+      assert.match(err, new RegExp(`needs the role ${needed}\\. Ask an admin .*\\(role_too_low\\)`));
+    }
+  });
+
+  test("a provider's words stay text, and give the terminal no order", async () => {
+    const [id] = await record(notices('command-bounced', 1));
+    await settled([id]);
+    const message = '550 \x1b[2Jcleared \x1b]0;title\x07 \x9b31mred \rover\b \u202eturned';
+    const data = { email_id: (await stack.intent(id)).providerMessageId, bounce: { type: 'Transient', message } };
+    const event = JSON.stringify({ type: 'email.bounced', created_at: new Date().toISOString(), data });
+    assert.equal((await stack.receipt(event, signed(event))).status, 200);
+    for (const words of [`message ${id} --json`, `message ${id}`]) {
+      const { code, out } = await sealpost(words);
+      assert.equal(code, 0);
+      assert.match(out, /550 .*cleared .*title.*red .*over.*turned/s);
+      assert.doesNotMatch(out.replaceAll('\n', ''), /[\p{Cc}\p{Bidi_Control}]/u);
+    }
+  });
 
   test('a server whose port is taken says so in one line, and leaves no file', async () => {
     const { host } = new URL(stack.settings.databaseUrl);

@@ -1,0 +1,265 @@
+// Signing in with Cloudflare Access (docs/team.md). The library jose makes the tokens, and a server on this machine has the team's keys.
+import assert from 'node:assert/strict';
+import { createHash, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { after, before, beforeEach, describe, test } from 'node:test';
+import { base64url, decodeJwt, exportJWK, exportSPKI, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose';
+import { request } from '../e2e/control.mjs';
+import { stack } from './stack.mjs';
+import { mailed, notice, operator, received, signed, somebody } from './steps.mjs';
+
+const HEADER = 'cf-access-jwt-assertion';
+const CERTS = '/cdn-cgi/access/certs';
+const AUDIENCE = '4714c1358e65fe4b408ad6d432a5f878f08194bdb4752441fd56faefa9b2b6f2';
+const RULES = 'ada@acme.example: role=admin; vic@acme.example: role=viewer; @acme.example: role=support';
+const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
+
+/** A page for each role that no lower role may open. */
+const PAGES = { viewer: '/dashboard/rates', support: '/dashboard/suppressions', admin: '/dashboard/audit' };
+
+async function keyPair(kid) {
+  const pair = await generateKeyPair('RS256');
+  return { ...pair, kid, jwk: { ...(await exportJWK(pair.publicKey)), kid, alg: 'RS256', use: 'sig' } };
+}
+
+const inHours = (hours) => Math.floor(Date.now() / 1_000) + hours * 3_600;
+const encoded = (value) => base64url.encode(JSON.stringify(value));
+const fieldOf = (page, name) => page.body.match(new RegExp(`name="${name}" value="([^"]*)"`))[1];
+
+describe('Cloudflare Access', () => {
+  let [current, next, foreign] = [];
+  let issuer;
+  /** How the team's server answers a request for its keys. */
+  let answerKeys;
+  const publish = (...pairs) => {
+    answerKeys = (answer) => answer.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ keys: pairs.map(({ jwk }) => jwk) }));
+  };
+  /** The paths that it was asked for in this test. */
+  const asked = [];
+  const team = createServer(({ url }, answer) => {
+    asked.push(url);
+    if (url === CERTS) answerKeys(answer);
+    else answer.writeHead(404).end();
+  });
+
+  before(async () => {
+    [current, next, foreign] = await Promise.all(['current', 'next', 'current'].map(keyPair));
+    await once(team.listen(0, '127.0.0.1'), 'listening');
+    issuer = `http://127.0.0.1:${team.address().port}`;
+    await stack.configure({ ACCESS_TEAM_DOMAIN: issuer, ACCESS_AUDIENCE: AUDIENCE, OPERATOR_RULES: RULES });
+  });
+  beforeEach(() => {
+    publish(current);
+    asked.length = 0;
+  });
+  after(async () => {
+    await stack.configure({});
+    team.closeAllConnections();
+    team.close();
+  });
+
+  /** The claims that Access gives an admin; `more` is laid over them. */
+  const claims = (more) => ({
+    aud: [AUDIENCE],
+    email: 'ada@acme.example',
+    exp: inHours(1),
+    iat: inHours(-1),
+    nbf: inHours(-1),
+    iss: issuer,
+    type: 'app',
+    sub: randomUUID(),
+    ...more,
+  });
+  const token = (more, { kid, privateKey } = current, header = {}) =>
+    new SignJWT(claims(more)).setProtectedHeader({ alg: 'RS256', kid, ...header }).sign(privateKey);
+
+  const open = (path, jwt, headers = {}) => request(stack.settings.workerUrl + path, { headers: { [HEADER]: jwt, ...headers } });
+  const post = (path, jwt, fields) =>
+    request(stack.settings.workerUrl + path, { method: 'POST', headers: { [HEADER]: jwt, ...FORM }, body: String(new URLSearchParams(fields)) });
+  const statusWith = async (jwt) => (await open(PAGES.viewer, jwt)).status;
+
+  async function assertRefused(jwt, status, words, what) {
+    const page = await open(PAGES.viewer, jwt);
+    assert.deepEqual([page.status, page.headers.get('set-cookie')], [status, null], what);
+    assert.match(page.body, words, what);
+    assert.doesNotMatch(page.body, /formWord/, what);
+  }
+
+  test('a person has the role of their address, or else of their domain', async () => {
+    for (const [email, statuses] of [
+      ['ada@acme.example', [200, 200, 200]],
+      ['Ada@ACME.example', [200, 200, 200]],
+      ['bo@acme.example', [200, 200, 403]],
+      ['vic@acme.example', [200, 403, 403]],
+    ]) {
+      const jwt = await token({ email });
+      const pages = await Promise.all(Object.values(PAGES).map((path) => open(path, jwt)));
+      assert.deepEqual(
+        pages.map(({ status }) => status),
+        statuses,
+        email,
+      );
+      assert.deepEqual(
+        pages.flatMap(({ headers }) => headers.getSetCookie()),
+        [],
+        'no session outlives the token',
+      );
+    }
+    for (const aud of [AUDIENCE, ['another', AUDIENCE]]) assert.equal(await statusWith(await token({ aud })), 200);
+  });
+
+  test('a person without a rule is told whom to ask', async () => {
+    for (const email of ['eve@other.example', 'eve@sub.acme.example', 'eve@notacme.example', 'ada@acme.example.org', 'acme.example']) {
+      await assertRefused(await token({ email }), 403, /no role here.*OPERATOR_RULES/, email);
+    }
+  });
+
+  test('a form is taken from the person who opened it, and the operator log names them', async () => {
+    const [ada, bo] = [await token({ email: 'Ada@acme.example' }), await token({ email: 'bo@acme.example' })];
+    const address = somebody('access');
+    const entries = async () => (await operator('/v1/suppressions/look-up', { address })).body.entries.filter(({ inForce }) => inForce).length;
+    const confirmed = async (path, jwt) => {
+      const fields = { address, formWord: fieldOf(await open(PAGES.viewer, jwt), 'formWord') };
+      return { ...fields, confirm: fieldOf(await post(path, jwt, fields), 'confirm') };
+    };
+
+    const suppress = await confirmed('/dashboard/suppress', ada);
+    // Access adds its header to a form that another site posts, too.
+    for (const formWord of ['', fieldOf(await open(PAGES.viewer, bo), 'formWord')])
+      assert.equal((await post('/dashboard/suppress', ada, { ...suppress, formWord })).status, 403);
+    assert.equal(await entries(), 0);
+    // Access may renew the token while a page is open.
+    assert.equal((await post('/dashboard/suppress', await token(), suppress)).status, 200);
+    assert.equal(await entries(), 1);
+    assert.equal((await post('/dashboard/lift_suppression', bo, await confirmed('/dashboard/lift_suppression', bo))).status, 200);
+    assert.equal(await entries(), 0);
+
+    const { items } = (await operator('/v1/audit?first=newest&limit=20')).body;
+    const named = items.filter((line) => line.operator.includes('@')).map((line) => `${line.operator} ${line.action}`);
+    assert.deepEqual(named, ['bo@acme.example suppression_lifted', 'ada@acme.example recipient_suppressed']);
+  });
+
+  test('a forged, expired or foreign token signs nobody in', async () => {
+    const [header, payload, signature] = (await token({ email: 'vic@acme.example' })).split('.');
+    const withSecret = (secret) => new SignJWT(claims()).setProtectedHeader({ alg: 'HS256', kid: current.kid }).sign(secret);
+    const tokens = {
+      'another key with the same kid': token({}, foreign),
+      'a key that the token brings': token({}, foreign, { jwk: foreign.jwk, jku: `${issuer}/other-keys` }),
+      'no kid': token({}, { ...current, kid: undefined }),
+      'a changed payload': `${header}.${encoded({ ...decodeJwt(`${header}.${payload}.`), email: 'ada@acme.example' })}.${signature}`,
+      'no signature': `${header}.${payload}.`,
+      'a signature of zeros': `${header}.${payload}.${base64url.encode(new Uint8Array(256))}`,
+      'a signature above the modulus': `${header}.${payload}.${base64url.encode(new Uint8Array(256).fill(255))}`,
+      'alg none': new UnsecuredJWT(claims()).encode(),
+      'alg none with a kid and a signature': `${encoded({ alg: 'none', kid: current.kid })}.${payload}.${signature}`,
+      'HS256 with the public key in PEM': withSecret(Buffer.from(await exportSPKI(current.publicKey))),
+      'HS256 with the modulus': withSecret(base64url.decode(current.jwk.n)),
+      expired: token({ exp: inHours(-1) }),
+      'no end': token({ exp: undefined }),
+      'not yet valid': token({ nbf: inHours(1), exp: inHours(2) }),
+      'another audience': token({ aud: [`${AUDIENCE}0`] }),
+      'no audience': token({ aud: [] }),
+      'another issuer': token({ iss: `${issuer}/other` }),
+      'a service token': token({ email: undefined, sub: '', common_name: 'e367826f93b8d71185e03fe518aff3b4.access' }),
+      'an empty address': token({ email: '' }),
+      'a list of addresses': token({ email: ['ada@acme.example'] }),
+      'too long': token({ custom: 'x'.repeat(16 * 1024) }),
+      'a word': 'garbage',
+      'dots alone': '..',
+      'parts that are no objects': `${encoded(null)}.${encoded([])}.${signature}`,
+      'deep JSON': `${header}.${base64url.encode('['.repeat(10_000))}.${signature}`,
+      "an operator's token": stack.secrets.operatorToken,
+    };
+    for (const [what, jwt] of Object.entries(tokens)) await assertRefused(await jwt, 401, /not valid here/, what);
+    assert.deepEqual([...new Set(asked)], [CERTS], 'no token chooses where the keys come from');
+  });
+
+  test('no mutation of a good token signs in, or breaks the Worker', async () => {
+    const good = await token();
+    const LETTERS = 'AQgw09-_.=+/%"';
+    const MUTATIONS = {
+      replace: (text, at, letter) => text.slice(0, at) + letter + text.slice(at + 1),
+      insert: (text, at, letter) => text.slice(0, at) + letter + text.slice(at),
+      append: (text, _, letter) => text + letter,
+      remove: (text, at) => text.slice(0, at) + text.slice(at + 1),
+      cut: (text, at) => text.slice(0, at),
+      repeat: (text, at) => text + text.slice(at),
+      flip: (text, at) => base64url.encode(base64url.decode(text).map((byte, index, all) => (index === at % all.length ? byte ^ (1 << (at % 8)) : byte))),
+    };
+    for (const [name, mutate] of Object.entries(MUTATIONS)) {
+      for (let seed = 0; seed < 15; seed += 1) {
+        const dice = createHash('sha256').update(`${name} ${seed}`).digest();
+        const parts = good.split('.');
+        const part = parts[seed % 3];
+        const jwt = parts.with(seed % 3, mutate(part, dice.readUInt16BE() % part.length, LETTERS[dice[2] % LETTERS.length])).join('.');
+        if (jwt !== good) assert.equal(await statusWith(jwt), 401, `${name}, seed ${seed}: ${jwt}`);
+      }
+    }
+    assert.equal(await statusWith(good), 200);
+  });
+
+  test('a new key works at once, and a withdrawn one does not', async () => {
+    const tokens = [await token({}, current), await token({}, next)];
+    for (const [pairs, statuses] of [
+      [[current], [200, 401]],
+      [
+        [next, current],
+        [200, 200],
+      ],
+      [[next], [401, 200]],
+      [[], [401, 401]],
+    ]) {
+      publish(...pairs);
+      assert.deepEqual(await Promise.all(tokens.map(statusWith)), statuses);
+    }
+  });
+
+  test("without the keys the answer is 503, and an operator's token still signs in", async () => {
+    const jwt = await token();
+    const failures = {
+      'an error': (answer) => answer.writeHead(500).end(JSON.stringify({ keys: [current.jwk] })),
+      'no JSON': (answer) => answer.end('<html>'),
+      'no keys': (answer) => answer.end('{}'),
+      'a redirect': (answer) => answer.writeHead(302, { location: `${issuer}/other-keys` }).end(),
+      'a broken connection': (answer) => answer.destroy(),
+    };
+    for (const [what, fail] of Object.entries(failures)) {
+      answerKeys = fail;
+      await assertRefused(jwt, 503, /did not give its keys.*name="token"/s, what);
+    }
+    assert.deepEqual([...new Set(asked)], [CERTS]);
+    const signedIn = await post('/dashboard/sign-in', jwt, { token: stack.secrets.operatorToken });
+    assert.equal(signedIn.status, 303);
+    assert.equal((await open(PAGES.admin, jwt, { cookie: signedIn.headers.get('set-cookie').split(';')[0] })).status, 200);
+  });
+
+  test('its token opens nothing outside the dashboard', async () => {
+    const jwt = await token();
+    for (const headers of [{ [HEADER]: jwt }, { authorization: `Bearer ${jwt}` }]) {
+      for (const route of ['GET /v1/audit', 'GET /v1/queues', 'GET /metrics', 'POST /v1/mails/find', 'POST /v1/intents', 'POST /mcp']) {
+        const [method, path] = route.split(' ');
+        assert.equal((await request(stack.settings.workerUrl + path, { method, headers, body: method === 'POST' ? {} : undefined })).status, 401, route);
+      }
+    }
+    assert.equal((await request(`${stack.settings.workerUrl}/emails`, { method: 'POST', headers: { [HEADER]: jwt }, body: {} })).status, 401);
+    const members = async (headers) => Object.keys((await stack.fetch('/health', { headers })).body);
+    assert.deepEqual(await members({ [HEADER]: jwt }), await members({}));
+    assert.deepEqual(asked, []);
+  });
+
+  test("apps, the provider's events and unsubscribe links need no sign-in", async () => {
+    const to = somebody('access');
+    const [{ id, status, providerMessageId }] = await mailed(notice(to, { family: 'announcement' }));
+    assert.equal(status, 'sent');
+    const event = JSON.stringify({ type: 'email.delivered', created_at: new Date().toISOString(), data: { email_id: providerMessageId } });
+    assert.equal((await stack.receipt(event, signed(event))).status, 200);
+    assert.equal((await stack.intent(id)).delivery, 'delivered');
+    const [{ headers }] = await received(to);
+    const link = headers['List-Unsubscribe'].slice(1, -1);
+    assert.equal((await request(link)).status, 200);
+    assert.equal((await request(link, { method: 'POST', headers: FORM, body: 'List-Unsubscribe=One-Click' })).status, 200);
+    assert.equal((await operator('/v1/suppressions/lift', { address: to, family: 'announcement' })).status, 200);
+    assert.deepEqual(asked, []);
+  });
+});

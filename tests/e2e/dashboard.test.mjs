@@ -1,0 +1,93 @@
+// What of the dashboard depends on the runtime: files that stream from R2, and an answer with several cookies.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { after, test } from 'node:test';
+import { exchange } from '../../npm/lib/http.mjs';
+import { notices, record, STEADY, settled } from './checks.mjs';
+import { startStack } from './harness.mjs';
+
+const stack = await startStack({ vars: STEADY });
+after(() => stack.stop());
+
+/** Signs in, and returns what opens a page or posts a form with this session's cookies. */
+async function signIn() {
+  const cookies = [];
+  let formWord = '';
+  async function ask(path, fields) {
+    const form = fields && { method: 'POST', body: String(new URLSearchParams({ ...fields, formWord })) };
+    const headers = { cookie: cookies.join('; '), ...(fields && { 'content-type': 'application/x-www-form-urlencoded' }) };
+    const answer = await exchange(stack.settings.workerUrl + path, { ...form, headers, timeoutMs: 60_000 });
+    cookies.push(...answer.headers.getSetCookie().map((cookie) => cookie.split(';')[0]));
+    return answer;
+  }
+  await ask('/dashboard/sign-in', { token: stack.secrets.operatorToken });
+  [, formWord] = (await ask('/dashboard')).text.match(/name="formWord" value="([^"]*)"/);
+  return ask;
+}
+
+test('files download byte for byte, from R2 and from the database, and no browser shows them', async () => {
+  const files = [
+    ['large.pdf', randomBytes(5 * 2 ** 20 + 1)],
+    ['middle.svg', randomBytes(200_000)],
+    ['small.html', Buffer.concat([Buffer.from('<script>alert(1)</script>'), Buffer.from([0, 0x80, 0xff])])],
+  ];
+  const attachments = files.map(([filename, bytes]) => ({ filename, content: bytes.toString('base64') }));
+  const mail = { from: 'shop@acme.test', to: 'ada@example.org', subject: 'Invoice', text: 'Attached.', attachments };
+  const { id } = (await stack.fetch('/emails', { method: 'POST', token: stack.secrets.producerToken, body: mail })).body;
+  await settled(stack, [id]);
+  assert.deepEqual(
+    (await stack.files()).map(({ size }) => size).sort((a, b) => b - a),
+    [files[0][1].length, files[1][1].length],
+  );
+
+  const ask = await signIn();
+  const hidden = await ask(`/dashboard/file?id=${id}&position=0`);
+  assert.deepEqual([hidden.status, hidden.headers.get('location')], [303, `/dashboard/mail/${id}`]);
+  await ask('/dashboard/show', {});
+  const links = [...(await ask(`/dashboard/mail/${id}`)).text.matchAll(/href="(\/dashboard\/file\?[^"]*)"/g)].map(([, link]) => link.replaceAll('&amp;', '&'));
+  assert.equal(links.length, files.length);
+  for (const [position, [name, bytes]] of files.entries()) {
+    const download = await ask(links[position]);
+    assert.equal(download.status, 200, name);
+    assert.ok(download.bytes.equals(bytes), `${name} has ${download.bytes.length} of ${bytes.length} bytes, or others`);
+    const wanted = {
+      'content-type': 'application/octet-stream',
+      'content-disposition': `attachment; filename*=UTF-8''${name.replace('.', '%2E')}`,
+      'x-content-type-options': 'nosniff',
+      'content-security-policy': "default-src 'none'; sandbox",
+      'cache-control': 'no-store',
+    };
+    for (const [header, value] of Object.entries(wanted)) assert.equal(download.headers.get(header), value, name);
+  }
+
+  const bucket = await stack.worker.bucket();
+  for (const { key } of await stack.files()) await bucket.delete(key);
+  for (const link of links.slice(0, 2)) {
+    const { status, headers } = await ask(link);
+    assert.deepEqual([status, headers.get('content-disposition')], [404, null], 'a file that R2 has lost is no empty download');
+  }
+});
+
+test('a search that also asks for personal data sets both cookies', async () => {
+  await record(stack, notices('lovelace', 1, { notBefore: '2099-01-01T00:00:00Z' }));
+  for (const [ticked, cookies, isShown] of [
+    [{}, ['sealpost_words'], false],
+    [{ reveal: 'on' }, ['sealpost_reveal', 'sealpost_words'], true],
+  ]) {
+    const ask = await signIn();
+    const { status, headers } = await ask('/dashboard/search', { q: 'lovel', ...ticked });
+    assert.deepEqual(
+      [
+        status,
+        headers
+          .getSetCookie()
+          .map((cookie) => cookie.split('=')[0])
+          .sort(),
+      ],
+      [303, cookies],
+    );
+    const { text } = await ask(headers.get('location'));
+    assert.match(text, /href="\/dashboard\/mail\/ntc_/);
+    assert.equal(text.includes('lovelace-0@example.org'), isShown);
+  }
+});
