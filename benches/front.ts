@@ -3,6 +3,8 @@
 /** Where the bench brings the messages, and where it sets the clock and asks for the state. */
 const DELIVERY_PATH = '/__bench/queue';
 const STATE_PATH = '/__bench/state';
+/** Where it runs a transaction in the Durable Object. */
+const SQL_PATH = '/__bench/sql';
 
 /** As much of `WebAssembly` as is needed: Node's types have less. */
 declare const WebAssembly: { RuntimeError: new () => Error; Instance: new (module: unknown, imports: unknown) => { exports: { memory: { buffer: ArrayBuffer } } } };
@@ -96,6 +98,11 @@ export default class extends Worker {
       // The local runtime loads a formatter with the first line that it prints.
       if (visit) console.log((await fetch(visit)).status);
       return Response.json({ unfinished, memoryBytes: memory?.buffer.byteLength ?? 0 });
+    }
+    if (pathname === SQL_PATH) {
+      const { DATABASE: object } = this.env as Required<Env>;
+      const { body } = (await object.get(object.idFromName('sealpost')).run(await request.text(), 0)) as { body: Uint8Array };
+      return new Response(body);
     }
     if (pathname !== DELIVERY_PATH) return super.fetch(request);
     const { queue, messages } = (await request.json()) as { queue: string; messages: { id: string; body: unknown; attempts: number }[] };

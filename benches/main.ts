@@ -9,6 +9,7 @@ import { loadBuild } from './build.ts';
 import { databaseEnd, rows } from './database.ts';
 import { first, start } from './invocations.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
+import { search } from './search.ts';
 import { Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
 import { answers, backlog, beside, burst, code, death } from './waits.ts';
@@ -28,6 +29,7 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   rows,
   database: databaseEnd,
   memory,
+  search,
   growth,
 };
 

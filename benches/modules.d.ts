@@ -15,6 +15,7 @@ declare module '*/index.js' {
 
   export default class {
     constructor(context: unknown, env: object);
+    protected readonly env: object;
     fetch(request: Request): Promise<Response>;
     queue(batch: object): Promise<void>;
   }

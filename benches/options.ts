@@ -18,6 +18,7 @@ export const ABOUT_SECONDS = {
   rows: 10,
   database: 25,
   memory: 25,
+  search: 40,
   growth: 240,
 };
 

@@ -6,7 +6,7 @@ import { loadSecrets } from '../npm/lib/secrets.mjs';
 import { readSettings, workerVariables } from '../npm/lib/settings.mjs';
 import { fireSchedule } from '../npm/lib/stack.mjs';
 import type { Running } from '../npm/local/serve.ts';
-import { request } from '../tests/e2e/control.mjs';
+import { fromHrana, request } from '../tests/e2e/control.mjs';
 import { freePort } from '../tests/e2e/ports.mjs';
 import { startRuntime } from '../tests/e2e/runtime.mjs';
 import { heapBytesMax, profile } from './profiler.ts';
@@ -135,6 +135,26 @@ export class Outbox {
       const { status } = await request(`${this.#url}/dashboard`, { headers: { cookie } });
       if (status !== 200) throw new Error(`the dashboard answered ${status}`);
     };
+  }
+
+  /** The ids on the first page of a search by parts; fails unless that page has looked at every mail. */
+  async find(q: string): Promise<string[]> {
+    const headers = { authorization: `Bearer ${this.#secrets.operatorToken}` };
+    const { status, body } = await request(`${this.#url}/v1/mails/find`, { method: 'POST', headers, body: { q } });
+    if (status !== 200 || body.next !== null) throw new Error(`the search answered ${status}: ${JSON.stringify(body).slice(0, 500)}`);
+    return body.items.map(({ id }: { id: string }) => id);
+  }
+
+  /** Runs one statement in the database, past the Worker, and returns its first column. */
+  async sql(sql: string): Promise<unknown[]> {
+    const { databaseUrl } = this.#options;
+    // The object takes only this form of a transaction.
+    const steps = ['BEGIN', sql, 'COMMIT', 'ROLLBACK'].map((each) => ({ stmt: { sql: each, want_rows: true } }));
+    const requests = [{ type: 'batch', batch: { steps } }, { type: 'close' }];
+    const { body } = await request(databaseUrl ? `${databaseUrl}/v3/pipeline` : `${this.#url}/__bench/sql`, { method: 'POST', body: { requests } });
+    const result = body.results?.[0]?.response?.result?.step_results[1];
+    if (!result) throw new Error(`a statement failed: ${JSON.stringify(body).slice(0, 500)}`);
+    return result.rows.map(([first]: unknown[]) => fromHrana(first));
   }
 
   /** Runs the schedule once. */

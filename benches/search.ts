@@ -1,0 +1,77 @@
+// How long a search by parts takes where it has to look at every mail.
+import type { Outbox } from './outbox.ts';
+import type { Mail } from './provider.ts';
+import { type Stack, UNPACED } from './stack.ts';
+import { inTurns, type Line, median } from './table.ts';
+
+const MAILS = 100_000;
+/** Mails that really go through the Worker after the oldest one. The others are copies of their rows. */
+const SENT_MAILS = 1_000;
+const COPIES_AT_ONCE = 10;
+const ROUNDS = 9;
+
+const FIRST_NAMES = ['Grace', 'José', 'Søren', 'Zoë', 'Mohammed', 'Ольга', '美咲'];
+const LAST_NAMES = ['Hopper', 'García Márquez', 'Müller', 'Okonkwo', 'van der Berg', 'Nguyễn', "O'Brien", 'Kowalczyk', 'Smith'];
+const SUBJECTS = ['Your order # is on its way', 'Invoice # for your order', 'We have received your payment for order #', 'Questions about your order #?'];
+
+/** What each search is, its words, and whether it finds the oldest mail. */
+const SEARCHES = [
+  ['that finds nothing', 'babbage', false],
+  ['that finds the oldest', 'lovel 4711', true],
+  // The longest word is tried first, and spares a mail the others only if the mail lacks it.
+  ['with words that all mails have, and one that none has', 'example order shop qz', false],
+] as const;
+
+export async function search(stack: Stack): Promise<Line[]> {
+  const provider = await stack.provider(0);
+  const outboxes = await stack.both(provider, { variables: UNPACED });
+  for (const outbox of outboxes) {
+    await outbox.post(provider.mails(1 + SENT_MAILS, 'ordinary').map(personal));
+    await outbox.untilIdle();
+  }
+  await provider.untilAll();
+  await Promise.all(outboxes.map(multiply));
+  const lines: Line[] = [];
+  for (const [what, words, findsOldest] of SEARCHES) {
+    const times = await inTurns(ROUNDS, outboxes, async (outbox) => {
+      const began = performance.now();
+      const found = await outbox.find(words);
+      const ms = performance.now() - began;
+      const wanted = findsOldest ? await outbox.sql('SELECT id FROM outbox ORDER BY seq LIMIT 1') : [];
+      if (`${found}` !== `${wanted}`) throw new Error(`the search for "${words}" found [${found}] instead of [${wanted}]`);
+      return ms;
+    });
+    const [sealpost = Number.NaN, object = Number.NaN] = times.map(median);
+    lines.push({ what: `A search among ${MAILS.toLocaleString('en')} mails ${what}, median`, unit: 'ms', sealpost, object });
+  }
+  return lines;
+}
+
+/** A mail as a shop would address and title it. */
+function personal(mail: Mail, place: number): Mail {
+  const pick = (words: string[]): string => words[place % words.length] ?? '';
+  const [name, subject] = place === 0 ? ['Ada Lovelace', 'Invoice 4711 for your order'] : [`${pick(FIRST_NAMES)} ${pick(LAST_NAMES)}`, pick(SUBJECTS)];
+  return { ...mail, to: `"${name}" <${mail.to}>`, content: { ...mail.content, subject: subject.replace('#', `${100_000 + place}`) } };
+}
+
+/** Copies the rows of the mails after the oldest, with their letters, until there are enough. */
+async function multiply(outbox: Outbox): Promise<void> {
+  const columns = (await outbox.sql("SELECT name FROM pragma_table_info('outbox') WHERE name <> 'seq'")) as string[];
+  // An id keeps its form. The number of the copy takes the place of its start, so that ids still rise with time.
+  const id = "substr(o.id, 1, 4) || printf('z%03d', copy.value) || substr(o.id, 9)";
+  const unique: Record<string, string> = {
+    id,
+    idempotency_key: "copy.value || '-' || o.idempotency_key",
+    provider_message_id: "copy.value || '-' || o.provider_message_id",
+  };
+  const values = columns.map((column) => unique[column] ?? `o.${column}`);
+  for (let stored = 1 + SENT_MAILS; stored < MAILS; stored += COPIES_AT_ONCE * SENT_MAILS) {
+    const copies = Array.from({ length: COPIES_AT_ONCE }, (_, place) => Math.floor(stored / SENT_MAILS) + place);
+    const originals = `FROM json_each('[${copies}]') copy CROSS JOIN outbox o CROSS JOIN letters l ON l.outbox_id = o.id
+      WHERE o.seq BETWEEN 2 AND ${1 + SENT_MAILS} LIMIT ${MAILS - stored}`;
+    await outbox.sql(`INSERT INTO outbox (${columns}) SELECT ${values} ${originals}`);
+    await outbox.sql(`INSERT INTO letters SELECT ${id}, l.body ${originals}`);
+  }
+  const [count] = await outbox.sql('SELECT count(search_text) FROM outbox JOIN letters ON outbox_id = id');
+  if (count !== MAILS) throw new Error(`${count} mails can be searched instead of ${MAILS}`);
+}
