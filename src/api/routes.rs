@@ -80,6 +80,7 @@ async fn dispatch<W: World>(world: &W, config: &Config, request: &Request<'_>) -
     let of_app = of_app.as_ref().unwrap_or(config);
     Ok(match endpoint {
         Endpoint::Operation(operation, id) if operation.for_producers => match (producer(), operator()) {
+            (Err(_), Err(refusal)) if refusal.code() == Some(RefusalCode::SettingInvalid) => refusal,
             (Err(refusal), Err(_)) => refusal,
             (Ok(()), _) if !is_outbox_id(id) => no_such_intent(),
             (Ok(()), _) => for_producer(world, of_app, request, operation, id).await?,

@@ -69,7 +69,7 @@ impl Operators {
         let is_rule = |rule: &str| rule.is_empty() || Role::of_rule(rule).is_some();
         let tokens = TokenList::read(lookup, "OPERATOR_TOKENS", is_rule)?;
         Ok(Self {
-            rules: rules(lookup, &tokens)?,
+            rules: rules(lookup)?,
             tokens,
             access: access(lookup)?,
             see_personal_data: match read::optional(lookup, "PERSONAL_DATA").as_deref() {
@@ -78,6 +78,14 @@ impl Operators {
                 Some(_) => return Err(SettingError::invalid("PERSONAL_DATA", "must be shown or on_request")),
             },
         })
+    }
+
+    /// Whether `OPERATOR_RULES` names a token that does not exist. If that is a misspelling, the real token would be an admin's, so no
+    /// operator is let in. A deployment cannot always check the names, so mail still goes out.
+    pub fn have_a_stray_rule(&self) -> bool {
+        self.rules
+            .iter()
+            .any(|(name, _)| !name.contains('@') && !self.tokens.has_name(name))
     }
 
     /// The role that `OPERATOR_RULES` gives this name.
@@ -96,7 +104,8 @@ impl Operators {
 
     /// The role of the person with this address: its own, or else that of its domain. Without either, they have none.
     pub fn role_of_person(&self, email: &str) -> Option<Role> {
-        let email = normal(email)?;
+        // Another spelling that only looks like it may be somebody else's account.
+        let email = normal(email).filter(|normal| normal.eq_ignore_ascii_case(email))?;
         let domain = email.get(email.rfind('@')?..)?;
         self.rule_of(&email).or_else(|| self.rule_of(domain))
     }
@@ -108,7 +117,7 @@ fn normal(email: &str) -> Option<String> {
 }
 
 /// Reads rules such as `helpdesk: role=support; ada@acme.example: role=admin; @acme.example: role=viewer`.
-fn rules(lookup: &dyn Lookup, tokens: &TokenList) -> Result<Vec<(String, Role)>, SettingError> {
+fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingError> {
     const MALFORMED: SettingError = SettingError::invalid(
         RULES,
         "must be like helpdesk: role=support; ada@example.com: role=admin; @example.com: role=viewer; with each name once",
@@ -119,12 +128,7 @@ fn rules(lookup: &dyn Lookup, tokens: &TokenList) -> Result<Vec<(String, Role)>,
         let name = match name.split_once('@') {
             Some(("", domain)) => format!("@{}", read::domain(domain).ok_or(MALFORMED)?),
             Some(_) => normal(name).ok_or(MALFORMED)?,
-            None if tokens.has_name(name) => name.to_owned(),
-            // A misspelt name would leave the token an admin.
-            None => {
-                let rule = "names an operator who has no token; sealpost token add makes one";
-                return Err(SettingError::invalid(RULES, rule));
-            }
+            None => name.to_owned(),
         };
         let is_new = rules.iter().all(|(other, _)| *other != name);
         rules.push((name, Role::of_rule(rule).filter(|_| is_new).ok_or(MALFORMED)?));

@@ -83,7 +83,7 @@ impl TokenList {
         let tokens: Option<Vec<Token>> = entries.map(|entry| token(entry, name)).collect();
         let tokens = tokens.filter(|tokens| tokens.len() <= TOKENS_MAX).ok_or(SettingError::invalid(
             name,
-            "must be up to 16 SHA-256 hashes in hex, comma separated, each with or without a name and a colon before it",
+            "must be up to 16 SHA-256 hashes in hex, comma separated, each with or without a name (letters, digits, - and _) and a colon before it",
         ))?;
         Ok(Self {
             tokens,

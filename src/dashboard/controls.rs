@@ -198,12 +198,16 @@ pub(super) fn tokens(tokens: &Tokens) -> Markup {
         vec![
             plain(&token.name),
             plain(&phrase(token.kind)),
-            html! { @if token.rules.is_empty() { "None" } @else { code { (token.rules) } } },
+            match token.rules.strip_prefix("role=") {
+                Some(role) => plain(&phrase(role)),
+                None if token.rules.is_empty() => plain("No limits"),
+                None => html! { code { (token.rules) } },
+            },
             html! { span.id { (short(&token.hash)) } },
         ]
     };
     html! {
         @for secret in &tokens.broken { (alert(&format!("The secret {secret} cannot be read, and admits nobody."))) }
-        (table(&["Name", "Held by", "Rules", "Id"], &tokens.items, "There are no tokens.", &cells))
+        (table(&["Name", "Held by", "Role or rules", "Id"], &tokens.items, "There are no tokens.", &cells))
     }
 }

@@ -14,10 +14,13 @@ use crate::mail::codes::RefusalCode;
 use crate::operate::find::FoundByParts;
 use crate::ports::World;
 
-/// Shows a page of the mails that have the words of the last search.
+/// Shows a page of the mails that have the words of a search. Once those have expired, it leads to all mails.
 pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let (visit, given) = (&context.visit, &context.visit.given.with("q", ""));
-    let Some(words) = &visit.words else {
+    let words = visit
+        .session
+        .words(visit.config, visit.cookies, given.get("search"), visit.now);
+    let Some(words) = &words else {
         return redirect("/dashboard/mails");
     };
     let title = html! { "Mails with “" (foreign(words)) "”" };
@@ -27,7 +30,8 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     let found: FoundByParts = match context.read(&asked).await {
         Ok(found) => found,
         Err(refused) => {
-            let is_too_long = refused.code() == Some(RefusalCode::QueryInvalid) && given.url("") == "/dashboard";
+            let is_too_long =
+                refused.code() == Some(RefusalCode::QueryInvalid) && given.with("search", "").url("") == "/dashboard";
             let text = if is_too_long {
                 "Search for one to eight words."
             } else {
@@ -38,7 +42,7 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
     let rows = Vec::from_iter(found.items.iter().map(MailRow::from));
-    let empty = "No mail has all these words in its recipients' addresses and names, or in its subject. Try a shorter part. An id or a key has to be whole.";
+    let empty = "No mail has all these words in its recipients' addresses and names, or in its subject. Try a shorter part. An id or a key has to be whole, and tags and texts are not searched.";
     let further = found
         .next
         .as_ref()
@@ -52,9 +56,9 @@ pub(super) async fn show<W: World>(context: &PageContext<'_, W>) -> Response {
         p { small {
             @match found.looked_back_to.filter(|_| further.is_some()) {
                 Some(Time(at)) => { "The search looked back to " (moment(&at.to_string())) "." }
-                None => "The search looked back to the first mail.",
+                None => "The search looked through all mails.",
             }
-            " Mails past their retention cannot be found this way."
+            " It cannot find those whose content has been deleted."
         } }
         (buttons(further.as_slice()))
     };

@@ -5,6 +5,7 @@ use core::time::Duration;
 use maud::{Markup, html};
 
 use super::actions::{Action, Field, Input};
+use super::controls::address_of;
 use super::fields::{Fields, url};
 use super::frame::{PageContext, Visit};
 use super::mails::{MailRow, mail_table};
@@ -42,7 +43,7 @@ struct Form<'a> {
     visit: &'a Visit<'a>,
     action: &'a Action,
     operation: &'a Operation,
-    /// The mail that it is about, as a table; empty if it is about none, or many.
+    /// The mail or the person that it is about; empty if it is about none, or many.
     mail: Markup,
 }
 
@@ -100,6 +101,12 @@ pub(super) async fn run<W: World>(context: &PageContext<'_, W>, action: &Action)
     {
         let revealed = Revealed::of(context, &[id]).await;
         form.mail = mail_table(visit, &[MailRow::from(mail)], &revealed, "Recorded", "");
+    }
+    if action.name == "forget" && given.has("recipientHash") && visit.reveals.is_some() {
+        let hash = given.get("recipientHash");
+        let found: FoundMails = context.read(&Fields::of(&[("q", hash)])).await.unwrap_or_default();
+        let revealed = Revealed::of(context, &Vec::from_iter(found.items.iter().map(|mail| &*mail.id))).await;
+        form.mail = html! { @if let Some(address) = address_of(visit, &revealed.mails, hash) { h2 { (address) } } };
     }
     match stepped {
         None => form.page(refused, &form.ask(is_posted.then_some("Fill in the fields below."))),
@@ -247,7 +254,11 @@ impl Form<'_> {
     /// Asks whether a person's pledges stay, if they have any. The answer leads to a new dry run.
     fn pledges(&self, answer: &Answer) -> Markup {
         let (text, value, button) = if matches!(answer, Answer::Forget(done) if done.removed.pledges > 0) {
-            ("Your accounts may need their pledges.", "true", "Keep the pledges")
+            (
+                "You may have to keep pledges for your bookkeeping.",
+                "true",
+                "Keep the pledges",
+            )
         } else if self.visit.given.has(KEEP_PLEDGES) {
             ("Their pledges stay.", "", "Erase them too")
         } else {

@@ -1,5 +1,7 @@
 //! What every page of the dashboard shares: its context, and the HTML around its content.
 
+use core::cell::Cell;
+
 use maud::{DOCTYPE, Markup, html};
 use serde_json::Value;
 
@@ -40,8 +42,10 @@ pub(super) struct Visit<'a> {
     pub(super) csrf_token: String,
     /// Set while personal data is shown: the note for the operator log, which may be empty.
     pub(super) reveals: Option<String>,
-    /// The words of the last search by parts.
-    pub(super) words: Option<String>,
+    /// The request's cookies, which have the words of the last searches.
+    pub(super) cookies: &'a str,
+    /// Whether the page has left out a button for the sake of the role.
+    pub(super) has_withheld: Cell<bool>,
 }
 
 /// What a page needs to run operations.
@@ -86,7 +90,11 @@ impl Visit<'_> {
 
     /// A link that leads to an action, or to a page, and looks like a button. It is left out if the role does not allow it.
     pub(super) fn button(&self, url: &str, text: &str) -> Markup {
-        html! { @if self.may_open(url) { a.button href=(url) { (text) } } }
+        if !self.may_open(url) {
+            self.has_withheld.set(true);
+            return html! {};
+        }
+        html! { a.button href=(url) { (text) } }
     }
 
     /// A link, or only its text if the role does not allow it.
@@ -114,7 +122,7 @@ impl Visit<'_> {
         let header = html! {
             @if self.may_open("/dashboard/search") { (self.search_box()) }
             div.out {
-                small { (operator.name) " · " (operator.role.as_str()) }
+                small { span title=(operator.name) { (operator.name) } " " span { (operator.role.as_str()) } }
                 @if self.session.is_of_access() {
                     (link(SIGN_OUT, "Sign out"))
                 } @else {
@@ -146,6 +154,7 @@ impl Visit<'_> {
             }
             h1 { (title) }
             (body)
+            @if self.has_withheld.get() { p { small { "Some actions are not offered here, because they need a higher role than yours." } } }
         };
         // The window's title goes into the browser's history, so it never holds a subject.
         let name = tabs.iter().find(|(path, name)| *path == tab && !name.is_empty());

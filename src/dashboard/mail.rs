@@ -165,7 +165,15 @@ fn render(
             p.standing { (state_badge(state)) " " (standing(explained, each)) }
             (recipients(visit, each))
             (facts(&[
+                ("Recipient", html! { @if let Some(message) = message.filter(|message| each.is_empty() && !message.to.is_empty()) {
+                    (visit.link(&url("mails", &[("q", &explained.recipient_hash)]), &mailboxes(&message.to)))
+                } }),
                 ("Reason", plain(&reason)),
+                ("Suppressed", plain(match explained.suppressed_for.as_deref() {
+                    Some("*") => "The recipient gets no mail now.",
+                    Some(_) => "The recipient gets no mail of this family now.",
+                    None => "",
+                })),
                 (if explained.why == Why::WillExpire { "Expires" } else { "Goes out" }, goes_out(visit, explained)),
                 ("Wrong data", html! {
                     @for error in &explained.errors {
@@ -238,7 +246,8 @@ fn goes_out(visit: &Visit<'_>, explained: &Explained) -> Markup {
     if let Some(Time(at)) = explained.until.filter(|_| explained.why != Why::BeingSent) {
         return html! {
             @if explained.why == Why::Paused { "When the pause is lifted, or else " } @else if explained.why == Why::WaitsForTry { "Next try " }
-            (when(Time(at), visit.now)) " " small { (moment(&at.to_string())) }
+            (when(Time(at), visit.now))
+            @if at.since(visit.now).as_secs() < 86_400 { " " small { (moment(&at.to_string())) } } @else { " UTC" }
         };
     }
     let texts = [

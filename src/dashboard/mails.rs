@@ -96,7 +96,7 @@ pub(super) fn mail_table(
     html! { (revealed.alert) div.mails { (table(&columns, rows, empty, &cells)) } }
 }
 
-/// Shows the addresses of some mailboxes, without their names.
+/// Shows the addresses of some mailboxes, and the name of the first.
 fn recipients(mailboxes: &[String]) -> Markup {
     html! {
         @for (place, mailbox) in mailboxes.iter().take(RECIPIENTS_SHOWN).enumerate() {
@@ -104,6 +104,9 @@ fn recipients(mailboxes: &[String]) -> Markup {
             (foreign(split_mailbox(mailbox).1))
         }
         @if mailboxes.len() > RECIPIENTS_SHOWN { " and " (mailboxes.len().saturating_sub(RECIPIENTS_SHOWN)) " more" }
+        @if let Some((name, _)) = mailboxes.first().map(|first| split_mailbox(first)).filter(|(name, _)| !name.is_empty()) {
+            small { (foreign(name.trim_matches('"'))) }
+        }
     }
 }
 

@@ -57,14 +57,30 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
             figure.report {
                 figcaption {
                     @match report.about.as_str() {
-                        "attempt" => "The provider answered",
-                        "bounced" => "The bounce says",
-                        _ => "The provider reported",
+                        "attempt" => "Answer of the provider",
+                        "bounced" => "Bounce message",
+                        _ => "Report of the provider",
                     }
-                    " " small { (when(report.at, now)) }
+                    " · " small { (when(report.at, now)) }
                 }
                 pre { (foreign(&report.text)) }
+                @if let Some(meaning) = meaning(&report.text) { p { (meaning) } }
             }
         }
     }
+}
+
+/// Explains the first enhanced status code (RFC 3463) of a text, if it is a common one.
+fn meaning(text: &str) -> Option<&'static str> {
+    let mut words = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
+    words.find_map(|word| {
+        Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
+            ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
+            ["5", "2", "1"] => "The recipient's mailbox is disabled.",
+            ["4" | "5", "2", "2"] => "The recipient's mailbox is full.",
+            ["5", "2", "3"] | ["5", "3", "4"] => "The mail is too large for the recipient's mail server.",
+            ["4" | "5", "7", _] => "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain.",
+            _ => return None,
+        })
+    })
 }

@@ -31,10 +31,14 @@ mod states;
 mod troubles;
 mod words;
 
+use core::cell::Cell;
+
+use maud::html;
 use serde_json::Value;
 
 use crate::config::{Config, Role};
 use crate::db::operate::once;
+use crate::http::auth::STRAY_RULE;
 use crate::http::message::{Content, Request, Response};
 use crate::ports::{Clock as _, World};
 use fields::{Fields, url};
@@ -55,6 +59,9 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
     if config.operators.tokens.is_closed() && config.operators.access.is_none() {
         let text = "No operator token is configured. Make one with: sealpost token add NAME --role admin";
         return notice(403, "The dashboard is closed", text);
+    }
+    if config.operators.have_a_stray_rule() {
+        return notice(503, "The dashboard is closed", STRAY_RULE);
     }
     let (given, is_posted) = (Fields::read(request), request.method == "POST");
     let here = if is_posted {
@@ -91,17 +98,18 @@ pub(crate) async fn answer<W: World>(world: &W, config: &Config, request: &Reque
             .reveals(config, request, now)
             .or_else(is_shown)
             .filter(|_| may_read),
-        words: session.words(config, request, now),
+        cookies: request.cookie.unwrap_or_default(),
+        has_withheld: Cell::default(),
         given,
         is_posted,
     };
-    if let Err(refused) = session.operator.require(menu::role_for(name, &visit.given)) {
-        return visit.page(
-            403,
-            "",
-            &parts::plain("Your role does not allow this"),
-            &parts::alert(words::refusal(&refused)),
-        );
+    let needed = menu::role_for(name, &visit.given);
+    if session.operator.role < needed {
+        let body = html! {
+            p.lead { "This page needs the role " (needed.as_str()) ". Ask an admin." }
+            p { (parts::link("/dashboard", "Go to the overview")) }
+        };
+        return visit.page(403, name, &parts::plain("Your role does not allow this"), &body);
     }
     // Posting the form of an operation that reveals is a deliberate step, too. It counts for this one answer.
     if is_posted && matches!(name, "reveal" | "message" | "parked") {
@@ -124,7 +132,9 @@ async fn route<W: World>(context: &PageContext<'_, W>, name: &str) -> Response {
         "sign-out" if session.is_of_access() => redirect(access::SIGN_OUT),
         "sign-out" if visit.is_posted => {
             match once::end(context.world.database(), &session.end_id(), visit.now).await {
-                Ok(()) => redirect("/dashboard").with_header("set-cookie", Session::end(visit.config)),
+                Ok(()) => redirect("/dashboard")
+                    .with_header("set-cookie", Session::forget_words(visit.config))
+                    .with_header("set-cookie", Session::end(visit.config)),
                 Err(_) => notice(
                     503,
                     "You are not signed out yet",

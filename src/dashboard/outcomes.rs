@@ -162,7 +162,7 @@ pub(super) fn describe(given: &Fields, answer: &Answer, tense: Tense) -> Markup 
                 @if done.canceled > 0 { (some(done.canceled.saturating_as(), "waiting mail", "canceled")) " " }
                 "Of the data about "
                 @match given.get("address") {
-                    "" => (recipient_link(&done.recipient_hash)),
+                    "" => "this person",
                     address => b { (foreign(address)) },
                 }
                 ", "

@@ -81,7 +81,8 @@ async fn is_part_of_an_address<W: World>(context: &PageContext<'_, W>, text: &st
 
 /// Leads to the search by parts. The words travel in a cookie.
 fn by_parts(visit: &Visit<'_>, text: &str) -> Response {
-    redirect("/dashboard/find").with_header("set-cookie", visit.session.keep_words(visit.config, text, visit.now))
+    let (cookie, number) = visit.session.keep_words(visit.config, visit.cookies, text, visit.now);
+    redirect(&url("find", &[("search", &number)])).with_header("set-cookie", cookie)
 }
 
 /// Lists the mails that the URL selects.
@@ -132,7 +133,9 @@ async fn show_all<W: World>(context: &PageContext<'_, W>) -> Response {
     };
     let empty = match or_empty(&found.next) {
         "" if FILTERS.iter().any(|name| given.has(name)) => "No mail matches these filters.",
-        "" if !hash.is_empty() => "No mail to this recipient was recorded. Check the spelling of the address.",
+        "" if !hash.is_empty() => {
+            "No mail went to exactly this address. It may have been mistyped when the mail was sent, so search for the name, or for the part before the @."
+        }
         "" => "There are no mails here yet.",
         _ => "None of the mails that were looked through matches. The next page looks further back.",
     };
@@ -168,14 +171,14 @@ pub(super) fn filters(visit: &Visit<'_>, page: &str, rows: usize) -> Markup {
     let day = |name: &str| given.get(name).get(..10).unwrap_or_default();
     html! {
         form.filters action=(url(page, &[])) {
-            (hidden("q", given.get("q")))
+            @for name in ["q", "search"] { (hidden(name, given.get(name))) }
             (select("State", "state", &states, given.get("state"), Need::Optional))
             (family_filter(visit.config, given))
             (input("From (UTC)", "recordedFrom", "date", day("recordedFrom"), Need::Optional))
             (input("Until (UTC)", "recordedUntil", "date", day("recordedUntil"), Need::Optional))
             button.quiet { "Filter" }
             @if FILTERS.iter().any(|name| given.has(name)) {
-                (link(&url(page, &[("q", given.get("q"))]), "Clear the filters"))
+                (link(&url(page, &["q", "search"].map(|name| (name, given.get(name)))), "Clear the filters"))
             }
         }
     }

@@ -3,7 +3,7 @@
 //! A person whom Cloudflare Access signs in needs no such cookie.
 //!
 //! A second signed cookie says that the operator has asked to see personal data, and why. A third holds the words of their
-//! last search, which must stand in no URL.
+//! last searches, which must stand in no URL.
 
 use core::time::Duration;
 
@@ -27,6 +27,8 @@ pub(super) const REVEAL: Duration = Duration::from_secs(15 * 60);
 /// Name of the cookie with the words of a search, and how long it keeps them.
 const WORDS_COOKIE: &str = "sealpost_words";
 const WORDS: Duration = Duration::from_secs(3_600);
+/// Bytes of that cookie up to which earlier searches stay in it: about ten.
+const WORDS_BYTES_MAX: usize = 800;
 /// The paths that are signed into the cookies and into a CSRF token. They differ, so that none can pass for another.
 const SESSION_PATH: &str = "/dashboard";
 const FORM_PATH: &str = "/dashboard form";
@@ -73,7 +75,7 @@ impl Session {
 
     /// Returns the session of a request that has a valid cookie.
     pub(super) fn of(config: &Config, request: &Request<'_>, now: Millis) -> Option<Self> {
-        let (name, proof) = sent_cookie(request, COOKIE)?.split_once('.')?;
+        let (name, proof) = sent_cookie(request.cookie?, COOKIE)?.split_once('.')?;
         let is_its = |token: &&Token| {
             token.name == name && is_confirmed(&config.recipient_secret, &session(name, &token.hash()), proof, now)
         };
@@ -112,23 +114,41 @@ impl Session {
 
     /// Returns the note, which may be empty, if this session shows personal data.
     pub(super) fn reveals(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
-        self.text_of(config, sent_cookie(request, REVEAL_COOKIE)?, REVEAL_PATH, now)
+        self.text_of(config, sent_cookie(request.cookie?, REVEAL_COOKIE)?, REVEAL_PATH, now)
     }
 
-    /// Returns the cookie that keeps the words of a search for this session.
-    pub(super) fn keep_words(&self, config: &Config, words: &str, now: Millis) -> String {
-        let proof = confirmation(&config.recipient_secret, &self.signed(WORDS_PATH), now.plus(WORDS));
-        cookie(
-            config,
-            WORDS_COOKIE,
-            &format!("{}.{proof}", URL_SAFE_NO_PAD.encode(words)),
-            WORDS.as_secs(),
+    /// Returns the cookie that keeps the words of a search beside the last ones in `cookies`, and the number by which a URL names it.
+    pub(super) fn keep_words(&self, config: &Config, cookies: &str, words: &str, now: Millis) -> (String, String) {
+        let ends = now.plus(WORDS);
+        let proof = confirmation(&config.recipient_secret, &self.signed(WORDS_PATH), ends);
+        let mut value = format!("{}.{proof}", URL_SAFE_NO_PAD.encode(words));
+        for earlier in sent_cookie(cookies, WORDS_COOKIE).unwrap_or_default().split('~') {
+            if self.text_of(config, earlier, WORDS_PATH, now).is_some()
+                && value.len().saturating_add(earlier.len()) < WORDS_BYTES_MAX
+            {
+                value = format!("{value}~{earlier}");
+            }
+        }
+        (
+            cookie(config, WORDS_COOKIE, &value, WORDS.as_secs()),
+            ends.get().to_string(),
         )
     }
 
-    /// Returns the words of this session's last search.
-    pub(super) fn words(&self, config: &Config, request: &Request<'_>, now: Millis) -> Option<String> {
-        self.text_of(config, sent_cookie(request, WORDS_COOKIE)?, WORDS_PATH, now)
+    /// Returns the cookie that removes them.
+    pub(super) fn forget_words(config: &Config) -> String {
+        cookie(config, WORDS_COOKIE, "", 0)
+    }
+
+    /// Returns the words of this session's search with this number.
+    pub(super) fn words(&self, config: &Config, cookies: &str, number: &str, now: Millis) -> Option<String> {
+        let mut searches = sent_cookie(cookies, WORDS_COOKIE)?.split('~');
+        self.text_of(
+            config,
+            searches.find(|search| search.split('.').nth(1) == Some(number))?,
+            WORDS_PATH,
+            now,
+        )
     }
 
     fn text_of(&self, config: &Config, cookie: &str, path: &'static str, now: Millis) -> Option<String> {
@@ -155,11 +175,8 @@ fn session<'a>(name: &'a str, token_hash: &'a str) -> ConfirmedRequest<'a> {
     }
 }
 
-fn sent_cookie<'a>(request: &Request<'a>, name: &str) -> Option<&'a str> {
-    let mut cookies = request
-        .cookie?
-        .split(';')
-        .filter_map(|pair| pair.trim().split_once('='));
+fn sent_cookie<'a>(cookies: &'a str, name: &str) -> Option<&'a str> {
+    let mut cookies = cookies.split(';').filter_map(|pair| pair.trim().split_once('='));
     cookies.find(|(other, _)| *other == name).map(|(_, value)| value)
 }
 

@@ -6,6 +6,9 @@ use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::time::Millis;
 
+/// What operators are told while a rule names nobody.
+pub(crate) const STRAY_RULE: &str = "OPERATOR_RULES names a token that does not exist, so no operator is let in. Mail still goes out. Correct the name and deploy, or make that token with sealpost token add.";
+
 /// Requires one of these bearer tokens (RFC 6750, section 2.1).
 ///
 /// # Errors
@@ -65,7 +68,11 @@ impl Operator {
 
 /// Requires an operator token, and returns its holder.
 pub(crate) fn operator(operators: &Operators, request: &Request<'_>) -> Result<Operator, Response> {
-    Ok(Operator::of(operators, require(&operators.tokens, request)?))
+    let token = require(&operators.tokens, request)?;
+    if operators.have_a_stray_rule() {
+        return Err(Response::problem(RefusalCode::SettingInvalid, STRAY_RULE));
+    }
+    Ok(Operator::of(operators, token))
 }
 
 pub(crate) fn bearer<'a>(request: &Request<'a>) -> Option<&'a str> {

@@ -11,7 +11,7 @@ use crate::db::operate::search::Filter;
 use crate::http::answers::{Time, answers};
 use crate::http::lists::{Page, note, refuse_unknown_family};
 use crate::mail::codes::RefusalCode;
-use crate::mail::search::{STORED_BYTES_MAX, words_of};
+use crate::mail::search::words_of;
 use crate::pipeline::view::MailView;
 use crate::ports::{Clock as _, World};
 
@@ -52,12 +52,10 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<FoundByP
             let text = MailView::of(mail, config)
                 .map(|view| view.search_text())
                 .unwrap_or_default();
-            if *is_match || words.iter().all(|word| text.contains(word)) {
+            if *is_match || text.has_all(&words) {
                 seqs.push(*seq);
             }
-            if !is_match && text.len() <= STORED_BYTES_MAX {
-                texts.push((*seq, text));
-            }
+            texts.extend(text.into_stored().map(|text| (*seq, text)));
         }
         if !texts.is_empty() {
             // The next search makes them again if this write is lost.

@@ -3,9 +3,11 @@
 use az::SaturatingAs;
 use serde::Deserialize;
 
+use super::failure::operation_known;
 use super::handler::{Context, Failure};
 use crate::config::Config;
 use crate::db::operate::forget::{Person, Removed, forget, newest_letter};
+use crate::db::operate::once;
 use crate::http::answers::answers;
 use crate::http::lists::note;
 use crate::mail::codes::{LogCode, RefusalCode};
@@ -57,10 +59,13 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Forgotte
                 "Send one address, as an intent has it in to.",
             )
         })?,
+        (None, Some(_)) if once::is_over(world.database(), context.order_id.unwrap_or_default()).await? => {
+            return Err(operation_known().into());
+        }
         (None, Some(hash)) => address_of(world, config, hash).await?.ok_or_else(|| {
             Failure::refused(
                 RefusalCode::NoSuchLetter,
-                "No stored mail tells this person's address, by which their other data are found. Give the address.",
+                "No mail to this person is stored, or they are erased already. To look for their other data, give their address.",
             )
         })?,
         _ => {

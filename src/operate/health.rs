@@ -119,6 +119,9 @@ pub(crate) async fn health<W: World>(world: &W, config: &Config) -> Health {
         if config.producers.is_closed() {
             troubles.push(Trouble::ProducerDoorClosed);
         }
+        if config.operators.have_a_stray_rule() {
+            troubles.push(Trouble::OperatorRuleWithoutToken);
+        }
         match &config.webhooks {
             WebhookSecrets::Malformed => troubles.push(Trouble::ReceiptSecretInvalid),
             WebhookSecrets::Closed | WebhookSecrets::Open(_) if config.gets_events() => {}

@@ -57,7 +57,7 @@ answers! {
         rules: String,
         /// The Worker's secret that has it.
         secret: String,
-        /// The settings that name it. They are invalid once no token has this name.
+        /// The settings that name it. They need a token of this name.
         named_in: Vec<&'static str>,
     }
 

@@ -16,7 +16,7 @@ use crate::mail::message::recipients::{AllowList, Role};
 use crate::mail::message::secrets::{Secrets, stand_in};
 use crate::mail::message::unsubscribe;
 use crate::mail::order::Gather;
-use crate::mail::search;
+use crate::mail::search::SearchText;
 use crate::provider;
 use crate::render::message::message_id;
 use crate::render::template::{Rendered, fill};
@@ -185,11 +185,8 @@ impl<'a> MailView<'a> {
     }
 
     /// What a search by parts looks through. It has no secret, so that no search can guess one.
-    pub(crate) fn search_text(&self) -> String {
-        search::text_of(
-            self.named().map(|(_, address)| address),
-            &self.subject().unwrap_or_default(),
-        )
+    pub(crate) fn search_text(&self) -> SearchText {
+        SearchText::of(self.named().map(|(_, address)| address), self.subject().as_deref())
     }
 
     /// The subject that the app gave, if it gave one.

@@ -60,7 +60,7 @@ function argumentsOf(help) {
       return [flag ?? value, {
         ...(short && { short }),
         ...(flag && { value: value ? (value.endsWith('...') ? 'several' : 'one') : 'none' }),
-        ...((flag ? usage.includes(` ${flag} `) : value[0] === '<') && { required: true }),
+        ...((flag ? new RegExp(`[ <|]${flag} `).test(usage) : value[0] === '<') && { required: true }),
         ...(told('default') && { default: told('default') }),
         ...(told('env') && { variable: told('env').replace(/=.*/, '') }),
         ...(values.length > 0 && { values }),

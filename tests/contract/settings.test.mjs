@@ -82,7 +82,7 @@ const TEXTS = {
   RECIPIENT_SECRET: [[base64(16), base64(256)], [undefined, base64(15), base64(257), 'no base64!']],
   PRODUCER_TOKENS: [[undefined, times(16, sha256('a'))], ['a token', times(17, sha256('a'))]],
   OPERATOR_TOKENS: [[undefined, times(16, sha256('a'))], ['a token', times(17, sha256('a'))]],
-  OPERATOR_RULES: [[undefined, 'ada@example.org: role=admin; @example.org: role=viewer'], ['nobody: role=viewer', '@example.org: role=owner']],
+  OPERATOR_RULES: [[undefined, 'ada@example.org: role=admin; @example.org: role=viewer'], ['nobody role=viewer', '@example.org: role=owner']],
   // These two are set together or not at all.
   ACCESS_TEAM_DOMAIN: [[undefined, 'http://127.0.0.1:1', '127.0.0.1:1'], ['localhost', FTP, 'http://127.0.0.1:1/path']],
   ACCESS_AUDIENCE: [[undefined, sha256('a'), 'a tag'], ['without-a-team-domain']],

@@ -18,7 +18,11 @@ const JSON: &str = "application/json";
 const FORM: &str = "application/x-www-form-urlencoded";
 
 /// The optional arguments that may not be null, with their operations.
-const NEVER_NULL: [(&str, &str); 2] = [("suppress", "reason"), ("forget", "keepPledges")];
+const NEVER_NULL: [(&str, &str); 3] = [
+    ("suppress", "reason"),
+    ("forget", "keepPledges"),
+    ("forget", "cancelWaiting"),
+];
 
 #[test]
 fn the_document_says_what_the_endpoints_are() {

@@ -162,9 +162,9 @@ async fn a_mail_that_an_operator_sends_again_keeps_the_id_that_the_app_knows() {
 async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_before() {
     let (world, id, message_id) = one_sent().await;
     hear(&world, "e1", &message_id, "email.bounced", json!({})).await;
-    click(&world, &id).await;
     let opened = json!({ "open": { "ipAddress": "192.0.2.1" } });
     hear(&world, "e2", &message_id, "email.opened", opened).await;
+    click(&world, &id).await;
     world.tick().await;
     let rows = "SELECT 1 FROM outbox_feed UNION ALL SELECT 1 FROM events WHERE news IS NOT NULL
         UNION ALL SELECT 1 FROM receipts WHERE details IS NOT NULL AND news <> 'bounced'";
@@ -172,7 +172,7 @@ async fn nobody_pays_for_the_feed_before_its_first_read_which_has_what_came_befo
     let events = all(&world).await;
     assert_eq!(
         types(&events),
-        ["email.sent", "email.bounced", "sealpost.unsubscribed", "email.opened"]
+        ["email.sent", "email.bounced", "email.opened", "sealpost.unsubscribed"]
     );
     assert_eq!(all(&world).await, events);
 }

@@ -82,6 +82,17 @@ async fn a_template_s_subject_is_found_and_no_secret() {
     assert_eq!(found(&world, "TEA").await, ids[..1]);
     assert_eq!(found(&world, "your code").await, ids[1..]);
     assert_eq!(found(&world, "s3c").await, [] as [String; 0]);
+
+    world
+        .sql("UPDATE outbox SET search_text = NULL, template = 'gone'", vec![])
+        .await;
+    assert_eq!(found(&world, "TEA").await, [] as [String; 0]);
+    world.sql("UPDATE outbox SET template = 'renewal_notice'", vec![]).await;
+    assert_eq!(
+        found(&world, "TEA").await,
+        ids[..1],
+        "a text without its subject was not stored"
+    );
 }
 
 #[tokio::test]

@@ -200,11 +200,42 @@ async fn a_token_in_a_secret_of_its_own_brings_its_rules_and_a_broken_one_stops_
     assert_eq!(refusal(&world.submit("Bearer shop", &mail).await), (403, "not_allowed"));
 }
 
+#[tokio::test]
+async fn a_misspelt_name_lets_no_operator_in_and_stops_no_mail() {
+    let settings = [
+        ("OPERATOR_TOKENS", &*tokens_of(&["helpdesk"])),
+        ("OPERATOR_RULES", "helpdsk: role=support"),
+    ];
+    let world = TestWorld::with(config_with(&settings)).await;
+    let id = world.notices(1).await.remove(0);
+    assert_eq!(
+        world
+            .submit(sealpost_testkit::PRODUCER, &[notice_with_key("a")])
+            .await
+            .status,
+        202
+    );
+    for path in ["/v1/audit", "/metrics", &format!("/v1/intents/{id}")] {
+        assert_eq!(
+            refusal(&world.get(path, "Bearer helpdesk").await),
+            (503, "setting_invalid"),
+            "{path}"
+        );
+    }
+    assert_eq!(Browser::with_token(&world, "helpdesk").await.status, 503);
+    world.tick().await;
+    assert_eq!(
+        world.get("/health", None).await.body["troubles"],
+        json!(["operator_rule_without_token"])
+    );
+    world.deliver_ids(&[&id]).await;
+    assert_eq!(world.status(&id).await, "sent");
+}
+
 #[test]
 fn a_rule_that_could_leave_somebody_an_admin_is_a_wrong_setting() {
     let tokens = tokens_of(&["helpdesk"]);
     for (name, value) in [
-        ("OPERATOR_RULES", "helpdsk: role=support"),
         ("OPERATOR_RULES", "helpdesk: role=suport"),
         ("OPERATOR_RULES", "helpdesk: support"),
         ("OPERATOR_RULES", "helpdesk role=support"),
@@ -233,6 +264,8 @@ fn a_person_has_the_role_of_their_address_or_else_of_their_own_domain() {
         ("bo@acme.example.evil.example", None),
         ("\"bo@acme.example\"@evil.example", None),
         ("@acme.example", None),
+        ("ada@\u{ff41}cme.example", None),
+        (" ada@acme.example", None),
     ] {
         assert_eq!(
             operators.role_of_person(email).map(|role| role.as_str()),

@@ -40,13 +40,24 @@ async fn support_finds_a_mail_by_half_a_name_reads_its_bounce_and_file_and_sends
             .await
             .contains("ada@exmaple.com")
     );
-    assert_eq!(browser.url, "/dashboard/find");
+    let first = browser.url.clone();
+    world.clock.advance(sealpost_testkit::SECOND);
+    assert!(
+        browser
+            .submit("Search", &[("q", "turing")])
+            .await
+            .contains("No mail has all these words")
+    );
+    assert!(
+        !first.contains("lovel") && browser.open(&first).await.contains("Ada Lovelace"),
+        "back to the first search"
+    );
     let page = browser.open(&format!("/dashboard/mail/{id}")).await;
     assert!(
         page.contains("5.7.26 &lt;b&gt;DMARC&lt;/b&gt; failed") && page.contains("<bdi>order</bdi>"),
         "{page}"
     );
-    assert!(!page.contains("takes no mail"));
+    assert!(page.contains("the address may be right") && !page.contains("takes no mail"));
     assert_eq!(browser.click("<bdi>invoice \u{e4}.html</bdi>").await, "<b>4711</b>");
     browser.open(&format!("/dashboard/mail/{id}")).await;
     browser.click("Send to another address").await;
@@ -174,6 +185,18 @@ async fn erasing_cancels_what_waits_for_the_person_alone_and_never_calls_a_doubt
     assert_eq!(world.statuses(&ids).await, ["canceled", "sent", "sent"]);
     assert_eq!(world.state(&doubtful).await, state("unknown", "canceled_by_operator"));
     assert_eq!(world.mailer.accepted(), 3);
+}
+
+#[tokio::test]
+async fn erasing_by_hash_can_be_repeated_after_a_lost_answer() {
+    let (world, id, _) = sealpost_testkit::one_sent().await;
+    let hash = &sealpost_testkit::look(&world, &format!("/v1/explain/{id}")).await.body["recipientHash"];
+    let arguments = json!({ "recipientHash": hash, "orderId": "ticket-4711" });
+    ok(order(&world, "/v1/recipients/forget", &arguments).await);
+    assert_eq!(
+        refusal(&order(&world, "/v1/recipients/forget", &arguments).await),
+        (409, "order_known")
+    );
 }
 
 #[tokio::test]

@@ -1,7 +1,7 @@
 //! Builds the command line from the catalogue, so that every operation has a subcommand.
 
 use clap::builder::PossibleValuesParser;
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::{Arg, ArgAction, ArgGroup, ArgMatches, Command, value_parser};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 
@@ -64,6 +64,13 @@ fn verb(operation: &'static Operation) -> Command {
         );
     for argument in operation.arguments {
         command = command.arg(arg(operation, argument));
+    }
+    if operation.name == "forget" {
+        command = command.group(
+            ArgGroup::new("person")
+                .args(["address", "recipientHash"])
+                .required(true),
+        );
     }
     if operation.name == AUDIT {
         command = command

@@ -36,7 +36,10 @@ pub(super) fn text(body: &Value, width: Option<usize>) -> String {
         list(&heading, items, width, &mut parts);
     }
     // Empty lists are reported as "nothing" if the answer has only identifying members besides.
-    let only_names = object.facts.iter().all(|(name, _)| names_entry(name));
+    let only_names = object
+        .facts
+        .iter()
+        .all(|(name, _)| names_entry(name) || *name == "lookedBackTo");
     let has_empty = members
         .values()
         .any(|value| value.as_array().is_some_and(Vec::is_empty));

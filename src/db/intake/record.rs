@@ -82,7 +82,7 @@ pub struct NewIntent {
     /// The letter as JSON. It travels in a list of its own.
     #[serde(skip)]
     pub letter: Arc<str>,
-    /// What a search by parts looks through, unless that is too long to be stored.
+    /// What a search by parts looks through, unless the search has to make that itself.
     pub search_text: Option<String>,
     /// Its length, with that of its attachments.
     pub letter_bytes: usize,

@@ -16,7 +16,7 @@ use crate::mail::message::attachment::{
 };
 use crate::mail::message::recipients::{Recipients, Role};
 use crate::mail::proof::keys::{FINGERPRINT_VERSION, domain_hash, recipient_hash};
-use crate::mail::search;
+use crate::mail::search::SearchText;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::files::object_key;
@@ -219,7 +219,7 @@ fn new_intent(
     NewIntent {
         family: stored.family,
         template,
-        search_text: search_text.filter(|text| text.len() <= search::STORED_BYTES_MAX),
+        search_text: search_text.and_then(SearchText::into_stored),
         revision: intent.revision,
         fingerprint: minted.fingerprint.unwrap_or_default(),
         fingerprint_version: FINGERPRINT_VERSION,

@@ -1,5 +1,5 @@
--- The newest mails from :lowest_seq on whose search text has all :words, and those without one, which bring their letter.
--- :longest is one of the words: it spares most rows the subquery.
+-- The newest mails from :lowest_seq on whose search text has all :words, and those without one, which bring their
+-- letter. :longest is one of the words: it spares most rows the subquery.
 SELECT {stored_mail}, o.seq,
   iif(o.search_text IS NULL, (SELECT {listed_letter} FROM letters l WHERE l.outbox_id = o.id), NULL) AS letter,
   o.search_text IS NOT NULL AS is_match

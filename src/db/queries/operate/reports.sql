@@ -1,4 +1,5 @@
--- The newest texts of providers and mail servers about a mail: replies to its attempts, and the details of its bad news.
+-- The newest texts of providers and mail servers about a mail: replies to its attempts, and the details of its
+-- bad news.
 SELECT at, kind, reply, details
 FROM (SELECT closed_at AS at, 'attempt' AS kind, reply, NULL AS details FROM attempts
     WHERE outbox_id = :id AND reply IS NOT NULL

@@ -1,5 +1,5 @@
--- Keeps an event's details if the mail's letter is still there: they go with it. Those of an opening or a click are only
--- for an app that listens.
+-- Keeps an event's details if the mail's letter is still there: they go with it. Those of an opening or a click
+-- are only for an app that listens.
 UPDATE receipts
 SET details = :details
 WHERE event_id = :event_id AND details IS NULL
