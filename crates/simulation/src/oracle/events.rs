@@ -382,7 +382,7 @@ impl Oracle {
     pub fn rows_for_apps(&self, store: &Store) {
         const DELIVERIES: &str = "SELECT count(*) FROM outbox_deliveries WHERE endpoint >= ?1";
         const OTHERS: &str = "SELECT (SELECT count(*) FROM outbox_feed) + (SELECT count(*) FROM events WHERE news > ?1)
-          + (SELECT count(*) FROM receipts WHERE details > ?1)";
+          + (SELECT count(*) FROM receipts WHERE details > ?1 AND news IN ('opened', 'clicked'))";
         let state = &mut *self.inner.borrow_mut();
         state.report.checked(E5);
         for (since, rows) in [

@@ -123,7 +123,7 @@ static ROWS_PRUNED: Planted = Planted {
     name: "retention deletes the rows",
     breaks: Invariant::I1,
     sql: &[(
-        "UPDATE outbox\nSET pruned_at = :now\nWHERE id IN",
+        "UPDATE outbox\nSET pruned_at = :now, search_text = NULL\nWHERE id IN",
         "DELETE FROM outbox WHERE :now > 0 AND id IN",
     )],
     ..BASE
@@ -140,7 +140,7 @@ static KEYS_PRUNED: Planted = Planted {
             "DELETE FROM intent_keys\nWHERE outbox_id IN",
         ),
         (
-            "UPDATE outbox\nSET pruned_at = :now\nWHERE id IN",
+            "UPDATE outbox\nSET pruned_at = :now, search_text = NULL\nWHERE id IN",
             "DELETE FROM outbox WHERE :now > 0 AND id IN",
         ),
     ],
