@@ -166,7 +166,7 @@ describe('the command', () => {
     const all = await Promise.all(verbs.map(async (verb) => [verb, argumentsOf((await sealpost(`${verb} --help`, {})).out)]));
     assertReleased('command', Object.fromEntries(all));
     // The stack runs the servers with this command; tests/package has a project's verbs, and tests/object the backups.
-    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'backup', 'restore', ...(isObject ? ['migrate'] : []), ...STEPS.map(([words]) => words.split(' ')[0])]);
+    const used = new Set(['database', 'provider', 'init', 'dev', 'build', 'deploy', 'check', 'token', 'backup', 'restore', ...(isObject ? ['migrate'] : []), ...STEPS.map(([words]) => words.split(' ')[0])]);
     assert.deepEqual(verbs.filter((verb) => !used.has(verb)), [], 'each verb is used here');
   });
 
