@@ -21,13 +21,15 @@ export interface Health {
   schemaVersion: number;
 }
 
-/** Troubles of `/health` with which no mail can be recorded, and what to do. */
+/** Troubles of `/health` with which a deployment is of no use, and what to do. */
 const FATAL: Record<string, string> = {
   database_refused: 'the database refuses it: check the usage of your plan, and for Turso DATABASE_URL and DATABASE_TOKEN',
   database_ambiguous: 'the database does not answer it: check the status of Cloudflare or Turso, and for Turso DATABASE_URL',
   database_statement_failed: "its database has not got Sealpost's tables: check DATABASE_URL",
   schema_mismatch: "its database's schema belongs to another version",
   database_closed: 'its database is closed: run `npx sealpost restore` with --env, and with --file for a backup or with --reopen',
+  operator_rule_without_token:
+    'it lets no operator in, because OPERATOR_RULES names a token that does not exist. Mail goes out. Correct the name and deploy, or run `npx sealpost token add NAME --role ROLE` with --env',
   producer_door_closed: 'no app has a token: run `npx sealpost token add NAME --app` with --env',
 };
 

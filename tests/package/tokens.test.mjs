@@ -41,7 +41,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     const { operatorToken: first, producerToken } = project.kept('deployed-staging');
     await says('npx sealpost token add ada --role admin --env production', 1, /production is not deployed yet/);
     await says(token(`remove ${idOf(first)}`), 1, /last admin token of staging/);
-    await says(token('remove app'), 1, /named in PRODUCER_RULES, so the Worker would stop/);
+    await says(token('remove app'), 1, /named in PRODUCER_RULES, so without its last token/);
 
     const shop = await add(project, elsewhere(token("add shop --app --rules 'mails=own families=receipt, notice'")));
     const refused = await says(elsewhere(token('add shop --app')), 1, /needs the same rules.*SEALPOST_OPERATOR_TOKEN/s);
@@ -58,7 +58,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
     await says('npx sealpost check staging', 1, /token add check --role admin --env staging/);
     await says('npx sealpost stats --env staging', 1, /set SEALPOST_OPERATOR_TOKEN/);
     project.set({ OPERATOR_RULES: 'nigt-shift: role=viewer' }, STAGING);
-    await says(asAdmin('npx sealpost deploy staging'), 1, /would stop the Worker\. Nothing was uploaded.*token add nigt-shift/s);
+    await says(asAdmin('npx sealpost deploy staging'), 1, /would lock out the others\. Nothing was uploaded.*token add nigt-shift/s);
     const listed = await says(asAdmin(token('list')), 0, /tokens of staging/, /app +shop +families=notice,receipt mails=own$/m);
     assert.deepEqual(listed.match(/^[0-9a-f]{8}/gm).sort(), [producerToken, second, admin].map(idOf).sort());
     const statuses = await Promise.all([get(`${url}/v1/events`, shop), get(`${url}/v1/events`, second), get(`${url}/v1/tokens`, first)]);

@@ -53,7 +53,7 @@ Set that variable. Your login at Cloudflare is enough to make such a token:
   };
 }
 
-/** Fails where wrangler.toml names a token that the running Worker says it lacks: the new one would answer 503 to everything. */
+/** Fails where wrangler.toml names a token that the running Worker says it lacks: the new one would refuse all apps, or all operators. */
 export async function checkNamesHaveTokens(environment: Environment): Promise<void> {
   const ruled = (setting: string): string[] => [...rulesByName(environment.variable(setting)).keys()];
   const named: [Kind, string[], string][] = [
@@ -67,6 +67,6 @@ export async function checkNamesHaveTokens(environment: Environment): Promise<vo
   const lacks = (kind: Kind, name: string): boolean => !listing.items.some((token) => token.kind === kind && token.name === name);
   const cures = named.flatMap(([kind, names, how]) => names.filter((name) => lacks(kind, name)).map((name) => place.command(`token add ${name} ${how}`)));
   if (cures.length > 0)
-    throw new Failure(`wrangler.toml names somebody who has no token, which would stop the Worker. Nothing was uploaded. Correct the name, or run:
+    throw new Failure(`wrangler.toml names somebody who has no token, which would lock out the others. Nothing was uploaded. Correct the name, or run:
   ${[...new Set(cures)].join('\n  ')}`);
 }

@@ -52,6 +52,8 @@ async function appRules(place: Place, secrets: string[], name: string, given: st
   // `deploy` puts the token of `app` into the list, whose other names only the Worker knows.
   const isTaken = secrets.some((secret) => secret.slice(0, -8) === secretStem('app', name)) || (name === 'app' && given !== undefined);
   if (typeof listing === 'string' && isTaken) throw new Failure(`${name} has a token already, and a second one needs the same rules. ${listing}`);
+  if (typeof listing === 'string' && given)
+    tell(`If PRODUCER_TOKENS has a token called ${name}, these rules bind that one too. Without an admin's token that cannot be checked.`);
   const twin = typeof listing === 'string' ? undefined : listing.items.find((token) => token.kind === 'app' && token.name === name);
   const present = twin?.rules ?? rulesByName(place.variable('PRODUCER_RULES')).get(name);
   if (given !== undefined && present !== undefined && plainRules(given) !== plainRules(present))
@@ -111,7 +113,7 @@ function checkIsSpare(place: Place, token: Token, left: Token[], secrets: string
     throw new Failure(`${name} is the last admin token of ${place.title}. Add another first:\n  ${place.command('token add NAME --role admin')}`);
   if (namedIn.length > 0 && !left.some((other) => other.kind === kind && other.name === name))
     throw new Failure(
-      `${name} is named in ${namedIn.join(' and ')}, so the Worker would stop without its last token. Take it out of wrangler.toml and deploy, or add another token of that name first.`,
+      `${name} is named in ${namedIn.join(' and ')}, so without its last token the Worker would lock out the others. Take it out of wrangler.toml and deploy, or add another token of that name first.`,
     );
   if (!secrets.includes(secret))
     throw new Failure(`The token is in ${secret}, which is no secret of ${place.title}. If wrangler.toml has it as a variable, change it there and deploy.`);
