@@ -1,7 +1,7 @@
 //! Who may run operations, and with which role: the holders of tokens, and the people whom Cloudflare Access signs in.
 
 use super::read::{self, Lookup, SettingError};
-use super::tokens::{Token, TokenList};
+use super::tokens::{Token, TokenList, is_name};
 use crate::mail::message::address;
 
 const RULES: &str = "OPERATOR_RULES";
@@ -128,7 +128,8 @@ fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingError> {
         let name = match name.split_once('@') {
             Some(("", domain)) => format!("@{}", read::domain(domain).ok_or(MALFORMED)?),
             Some(_) => normal(name).ok_or(MALFORMED)?,
-            None => name.to_owned(),
+            None if is_name(name) => name.to_owned(),
+            None => return Err(MALFORMED),
         };
         let is_new = rules.iter().all(|(other, _)| *other != name);
         rules.push((name, Role::of_rule(rule).filter(|_| is_new).ok_or(MALFORMED)?));

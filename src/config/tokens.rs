@@ -140,14 +140,19 @@ impl TokenList {
     }
 }
 
-/// A hash, or a name and a hash. The name stands in a cookie and in a log: letters, digits, hyphens and underscores.
+/// Whether a token can have this name. It stands in a cookie and in a log: letters, digits, hyphens and underscores.
+pub(super) fn is_name(name: &str) -> bool {
+    let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+    (1..=NAME_CHARS_MAX).contains(&name.len()) && name.bytes().all(plain)
+}
+
+/// A hash, or a name and a hash.
 fn token(entry: &str, secret: &str) -> Option<Token> {
     let (name, hash) = match entry.split_once(':') {
         Some((name, hash)) => (Some(name.trim()), hash),
         None => (None, entry),
     };
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-    if name.is_some_and(|name| name.is_empty() || name.len() > NAME_CHARS_MAX || !name.bytes().all(plain)) {
+    if name.is_some_and(|name| !is_name(name)) {
         return None;
     }
     let hash = unhex(hash.trim())?;

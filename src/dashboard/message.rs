@@ -70,10 +70,10 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
     }
 }
 
-/// Explains the first enhanced status code (RFC 3463) of a text, if it is a common one.
+/// Explains the common enhanced status codes (RFC 3463) of a text, unless they differ by recipient.
 fn meaning(text: &str) -> Option<&'static str> {
-    let mut words = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
-    words.find_map(|word| {
+    let words = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
+    let mut meanings = words.filter_map(|word| {
         Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
             ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
             ["5", "2", "1"] => "The recipient's mailbox is disabled.",
@@ -82,5 +82,6 @@ fn meaning(text: &str) -> Option<&'static str> {
             ["4" | "5", "7", _] => "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain.",
             _ => return None,
         })
-    })
+    });
+    meanings.next().filter(|first| meanings.all(|other| other == *first))
 }

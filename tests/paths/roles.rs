@@ -242,6 +242,8 @@ fn a_rule_that_could_leave_somebody_an_admin_is_a_wrong_setting() {
         ("OPERATOR_RULES", "helpdesk:"),
         ("OPERATOR_RULES", "helpdesk: role=viewer; helpdesk: role=admin"),
         ("OPERATOR_RULES", "@: role=viewer"),
+        ("OPERATOR_RULES", "acme.example: role=viewer"),
+        ("OPERATOR_RULES", "help desk: role=viewer"),
         ("PERSONAL_DATA", "yes"),
         ("ACCESS_TEAM_DOMAIN", "acme"),
         ("ACCESS_TEAM_DOMAIN", "http://acme.cloudflareaccess.com"),

@@ -156,6 +156,22 @@ async fn the_words_of_a_refusal_are_kept_as_long_as_the_letter() {
     let id = crate::smtp::partly_refused(&world).await;
     let lines = "nobody@example.com: 550 5.1.1 User unknown\nfull@example.com: 550 5.2.2 Mailbox full";
     assert_eq!(reports(&world, &id).await, json!([["attempt", lines]]));
+    let mut browser = Browser::sign_in(&world).await;
+    browser.open(&format!("/dashboard/mail/{id}")).await;
+    let page = browser.submit("Show the mail", &[]).await;
+    assert!(
+        page.contains("Mailbox full") && !page.contains("does not exist"),
+        "no one meaning fits both"
+    );
+    world.clock.advance(400 * DAY);
+    world.tick().await;
+    assert!(
+        !world
+            .everything()
+            .await
+            .iter()
+            .any(|text| text.contains("Mailbox full"))
+    );
 }
 
 #[tokio::test]
