@@ -4,7 +4,7 @@
 /** Where the provider model brings its events; in production they come through a queue. */
 const EVENTS_PATH = '/_/events';
 
-/** Where the Worker says which settings it runs with, by their `SETTINGS_STAMP`. */
+/** Where the Worker says which settings and templates it runs with: their `SETTINGS_STAMP` and the project's stamp. */
 export const STAMP_PATH = '/_/settings';
 
 /** The built Worker as it runs on this machine. This module runs inside it. */
@@ -19,7 +19,7 @@ export function onThisMachine(Worker) {
 
     async fetch(request) {
       const { pathname } = new URL(request.url);
-      if (pathname === STAMP_PATH) return new Response(this.#stamp);
+      if (pathname === STAMP_PATH) return new Response(`${this.#stamp} ${globalThis.sealpost.stamp}`);
       if (pathname !== EVENTS_PATH) return super.fetch(request);
       // Any site in a developer's browser could otherwise say what became of mails.
       if (request.headers.has('origin')) return new Response(null, { status: 403 });

@@ -1,16 +1,17 @@
 // The whole of Sealpost on this machine, until Ctrl-C.
+import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { exchange } from './http.mjs';
 import { ensureFreePort } from './part.mjs';
 import { project, stackHome } from './paths.mjs';
-import { watchProject } from './project.mjs';
+import { projectModule, projectStamp, watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from './secrets.mjs';
 import { projectVariables, providerVariables, readSettings, SES_EVENTS, usesSmtp } from './settings.mjs';
-import { connectWebhook, migrate, reloadWorker, startDatabase, startProvider, startWorker } from './stack.mjs';
+import { connectWebhook, hasReloaded, migrate, startDatabase, startProvider, startWorker, workerReady, writeWorkerFiles } from './stack.mjs';
 import { untilAskedToStop } from './stop.mjs';
 import { startTicker } from './ticker.mjs';
 import { localEndpoints, webhookVariables } from './webhook.mjs';
@@ -26,7 +27,7 @@ const ENQUEUED_PATIENCE_MS = 5_000;
 /** How long the Worker may take to say how it is. */
 const HEALTH_MS = 15_000;
 
-/** How often the files with settings and tokens are looked at. */
+/** How often the files with settings, tokens and compiled templates are looked at. */
 const WATCH_MS = 200;
 
 /** Runs it. `build` brings the Worker up to date; `example` is an app that runs beside it, as `app.mjs` has it. */
@@ -63,6 +64,7 @@ export async function runStack({ build, example }) {
       ...webhookVariables(endpointsOf(config, tokens), secrets.appWebhookSecret, config.vars.APP_WEBHOOK_EVENTS),
       ...tokens,
       ENQUEUED_PATIENCE_MS,
+      SETTINGS_STAMP: randomUUID(),
     });
     const endpoints = endpointsOf(config, files.tokens);
     const home = stackHome;
@@ -78,7 +80,7 @@ export async function runStack({ build, example }) {
     settings.smtpUrl = provider.smtpUrl ?? '';
     sayPart('provider', `${settings.providerUrl}${provider.smtpUrl ? ` and ${provider.smtpUrl}` : ''} (inbox: ${settings.inboxUrl})`);
     const variables = variablesOf(config, files.tokens);
-    await up(() => startWorker({ home, port: settings.workerPort, variables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
+    const worker = await up(() => startWorker({ home, port: settings.workerPort, variables, fixed: { ...providerVariables(settings), ...SES_EVENTS } }));
     await refuseWrongSetting(settings.workerUrl);
     sayPart('worker', `${settings.workerUrl} (log: ${home}/logs/worker.log)`);
     await connectWebhook(settings.providerUrl, { url: settings.receiptsUrl, secret: secrets.webhookSecret, auto: true });
@@ -87,7 +89,6 @@ export async function runStack({ build, example }) {
     sayPart('ticker', `fires the schedule every ${seconds(settings.tickMs)}`);
 
     unwatch = await watchProject();
-    unfollow = followSettings(settings, files, variablesOf);
 
     // The app is an example beside the stack. Nobody waits for it, and the others outlive it.
     const app = !example || withoutApp ? undefined : example.startApp({ home, port: settings.appPort, workerUrl: settings.workerUrl, secrets });
@@ -96,7 +97,16 @@ export async function runStack({ build, example }) {
     else if (example) sayPart('app', `not started. ${withoutApp}`);
 
     const appUrl = app && settings.appUrl;
-    recordStack(home, { ...settings, appUrl }, secrets, parts);
+    const record = () => recordStack(home, { ...settings, appUrl }, secrets, parts);
+    record();
+    const restart = async () => {
+      if (stop.asked) throw stop.interruption;
+      sayPart('worker', 'has not taken the change, and is started again');
+      if (!(await worker.restart())) throw stop.interruption;
+      record();
+      await workerReady(worker);
+    };
+    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, variablesOf, restart });
     printWelcome({ ...settings, appUrl }, secrets, endpoints);
     say(`up in ${seconds(Date.now() - started)}; Ctrl-C ends it`);
     say('sealpost ready');
@@ -120,40 +130,57 @@ export async function runStack({ build, example }) {
   say('\nended; nothing is left running');
 }
 
-/** What the files with settings and tokens hold. `sealpost token` copies its tokens into .dev.vars, which is no news. */
+/** What the files with settings, tokens and templates hold. `sealpost token` copies its tokens into .dev.vars, which is no news. */
 function readFiles() {
   const textOf = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
   const devVariables = textOf(devVariablesPath).replace(/^(PRODUCER|OPERATOR)_TOKEN_.*\n/gm, '').trim();
-  return { config: textOf(projectConfig), tokens: loadTokens(stackHome), devVariables };
+  return { config: textOf(projectConfig), tokens: loadTokens(stackHome), devVariables, templates: projectStamp() };
 }
 
 function appsOf(tokens) {
   return Object.entries(tokens).flatMap(([secret, value]) => (secret.startsWith('PRODUCER') ? value.split(':')[0] : []));
 }
 
-/** Gives the Worker each change of the `files` that it started with, or says why not. Returns what ends that. */
-function followSettings(settings, files, variablesOf) {
+/**
+ * Gives the Worker each change of the `files` that it started with, or says why not. `stamp` is that of its first settings.
+ * Returns what ends that.
+ */
+function followChanges(settings, { files, stamp, variablesOf, restart }) {
   const tell = (text) => sayPart('settings', text);
   let known = files;
+  let settingsStamp = stamp;
+  // Wrangler reloads at a port that it has just given up, and hangs without a word if another program has taken it meanwhile.
+  const reloaded = async () => {
+    if (!(await hasReloaded(settings.workerUrl, settingsStamp))) await restart();
+  };
+  const takeSettings = async (what) => {
+    const config = readConfig('');
+    if (usesObject(config) === Boolean(settings.databaseUrl)) return tell('another database needs a restart; until then the Worker stays as it is');
+    if (usesSmtp(config.vars) && !settings.smtpUrl) return tell('sending by SMTP needs a restart; until then the Worker stays as it is');
+    const variables = variablesOf(config, known.tokens);
+    writeWorkerFiles(stackHome, variables);
+    settingsStamp = variables.SETTINGS_STAMP;
+    await reloaded();
+    await refuseWrongSetting(settings.workerUrl);
+    return tell(`the Worker has the changed ${what}`);
+  };
   const take = async () => {
     const before = known;
     known = readFiles();
     if (known.devVariables !== before.devVariables) tell('.dev.vars is only for a plain `wrangler dev`; this stack takes [vars] of wrangler.toml');
-    if (known.config === before.config && isDeepStrictEqual(known.tokens, before.tokens)) return;
-    const config = readConfig('');
-    if (usesObject(config) === Boolean(settings.databaseUrl)) return tell('another database needs a restart; until then the Worker stays as it is');
-    if (usesSmtp(config.vars) && !settings.smtpUrl) return tell('sending by SMTP needs a restart; until then the Worker stays as it is');
-    const isTaken = await reloadWorker({ home: stackHome, workerUrl: settings.workerUrl, variables: variablesOf(config, known.tokens) });
-    if (!isTaken) return tell(`the Worker has not taken the change, so it needs a restart (log: ${stackHome}/logs/worker.log)`);
-    await refuseWrongSetting(settings.workerUrl);
-    return tell(`the Worker has the changed ${known.config === before.config ? 'tokens' : 'wrangler.toml'}`);
+    if (known.templates && known.templates !== before.templates) {
+      await reloaded();
+      sayPart('templates', 'the Worker has them');
+    }
+    if (known.config !== before.config) await takeSettings('wrangler.toml');
+    else if (!isDeepStrictEqual(known.tokens, before.tokens)) await takeSettings('tokens');
   };
   let taking = Promise.resolve();
   const changed = () => {
     taking = taking.then(take).catch((error) => tell(error.message));
   };
   // By their paths, so that it also sees a file that is replaced or not there yet.
-  const paths = [projectConfig, devVariablesPath, tokensFolder(stackHome)];
+  const paths = [projectConfig, devVariablesPath, tokensFolder(stackHome), projectModule];
   for (const path of paths) watchFile(path, { interval: WATCH_MS }, changed);
   changed();
   return () => paths.forEach((path) => unwatchFile(path));

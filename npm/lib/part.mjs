@@ -40,31 +40,45 @@ export class Part {
   /** Where it listens, once whoever starts it knows. */
   url = '';
 
+  #start;
+  #isStopped = false;
+
   /** Starts `program` with `args`; what it prints goes to `logPath`. */
   constructor({ name, program, args, env = {}, logPath }) {
     this.name = name;
     this.logPath = logPath;
     this.tail = '';
-    this.starting = true;
     mkdirSync(dirname(logPath), { recursive: true });
     const log = createWriteStream(logPath, { flags: tooLong(logPath) ? 'w' : 'a' });
-    this.child = spawn(program, args, { cwd: root, env: overlay(env), detached: !isWindows, stdio: ['ignore', 'pipe', 'pipe'] });
-    this.pid = this.child.pid;
-    living.add(this);
-    for (const stream of [this.child.stdout, this.child.stderr]) {
-      stream.on('data', (bytes) => {
-        log.write(bytes);
-        this.tail = (this.tail + bytes).slice(-TAIL_CHARS);
-      });
-    }
-    /** Resolves with a sentence once the program has ended, for whatever reason. */
+    /** Resolves with a sentence once the program has ended, for whatever reason but `restart`. */
     this.ended = new Promise((resolve) => {
-      this.child.on('error', (error) => resolve(`could not be started (${error.code ?? error.message})`));
-      this.child.on('exit', (code, signal) => resolve(signal ? `was ended by ${signal}` : `ended with code ${code}`));
+      this.#start = () => {
+        this.starting = true;
+        this.child = spawn(program, args, { cwd: root, env: overlay(env), detached: !isWindows, stdio: ['ignore', 'pipe', 'pipe'] });
+        this.pid = this.child.pid;
+        living.add(this);
+        for (const stream of [this.child.stdout, this.child.stderr]) {
+          stream.on('data', (bytes) => {
+            log.write(bytes);
+            this.tail = (this.tail + bytes).slice(-TAIL_CHARS);
+          });
+        }
+        this.child.on('error', (error) => resolve(`could not be started (${error.code ?? error.message})`));
+        this.child.on('exit', (code, signal) => resolve(signal ? `was ended by ${signal}` : `ended with code ${code}`));
+      };
     }).then((how) => {
       this.how = how;
       return how;
     });
+    this.#start();
+  }
+
+  /** Kills the program and starts it again, unless it was stopped meanwhile. Returns whether it started. */
+  async restart() {
+    this.child.removeAllListeners('exit');
+    await this.kill();
+    if (!this.#isStopped) this.#start();
+    return !this.#isStopped;
   }
 
   /** Waits until `check` answers true; fails where the part ends first or takes longer than `timeoutMs`. */
@@ -103,6 +117,7 @@ export class Part {
 
   /** Ends the part and everything it started, politely first, and returns when nothing of it is left. */
   async stop() {
+    this.#isStopped = true;
     await endGroup(this.pid);
     living.delete(this);
   }

@@ -57,6 +57,14 @@ export function writeProject({ families, templates, types }, folder = buildDir) 
   return writeChanged(join(folder, 'project.js'), `globalThis.sealpost = ${JSON.stringify({ families, templates, stamp })};\n`);
 }
 
+/** The module that `writeProject` writes for the Worker. */
+export const projectModule = join(buildDir, 'project.js');
+
+/** The stamp in it; nothing while it is being written. */
+export function projectStamp() {
+  return existsSync(projectModule) ? /"stamp":"(\w+)"\};\n$/.exec(readFileSync(projectModule, 'utf8'))?.[1] : undefined;
+}
+
 /** Writes a file unless it has this text, so that no watcher wakes for nothing. Returns whether it did. */
 export function writeChanged(path, text) {
   if (existsSync(path) && readFileSync(path, 'utf8') === text) return false;

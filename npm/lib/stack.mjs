@@ -1,5 +1,4 @@
 // The parts of a local stack, for `npm start` and for the end-to-end tests alike.
-import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,6 +7,7 @@ import { exchange } from './http.mjs';
 import { Part } from './part.mjs';
 import { Machine, sealpost } from './machine.mjs';
 import { pinnedNode, sealpostCommand } from './paths.mjs';
+import { projectStamp } from './project.mjs';
 import { Failure } from './say.mjs';
 import { writeEnvFile, writeLocalConfig, wranglerDevArguments, wranglerEnv } from './wrangler.mjs';
 
@@ -17,8 +17,8 @@ const SERVER_READY_MS = 20_000;
 /** `wrangler dev` takes 2 to 4 s on a quiet machine of 2 cores, and several times that while something compiles. */
 export const WORKER_READY_MS = 90_000;
 
-/** A running Worker takes new settings within a second or two; how long it may take, and how often it is asked. */
-const RELOAD_MS = 30_000;
+/** A running Worker takes a change within a second or two; how long it may take, and how often it is asked. */
+const RELOAD_MS = 15_000;
 const RELOAD_POLL_MS = 100;
 
 /** The longest that one question to a starting Worker may take. */
@@ -82,22 +82,27 @@ export async function startWorker({ home, port, variables, fixed }) {
     env: wranglerEnv(home),
     logPath: join(home, 'logs', 'worker.log'),
   });
-  return readyOrStopped(part, () => answers(`http://127.0.0.1:${port}/health`), WORKER_READY_MS);
+  part.url = `http://127.0.0.1:${port}`;
+  return workerReady(part);
 }
 
-/** Gives the running Worker wrangler.toml as it is now, and these variables. Resolves with whether it has taken them. */
-export async function reloadWorker({ home, workerUrl, variables }) {
-  const SETTINGS_STAMP = randomUUID();
-  writeWorkerFiles(home, { ...variables, SETTINGS_STAMP });
+/** Waits until a Worker that is starting answers. */
+export function workerReady(part) {
+  return readyOrStopped(part, () => answers(`${part.url}/health`), WORKER_READY_MS);
+}
+
+/** Resolves with whether the running Worker comes to have the settings of this stamp, and the project as it was last compiled. */
+export async function hasReloaded(workerUrl, settingsStamp) {
   // The wait keeps no stack alive that was asked to end.
   for (const deadline = Date.now() + RELOAD_MS; Date.now() < deadline; await sleep(RELOAD_POLL_MS, undefined, { ref: false })) {
     const answer = await exchange(workerUrl + STAMP_PATH, { timeoutMs: ANSWER_MS }).catch(() => undefined);
-    if (answer?.text === SETTINGS_STAMP) return true;
+    if (answer?.text === `${settingsStamp} ${projectStamp()}`) return true;
   }
   return false;
 }
 
-function writeWorkerFiles(home, variables) {
+/** Gives the Worker wrangler.toml as it is now, and these variables. */
+export function writeWorkerFiles(home, variables) {
   const [configPath, envPath] = [join(home, 'wrangler.toml'), join(home, 'worker.env')];
   // In this order: wrangler watches only its configuration, and reads both when that is written.
   writeEnvFile(envPath, variables);

@@ -9,7 +9,6 @@ import { Part } from '../../npm/lib/part.mjs';
 import { exampleApp, nodeModule, pinnedNode } from '../../npm/lib/paths.mjs';
 import { mustRun } from '../../npm/lib/run.mjs';
 import { wranglerEnv } from '../../npm/lib/wrangler.mjs';
-import { until } from '../e2e/harness.mjs';
 import { freePort } from '../e2e/ports.mjs';
 import { pack, unpack } from '../package/tarball.ts';
 import { pages, ready } from './browser.mjs';
@@ -181,10 +180,8 @@ test('whoever follows the guide has a form, its mail in the inbox, and a text of
   await send(page, 'Grace Hopper', 'grace@guide.example');
   assert.match(await said(page, page.getByRole('alert')), /^This form was sent before\./);
 
-  const starts = () => readFileSync(join(myApp, 'mail', '.sealpost', 'logs', 'worker.log'), 'utf8').split('Local server updated').length;
-  const before = starts();
   write(ownText.file, ownText.text);
-  await until(() => starts() > before, { what: 'the Worker starts with the new text' });
+  await sealpost.ready(() => /^templates +the Worker has them/m.test(sealpost.tail), PRINTED_MS_MAX);
   // Two clicks are one mail: `arrived` fails where there are two.
   await page.getByRole('button').dblclick();
   await said(page, page.getByRole('heading', { name: 'Thank you' }));

@@ -18,6 +18,7 @@ import { command, env, folder } from './installed.mjs';
 
 const at = (...names) => join(folder, ...names);
 let running;
+let said;
 
 before(async () => {
   const early = await run(command, ['build'], { cwd: folder, env });
@@ -37,7 +38,7 @@ after(() => running && stop());
 async function dev() {
   const ports = Object.fromEntries(await Promise.all(['PORT', 'DB_PORT', 'PROVIDER_PORT'].map(async (name) => [`SEALPOST_${name}`, String(await freePort())])));
   running = spawn(command, ['dev'], { cwd: folder, env: { ...process.env, ...env, ...ports }, stdio: ['ignore', 'pipe', 'inherit'] });
-  let said = '';
+  said = '';
   running.stdout.on('data', (text) => (said += text));
   await until(() => said.includes('sealpost ready') || running.exitCode !== null, { what: 'sealpost dev is up', timeoutMs: WORKER_READY_MS });
   assert.equal(running.exitCode, null, said);
@@ -75,10 +76,9 @@ async function mail(stack, intent) {
 
 /** Saves a change, and waits until the Worker has started with it. */
 async function save(change) {
-  const starts = () => readFileSync(at('.sealpost', 'logs', 'worker.log'), 'utf8').split('Local server updated').length;
-  const before = starts();
+  said = '';
   change();
-  await until(() => starts() > before, { what: 'the Worker starts with the change' });
+  await until(() => /^templates +the Worker has them$/m.test(said) || assert.fail(said), { what: 'the Worker starts with the change', timeoutMs: WORKER_READY_MS });
 }
 
 const welcome = (userId) => ({ family: 'welcome', key: { userId }, data: { name: 'Ada', company: 'Acme', startUrl: 'https://example.com/start' } });

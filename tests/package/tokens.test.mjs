@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
+import { groupLives } from '../../npm/lib/part.mjs';
 import { serve } from '../../npm/local/serve.ts';
 import { request } from '../e2e/control.mjs';
 import { until } from '../e2e/harness.mjs';
@@ -125,6 +126,14 @@ suite('sealpost token', { concurrency: 2 }, () => {
       await says('npx sealpost token remove app', 1, /needs the two tokens that it has made itself/);
       await says('npx sealpost token remove ada', 0);
       assert.deepEqual([await status('/v1/tokens', ada), devVariables().replace(/^PRODUCER_TOKEN_.*\n/m, '')], [401, before]);
+
+      // A wrangler that hangs is replaced.
+      const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
+      const hanging = pidOfWorker();
+      process.kill(-hanging, 'SIGSTOP');
+      appendFileSync(join(home, 'templates', 'welcome', 'body.html'), '<p>Changed</p>\n');
+      await hears(/is started again$.*^templates +the Worker has them/ms);
+      assert.deepEqual([groupLives(hanging), groupLives(pidOfWorker()), await status('/v1/events', shop)], [false, true, 200]);
 
       assert.doesNotMatch(said, /\.dev\.vars/);
       appendFileSync(join(home, '.dev.vars'), 'COMPANY_NAME=Acme\n');
