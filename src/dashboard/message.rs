@@ -74,14 +74,27 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
 fn meaning(text: &str) -> Option<&'static str> {
     let words = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
     let mut meanings = words.filter_map(|word| {
-        Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
+        Some(Some(match Vec::from_iter(word.trim_end_matches('.').split('.')).as_slice() {
             ["5", "1", "1" | "2" | "6" | "10"] => "The recipient's address does not exist. Check its spelling.",
             ["5", "2", "1"] => "The recipient's mailbox is disabled.",
             ["4" | "5", "2", "2"] => "The recipient's mailbox is full.",
             ["5", "2", "3"] | ["5", "3", "4"] => "The mail is too large for the recipient's mail server.",
             ["4" | "5", "7", _] => "The server refused the sender or the content, so the address may be right. Tell whoever looks after your sending domain.",
+            // A code that is not explained here can mean anything; x.0.0 means nothing.
+            ["4" | "5", subject, _] if *subject != "0" => return Some(None),
             _ => return None,
-        })
+        }))
     });
-    meanings.next().filter(|first| meanings.all(|other| other == *first))
+    meanings.next().filter(|first| meanings.all(|other| other == *first))?
+}
+
+#[cfg(test)]
+mod tests {
+    use super::meaning;
+
+    #[test]
+    fn a_meaning_is_given_only_if_it_fits_every_code() {
+        assert!(meaning("5.0.0 smtp; 550 5.1.1 User unknown at 5.6.7.8").is_some());
+        assert_eq!(meaning("a: 550 5.4.1 Access denied\nb: 550 5.1.1 User unknown"), None);
+    }
 }
