@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, readFileSync, unwatchFile, watchFile } from 'nod
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { exchange } from './http.mjs';
-import { ensureFreePort } from './part.mjs';
+import { delay, ensureFreePort } from './part.mjs';
 import { project, stackHome } from './paths.mjs';
-import { projectModule, projectStamp, watchProject } from './project.mjs';
+import { projectModule, projectStamp, QUIET_MS, watchProject } from './project.mjs';
 import { endLeftovers, forgetStack, recordStack } from './record.mjs';
 import { Failure, say, sayPart, seconds } from './say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from './secrets.mjs';
@@ -101,12 +101,12 @@ export async function runStack({ build, example }) {
     record();
     const restart = async () => {
       if (stop.asked) throw stop.interruption;
-      sayPart('worker', 'has not taken the change, and is started again');
+      sayPart('worker', `has not taken the change, and is started again (log: ${worker.logPath})`);
       if (!(await worker.restart())) throw stop.interruption;
       record();
       await workerReady(worker);
     };
-    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, variablesOf, restart });
+    unfollow = followChanges(settings, { files, stamp: variables.SETTINGS_STAMP, variablesOf, restart, stop });
     printWelcome({ ...settings, appUrl }, secrets, endpoints);
     say(`up in ${seconds(Date.now() - started)}; Ctrl-C ends it`);
     say('sealpost ready');
@@ -145,7 +145,7 @@ function appsOf(tokens) {
  * Gives the Worker each change of the `files` that it started with, or says why not. `stamp` is that of its first settings.
  * Returns what ends that.
  */
-function followChanges(settings, { files, stamp, variablesOf, restart }) {
+function followChanges(settings, { files, stamp, variablesOf, restart, stop }) {
   const tell = (text) => sayPart('settings', text);
   let known = files;
   let settingsStamp = stamp;
@@ -166,7 +166,11 @@ function followChanges(settings, { files, stamp, variablesOf, restart }) {
   };
   const take = async () => {
     const before = known;
-    known = readFiles();
+    // An editor empties a file before it writes it.
+    do {
+      known = readFiles();
+      await delay(QUIET_MS);
+    } while (!isDeepStrictEqual(known, readFiles()));
     if (known.devVariables !== before.devVariables) tell('.dev.vars is only for a plain `wrangler dev`; this stack takes [vars] of wrangler.toml');
     if (known.templates && known.templates !== before.templates) {
       await reloaded();
@@ -177,7 +181,7 @@ function followChanges(settings, { files, stamp, variablesOf, restart }) {
   };
   let taking = Promise.resolve();
   const changed = () => {
-    taking = taking.then(take).catch((error) => tell(error.message));
+    taking = taking.then(take).catch((error) => stop.asked || tell(error.message));
   };
   // By their paths, so that it also sees a file that is replaced or not there yet.
   const paths = [projectConfig, devVariablesPath, tokensFolder(stackHome), projectModule];

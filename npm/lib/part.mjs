@@ -99,7 +99,8 @@ export class Part {
   obituary() {
     // A program that was killed had no time to say why.
     const lines = this.how?.startsWith('ended') ? this.tail.split('\n').map((line) => line.trim()).filter(Boolean) : [];
-    const last = lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1);
+    // Wrangler marks the cause, and follows it with advice that has the word too.
+    const last = lines.findLast((line) => line.includes('[ERROR]')) ?? lines.findLast((line) => /error/i.test(line)) ?? lines.at(-1);
     return `The ${this.name} ${this.how}${last ? `, saying: ${last.slice(0, 300)}` : ''} (log: ${this.logPath}).`;
   }
 

@@ -8,7 +8,7 @@ import { buildDir, installed, programDir, project } from './paths.mjs';
 import { Failure, say } from './say.mjs';
 
 /** How long a folder must be quiet before it is compiled: editors write a file in several steps. */
-const QUIET_MS = 100;
+export const QUIET_MS = 100;
 
 /** How deep templates/ is read: a link may lead in a circle. */
 const FOLDER_DEPTH_MAX = 8;

@@ -37,7 +37,7 @@ export async function endLeftovers(home) {
   const pids = readRecord(home)?.pids;
   if (!pids) return;
   const { supervisor, ...parts } = pids;
-  if (supervisor && ((await runs(supervisor, 'start.mjs')) || (await runs(supervisor, 'sealpost dev')))) {
+  if (await isUp(home)) {
     throw new Failure(`A local stack is already running in ${home} (process ${supervisor}): end it, or choose another home with SEALPOST_HOME=FOLDER.`);
   }
   for (const [name, pid] of Object.entries(parts)) {
@@ -48,6 +48,12 @@ export async function endLeftovers(home) {
     }
   }
   rmSync(join(home, 'dev.json'), { force: true });
+}
+
+/** Whether the supervisor that wrote dev.json still runs. */
+export async function isUp(home) {
+  const supervisor = readRecord(home)?.pids?.supervisor;
+  return Boolean(supervisor) && ((await runs(supervisor, 'start.mjs')) || (await runs(supervisor, 'sealpost dev')));
 }
 
 /** What dev.json has; nothing where no stack is up. */

@@ -135,7 +135,7 @@ export function operatorTokens(hash, rules = '') {
  * @param {unknown} [rules] @returns {Map<string, string>}
  */
 export function rulesByName(rules = '') {
-  return new Map([...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]+)\s*:([^;\n]*)/g)].map(([, name, own]) => [name, own.trim()]));
+  return new Map([...String(rules).matchAll(/(?:^|[;\n])\s*([\w-]{1,32})\s*:([^;\n]*)/g)].map(([, name, own]) => [name, own.trim()]));
 }
 
 function number(env, name, standard, least, most) {

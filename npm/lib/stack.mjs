@@ -1,4 +1,5 @@
 // The parts of a local stack, for `npm start` and for the end-to-end tests alike.
+import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,7 +10,7 @@ import { Machine, sealpost } from './machine.mjs';
 import { pinnedNode, sealpostCommand } from './paths.mjs';
 import { projectStamp } from './project.mjs';
 import { Failure } from './say.mjs';
-import { writeEnvFile, writeLocalConfig, wranglerDevArguments, wranglerEnv } from './wrangler.mjs';
+import { prepareLocalConfig, writeEnvFile, wranglerDevArguments, wranglerEnv } from './wrangler.mjs';
 
 /** A server listens within a second; a loaded machine may take many. */
 const SERVER_READY_MS = 20_000;
@@ -93,10 +94,15 @@ export function workerReady(part) {
 
 /** Resolves with whether the running Worker comes to have the settings of this stamp, and the project as it was last compiled. */
 export async function hasReloaded(workerUrl, settingsStamp) {
-  // The wait keeps no stack alive that was asked to end.
-  for (const deadline = Date.now() + RELOAD_MS; Date.now() < deadline; await sleep(RELOAD_POLL_MS, undefined, { ref: false })) {
+  let [wanted, deadline] = [undefined, Infinity];
+  while (Date.now() < deadline) {
     const answer = await exchange(workerUrl + STAMP_PATH, { timeoutMs: ANSWER_MS }).catch(() => undefined);
-    if (answer?.text === `${settingsStamp} ${projectStamp()}`) return true;
+    const stamps = `${settingsStamp} ${projectStamp()}`;
+    if (answer?.text === stamps) return true;
+    // Each save gives it the whole time again.
+    if (stamps !== wanted) [wanted, deadline] = [stamps, Date.now() + RELOAD_MS];
+    // The wait keeps no stack alive that was asked to end.
+    await sleep(RELOAD_POLL_MS, undefined, { ref: false });
   }
   return false;
 }
@@ -104,9 +110,10 @@ export async function hasReloaded(workerUrl, settingsStamp) {
 /** Gives the Worker wrangler.toml as it is now, and these variables. */
 export function writeWorkerFiles(home, variables) {
   const [configPath, envPath] = [join(home, 'wrangler.toml'), join(home, 'worker.env')];
+  const config = prepareLocalConfig(home);
   // In this order: wrangler watches only its configuration, and reads both when that is written.
   writeEnvFile(envPath, variables);
-  writeLocalConfig(configPath);
+  writeFileSync(configPath, config);
   return { configPath, envPath };
 }
 

@@ -1,7 +1,7 @@
 // How wrangler is run: offline, quiet, on the pinned Node, and with everything it writes inside one stack's home.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { writeChanged } from './project.mjs';
 import { Failure } from './say.mjs';
 import { buildDir, nodeModule, project } from './paths.mjs';
@@ -78,11 +78,11 @@ export function wranglerDevArguments({ configPath, envPath, home, port, fixed })
 }
 
 /**
- * Writes the configuration of a local stack: wrangler.toml without the build command, because the stack built already, and with a
- * first module of its own beside it.
+ * Returns the configuration of a local stack: wrangler.toml without the build command, because the stack built already, and with a
+ * first module of its own, which this writes into `home`.
  */
-export function writeLocalConfig(path) {
-  const main = join(dirname(path), 'worker.mjs');
+export function prepareLocalConfig(home) {
+  const main = join(home, 'worker.mjs');
   const [worker, binding] = [join(buildDir, 'index.js'), join(import.meta.dirname, 'binding.mjs')].map((file) => JSON.stringify(file));
   const text = localConfig(readFileSync(projectConfig, 'utf8'), main);
   writeChanged(main, `import Worker, { SealpostDatabase as Database } from ${worker};
@@ -90,7 +90,7 @@ import { onThisMachine, withoutWebhookBindings } from ${binding};
 export default withoutWebhookBindings(onThisMachine(Worker));
 export const SealpostDatabase = withoutWebhookBindings(onThisMachine(Database));
 `);
-  writeFileSync(path, text);
+  return text;
 }
 
 /** The text of such a configuration, from one that any editor may have saved. */

@@ -120,7 +120,7 @@ fn normal(email: &str) -> Option<String> {
 fn rules(lookup: &dyn Lookup) -> Result<Vec<(String, Role)>, SettingError> {
     const MALFORMED: SettingError = SettingError::invalid(
         RULES,
-        "must be like helpdesk: role=support; ada@example.com: role=admin; @example.com: role=viewer; with each name once",
+        "must be like helpdesk: role=support; ada@example.com: role=admin; @example.com: role=viewer; with each name once. A token's name has 1 to 32 letters, digits, - or _",
     );
     let mut rules: Vec<(String, Role)> = Vec::new();
     for entry in read::entries(&read::optional(lookup, RULES).unwrap_or_default()) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { suite, test } from 'node:test';
 import { groupLives } from '../../npm/lib/part.mjs';
@@ -117,7 +117,7 @@ suite('sealpost token', { concurrency: 2 }, () => {
       assert.equal(await status('/v1/events', shop), 200);
       assert.match(devVariables(), new RegExp(`^PRODUCER_TOKEN_SHOP_\\w{8}='shop:${hash('sha256', shop)} mails=own'$`, 'm'));
 
-      project.set({ OPERATOR_RULES: 'ada: role=chief' });
+      project.set({ OPERATOR_RULES: `${'a'.repeat(33)}: role=viewer` });
       await hears(/^settings +wrangler\.toml: OPERATOR_RULES /m);
       project.set({ OPERATOR_RULES: 'ada: role=viewer' });
       await hears(/^settings +the Worker has the changed wrangler\.toml/m);
@@ -127,13 +127,17 @@ suite('sealpost token', { concurrency: 2 }, () => {
       await says('npx sealpost token remove ada', 0);
       assert.deepEqual([await status('/v1/tokens', ada), devVariables().replace(/^PRODUCER_TOKEN_.*\n/m, '')], [401, before]);
 
-      // A wrangler that hangs is replaced.
+      // A wrangler that hangs is replaced, and the command waits for that.
       const pidOfWorker = () => JSON.parse(readFileSync(join(home, '.sealpost', 'dev.json'), 'utf8')).pids.worker;
       const hanging = pidOfWorker();
       process.kill(-hanging, 'SIGSTOP');
-      appendFileSync(join(home, 'templates', 'welcome', 'body.html'), '<p>Changed</p>\n');
-      await hears(/is started again$.*^templates +the Worker has them/ms);
-      assert.deepEqual([groupLives(hanging), groupLives(pidOfWorker()), await status('/v1/events', shop)], [false, true, 200]);
+      writeFileSync(join(home, 'templates', 'welcome', 'subject.txt'), 'Changed\n');
+      await hears(/is started again/);
+      assert.equal(await status('/v1/events', await add(project, 'npx sealpost token add blog --app')), 200);
+      await hears(/^templates +the Worker has them/m);
+      assert.deepEqual([groupLives(hanging), groupLives(pidOfWorker())], [false, true]);
+      const stamps = await (await fetch(`http://127.0.0.1:${ports.SEALPOST_PORT}/_/settings`)).text();
+      assert.ok(readFileSync(join(home, 'build', 'project.js'), 'utf8').includes(`"stamp":"${stamps.split(' ')[1]}"`));
 
       assert.doesNotMatch(said, /\.dev\.vars/);
       appendFileSync(join(home, '.dev.vars'), 'COMPANY_NAME=Acme\n');

@@ -14,16 +14,14 @@ import { loadSecrets, secretBindings } from '../../npm/lib/secrets.mjs';
 import { projectVariables, readSettings } from '../../npm/lib/settings.mjs';
 import { connectWebhook } from '../../npm/lib/stack.mjs';
 import { localEndpoints, webhookVariables } from '../../npm/lib/webhook.mjs';
-import { writeEnvFile, writeLocalConfig } from '../../npm/lib/wrangler.mjs';
+import { prepareLocalConfig, writeEnvFile } from '../../npm/lib/wrangler.mjs';
 import { stampOf } from '../../src/cloudflare/object/calls.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'sealpost-files-'));
 after(() => rmSync(folder, { recursive: true }));
 
 test('the local configuration builds nothing', () => {
-  const path = join(folder, 'wrangler.toml');
-  writeLocalConfig(path);
-  const text = readFileSync(path, 'utf8');
+  const text = prepareLocalConfig(folder);
   assert.match(text, /^main = ".*\/worker\.mjs"$/m);
   assert.doesNotMatch(text, /\[build\]|scripts\/build\.mjs/);
   assert.match(text, /^\[triggers\]$/m);

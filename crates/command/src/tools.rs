@@ -137,7 +137,7 @@ fn check() -> Command {
 
 fn token() -> Command {
     let name = Arg::new("name").value_name("NAME").required(true);
-    let wait = wait("30").help("How long the Worker may take to follow the change");
+    let wait = wait("60").help("How long the Worker may take to follow the change");
     let add = Command::new("add")
         .about("Makes a token and prints it, once")
         .override_usage("sealpost token add <NAME> <--role <ROLE>|--app> [OPTIONS]")

@@ -1,8 +1,8 @@
 // The tokens of the local stack. They are read from its files, so it need not run.
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { stackHome } from '../../lib/paths.mjs';
-import { readRecord } from '../../lib/record.mjs';
+import { isUp, readRecord } from '../../lib/record.mjs';
 import { Failure } from '../../lib/say.mjs';
 import { loadSecrets, loadTokens, tokensFolder } from '../../lib/secrets.mjs';
 import { NOBODYS_HASH, rulesByName } from '../../lib/settings.mjs';
@@ -19,16 +19,14 @@ export function localPlace(): Place {
   return {
     title: 'the local stack',
     url: readRecord(stackHome)?.workerUrl,
+    willListen: () => isUp(stackHome),
     admins: [operatorToken],
     variable: (name) => environment.variable(name),
     command: (words) => `npx sealpost ${words}`,
     secretNames: async () => Object.keys(secrets),
     list: async () => listing(secrets, environment),
     async put(secret, value) {
-      // A running stack must never read half of it.
-      const draft = join(stackHome, `${secret}.new`);
-      writeFileSync(draft, value, { mode: 0o600 });
-      renameSync(draft, join(tokensFolder(stackHome), secret));
+      writeWhole(join(tokensFolder(stackHome), secret), value);
       changeDevVariables((text) => `${text.replace(/[^\n]$/, '$&\n')}${secret}='${value}'\n`);
     },
     async remove(secret) {
@@ -62,5 +60,12 @@ function listing(secrets: Record<string, string>, environment: Environment): Lis
 
 /** A plain `wrangler dev` reads this file. */
 function changeDevVariables(change: (text: string) => string): void {
-  if (existsSync(devVariablesPath)) writeFileSync(devVariablesPath, change(readFileSync(devVariablesPath, 'utf8')));
+  if (existsSync(devVariablesPath)) writeWhole(realpathSync(devVariablesPath), change(readFileSync(devVariablesPath, 'utf8')));
+}
+
+/** A running stack must never read half of a file. */
+function writeWhole(path: string, text: string): void {
+  const draft = `${path}.new`;
+  writeFileSync(draft, text, { mode: 0o600 });
+  renameSync(draft, path);
 }

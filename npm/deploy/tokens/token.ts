@@ -28,6 +28,8 @@ export interface Place {
   title: string;
   /** The Worker's address, if it is known. */
   url: string | undefined;
+  /** Whether a Worker that takes no connection is only starting again. */
+  willListen?(): Promise<boolean>;
   /** The tokens that may be an admin's. */
   admins: string[];
   /** A variable of wrangler.toml. */

@@ -125,7 +125,7 @@ async function untilFollowed(place: Place, wait: string, look: (url: string) => 
   for (const deadline = Date.now() + Number(wait) * 1_000; ; await sleep(POLL_MS)) {
     const { answer, hasFollowed } = await look(place.url);
     if (hasFollowed) return;
-    if (Date.now() < deadline && answer.error !== 'ECONNREFUSED') continue;
+    if (Date.now() < deadline && (answer.error !== 'ECONNREFUSED' || (await place.willListen?.()))) continue;
     const why = hasFollowed === false ? `it has not after ${wait} s` : `it does not tell (${answer.body.code ?? answer.error ?? answer.status})`;
     return tell(`The change is stored, and the Worker at ${place.url} should follow it; ${why}.`);
   }
