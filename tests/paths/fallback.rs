@@ -159,6 +159,24 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     assert!(world.mailer.sends().iter().all(|seen| seen.at.since(start) < SECOND));
 }
 
+#[tokio::test]
+async fn a_probe_that_finds_no_slot_is_made_when_it_has_one() {
+    let policy = policy_with(|family| family.pace_per_minute = u32::from(family.name == "report"));
+    let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
+    let world = TestWorld::with(Config { policy, ..config }).await;
+    world.mailer.fault("invalid_key", 1);
+    code(&world, "a").await;
+    world.run_without_ticks(10 * SECOND).await;
+    world.record(&[ordinary("takes the slot")]).await;
+    world.run_without_ticks(55 * SECOND).await;
+    let probe = world.record(&[ordinary("probe")]).await.remove(0);
+    world.run_without_ticks(2 * SECOND).await;
+    assert_eq!(world.state(&probe).await, state("retry", "paced"));
+    world.run_without_ticks(10 * SECOND).await;
+    assert_eq!(way(&world, &probe).await, sent_by("resend"));
+    assert!(items(&world, "/v1/pauses").await.is_empty());
+}
+
 /// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
 #[tokio::test]
 async fn ten_minutes_of_an_outage() {

@@ -15,18 +15,29 @@ use crate::ports::database::{DatabaseError, Statement};
 /// A pause is renewed for the age of the outage divided by this, so that the return is late by a quarter at most.
 const AGE_SHARE: i64 = 4;
 
-/// What the last answer of each provider has shown: the pause that it needs, or `None` if it works.
-pub type ProviderStates = BTreeMap<&'static str, Option<NewPause>>;
+/// What a claim has found out about a provider.
+#[derive(Clone, Debug)]
+pub enum ProviderState {
+    /// Its last answer was that of a provider that works.
+    Works,
+    /// Its last answer asks for this pause.
+    Fails(NewPause),
+    /// The claim has extended its pause until then for a probe, and has made no call.
+    NotProbed(Millis),
+}
+
+/// That state for each provider.
+pub type ProviderStates = BTreeMap<&'static str, ProviderState>;
 
 /// The statements that write those states.
 pub(super) struct Written(Vec<(&'static str, Handle<bool>)>);
 
 impl Written {
     pub(super) fn add(transaction: &mut TransactionBuilder, states: &ProviderStates, now: Millis) -> Self {
-        let each = states.iter().map(|(provider, pause)| {
+        let each = states.iter().map(|(provider, state)| {
             let scope = pause_scope(provider);
-            let statement = match pause {
-                Some(pause) => query!(
+            let statement = match state {
+                ProviderState::Fails(pause) => query!(
                     "consume/pause_provider",
                     scope = scope.as_str(),
                     reason = pause.reason,
@@ -35,7 +46,13 @@ impl Written {
                     cap_ms = pause.cap_ms,
                     age_share = AGE_SHARE
                 ),
-                None => query!("consume/resume_provider", scope = scope.as_str()),
+                ProviderState::Works => query!("consume/resume_provider", scope = scope.as_str()),
+                ProviderState::NotProbed(probe_ends) => query!(
+                    "consume/return_provider_probe",
+                    scope = scope.as_str(),
+                    now = now,
+                    probe_ends = *probe_ends
+                ),
             };
             (*provider, transaction.fetch(statement))
         });

@@ -19,7 +19,7 @@ use super::send_or_wait::is_probe;
 use super::suppressed_by_provider::spare_other_recipients;
 use crate::config::Config;
 use crate::db::consume::change::{Change, Reply};
-use crate::db::consume::providers::ProviderStates;
+use crate::db::consume::providers::{ProviderState, ProviderStates};
 use crate::db::consume::settle::NewPause;
 use crate::mail::codes::{Cause, LogCode};
 use crate::mail::order::Gather;
@@ -337,7 +337,8 @@ impl<W: World> CallRound<'_, W> {
             }
             // A short rate limit shows neither an outage nor its end.
             if pause.is_some() || !matches!(answer, Answer::Throttled { .. }) {
-                self.providers.borrow_mut().insert(provider, pause);
+                let state = pause.map_or(ProviderState::Works, ProviderState::Fails);
+                self.providers.borrow_mut().insert(provider, state);
             }
         } else if let Some(pause) = pause_of(answer, timing) {
             // A provider that no family uses any more has no scope to pause.

@@ -1,6 +1,7 @@
 //! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::batch_requests::merge_into_batches;
 use super::calls::{CallResults, call_all};
@@ -16,6 +17,7 @@ use super::slots::{Pace, Slot};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, Take, open};
+use crate::db::consume::providers::ProviderState;
 use crate::mail::codes::LogCode;
 use crate::mail::order::Order;
 use crate::mail::time::Millis;
@@ -66,6 +68,7 @@ impl<W: World> Run<'_, W> {
             claim,
             probed_pauses: &selected.probed_pauses,
             probed_providers: router.probed,
+            unused_probes: BTreeMap::new(),
             pace: Pace(claimed.free_at),
             unwritten: CallResults {
                 changes: selected.changes,
@@ -89,6 +92,8 @@ struct Dispatch<'a, 'run, W> {
     probed_pauses: &'a [String],
     /// The providers whose own pause it probes.
     probed_providers: Vec<&'static str>,
+    /// Until when each of those is held for its probe; `None` once it has had a call.
+    unused_probes: BTreeMap<&'static str, Option<Millis>>,
     pace: Pace,
     /// What is decided and not written yet. The next round's transaction writes the changes, or else the settle does.
     unwritten: CallResults,
@@ -115,6 +120,11 @@ impl<W: World> Dispatch<'_, '_, W> {
         }
         // The requests that no round reached are released: a claim that nobody settles looks like a crash.
         self.release_uncalled(rounds.flatten().chain(plan.left_over));
+        let unused = self
+            .unused_probes
+            .into_iter()
+            .filter_map(|(provider, ends)| Some((provider, ProviderState::NotProbed(ends?))));
+        self.unwritten.providers.extend(unused);
         self.unwritten
     }
 
@@ -176,7 +186,7 @@ impl<W: World> Dispatch<'_, '_, W> {
     }
 
     /// Step 2, in one transaction: writes the changes so far, freezes new requests, takes the slots and opens the attempts.
-    async fn open_attempts(&self, planned: &[PlannedCall<'_>], now: Millis) -> Result<Opened, DatabaseError> {
+    async fn open_attempts(&mut self, planned: &[PlannedCall<'_>], now: Millis) -> Result<Opened, DatabaseError> {
         let config = self.run.config;
         let openings: Vec<_> = planned
             .iter()
@@ -188,6 +198,9 @@ impl<W: World> Dispatch<'_, '_, W> {
             let call = planned.iter().find(|call| call.request.provider == *provider);
             (*provider, call.map_or(self.claim.ends, |call| overdue_at(call.at)))
         }));
+        for &(provider, ends) in &probed_providers {
+            self.unused_probes.entry(provider).or_insert(Some(ends));
+        }
         let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
         let probe_at = probes.map(|call| call.at).max().unwrap_or(now);
         let request = OpenRequest {
@@ -219,6 +232,8 @@ impl<W: World> Dispatch<'_, '_, W> {
                 None => released.extend(self.release(request, NotCalled::Paced(now))),
             }
         }
+        self.unused_probes
+            .extend(calls.iter().map(|(request, ..)| (request.provider, None)));
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;

@@ -6,7 +6,7 @@ use super::ack_or_retry;
 use super::calls::CallResults;
 use super::run::{Claim, MessageOutcome, Run};
 use crate::db::consume::change::Change;
-use crate::db::consume::providers::ProviderStates;
+use crate::db::consume::providers::{ProviderState, ProviderStates};
 use crate::db::consume::settle::{PauseNow, settle};
 use crate::db::consume::standing::MailState;
 use crate::mail::attempt::Outcome;
@@ -144,15 +144,16 @@ impl<W: World> Run<'_, W> {
     }
 
     fn log_providers(&self, states: &ProviderStates, changed: &[&'static str]) {
-        for (name, pause) in states.iter().filter(|(name, _)| changed.contains(name)) {
+        for (name, state) in states.iter().filter(|(name, _)| changed.contains(name)) {
             let (log, provider) = (self.world.log(), ("provider", Field::Code(name)));
-            match pause {
-                Some(pause) => log.write(
+            match state {
+                ProviderState::Fails(pause) => log.write(
                     Level::Warn,
                     LogCode::ProviderDown,
                     &[provider, ("reason", Field::Code(pause.reason))],
                 ),
-                None => log.write(Level::Info, LogCode::ProviderBack, &[provider]),
+                ProviderState::Works => log.write(Level::Info, LogCode::ProviderBack, &[provider]),
+                ProviderState::NotProbed(_) => {}
             }
         }
     }
