@@ -167,10 +167,12 @@ function followChanges(settings, { files, stamp, variablesOf, restart, stop }) {
   const take = async () => {
     const before = known;
     // An editor empties a file before it writes it.
+    let read;
     do {
-      known = readFiles();
+      read = readFiles();
       await delay(QUIET_MS);
-    } while (!isDeepStrictEqual(known, readFiles()));
+    } while (!isDeepStrictEqual(read, readFiles()));
+    known = read;
     if (known.devVariables !== before.devVariables) tell('.dev.vars is only for a plain `wrangler dev`; this stack takes [vars] of wrangler.toml');
     if (known.templates && known.templates !== before.templates) {
       await reloaded();

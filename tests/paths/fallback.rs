@@ -177,6 +177,21 @@ async fn a_probe_that_finds_no_slot_is_made_when_it_has_one() {
     assert!(items(&world, "/v1/pauses").await.is_empty());
 }
 
+#[tokio::test]
+async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
+    let policy = policy_with(|family| family.pace_per_minute = u32::from(family.name == "report"));
+    let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
+    let world = TestWorld::with(Config { policy, ..config }).await;
+    world.mailer.fault("invalid_key", 1);
+    code(&world, "a").await;
+    world.run_without_ticks(65 * SECOND).await;
+    let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
+    world.run_without_ticks(2 * SECOND).await;
+    assert_eq!(world.statuses(&ids).await, ["retry", "sent", "retry"]);
+    world.run_queue_for(90 * SECOND, 10 * SECOND).await;
+    assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
+}
+
 /// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
 #[tokio::test]
 async fn ten_minutes_of_an_outage() {

@@ -22,7 +22,7 @@ pub enum ProviderState {
     Works,
     /// Its last answer asks for this pause.
     Fails(NewPause),
-    /// The claim has extended its pause until then for a probe, and has made no call.
+    /// The claim has extended its pause until then for a probe, and has learnt nothing.
     NotProbed(Millis),
 }
 

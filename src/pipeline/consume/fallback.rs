@@ -5,6 +5,7 @@
 
 use core::time::Duration;
 
+use super::blame::has_waited;
 use super::next_state::{MailContext, NotCalled, PROBE_POLL, choose_anew, via_former_provider};
 use super::request::ProviderRequest;
 use crate::config::Timing;
@@ -24,16 +25,19 @@ const URGENT_WAIT_MAX: Duration = Duration::from_secs(10);
 pub(super) struct Router<'a> {
     providers: &'a Providers,
     pauses: &'a [Pause],
+    /// Whether the claim has one request only.
+    is_alone: bool,
     now: Millis,
     /// The providers whose pause has run out, and which a request of this claim probes.
     pub(super) probed: Vec<&'static str>,
 }
 
 impl<'a> Router<'a> {
-    pub(super) const fn new(providers: &'a Providers, pauses: &'a [Pause], now: Millis) -> Self {
+    pub(super) const fn new(providers: &'a Providers, pauses: &'a [Pause], is_alone: bool, now: Millis) -> Self {
         Self {
             providers,
             pauses,
+            is_alone,
             now,
             probed: Vec::new(),
         }
@@ -65,7 +69,9 @@ impl<'a> Router<'a> {
         let ways = self.providers.ways_of(family.name).take(if may_move { 2 } else { 1 });
         let ways = Vec::from_iter(ways.map(paused_until));
         // A probe that gets no clear answer cannot move any more, so an urgent mail is one only if it has no other way.
-        let may_probe = !family.urgent || ways.iter().all(|(_, until)| until.is_some());
+        // A probe also gets its slot last, so a mail that has waited before could be overtaken again and again.
+        let is_fit = !family.urgent && (self.is_alone || !has_waited(request));
+        let may_probe = is_fit || ways.iter().all(|(_, until)| until.is_some());
         for &(provider, until) in &ways {
             match until {
                 None => return Ok(provider),

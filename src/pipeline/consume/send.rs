@@ -1,7 +1,6 @@
 //! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
 
 use super::batch_requests::merge_into_batches;
 use super::calls::{CallResults, call_all};
@@ -41,7 +40,8 @@ impl<W: World> Run<'_, W> {
             world.random(),
         );
         let mut selected = select_requests(requests, &claimed.surroundings, world, config, now);
-        let mut router = Router::new(&config.providers, &claimed.surroundings.pauses, now);
+        let is_alone = selected.requests.len() == 1;
+        let mut router = Router::new(&config.providers, &claimed.surroundings.pauses, is_alone, now);
         let mut ready = render_all(
             selected.requests,
             &mut selected.changes,
@@ -68,7 +68,6 @@ impl<W: World> Run<'_, W> {
             claim,
             probed_pauses: &selected.probed_pauses,
             probed_providers: router.probed,
-            unused_probes: BTreeMap::new(),
             pace: Pace(claimed.free_at),
             unwritten: CallResults {
                 changes: selected.changes,
@@ -90,10 +89,8 @@ struct Dispatch<'a, 'run, W> {
     claim: &'a Claim,
     /// The scopes of the pauses that this claim probes.
     probed_pauses: &'a [String],
-    /// The providers whose own pause it probes.
+    /// The providers whose own pause it probes, until the first round has extended that.
     probed_providers: Vec<&'static str>,
-    /// Until when each of those is held for its probe; `None` once it has had a call.
-    unused_probes: BTreeMap<&'static str, Option<Millis>>,
     pace: Pace,
     /// What is decided and not written yet. The next round's transaction writes the changes, or else the settle does.
     unwritten: CallResults,
@@ -120,11 +117,6 @@ impl<W: World> Dispatch<'_, '_, W> {
         }
         // The requests that no round reached are released: a claim that nobody settles looks like a crash.
         self.release_uncalled(rounds.flatten().chain(plan.left_over));
-        let unused = self
-            .unused_probes
-            .into_iter()
-            .filter_map(|(provider, ends)| Some((provider, ProviderState::NotProbed(ends?))));
-        self.unwritten.providers.extend(unused);
         self.unwritten
     }
 
@@ -194,12 +186,15 @@ impl<W: World> Dispatch<'_, '_, W> {
             .collect();
         let overdue_at = |at: Millis| at.plus(config.timing.provider_timeout).plus(config.timing.skew);
         // Others are kept from a provider from the first round on, though its probe may come in the last.
-        let probed_providers = Vec::from_iter(self.probed_providers.iter().map(|provider| {
-            let call = planned.iter().find(|call| call.request.provider == *provider);
-            (*provider, call.map_or(self.claim.ends, |call| overdue_at(call.at)))
+        let probed_providers = Vec::from_iter(self.probed_providers.drain(..).map(|provider| {
+            let call = planned.iter().find(|call| call.request.provider == provider);
+            (provider, call.map_or(self.claim.ends, |call| overdue_at(call.at)))
         }));
+        // An answer replaces this.
         for &(provider, ends) in &probed_providers {
-            self.unused_probes.entry(provider).or_insert(Some(ends));
+            self.unwritten
+                .providers
+                .insert(provider, ProviderState::NotProbed(ends));
         }
         let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
         let probe_at = probes.map(|call| call.at).max().unwrap_or(now);
@@ -232,8 +227,6 @@ impl<W: World> Dispatch<'_, '_, W> {
                 None => released.extend(self.release(request, NotCalled::Paced(now))),
             }
         }
-        self.unused_probes
-            .extend(calls.iter().map(|(request, ..)| (request.provider, None)));
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
