@@ -154,8 +154,11 @@ impl Tour {
         crate::smtp::partly_refused(&self.world).await;
         self.world.config = config_with(crate::fallback::SETTINGS);
         let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
-        self.world.mailer.fault("invalid_key", 1);
-        for _ in 0..2 {
+        // A probe that meets a rate limit proves nothing, and is given back.
+        for fault in [Some("invalid_key"), Some("rate_limit"), None] {
+            if let Some(fault) = fault {
+                self.world.mailer.fault(fault, 1);
+            }
             self.world.deliver_ids(&[&id]).await;
             self.world.clock.advance(Duration::from_secs(120));
         }
