@@ -192,6 +192,21 @@ async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
 }
 
+#[tokio::test]
+async fn a_probe_that_is_given_back_does_not_put_off_the_return() {
+    let world = world(&[]).await;
+    world.mailer.fault("invalid_key", 1);
+    code(&world, "a").await;
+    world.run_without_ticks(5 * MINUTE).await;
+    let ran_out_at = column(&world, "/v1/pauses", "until").await;
+    world.mailer.fault("rate_limit", 1);
+    let probe = world.record(&[ordinary("probe")]).await.remove(0);
+    world.deliver_ids(&[&probe]).await;
+    assert_eq!(way(&world, &probe).await, (json!("retry"), json!("resend")));
+    assert!(ran_out_at[0].is_string());
+    assert_eq!(column(&world, "/v1/pauses", "until").await, ran_out_at);
+}
+
 /// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
 #[tokio::test]
 async fn ten_minutes_of_an_outage() {

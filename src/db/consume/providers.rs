@@ -22,8 +22,13 @@ pub enum ProviderState {
     Works,
     /// Its last answer asks for this pause.
     Fails(NewPause),
-    /// The claim has extended its pause until then for a probe, and has learnt nothing.
-    NotProbed(Millis),
+    /// The claim has extended its pause for a probe, and has learnt nothing.
+    NotProbed {
+        /// The end of the pause before that.
+        ran_out_at: Millis,
+        /// Its end since.
+        probe_ends: Millis,
+    },
 }
 
 /// That state for each provider.
@@ -47,10 +52,10 @@ impl Written {
                     age_share = AGE_SHARE
                 ),
                 ProviderState::Works => query!("consume/resume_provider", scope = scope.as_str()),
-                ProviderState::NotProbed(probe_ends) => query!(
+                ProviderState::NotProbed { ran_out_at, probe_ends } => query!(
                     "consume/return_provider_probe",
                     scope = scope.as_str(),
-                    now = now,
+                    ran_out_at = *ran_out_at,
                     probe_ends = *probe_ends
                 ),
             };

@@ -4,6 +4,7 @@
 //! given up first, which the database refuses after an ambiguous attempt.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::blame::has_waited;
 use super::next_state::{MailContext, NotCalled, PROBE_POLL, choose_anew, via_former_provider};
@@ -28,8 +29,8 @@ pub(super) struct Router<'a> {
     /// Whether the claim has one request only.
     is_alone: bool,
     now: Millis,
-    /// The providers whose pause has run out, and which a request of this claim probes.
-    pub(super) probed: Vec<&'static str>,
+    /// The providers that a request of this claim probes, each with the time when its pause ran out.
+    pub(super) probed: BTreeMap<&'static str, Millis>,
 }
 
 impl<'a> Router<'a> {
@@ -39,7 +40,7 @@ impl<'a> Router<'a> {
             pauses,
             is_alone,
             now,
-            probed: Vec::new(),
+            probed: BTreeMap::new(),
         }
     }
 
@@ -75,8 +76,8 @@ impl<'a> Router<'a> {
         for &(provider, until) in &ways {
             match until {
                 None => return Ok(provider),
-                Some(until) if may_probe && until <= self.now && !self.probed.contains(&provider) => {
-                    self.probed.push(provider);
+                Some(until) if may_probe && until <= self.now && !self.probed.contains_key(provider) => {
+                    self.probed.insert(provider, until);
                     return Ok(provider);
                 }
                 Some(_) => {}

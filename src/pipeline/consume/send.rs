@@ -1,6 +1,7 @@
 //! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::batch_requests::merge_into_batches;
 use super::calls::{CallResults, call_all};
@@ -90,7 +91,7 @@ struct Dispatch<'a, 'run, W> {
     /// The scopes of the pauses that this claim probes.
     probed_pauses: &'a [String],
     /// The providers whose own pause it probes, until the first round has extended that.
-    probed_providers: Vec<&'static str>,
+    probed_providers: BTreeMap<&'static str, Millis>,
     pace: Pace,
     /// What is decided and not written yet. The next round's transaction writes the changes, or else the settle does.
     unwritten: CallResults,
@@ -186,15 +187,14 @@ impl<W: World> Dispatch<'_, '_, W> {
             .collect();
         let overdue_at = |at: Millis| at.plus(config.timing.provider_timeout).plus(config.timing.skew);
         // Others are kept from a provider from the first round on, though its probe may come in the last.
-        let probed_providers = Vec::from_iter(self.probed_providers.drain(..).map(|provider| {
+        let mut probed_providers = Vec::new();
+        for (provider, ran_out_at) in core::mem::take(&mut self.probed_providers) {
             let call = planned.iter().find(|call| call.request.provider == provider);
-            (provider, call.map_or(self.claim.ends, |call| overdue_at(call.at)))
-        }));
-        // An answer replaces this.
-        for &(provider, ends) in &probed_providers {
-            self.unwritten
-                .providers
-                .insert(provider, ProviderState::NotProbed(ends));
+            let probe_ends = call.map_or(self.claim.ends, |call| overdue_at(call.at));
+            probed_providers.push((provider, probe_ends));
+            // An answer replaces this.
+            let state = ProviderState::NotProbed { ran_out_at, probe_ends };
+            self.unwritten.providers.insert(provider, state);
         }
         let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
         let probe_at = probes.map(|call| call.at).max().unwrap_or(now);

@@ -153,7 +153,7 @@ impl<W: World> Run<'_, W> {
                     &[provider, ("reason", Field::Code(pause.reason))],
                 ),
                 ProviderState::Works => log.write(Level::Info, LogCode::ProviderBack, &[provider]),
-                ProviderState::NotProbed(_) => {}
+                ProviderState::NotProbed { .. } => {}
             }
         }
     }
