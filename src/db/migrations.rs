@@ -122,6 +122,12 @@ pub const MIGRATIONS: &[Migration] = &[
         script: include_str!("../../migrations/0015_support_answers.sql"),
         serves_from: 7,
     },
+    Migration {
+        version: 16,
+        name: "0016_routing",
+        script: include_str!("../../migrations/0016_routing.sql"),
+        serves_from: 7,
+    },
 ];
 
 /// The program asks for the newest schema.

@@ -82,6 +82,9 @@ pub struct Family {
     /// Whether its mails leave at once, in slots of the pace that no other mail takes.
     #[serde(default)]
     pub urgent: bool,
+    /// Whether a mail that its provider may have taken goes through the fallback too, once.
+    #[serde(default)]
+    pub at_least_once: bool,
     /// The language of its mails where an intent names none, or one that the template lacks.
     #[serde(default, deserialize_with = "constants::maybe_text")]
     pub locale: Option<&'static str>,
@@ -115,6 +118,7 @@ pub const EMAILS: Family = Family {
     reply_to: &[],
     requested: false,
     urgent: false,
+    at_least_once: false,
     locale: None,
     title: None,
     link_schemes: &[],

@@ -9,6 +9,7 @@
 
 pub mod database;
 pub mod file_store;
+pub mod handover;
 pub mod intl;
 pub mod memory;
 pub mod proxy;
@@ -25,6 +26,7 @@ pub use crate::mail::id::Random;
 use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
+use handover::Handover;
 use memory::Memory;
 use proxy::{NoProxy, Proxy};
 use webhook::{NoSender, WebhookSender};
@@ -53,6 +55,9 @@ pub trait Zones {
     /// are those of [`crate::mail::time::quiet::is_zone_name`].
     fn offset(&self, zone: &str, at: Millis) -> Option<i32>;
 }
+
+/// How the idempotency key of a health check begins.
+pub const HEALTH_CHECK_PREFIX: &str = "health-check-";
 
 /// One call to the provider: bytes that were frozen before, and the key they were frozen under.
 #[derive(Clone, Copy, Debug)]
@@ -112,6 +117,14 @@ pub enum LookUp<'a> {
 pub trait Mailer {
     /// Makes exactly one call, bounded in time. It never repeats by itself.
     async fn send(&self, request: MailRequest<'_>) -> MailAnswer;
+
+    /// The same for a provider that [has a dialogue](crate::provider::Provider::has_dialogue).
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+        match handover.begin().await {
+            Some(_) => self.send(request).await,
+            None => MailAnswer::Disconnected,
+        }
+    }
 
     /// Reads back, in exactly one call, bounded in time. It sends nothing.
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer;

@@ -49,10 +49,15 @@ pub enum Answer {
         /// Why.
         code: ProviderCode,
     },
-    /// Not taken, for a reason of this mail that may pass. It affects no other mail, and counts as a try unless its code
-    /// is one of an outage or of the set-up.
+    /// Not taken, for a reason of this mail or of a recipient that may pass. It affects no other mail, and counts as a try.
     Declined {
         /// Why.
+        code: ProviderCode,
+    },
+    /// Not taken, and nothing shows whose fault that is. Every refusal without such a proof belongs here: the mail is kept, and
+    /// the answers to other mails tell.
+    Unexplained {
+        /// The best guess.
         code: ProviderCode,
     },
     /// Not taken, and not the mail's fault: wait. No try is used up.
@@ -95,6 +100,8 @@ pub struct RefusedRecipient {
     pub address: Address,
     /// Whether the provider says that the address does not exist.
     pub is_unknown: bool,
+    /// Personal data: the reply that refused them.
+    pub reply: String,
 }
 
 /// How long to wait for the end of a quota. One that names no time opens at midnight UTC; for a month's that is the next time

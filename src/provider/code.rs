@@ -68,6 +68,9 @@ codes! {
         // The provider sends nothing to this recipient: it is on its own list.
         SuppressedByProvider = "suppressed_by_provider";
 
+        /// The provider refused the mail in words that do not show whose fault it is; the mail's page has them. The mail is kept and [tried again](providers.md#what-an-answer-leads-to).
+        RefusalUnexplained = "refusal_unexplained";
+
         /// The provider sees a security problem in this mail. It is retried, and becomes a dead letter when its tries are used up.
         // The provider sees a security problem in this mail (status 451); perhaps not for ever.
         SecurityError = "security_error";

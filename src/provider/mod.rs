@@ -60,8 +60,8 @@ pub trait Provider: Debug + Sync {
     /// The setting that gives it another pace than `PACE_PER_SECOND`.
     fn pace_setting(&self) -> &'static str;
 
-    /// Whether an invocation's calls share one connection, and so are made one after the other.
-    fn shares_a_connection(&self) -> bool {
+    /// Whether a call is a dialogue that takes the mail only at its last step, so that a crash before it leaves no doubt.
+    fn has_dialogue(&self) -> bool {
         false
     }
 
@@ -119,11 +119,16 @@ pub trait Provider: Debug + Sync {
     /// after [`summary::SUMMARY_CHARS_MAX`] characters.
     fn summarize(&self, body: &str) -> Vec<MailSummary>;
 
+    /// The body of a health check: a request from this address without any recipient, which a working provider refuses.
+    fn health_check(&self, from: &str) -> String {
+        serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
+    }
+
     /// The call that sends a frozen request now; `None` if the body is not its own.
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>>;
 
-    /// What the answer means for each mail of the request. `batch_size` is `None` for a single mail.
-    fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
+    /// What the answer means for each mail of the request with this body. `batch_size` is `None` for a single mail.
+    fn answers(&self, answer: &MailAnswer, body: &str, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
 
     /// Whether an answer that reads as an outage or a mistake in the set-up came so late that it may be about this mail alone.
     fn may_be_about_the_mail(&self, _answer: &MailAnswer) -> bool {

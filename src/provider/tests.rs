@@ -159,7 +159,7 @@ fn an_answer_that_is_lost_or_says_nothing_is_ambiguous() {
         MailAnswer::Disconnected,
     ]) {
         for provider in ALL {
-            let answers = provider.answers(&answer, None, Millis::new(0));
+            let answers = provider.answers(&answer, "", None, Millis::new(0));
             assert!(
                 matches!(answers[..], [Answer::Ambiguous { .. }]),
                 "{provider:?}: {answer:?} is {answers:?}"

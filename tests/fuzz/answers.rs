@@ -119,7 +119,7 @@ proptest! {
                     || response_has_escapes(&response));
             }
             // A refusal is for good. It comes from a status that refuses, and never from one that leaves doubt.
-            Answer::Refused { .. } | Answer::Misconfigured { .. } => prop_assert!((300..=499).contains(&status)),
+            Answer::Refused { .. } | Answer::Unexplained { .. } | Answer::Misconfigured { .. } => prop_assert!((300..=499).contains(&status)),
             Answer::Malformed { .. } => prop_assert!(status == 400 || status == 422),
             Answer::Declined { .. } => prop_assert_eq!(status, 451),
             Answer::Throttled { wait, .. } => prop_assert!(status == 429 && is_wait(*wait)),

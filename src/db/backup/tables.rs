@@ -59,6 +59,7 @@ pub const TABLES: &[Table] = &[
     table("outbox_rates", "day,family"),
     table("outbox_rates_position", "id"),
     table("outbox_refusals", "app,code"),
+    table("outbox_streaks", "provider"),
 ];
 
 const fn table(name: &'static str, key: &'static str) -> Table {

@@ -34,6 +34,8 @@ codes! {
         CauseGroup::General => ProviderDown = "provider_down";
         /// The fallback has refused it, so it waits for its own provider.
         CauseGroup::General => FallbackRefused = "fallback_refused";
+        /// Its provider may have taken it, and its family has [`at_least_once`](providers.md#a-second-copy). It goes out once more.
+        CauseGroup::General => SecondCopy = "second_copy";
         /// Its family is on hold or in shadow mode, or the deployed version does not have that family.
         CauseGroup::General => Held = "held";
         /// It waits because the [rate limit](families.md#pace-and-bulk-mails) had no free slot in time.

@@ -112,7 +112,7 @@ pub(super) async fn call_all<W: World>(
     let mut changes = Vec::new();
     let mut running = FuturesUnordered::new();
     for (request, planned_at, lane) in round {
-        let is_alone = provider::named(request.provider).is_some_and(Provider::shares_a_connection);
+        let is_alone = provider::named(request.provider).is_some_and(Provider::has_dialogue);
         while running.len() >= if is_alone { 1 } else { config.timing.connections() } {
             changes.extend(running.next().await.unwrap_or_default());
         }
@@ -208,7 +208,7 @@ impl<W: World> CallRound<'_, W> {
         let waits_alone =
             |answer: &Answer| may_be_the_mail && matches!(answer, Answer::Declined { .. }) && has_waited(request);
         let answers: Vec<Answer> = provider
-            .answers(&raw_answer, request.batch_size, now)
+            .answers(&raw_answer, request.body(), request.batch_size, now)
             .into_iter()
             .map(|answer| blame_sender(answer, provider, &raw_answer, request.body()))
             .map(|answer| blame_other_sender(answer, provider, request.body(), usual_senders))

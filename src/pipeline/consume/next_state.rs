@@ -222,7 +222,9 @@ pub(super) fn after_answer(
             let base = base(Outcome::Refused, code.as_str());
             retry(Change { gives_up, ..base }, context, wait, timing)
         }
-        Answer::Declined { code } => retry_declined(counted(base(Outcome::Refused, code.as_str())), context, timing),
+        Answer::Declined { code } | Answer::Unexplained { code } => {
+            retry_declined(counted(base(Outcome::Refused, code.as_str())), context, timing)
+        }
         Answer::Throttled { kind, wait } => {
             let code = match kind {
                 ThrottleKind::Rate => Cause::ProviderRateLimited,

@@ -68,6 +68,7 @@ pub(super) fn pause_of(answer: &Answer, timing: &Timing) -> Option<NewPause> {
         | Answer::Refused { .. }
         | Answer::Malformed { .. }
         | Answer::Declined { .. }
+        | Answer::Unexplained { .. }
         | Answer::InProgress { .. }
         | Answer::PayloadConflict
         | Answer::Ambiguous { .. } => None,

@@ -101,7 +101,7 @@ fn answered(body: &Json) -> Answer {
         headers: Vec::new(),
         body: Some(body.to_string().into_bytes()),
     };
-    Cloudflare.answers(&answer, None, Millis::new(0)).remove(0)
+    Cloudflare.answers(&answer, "", None, Millis::new(0)).remove(0)
 }
 
 #[test]

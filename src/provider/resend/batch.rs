@@ -84,6 +84,7 @@ mod tests {
                 Answer::Refused { .. }
                 | Answer::Malformed { .. }
                 | Answer::Declined { .. }
+                | Answer::Unexplained { .. }
                 | Answer::Throttled { .. }
                 | Answer::Misconfigured { .. }
                 | Answer::Unavailable { .. }

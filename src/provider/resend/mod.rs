@@ -207,7 +207,7 @@ impl Provider for Resend {
         })
     }
 
-    fn answers(&self, answer: &MailAnswer, batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+    fn answers(&self, answer: &MailAnswer, _body: &str, batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
         match batch_size {
             Some(mails) => batch::classify_batch(answer, mails, now),
             None => vec![classify::classify(answer, now)],

@@ -163,7 +163,7 @@ impl Provider for Ses {
         })
     }
 
-    fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
         vec![answers::classify(answer, now)]
     }
 

@@ -22,7 +22,7 @@ fn error(status: u16, name: &str, message: &str) -> MailAnswer {
 #[test]
 fn what_each_error_means() {
     let meaning = |status, name, message| {
-        Ses.answers(&error(status, name, message), None, Millis::new(0))
+        Ses.answers(&error(status, name, message), "", None, Millis::new(0))
             .remove(0)
     };
     for (status, name, message, code) in [

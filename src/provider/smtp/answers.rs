@@ -175,6 +175,7 @@ pub(super) fn refused_recipients(answer: &MailAnswer) -> Vec<RefusedRecipient> {
         Some(RefusedRecipient {
             address: address::parse(&email).ok()?,
             is_unknown: reply.denies_the_recipient(),
+            reply: format!("{} {}", reply.code, reply.text),
         })
     });
     each.collect()

@@ -48,7 +48,7 @@ impl Provider for Smtp {
         "SMTP_PACE_PER_SECOND"
     }
 
-    fn shares_a_connection(&self) -> bool {
+    fn has_dialogue(&self) -> bool {
         true
     }
 
@@ -104,7 +104,7 @@ impl Provider for Smtp {
         ))
     }
 
-    fn answers(&self, answer: &MailAnswer, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
         vec![answers::classify(answer, now)]
     }
 

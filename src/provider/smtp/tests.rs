@@ -105,7 +105,7 @@ fn send(replies: &[&str], mails: usize) -> (Vec<MailAnswer>, String) {
 
 /// The meaning of a dialogue, as the name of the answer and its code.
 fn meaning(answer: &MailAnswer) -> String {
-    let shown = format!("{:?}", Smtp.answers(answer, None, Millis::new(0)).remove(0));
+    let shown = format!("{:?}", Smtp.answers(answer, "", None, Millis::new(0)).remove(0));
     let words = shown
         .split(|found: char| !found.is_alphanumeric())
         .filter(|word| word.starts_with(char::is_uppercase));
@@ -125,7 +125,7 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
     let accepted = Answer::Accepted {
         message_id: "ntc_01234567.4XyZ".to_owned(),
     };
-    assert_eq!(Smtp.answers(&answers[1], None, Millis::new(0)), [accepted]);
+    assert_eq!(Smtp.answers(&answers[1], "", None, Millis::new(0)), [accepted]);
     let start = "[connect]EHLO example.com\r\nSTARTTLS\r\n[tls]EHLO example.com\r\nAUTH PLAIN AGFkYQBwQHNz\r\nMAIL FROM:<post@example.com>\r\nRCPT TO:<ada@example.net>\r\nRCPT TO:<bo@example.net>\r\nRCPT TO:<hidden@example.net>\r\nDATA\r\nDate: ";
     assert!(
         written.starts_with(start) && written.ends_with("\r\n.\r\nQUIT\r\n"),

@@ -202,7 +202,7 @@ fn shape(answer: &Answer) -> Want {
     match answer {
         Answer::Accepted { .. } => Accepted,
         Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
-        Answer::Declined { code } | Answer::Unavailable { code } => Declined(*code),
+        Answer::Declined { code } | Answer::Unexplained { code } | Answer::Unavailable { code } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
         Answer::InProgress { .. } => InProgress,

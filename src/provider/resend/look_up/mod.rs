@@ -62,6 +62,7 @@ fn read<T>(answer: &MailAnswer, now: Millis, found: impl FnOnce(&Json) -> Option
         | Answer::Refused { .. }
         | Answer::Malformed { .. }
         | Answer::Declined { .. }
+        | Answer::Unexplained { .. }
         | Answer::Unavailable { .. }
         | Answer::Misconfigured { .. }
         | Answer::InProgress { .. }

@@ -1,0 +1,36 @@
+-- What routing and the circuit breaker remember. It only adds, so a Worker of schema 7 goes on working.
+
+-- The provider that was called. A mail's own `provider` changes when it moves.
+ALTER TABLE attempts ADD COLUMN provider TEXT;
+
+-- The mail whose answer began or renewed the pause. Its attempt has the provider's words.
+ALTER TABLE pauses ADD COLUMN outbox_id TEXT;
+
+-- Set if a health check may not show the fault: from then on a mail probes, even one that has another provider.
+ALTER TABLE pauses ADD COLUMN mail_probes_at INTEGER;
+
+CREATE TABLE outbox_streaks (
+  -- It has a row from a refusal that says nothing about its cause until it accepts a mail.
+  provider TEXT NOT NULL PRIMARY KEY,
+  since INTEGER NOT NULL,
+  -- A JSON list of the hashes of the first few recipients whose mails it has refused since.
+  recipients TEXT NOT NULL
+) STRICT, WITHOUT ROWID;
+
+-- Of a family with at_least_once: the provider that may have taken the first copy, once that request was given up.
+ALTER TABLE outbox ADD COLUMN first_copy_provider TEXT;
+
+-- A request that may have been accepted is given up only together with setting that column, and so only once.
+DROP TRIGGER requests_stay;
+
+CREATE TRIGGER requests_stay BEFORE UPDATE OF request_id, request_sha256 ON outbox
+WHEN OLD.request_sha256 IS NOT NULL
+  AND (NEW.request_id IS NOT OLD.request_id OR NEW.request_sha256 IS NOT OLD.request_sha256)
+  AND (NEW.request_sha256 IS NOT NULL OR (OLD.doubts > 0 AND NEW.first_copy_provider IS NULL)
+    OR (OLD.first_copy_provider IS NOT NULL
+      AND EXISTS (SELECT 1 FROM possible_attempts a WHERE a.outbox_id = OLD.id AND a.request_id = OLD.request_id))
+    OR EXISTS (SELECT 1 FROM outbox m WHERE m.request_id = OLD.request_id
+      AND ((m.doubts > 0 AND m.id <> OLD.id) OR m.status IN ('sent', 'unknown'))))
+BEGIN
+  SELECT raise(ABORT, 'a request that may have been accepted');
+END;
