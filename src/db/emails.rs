@@ -1,5 +1,7 @@
 //! Reads and moves the mails that an app sent through Resend's API.
 
+use std::collections::BTreeMap;
+
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
@@ -61,12 +63,14 @@ pub async fn newer(
     .await
 }
 
-/// Gives a scheduled mail of the app another time. Returns whether it was still waiting for its time.
+/// Gives a scheduled mail of the app another time, and its family's entry of `deadlines`. Returns whether it was still waiting
+/// for its time.
 pub async fn reschedule(
     database: &impl Database,
     names: &[String],
     id: &str,
     at: Millis,
+    deadlines: &BTreeMap<&str, i64>,
     now: Millis,
 ) -> Result<bool, DatabaseError> {
     let mut transaction = TransactionBuilder::write();
@@ -75,6 +79,7 @@ pub async fn reschedule(
         names = json(&names),
         id = id,
         at = at,
+        deadlines = json(deadlines),
         now = now
     ));
     Ok(transaction.run(database).await?.affected(&moved)? > 0)

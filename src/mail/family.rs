@@ -1,12 +1,14 @@
 //! Families: the kinds of mail, each with its policy. They are compiled from a `families.toml`: a project installs its own at
 //! start-up, and otherwise the built-in ones apply.
 
+use core::time::Duration;
 use std::sync::OnceLock;
 
 use serde::Deserialize;
 
 use crate::mail::constants;
 use crate::mail::message::{address, locale};
+use crate::mail::time::Millis;
 
 /// What a family does with a mail that is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -64,6 +66,8 @@ pub struct Family {
     pub time_zone: &'static str,
     /// Hours from an intent's business instant to the opening and to the closing of its window; negative is before.
     pub window_hours: Option<(i32, i32)>,
+    /// For how many seconds a mail without a deadline of its own may still go out once it is due.
+    pub expires_after_s: Option<u32>,
     /// Mails a minute at most; 0 for no limit of the family's own.
     pub pace_per_minute: u32,
     /// Whether up to a hundred mails that wait together may go out in one batch call. A mail with files goes alone.
@@ -96,6 +100,13 @@ pub struct Family {
     pub link_schemes: &'static [&'static str],
 }
 
+impl Family {
+    /// The deadline of a mail that has none of its own, and may first go out at `due`.
+    pub fn default_deadline(&self, due: Millis) -> Option<Millis> {
+        Some(due.plus(Duration::from_secs(self.expires_after_s?.into())))
+    }
+}
+
 /// The family of mails that come through Resend's API and name none. A project may declare its own of this name.
 pub const EMAILS: Family = Family {
     name: "emails",
@@ -111,6 +122,7 @@ pub const EMAILS: Family = Family {
     quiet_hours: None,
     time_zone: "UTC",
     window_hours: None,
+    expires_after_s: None,
     pace_per_minute: 0,
     batch: true,
     attachments: true,

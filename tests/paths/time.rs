@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde_json::{Value as Json, json};
 
 use sealpost_testkit::{
-    AckOrRetry, Config, Family, HOUR, MINUTE, Millis, SECOND, TestWorld, config_with, envelope, notice_with_key, order,
-    policy_with, state, without,
+    AckOrRetry, Config, Family, HOUR, MINUTE, Millis, PRODUCER, SECOND, TestWorld, config_with, envelope, id_of,
+    notice_with_key, order, policy_with, refusal, state, without,
 };
 
 /// From nine in the evening to seven in the morning.
@@ -406,4 +406,95 @@ async fn a_version_that_does_not_know_the_family_repeats_only_what_is_in_doubt()
     world.config = known;
     world.run_for(9 * HOUR, 20 * MINUTE).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
+}
+
+/// A world at noon, in which every family keeps quiet at night and has `expires_after = "10m"`.
+async fn expiring_world() -> TestWorld {
+    let policy = policy_with(|family| (family.quiet_hours, family.expires_after_s) = (Some(NIGHT), Some(600)));
+    let world = TestWorld::with(Config {
+        policy,
+        ..config_with(&[])
+    })
+    .await;
+    go_to(&world, &on_the("01T12:00"));
+    world
+}
+
+fn on_the(day_and_time: &str) -> String {
+    format!("2030-03-{day_and_time}:00.000Z")
+}
+
+#[tokio::test]
+async fn the_default_deadline_counts_from_when_a_mail_is_due_and_yields_to_its_own() {
+    let world = expiring_world().await;
+    for (key, members, deadline) in [
+        ("now", json!({}), "01T12:10"),
+        ("overdue", json!({ "notBefore": on_the("01T08:00") }), "01T12:10"),
+        ("scheduled", json!({ "notBefore": on_the("01T15:00") }), "01T15:10"),
+        ("delayed", json!({ "delay": 3_600_000 }), "01T13:10"),
+        ("quiet", json!({ "timeZone": "Asia/Tokyo" }), "01T22:10"),
+        ("earlier", json!({ "notAfter": on_the("01T12:01") }), "01T12:01"),
+        ("later", json!({ "notAfter": on_the("05T12:00") }), "05T12:00"),
+    ] {
+        let id = record(&world, key, members).await;
+        assert_eq!(window(&world, &id).await[1], on_the(deadline), "{key}");
+    }
+}
+
+#[tokio::test]
+async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
+    let mut world = expiring_world().await;
+    world.pause("*", HOUR).await;
+    let replay = json!({ "batch": "old", "intents": [notice_with_key("replayed")] });
+    let pledge = json!({ "id": "form-0001", "name": "Ada", "email": "ada@example.com", "amount": "5", "currency": "EUR",
+        "beneficiary": "The library" });
+    let requests = [
+        ("/v1/intents", json!({ "intents": [notice_with_key("plain")] })),
+        ("/emails", crate::emails::email("ada")),
+        ("/v1/flows/pledges", pledge),
+        ("/v1/replays", replay),
+    ];
+    world
+        .put_letter("letter-1", &notice_with_key("letter").to_string())
+        .await;
+    let mut answers = Vec::new();
+    for lifetime in [Some(600), Some(86_400), None] {
+        world.config.policy = policy_with(|family| family.expires_after_s = lifetime);
+        for (path, body) in &requests {
+            answers.extend(crate::deployments::ask(&world, PRODUCER, path, body).await);
+        }
+        world.run_for(HOUR, 20 * MINUTE).await;
+    }
+    assert_eq!(
+        (crate::deployments::mails(&world).await, world.count("expired").await),
+        (5, 5)
+    );
+    let again = order(&world, &format!("/v1/intents/{}/send-again", answers[0]), &json!({})).await;
+    assert_eq!(refusal(&again).1, "window_closed");
+}
+
+#[tokio::test]
+async fn the_default_deadline_moves_with_a_rescheduled_mail() {
+    let world = expiring_world().await;
+    let mail = with(
+        crate::emails::email("ada"),
+        &json!({ "scheduled_at": on_the("01T15:00") }),
+    );
+    let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
+    for (at, deadline) in [
+        ("01T18:00", "01T18:10"),
+        ("01T13:00", "01T13:10"),
+        ("01T23:00", "02T07:10"),
+    ] {
+        let body = json!({ "scheduled_at": on_the(at) });
+        world
+            .call("PATCH", &format!("/emails/{id}"), PRODUCER, &[], &body)
+            .await;
+        assert_eq!(window(&world, &id).await, [on_the(at), on_the(deadline)]);
+    }
+    for at in ["01T23:00", "02T07:00"] {
+        go_to(&world, &on_the(at));
+        world.run_for(2 * MINUTE, MINUTE).await;
+    }
+    assert_eq!(world.status(&id).await, "sent");
 }

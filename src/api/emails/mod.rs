@@ -47,7 +47,7 @@ pub(super) async fn answer<W: World>(
         Emails::Send | Emails::SendBatch => send::send(world, config, request, endpoint).await,
         Emails::List => stored::list(world, config, request, app).await,
         Emails::Get(id) => stored::get(world, config, request, names, &as_stored(id)).await,
-        Emails::Update(id) => stored::update(world, request, names, &as_stored(id)).await,
+        Emails::Update(id) => stored::update(world, config, request, names, &as_stored(id)).await,
         Emails::Cancel(id) => stored::cancel(world, names, &as_stored(id)).await,
     };
     Ok(answer?.with_header("cache-control", "no-store"))

@@ -17,6 +17,7 @@ use crate::mail::time::Millis;
 use crate::operate::cancel;
 use crate::operate::handler::Failure;
 use crate::operate::story::time;
+use crate::pipeline::intake::default_deadlines;
 use crate::pipeline::view::{MailView, ShownHead, Wording};
 use crate::ports::{Clock as _, World};
 
@@ -95,6 +96,7 @@ pub(super) async fn list<W: World>(
 /// `PATCH /emails/{id}`: gives a scheduled mail another time.
 pub(super) async fn update<W: World>(
     world: &W,
+    config: &Config,
     request: &Request<'_>,
     names: &[String],
     id: &str,
@@ -102,7 +104,8 @@ pub(super) async fn update<W: World>(
     let now = world.clock().now();
     let at = new_time_of(&request.json_body()?, now).map_err(|problem| Response::refused(&problem))?;
     require_own(world, names, id).await?;
-    if !emails::reschedule(world.database(), names, id, at, now).await? {
+    let deadlines = default_deadlines(world.zones(), config, at.max(now));
+    if !emails::reschedule(world.database(), names, id, at, &deadlines, now).await? {
         return Ok(Response::problem(
             RefusalCode::TooLate,
             "Only a mail that still waits for its scheduled time can be moved.",

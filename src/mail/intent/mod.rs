@@ -82,7 +82,8 @@ pub struct Intent {
     pub not_before: Option<Millis>,
     /// No call to the provider after this time, as the caller said it.
     pub not_after: Option<Millis>,
-    /// `not_before` and `not_after`, narrowed to the family's window. This is what is stored and enforced.
+    /// `not_before` and `not_after`, narrowed to the family's window. The row stores it, with the family's default deadline if
+    /// it has no end.
     pub window: Window,
     /// The least time between its recording and its sending. It is not part of the fingerprint.
     pub delay: Option<Duration>,

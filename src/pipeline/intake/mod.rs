@@ -21,7 +21,7 @@ use duplicates::first_with_same_key;
 pub(crate) use duplicates::{distinct_intents, first_positions, is_exact_copy};
 pub(crate) use families::Families;
 pub(crate) use keys::Hashes;
-pub(crate) use rows::{hashed, mark_as_bulk, new_intents, new_intents_without_store};
+pub(crate) use rows::{default_deadlines, hashed, mark_as_bulk, new_intents, new_intents_without_store};
 
 use crate::config::Config;
 use crate::db::intake::known::{conflicting_positions, known};

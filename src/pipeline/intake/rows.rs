@@ -1,5 +1,6 @@
 //! Turns intents into the rows that are inserted if their keys are new.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::keys::Hashes;
@@ -66,9 +67,9 @@ fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis
             new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
         });
         let attachments = attachments.collect();
-        let earliest = earliest_send(world.zones(), config, intent, now);
+        let times = send_times(world.zones(), config, intent, now);
         let hashes = Hashes::of_intent(config, &owners, intent);
-        let mut row = new_intent(config, intent, hashes, earliest, id, attachments, now);
+        let mut row = new_intent(config, intent, hashes, times, id, attachments, now);
         // The provider's batch call takes no files, and bulk mails wait for the relay.
         let may_share = !row.bulk && row.attachments.is_empty() && config.providers.takes_batches_of(&row.family);
         if row.via_emails && intents.len() > 1 && may_share {
@@ -123,31 +124,46 @@ pub(crate) fn mark_as_bulk(mut new: Vec<NewIntent>, now: Millis) -> Vec<NewInten
     new
 }
 
-/// The earliest time at which a new mail may be sent.
+/// When a new mail may be sent.
 #[derive(Clone, Copy, Debug)]
-struct EarliestSend {
+struct SendTimes {
     /// The start of its window or the end of its delay, or the end of the quiet hours that this time falls into.
     not_before: Option<Millis>,
     /// Whether its window closes before that time, so that it will never be sent.
     never: bool,
+    /// The end of its window, or else its family's default deadline.
+    not_after: Option<Millis>,
 }
 
-/// Combines window, delay and quiet hours. If the time zone cannot be read, quiet hours are left to the consumer, which
-/// makes the mail a dead letter.
-fn earliest_send(zones: &impl Zones, config: &Config, intent: &Intent, now: Millis) -> EarliestSend {
+/// The first time from `at` on that is outside the family's quiet hours. If the time zone cannot be read, they are left to the
+/// consumer, which makes the mail a dead letter.
+fn outside_quiet_hours(zones: &impl Zones, family: &Family, zone: Option<&str>, at: Millis) -> Millis {
+    QuietHours::of(family, zone)
+        .and_then(|hours| hours.earliest_call_at(zones, at))
+        .unwrap_or(at)
+}
+
+/// By family, the default deadline (Unix ms) of a mail that is scheduled for `at` and names no time zone.
+pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis) -> BTreeMap<&'static str, i64> {
+    let deadlines = config.policy.families().filter_map(|family| {
+        let deadline = family.default_deadline(outside_quiet_hours(zones, family, None, at))?;
+        Some((family.name, deadline.get()))
+    });
+    deadlines.collect()
+}
+
+/// Combines window, delay, quiet hours and the default deadline.
+fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, now: Millis) -> SendTimes {
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
     let at = opens.unwrap_or(now).max(now);
-    let permitted = config
-        .policy
-        .family(&intent.family)
-        .and_then(|family| QuietHours::of(family, intent.letter.time_zone.as_deref()))
-        .and_then(|hours| hours.earliest_call_at(zones, at))
-        .unwrap_or(at);
+    let (family, zone) = (config.policy.family(&intent.family), intent.letter.time_zone.as_deref());
+    let permitted = family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
     let never = intent.window.closes.is_some_and(|end| permitted >= end);
     let not_before = if permitted > at { Some(permitted) } else { opens };
-    EarliestSend {
+    SendTimes {
         not_before: if never { intent.window.opens } else { not_before },
         never,
+        not_after: intent.window.closes.or_else(|| family?.default_deadline(permitted)),
     }
 }
 
@@ -156,12 +172,12 @@ fn new_intent(
     config: &Config,
     intent: &Intent,
     hashes: Hashes,
-    earliest: EarliestSend,
+    times: SendTimes,
     id: String,
     attachments: Vec<NewAttachment>,
     now: Millis,
 ) -> NewIntent {
-    let not_before = earliest.not_before;
+    let not_before = times.not_before;
     let app = config.caller.as_ref().map(|app| app.name.clone());
     let via_emails = intent.emails_request.is_some();
     let minted = hashes.minted();
@@ -170,7 +186,7 @@ fn new_intent(
     let family = config.policy.family(&intent.family);
     let (status, cause) = match family.map(|family| family.mode) {
         Some(Mode::Shadow) => (Status::Shadowed, Cause::ShadowMode),
-        Some(Mode::Live | Mode::Hold) | None if earliest.never => (Status::Expired, Cause::WindowMissed),
+        Some(Mode::Live | Mode::Hold) | None if times.never => (Status::Expired, Cause::WindowMissed),
         Some(Mode::Hold) => (Status::Pending, Cause::Held),
         Some(Mode::Live) | None => (Status::Pending, Cause::Recorded),
     };
@@ -253,7 +269,7 @@ fn new_intent(
         relay_at: relay_at.map(Millis::get),
         publish_count: u8::from(publishes_now),
         not_before: not_before.map(Millis::get),
-        not_after: intent.window.closes.map(Millis::get),
+        not_after: times.not_after.map(Millis::get),
         letter_bytes: letter.len().saturating_add(room).saturating_add(attachment_bytes),
         letter: letter.into(),
         attachments: attachments.into(),

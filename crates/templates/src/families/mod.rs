@@ -29,6 +29,8 @@ const RETRY_LIMIT_MAX: u32 = 100;
 const PRIORITY_MAX: u8 = 9;
 /// The farthest edge of a window from its business instant, in hours: a year and a day.
 const WINDOW_HOURS_MAX: i32 = 366 * 24;
+/// The longest `expires_after`, in days.
+const LIFETIME_DAYS_MAX: u32 = 366;
 /// The fastest pace of a family, in mails a minute. Anything faster is in effect no limit.
 const PACE_PER_MINUTE_MAX: u32 = 60_000;
 
@@ -77,6 +79,8 @@ pub struct FileFamily {
     pub time_zone: Option<String>,
     /// Hours from the business instant to the opening and to the closing of the family's window; negative is before.
     pub window_hours: Option<[i32; 2]>,
+    /// How long a mail without a deadline of its own may still go out once it is due.
+    pub expires_after: Option<Lifetime>,
     /// Mails a minute at most; absent: the provider's pace alone.
     pub pace_per_minute: Option<u32>,
     /// Up to a hundred mails may go out in one batch call.
@@ -96,6 +100,9 @@ pub struct FileFamily {
     /// Its mails leave at once and ahead of all others, whatever `priority` says.
     #[serde(default)]
     pub urgent: bool,
+    /// A mail that its provider may have taken goes through the fallback too, once.
+    #[serde(default)]
+    pub at_least_once: bool,
     /// The language of its mails where an intent names none, or one that the template lacks.
     pub locale: Option<String>,
     /// What the unsubscribe page calls its mails.
@@ -172,6 +179,29 @@ impl TryFrom<String> for QuietHours {
                 "quiet_hours must not begin and end at the same time: leave them out, or hold the family".to_owned(),
             ),
             None => Err("quiet_hours must be \"HH:MM-HH:MM\", from 00:00 to 23:59".to_owned()),
+        }
+    }
+}
+
+/// A duration in seconds, written as on the command line (`10m`).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "toml::Value")]
+pub struct Lifetime(pub u32);
+
+impl TryFrom<toml::Value> for Lifetime {
+    type Error = String;
+
+    fn try_from(value: toml::Value) -> Result<Self, String> {
+        let seconds = || {
+            let mut units = [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400)].into_iter();
+            let text = value.as_str()?;
+            units.find_map(|(unit, seconds)| text.strip_suffix(unit)?.parse::<u32>().ok()?.checked_mul(seconds))
+        };
+        match seconds() {
+            Some(seconds) if (1..=LIFETIME_DAYS_MAX * 86_400).contains(&seconds) => Ok(Self(seconds)),
+            Some(_) | None => Err(format!(
+                "expires_after must be a duration such as \"90s\", \"10m\", \"2h\" or \"3d\", from a second to {LIFETIME_DAYS_MAX} days"
+            )),
         }
     }
 }
@@ -300,6 +330,9 @@ fn check(name: &str, family: &FileFamily) -> Result<(), String> {
     }
     if family.requested && family.unsubscribe {
         return Err("requested and unsubscribe exclude each other: people ask for each of these mails".to_owned());
+    }
+    if family.expires_after.is_some() && family.window_hours.is_some() {
+        return Err("expires_after and window_hours exclude each other: the window's end is the deadline".to_owned());
     }
     if family.urgent && family.bulk {
         return Err("urgent and bulk exclude each other: bulk mails wait until the relay admits them".to_owned());

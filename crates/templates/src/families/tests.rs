@@ -92,6 +92,13 @@ fn each_broken_rule_is_named_with_file_and_family() {
             "within 8784 hours",
         ),
         ("priority = 1", "priority = 1\npace_per_minute = 0", "1 to 60000"),
+        ("priority = 1", "expires_after = 600", "a duration such as"),
+        (
+            "priority = 1",
+            "expires_after = '1h'\nwindow_hours = [0, 2]",
+            "expires_after and window_hours",
+        ),
+        ("priority = 1", "at_least_once = 'yes'", "expected a boolean"),
         ("priority = 1", "urgent = true\nbulk = true", "urgent and bulk"),
         (
             "priority = 1",
@@ -116,6 +123,20 @@ fn each_broken_rule_is_named_with_file_and_family() {
             "{instead}: {message}"
         );
         assert!(message.contains(rule), "{instead}: {message}");
+    }
+}
+
+#[test]
+fn a_lifetime_has_a_unit_of_fixed_length() {
+    let seconds = |text: &str| Lifetime::try_from(toml::Value::from(text)).ok().map(|read| read.0);
+    for text in ["90m", "5400s"] {
+        assert_eq!(seconds(text), Some(5_400), "{text}");
+    }
+    assert_eq!(["1s", "366d"].map(seconds), [Some(1), Some(31_622_400)]);
+    for text in [
+        "", "10", "0m", "10ms", "-10m", "10m ago", "367d", "1 month", "P10M", "16:00:00", "99999d",
+    ] {
+        assert_eq!(seconds(text), None, "{text}");
     }
 }
 
