@@ -104,7 +104,8 @@ CREATE TABLE outbox (
   batch_of TEXT,
   left_out TEXT,
   copy_of TEXT,
-  app_tokens TEXT, search_text TEXT,
+  app_tokens TEXT,
+  search_text TEXT, first_copy_provider TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
@@ -299,8 +300,11 @@ END;
 CREATE TRIGGER requests_stay BEFORE UPDATE OF request_id, request_sha256 ON outbox
 WHEN OLD.request_sha256 IS NOT NULL
   AND (NEW.request_id IS NOT OLD.request_id OR NEW.request_sha256 IS NOT OLD.request_sha256)
-  AND (NEW.request_sha256 IS NOT NULL OR OLD.doubts > 0 OR EXISTS (SELECT 1 FROM outbox m
-    WHERE m.request_id = OLD.request_id AND (m.doubts > 0 OR m.status IN ('sent', 'unknown'))))
+  AND (NEW.request_sha256 IS NOT NULL OR (OLD.doubts > 0 AND NEW.first_copy_provider IS NULL)
+    OR (OLD.first_copy_provider IS NOT NULL
+      AND EXISTS (SELECT 1 FROM possible_attempts a WHERE a.outbox_id = OLD.id AND a.request_id = OLD.request_id))
+    OR EXISTS (SELECT 1 FROM outbox m WHERE m.request_id = OLD.request_id
+      AND ((m.doubts > 0 AND m.id <> OLD.id) OR m.status IN ('sent', 'unknown'))))
 BEGIN
   SELECT raise(ABORT, 'a request that may have been accepted');
 END;
@@ -338,7 +342,8 @@ CREATE TABLE attempts (
   error TEXT,
   provider_message_id TEXT,
   ruled_out_at INTEGER,
-  request_id TEXT, reply TEXT,
+  request_id TEXT,
+  reply TEXT, provider TEXT,
   CONSTRAINT closed_attempts_have_an_outcome CHECK ((closed_at IS NULL) = (outcome IS NULL))
 ) STRICT, WITHOUT ROWID;
 
@@ -424,7 +429,8 @@ CREATE TABLE pauses (
   probe_token TEXT,
   created_at INTEGER NOT NULL
 ,
-  set_by TEXT NOT NULL DEFAULT 'system' CHECK (set_by IN ('system', 'operator'))) STRICT, WITHOUT ROWID;
+  set_by TEXT NOT NULL DEFAULT 'system' CHECK (set_by IN ('system', 'operator')),
+  outbox_id TEXT, mail_probes_at INTEGER) STRICT, WITHOUT ROWID;
 
 CREATE TABLE pace (
   name TEXT NOT NULL PRIMARY KEY,
@@ -943,3 +949,11 @@ CREATE TABLE outbox_changes (
   key TEXT NOT NULL,
   bytes INTEGER NOT NULL
 ) STRICT;
+
+CREATE TABLE outbox_streaks (
+  -- It has a row from a refusal that says nothing about its cause until it accepts a mail.
+  provider TEXT NOT NULL PRIMARY KEY,
+  since INTEGER NOT NULL,
+  -- A JSON list of the hashes of the first few recipients whose mails it has refused since.
+  recipients TEXT NOT NULL
+) STRICT, WITHOUT ROWID;

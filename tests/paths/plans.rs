@@ -17,10 +17,11 @@ use sealpost_testkit::{
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
 /// rows for each family, and `outbox_refusals` for each app.
-const SMALL_TABLES: [&str; 11] = [
+const SMALL_TABLES: [&str; 12] = [
     "alarms",
     "outbox_feed",
     "outbox_refusals",
+    "outbox_streaks",
     "parking",
     "pauses",
     "pauses_behind",
