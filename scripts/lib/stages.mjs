@@ -134,7 +134,7 @@ async function nativeTests(name, targets) {
   // Backtraces would fill what is shown of a failure.
   const options = { count: countCargo, env: { RUST_BACKTRACE: '0' } };
   const { output } = await piece(name, 'cargo', ['test', '--locked', '--no-fail-fast', ...targets], options);
-  return countCargo(output);
+  return { ...countCargo(output), skipped: /NOT CHECKED: (.+)/.exec(output)?.[1] };
 }
 
 async function build() {

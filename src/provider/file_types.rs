@@ -1,22 +1,25 @@
-//! The media type of a file, for the providers that have to name one.
+//! The media type and charset of a file, for the providers that have to name them.
 
-use crate::mail::message::attachment::Attachment;
+use crate::mail::message::attachment::{Attachment, Bytes};
 
 /// The media type of a file for which neither the caller nor its name gives one.
-const TYPE_DEFAULT: &str = "application/octet-stream";
+pub(super) const TYPE_DEFAULT: &str = "application/octet-stream";
 /// The types of common files by their endings. Mail programs show a file by it.
-const TYPES: [(&str, &str); 17] = [
+const TYPES: [(&str, &str); 22] = [
     ("csv", "text/csv"),
     (
         "docx",
         "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
     ),
     ("gif", "image/gif"),
+    ("htm", "text/html"),
     ("html", "text/html"),
     ("ics", "text/calendar"),
     ("jpeg", "image/jpeg"),
     ("jpg", "image/jpeg"),
     ("json", "application/json"),
+    ("log", "text/plain"),
+    ("md", "text/markdown"),
     ("pdf", "application/pdf"),
     ("png", "image/png"),
     (
@@ -24,7 +27,9 @@ const TYPES: [(&str, &str); 17] = [
         "application/vnd.openxmlformats-officedocument.presentationml.presentation",
     ),
     ("svg", "image/svg+xml"),
+    ("tsv", "text/tab-separated-values"),
     ("txt", "text/plain"),
+    ("vcf", "text/vcard"),
     ("webp", "image/webp"),
     (
         "xlsx",
@@ -39,6 +44,28 @@ pub(super) fn type_of(file: &Attachment) -> &str {
     file.content_type
         .as_deref()
         .unwrap_or_else(|| suggested_by(&file.file_name))
+}
+
+/// The charset that the bytes of a text prove. A wrong one is worse than none, for which mail programs guess.
+pub(super) fn charset_of(bytes: &Bytes) -> Option<&'static str> {
+    match bytes.pieces().next()? {
+        [0xff, 0xfe, 0, 0, ..] | [0, 0, 0xfe, 0xff, ..] => return Some("utf-32"),
+        [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => return Some("utf-16"),
+        // UTF-16 without its mark and ISO 2022 would pass for UTF-8.
+        start if start.windows(2).any(|pair| matches!(pair, [0, _] | [0x1b, b'$'])) => return None,
+        _ => {}
+    }
+    // A character may lie across two pieces.
+    let mut left = Vec::new();
+    for piece in bytes.pieces() {
+        left.extend_from_slice(piece);
+        let valid = match str::from_utf8(&left) {
+            Ok(text) => text.len(),
+            Err(error) => error.error_len().is_none().then(|| error.valid_up_to())?,
+        };
+        left.drain(..valid);
+    }
+    left.is_empty().then_some("utf-8")
 }
 
 fn suggested_by(file_name: &str) -> &'static str {

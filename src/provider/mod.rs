@@ -86,6 +86,11 @@ pub trait Provider: Debug + Sync {
         true
     }
 
+    /// Whether it makes a text part for a mail that has only HTML.
+    fn makes_text_part(&self) -> bool {
+        false
+    }
+
     /// The first field of a mail that it cannot carry, with its path from the intent on.
     fn cannot_carry(&self, _mail: &Outline<'_>) -> Option<FieldError> {
         None
@@ -293,6 +298,15 @@ pub fn without_reports() -> Vec<&'static str> {
 /// [`RenderError`]; none of them can be cured by trying the same draft again with the same templates.
 pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>) -> Result<String, RenderError> {
     let message = compose(sender, draft)?;
+    let with_text = (!provider.makes_text_part())
+        .then(|| message.with_text_part())
+        .flatten();
+    // The intake has measured the mail without that part, so one that has no room for it goes as it is.
+    let body = with_text.and_then(|message| checked_body(provider, &message, draft).ok());
+    body.map_or_else(|| checked_body(provider, &message, draft), Ok)
+}
+
+fn checked_body(provider: &dyn Provider, message: &Message<'_>, draft: &Draft<'_>) -> Result<String, RenderError> {
     // The family may have got another provider since the intake. Headers are left to it: it says which one it refuses.
     let outline = Outline {
         head: &Head {
@@ -307,7 +321,7 @@ pub fn build_request(provider: &dyn Provider, sender: &Sender, draft: &Draft<'_>
     if provider.cannot_carry(&outline).is_some() {
         return Err(RenderError::NotCarried);
     }
-    let body = provider.encode(&message).map_err(|_| RenderError::TemplateFailed)?;
+    let body = provider.encode(message).map_err(|_| RenderError::TemplateFailed)?;
     if body.len() <= REQUEST_BYTES_MAX {
         Ok(body)
     } else {

@@ -6,6 +6,9 @@ use serde::de::{MapAccess, Visitor};
 use serde::{Deserializer as _, Serializer};
 use serde_json::{Map, Value as Json};
 
+use crate::mail::message::address;
+use crate::mail::message::recipients::AllowList;
+
 /// The summary of a single mail can be read from this many characters at the start of its body. A body may have megabytes, so a
 /// statement that finds many bodies fetches only this much of each.
 pub const SUMMARY_CHARS_MAX: usize = 16 * 1024;
@@ -20,20 +23,38 @@ pub struct MailSummary {
     pub recipients: Vec<String>,
     /// The subject.
     pub subject: Option<String>,
+    /// The added headers, by name and value. A body that is cut off may lack them.
+    pub headers: Vec<(String, String)>,
+}
+
+impl MailSummary {
+    /// Whether the mail names only people who may be mailed, in its headers too.
+    pub fn is_within(&self, allowed: &AllowList) -> bool {
+        let admits = |mailbox: &String| address::parse(mailbox).is_ok_and(|address| allowed.admits(&address.email));
+        self.recipients.iter().all(admits)
+            && self
+                .headers
+                .iter()
+                .all(|(name, value)| allowed.admits_header(name, value))
+    }
 }
 
 /// The summary of a mail whose members `from`, `to`, `cc`, `bcc` and `subject` are texts, or lists of them.
 pub(super) fn of_members(mail: &Map<String, Json>) -> MailSummary {
     let text = |name: &str| mail.get(name)?.as_str().map(str::to_owned);
+    let headers = mail.get("headers").and_then(Json::as_object).into_iter().flatten();
     MailSummary {
         from: text("from"),
         recipients: recipients(mail),
         subject: text("subject"),
+        headers: headers
+            .filter_map(|(name, value)| Some((name.clone(), value.as_str()?.to_owned())))
+            .collect(),
     }
 }
 
 /// The texts in `to`, `cc` and `bcc` of a mail, each of which is one text or a list.
-pub(super) fn recipients(mail: &Map<String, Json>) -> Vec<String> {
+fn recipients(mail: &Map<String, Json>) -> Vec<String> {
     let fields = ["to", "cc", "bcc"].into_iter().filter_map(|name| mail.get(name));
     let entries = fields.flat_map(|field| field.as_array().map_or(core::slice::from_ref(field), Vec::as_slice));
     entries.filter_map(Json::as_str).map(str::to_owned).collect()
@@ -87,6 +108,7 @@ mod tests {
             from: Some("a@example.com".to_owned()),
             recipients: vec!["b@example.com".to_owned()],
             subject: Some("\"Hi\"".to_owned()),
+            headers: Vec::new(),
         };
         for provider in ALL {
             assert_eq!(provider.summarize(head), core::slice::from_ref(&summary));

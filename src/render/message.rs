@@ -14,7 +14,7 @@ use crate::mail::message::recipients::Recipients;
 use crate::mail::message::tags;
 use crate::mail::time::Millis;
 use crate::render::error::{RenderError, breaks_line};
-use crate::render::{Context, template};
+use crate::render::{Context, plain_text, template};
 
 /// Longest frozen request, in bytes: the database takes 5 MB for a value. Files in the store do not count.
 pub const REQUEST_BYTES_MAX: usize = 4_800_000;
@@ -157,6 +157,17 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
     check_headers(&message)?;
     check_attachments(draft.attachments)?;
     Ok(message)
+}
+
+impl Message<'_> {
+    /// The message with a text part that is made from its HTML; `None` if it has one, or the HTML has no words.
+    pub fn with_text_part(&self) -> Option<Self> {
+        let text = plain_text::of_html(self.html.as_deref().filter(|_| self.text.is_none())?);
+        (!text.trim().is_empty()).then(|| Self {
+            text: Some(text.into()),
+            ..self.clone()
+        })
+    }
 }
 
 impl Sender {

@@ -9,6 +9,7 @@ mod error;
 pub mod filters;
 mod formats;
 mod hidden;
+pub mod inline;
 mod jinja;
 mod marks;
 pub mod message;

@@ -100,7 +100,7 @@ suite("Miniflare's own binding", () => {
     const plain = await sent(report({ subject: 'Text alone', text: 'Hi', from: 'post@example.com' }));
     assert.deepEqual([plain.from, plain.text, plain.html, plain.attachments], ['post@example.com', 'Hi', undefined, []]);
     const rich = await sent(report({ subject: 'HTML alone', html: '<p>Hi</p>' }));
-    assert.deepEqual([rich.text, rich.html], [undefined, '<p>Hi</p>']);
+    assert.deepEqual([rich.text, rich.html], ['Hi', '<p>Hi</p>']);
   });
 
   for (const [mistake, bind, code] of [

@@ -1,7 +1,7 @@
 //! `ALLOWED_RECIPIENTS`: an environment mails nobody else, however and whenever the mail came in.
 
 use sealpost::config::Config;
-use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids};
+use sealpost_testkit::{MINUTE, PRODUCER, TestWorld, config_with, hear, message_ids, notice_to};
 use serde_json::{Value as Json, json};
 
 use crate::recipients::{to_four, went_to};
@@ -86,5 +86,38 @@ async fn a_request_that_was_frozen_before_does_not_go_out_as_it_is() {
         world.run_for(5 * MINUTE, MINUTE).await;
         assert_eq!(world.status(&id).await, status);
         assert_eq!(went_to(&world), mails);
+    }
+}
+
+#[tokio::test]
+async fn no_header_names_somebody_else_even_if_the_request_was_frozen_before() {
+    let harmless = [
+        ("X-Entity-Ref-ID", "Größe 7"),
+        ("X-Copy", "b@one.example.com"),
+        ("References", "<1@example.org>"),
+        ("List-Unsubscribe", "<mailto:leave@example.org>"),
+    ];
+    let naming = [
+        ("X-SMTPAPI", r#"{"to":["eve\u0040example.org"]}"#),
+        ("X-MSYS-API", r#"{"list_id":"customers"}"#),
+        ("X-MC-BccAddress", "eve@example.org, c@two.example.com"),
+        ("Disposition-Notification-To", "eve@example.org"),
+        ("X-Unheard-Of", "=?utf-8?B?ZXZlQGV4YW1wbGUub3Jn?="),
+    ];
+    for (is_staging, is_frozen) in [(false, false), (true, false), (true, true)] {
+        let mut world = TestWorld::new().await;
+        let mut intent = notice_to("1", json!("b@one.example.com"));
+        intent["headers"] = Json::from_iter(harmless.into_iter().chain(naming));
+        world.record(&[intent]).await;
+        if is_frozen {
+            world.mailer.fault("rate_limit", 1);
+            world.deliver().await;
+        }
+        if is_staging {
+            world.config = staging("");
+        }
+        world.run_for(5 * MINUTE, MINUTE).await;
+        let has = |(name, value): (&str, &str)| world.mailer.messages()[0]["headers"][name] == value;
+        assert_eq!((harmless.map(has), naming.map(has)), ([true; 4], [!is_staging; 5]));
     }
 }

@@ -130,6 +130,19 @@ pub(crate) fn is_reserved(name: &str, free: &[&str]) -> bool {
     is_listed && !free.contains(&name.as_str())
 }
 
+/// Whether a header, named in lower case, holds the ids of mails or the id and links of a list. Only mail programs act on those.
+pub(crate) fn is_of_ids_or_links(name: &str) -> bool {
+    name.starts_with("list-") || [MESSAGE_ID, "in-reply-to", "references", "archived-at"].contains(&name)
+}
+
+/// Whether a mail service could read a recipient from this header. Each has headers of its own for that, so the value decides:
+/// it has an at sign, an escape that could stand for one, or JSON, which can also name a stored list.
+pub(crate) fn may_name_recipients(name: &str, value: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let signs = ["@", "\u{ff20}", "\u{fe6b}", "\\", "%", "=?", "&#", "{", "["];
+    !is_of_ids_or_links(&name) && !name.starts_with("x-sealpost-") && signs.iter().any(|sign| value.contains(sign))
+}
+
 /// Checks the value of a header, or the subject: one line that is not blank.
 pub(crate) fn check_value(name: &str, value: &str, bytes_max: usize) -> Result<(), Fault> {
     if value.contains(breaks_a_header) {

@@ -138,6 +138,12 @@ impl AllowList {
         addresses.any(|allowed| allowed.email.eq_ignore_ascii_case(email))
             || self.domains.iter().any(|allowed| allowed.eq_ignore_ascii_case(domain))
     }
+
+    /// Whether a mail may have this header: it names nobody, or is just one address that may be mailed.
+    pub fn admits_header(&self, name: &str, value: &str) -> bool {
+        !super::headers::may_name_recipients(name, value)
+            || super::address::from_parts(value, None).is_ok_and(|address| self.admits(&address.email))
+    }
 }
 
 request! {

@@ -136,6 +136,12 @@ fn render(
         letter.head.headers.extend(headers);
     }
     letter.recipients = recipients;
+    if let Some(allowed) = &config.allowed {
+        letter
+            .head
+            .headers
+            .retain(|name, value| allowed.admits_header(name, value));
+    }
     // The intake has asked only the family's own provider about the headers.
     let head = Outline {
         head: &letter.head,

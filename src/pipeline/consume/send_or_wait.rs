@@ -6,7 +6,6 @@ use crate::config::Config;
 use crate::db::consume::change::{Change, GivesUp};
 use crate::mail::codes::Cause;
 use crate::mail::facts::Surroundings;
-use crate::mail::message::address;
 use crate::mail::next_step::{NextStep, Payload, Reason, next_step};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -154,11 +153,8 @@ fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> boo
     let Some((allowed, provider)) = config.allowed.as_ref().zip(provider::named(request.provider)) else {
         return false;
     };
-    let mut recipients = provider
-        .summarize(request.body())
-        .into_iter()
-        .flat_map(|mail| mail.recipients);
-    recipients.any(|mailbox| !address::parse(&mailbox).is_ok_and(|address| allowed.admits(&address.email)))
+    let mails = provider.summarize(request.body());
+    !mails.iter().all(|mail| mail.is_within(allowed))
 }
 
 /// Stops a request of which some mail must not be sent any more. If the provider may have accepted the request, all its

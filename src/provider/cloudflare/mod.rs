@@ -17,7 +17,7 @@ use super::answer::Answer;
 use super::file_types::type_of;
 use super::outline::Outline;
 use super::settings::{BadSetting, Settings};
-use super::summary::{MailSummary, leading_members, one_or_list, recipients};
+use super::summary::{MailSummary, leading_members, of_members, one_or_list};
 use super::webhook::{EventWays, Trust, Verified, Webhook, WebhookRefusal};
 use super::{Access, Call, Provider, resend};
 use crate::mail::delivery::{Details, EventKind, Reading, details_in};
@@ -30,7 +30,7 @@ use crate::mail::order::Gather;
 use crate::mail::problem::FieldError;
 use crate::mail::time::Millis;
 use crate::ports::{MailAnswer, MailRequest};
-use crate::render::Message;
+use crate::render::{Message, inline};
 
 /// The binding that sends.
 const BINDING: &str = "EMAIL";
@@ -85,7 +85,7 @@ struct Attached<'a> {
 }
 
 impl<'a> Attached<'a> {
-    fn of(attachment: &'a Attachment) -> Self {
+    fn of((attachment, is_shown): (&'a Attachment, bool)) -> Self {
         let Attachment {
             file_name,
             content_type: _,
@@ -95,8 +95,8 @@ impl<'a> Attached<'a> {
         Self {
             filename: file_name,
             content_type: type_of(attachment),
-            disposition: if content_id.is_some() { "inline" } else { "attachment" },
-            content_id: content_id.as_deref(),
+            disposition: if is_shown { "inline" } else { "attachment" },
+            content_id: content_id.as_deref().filter(|_| is_shown),
             content: content.base64(),
         }
     }
@@ -200,7 +200,9 @@ impl Provider for Cloudflare {
             html: html.as_deref(),
             text: text.as_deref(),
             headers,
-            attachments: attachments.iter().map(Attached::of).collect(),
+            attachments: inline::with_shown(html.as_deref(), attachments)
+                .map(Attached::of)
+                .collect(),
         })
     }
 
@@ -210,8 +212,7 @@ impl Provider for Cloudflare {
         let named_sender = || mail.get("from")?.get("email")?.as_str().map(str::to_owned);
         vec![MailSummary {
             from: text("from").or_else(named_sender),
-            recipients: recipients(&mail),
-            subject: text("subject"),
+            ..of_members(&mail)
         }]
     }
 

@@ -1,16 +1,22 @@
 //! A whole message in MIME, frozen with its envelope, for the providers that take one.
 //!
-//! The frozen body is JSON. Its `parts` alternate between MIME text and the base64 of a file, so that a stored file can be a reference
+//! The frozen body is JSON. Its `parts` are MIME text or the base64 of a file, so that a stored file can be a reference
 //! as in any other request. The files are broken into lines only when the message is sent.
 
+mod file;
+mod header;
 mod write;
 
-use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
 
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value as Json};
+
+use self::file::{Label, Stretch};
 use super::outline::Outline;
 use super::summary::{MailSummary, leading_members, of_members};
 use crate::mail::codes::FieldCode;
-use crate::mail::message::attachment::{Bytes, DATABASE_BYTES_MAX, base64_len, total_bytes};
+use crate::mail::message::attachment::{DATABASE_BYTES_MAX, base64_len, from_base64, total_bytes};
 use crate::mail::message::recipients::Role;
 use crate::mail::problem::{Fault, FieldError, Pointer};
 use crate::mail::proof::frozen::Assembled;
@@ -18,8 +24,6 @@ use crate::ports::MailAnswer;
 use crate::render::Message;
 use crate::render::message::REQUEST_BYTES_MAX;
 
-/// Digits in a line of base64 (RFC 2045, section 6.8).
-const LINE_DIGITS: usize = 76;
 /// Bytes of a frozen body beside its parts and files, as a rule: envelope and headers.
 const FRAME_BYTES: usize = 64 * 1024;
 
@@ -42,7 +46,14 @@ pub(super) struct Frozen {
     pub(super) environment: String,
     /// The value of `From`, in ASCII and on one line.
     pub(super) sender: String,
+    /// The added headers as they were given, for the summary.
+    #[serde(default)]
+    headers: Map<String, Json>,
     parts: Vec<Part>,
+    /// One for each file. With the file's bytes, a label replaces the text before the file. A body without labels is sent as it
+    /// is, and a version that ignores them still sends a whole message.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    labels: Vec<Option<Label>>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -57,12 +68,14 @@ enum Part {
 #[allow(missing_debug_implementations, reason = "it is personal data")]
 pub struct Mime<'a> {
     pub(super) frozen: Frozen,
-    files: &'a [Bytes],
+    stretches: Vec<Stretch<'a>>,
 }
 
 /// The body that is frozen for a message.
 pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
     let emails = |role| message.recipients.of(role).map(|one| one.email.clone()).collect();
+    let (parts, labels) = write::parts(message);
+    let headers = message.headers.iter();
     serde_json::to_string(&Frozen {
         from: write::mailbox(&message.from).email,
         to: emails(Role::To),
@@ -72,7 +85,11 @@ pub(super) fn encode(message: &Message<'_>) -> serde_json::Result<String> {
         id: message.outbox_id.to_owned(),
         environment: message.environment.to_owned(),
         sender: write::sender(&message.from),
-        parts: write::parts(message),
+        headers: headers
+            .map(|(name, value)| ((*name).to_owned(), value.as_ref().into()))
+            .collect(),
+        parts,
+        labels,
     })
 }
 
@@ -119,40 +136,66 @@ pub(super) fn names_sender(answer: &MailAnswer, body: &str) -> bool {
 
 /// Reads a frozen body back, which may be cut off.
 pub(super) fn summarize(body: &str) -> Vec<MailSummary> {
-    vec![of_members(&leading_members(body))]
+    let members = leading_members(body);
+    let mut summary = of_members(&members);
+    if !members.contains_key("headers") {
+        summary.headers = written_headers(&members).unwrap_or_default();
+    }
+    vec![summary]
+}
+
+/// The added headers of a body that 0.4.0 has frozen. It has them only in its message, where they may be encoded.
+fn written_headers(members: &Map<String, Json>) -> Option<Vec<(String, String)>> {
+    let start = members.get("parts")?.pointer("/0/text")?.as_str()?;
+    let (head, _) = start.split_once("\r\nMIME-Version:")?;
+    let unfolded = head.split_once("\r\nSubject:")?.1.replace("\r\n ", " ");
+    let headers = unfolded.lines().skip(1).filter_map(|line| line.split_once(": "));
+    Some(
+        headers
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+    )
 }
 
 impl<'a> Mime<'a> {
     /// `None` unless [`encode`] has written the body.
     pub(super) fn of(body: Assembled<'a>) -> Option<Self> {
         let (text, files) = body.apart();
-        let frozen = serde_json::from_str(text).ok()?;
-        Some(Self { frozen, files })
-    }
-
-    /// The message in pieces, each made when it is asked for. Each begins at the start of a line, or with a line break.
-    pub(super) fn pieces(&self) -> impl Iterator<Item = String> + use<'a> {
-        let mut files = self.files.iter();
-        let each = self
-            .frozen
-            .parts
-            .iter()
-            .map(|part| -> Box<dyn Iterator<Item = String> + 'a> {
-                match part {
-                    Part::Text(text) => Box::new(core::iter::once(text.clone())),
-                    Part::File(reference) if reference.starts_with('\0') => {
-                        let base64 = files.next().into_iter().flat_map(Bytes::base64_pieces);
-                        Box::new(base64.map(|piece| in_lines(&piece)))
-                    }
-                    Part::File(base64) => Box::new(core::iter::once(in_lines(base64))),
+        let mut frozen: Frozen = serde_json::from_str(text).ok()?;
+        let (mut files, mut labels, mut stretches) = (files.iter(), frozen.labels.iter(), Vec::new());
+        for part in core::mem::take(&mut frozen.parts) {
+            let content = match part {
+                Part::Text(text) => {
+                    stretches.push(Stretch::Text(text));
+                    continue;
                 }
-            });
-        Vec::from_iter(each).into_iter().flatten()
+                Part::File(content) => content,
+            };
+            let stored = if content.starts_with('\0') {
+                Some(Cow::Borrowed(files.next()?))
+            } else {
+                None
+            };
+            if let Some(Some(label)) = labels.next() {
+                stretches.pop();
+                stretches.extend(label.with(stored.or_else(|| from_base64(&content).map(Cow::Owned))?));
+            } else {
+                stretches.push(stored.map_or_else(|| Stretch::Text(file::in_lines(&content)), Stretch::Base64));
+            }
+        }
+        // Each piece costs a write to the socket, so texts that follow each other become one.
+        stretches.dedup_by(|next, last| {
+            let (Stretch::Text(next), Stretch::Text(last)) = (next, last) else {
+                return false;
+            };
+            last.push_str(next);
+            true
+        });
+        Some(Self { frozen, stretches })
     }
-}
 
-fn in_lines(base64: &str) -> String {
-    let lines = base64.as_bytes().chunks(LINE_DIGITS);
-    let lines = lines.map(|line| str::from_utf8(line).unwrap_or_default());
-    lines.flat_map(|line| [line, "\r\n"]).collect()
+    /// The message in pieces, each made when it is asked for. Each begins at the start of a line or with a line break, and none with a dot.
+    pub(super) fn pieces(&self) -> impl Iterator<Item = String> + use<'a> {
+        self.stretches.clone().into_iter().flat_map(Stretch::pieces)
+    }
 }

@@ -126,6 +126,10 @@ impl Provider for Resend {
         Duration::from_secs(24 * 3_600)
     }
 
+    fn makes_text_part(&self) -> bool {
+        true
+    }
+
     fn batching(&self) -> Option<&dyn Batching> {
         Some(&batch::JsonArray)
     }

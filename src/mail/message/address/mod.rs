@@ -138,7 +138,7 @@ fn bracketed(text: &str) -> Result<&str, AddressError> {
 }
 
 /// Reads a quoted string after its opening quote. Returns its content and the text after the closing quote.
-fn unquote(text: &str) -> Option<(String, &str)> {
+pub(crate) fn unquote(text: &str) -> Option<(String, &str)> {
     let mut content = String::new();
     let mut characters = text.chars();
     loop {
@@ -215,7 +215,7 @@ fn check_local(local: &str) -> Result<(), AddressError> {
 }
 
 /// The domain in lower-case ASCII. A last label of digits alone is an IP address (WHATWG URL, "ends in a number").
-fn ascii_domain(domain: &str) -> Result<String, AddressError> {
+pub(crate) fn ascii_domain(domain: &str) -> Result<String, AddressError> {
     let ascii = Uts46::new()
         .to_ascii(
             domain.as_bytes(),

@@ -102,7 +102,7 @@ impl Base64Decoder {
 }
 
 /// Decodes a whole text of canonical base64.
-pub(super) fn from_base64(text: &str) -> Option<Bytes> {
+pub(crate) fn from_base64(text: &str) -> Option<Bytes> {
     let (mut decoder, mut bytes) = (Base64Decoder::default(), Bytes::default());
     decoder.push(text.as_bytes(), &mut bytes)?;
     decoder.finish(&mut bytes)?;

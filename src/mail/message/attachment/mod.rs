@@ -10,6 +10,7 @@ pub(crate) mod check;
 mod extract;
 mod file_types;
 
+pub(crate) use bytes::from_base64;
 pub use bytes::{Bytes, base64_len};
 pub use check::{CONTENT_TYPE_BYTES_MAX, FILE_NAME_CHARS_MAX};
 pub use extract::{Extractor, FileForms, Upload};
@@ -44,7 +45,7 @@ pub struct Attachment {
     pub file_name: String,
     /// The media type; `None` leaves it to the provider.
     pub content_type: Option<String>,
-    /// The name by which the HTML shows it as `cid:`. It makes the file inline.
+    /// The name by which the HTML shows it as `cid:`. A file that it shows is inline.
     pub content_id: Option<String>,
     /// Its bytes, or where they are.
     pub content: FileContent,

@@ -1,0 +1,182 @@
+//! A file's `Content-Type` and encoding, which for a text or an attached mail depend on its bytes.
+//!
+//! The bytes of a stored file are at hand only when it is sent. So a change here changes requests that are frozen already.
+
+use std::borrow::Cow;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde::{Deserialize, Serialize};
+
+use super::header::{LINE_BYTES_MAX, folded, parameter};
+use crate::mail::message::address::unquote;
+use crate::mail::message::attachment::{Attachment, Bytes};
+use crate::provider::file_types::{TYPE_DEFAULT, charset_of, type_of};
+
+/// Digits in a line of base64 (RFC 2045, section 6.8).
+const LINE_DIGITS: usize = 76;
+/// Bytes of a calendar's method; the longest has 14.
+const METHOD_BYTES_MAX: usize = 32;
+
+/// What is known of a file without its bytes. It has no `Debug`, because it is personal data.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Label {
+    /// In lower case, as are the parameters' keys.
+    media_type: String,
+    parameters: Vec<(String, String)>,
+    name: String,
+}
+
+/// A stretch of a message.
+#[derive(Clone)]
+pub(super) enum Stretch<'a> {
+    Text(String),
+    Base64(Cow<'a, Bytes>),
+    /// An attached mail, with the empty line before it.
+    Mail(Cow<'a, Bytes>),
+}
+
+impl Label {
+    /// Leaves out the caller's parameters that are malformed or repeated, or would give the file a second name.
+    pub(super) fn of(file: &Attachment) -> Self {
+        let is_mail = file.content_type.is_none() && file.file_name.to_ascii_lowercase().ends_with(".eml");
+        let given = if is_mail { "message/rfc822" } else { type_of(file) };
+        let (media_type, mut rest) = given.split_once(';').unwrap_or((given, ""));
+        let mut parameters: Vec<(String, String)> = Vec::new();
+        while let Some((before, after)) = rest.split_once('=') {
+            let key = before
+                .rsplit(';')
+                .next()
+                .unwrap_or_default()
+                .trim()
+                .to_ascii_lowercase();
+            let quoted = after.trim_start().strip_prefix('"').and_then(unquote);
+            let (bare, after) = after.split_once(';').unwrap_or((after, ""));
+            let (value, after) = quoted.unwrap_or((bare.trim_matches([' ', '"']).to_owned(), after));
+            rest = after;
+            let is_key = !key.is_empty()
+                && key
+                    .bytes()
+                    .all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte));
+            if is_key && !value.is_empty() && key != "name" && parameters.iter().all(|(other, _)| *other != key) {
+                parameters.push((key, value));
+            }
+        }
+        Self {
+            media_type: media_type.trim().to_ascii_lowercase(),
+            parameters,
+            name: file.file_name.clone(),
+        }
+    }
+
+    /// Whether the file's bytes may give it another head than [`Self::head`].
+    pub(super) fn needs_bytes(&self) -> bool {
+        self.is("text/") || self.is("message/")
+    }
+
+    /// The last headers of a file in base64, with the empty line. `found` are parameters for which the caller's own come first.
+    pub(super) fn head(&self, found: &[(&str, Option<&str>)]) -> String {
+        // What has parts or headers of its own must not be encoded (RFC 2045, section 6.4), so it goes as mere bytes.
+        let is_composite = self.is("multipart/") || self.is("message/");
+        let media_type = if is_composite { TYPE_DEFAULT } else { &self.media_type };
+        self.content_type(media_type, found) + "Content-Transfer-Encoding: base64\r\n\r\n"
+    }
+
+    /// The last headers and the content of a file that [`Self::needs_bytes`].
+    pub(super) fn with<'a>(&self, bytes: Cow<'a, Bytes>) -> [Stretch<'a>; 2] {
+        if self.is("message/") && is_7bit_mail(&bytes) {
+            let head = self.content_type(&self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
+            return [Stretch::Text(head), Stretch::Mail(bytes)];
+        }
+        let charset = self.is("text/").then(|| charset_of(&bytes)).flatten();
+        // Mail programs offer to accept an invitation only if its type names the method.
+        let method = self.is("text/calendar").then(|| calendar_method(&bytes)).flatten();
+        let head = self.head(&[("charset", charset), ("method", method.as_deref())]);
+        [Stretch::Text(head), Stretch::Base64(bytes)]
+    }
+
+    fn is(&self, kind: &str) -> bool {
+        self.media_type.starts_with(kind)
+    }
+
+    fn content_type(&self, media_type: &str, found: &[(&str, Option<&str>)]) -> String {
+        let mut line = media_type.to_owned();
+        line.extend(self.parameters.iter().map(|(key, value)| parameter(key, value)));
+        let missing = found
+            .iter()
+            .filter(|(key, _)| self.parameters.iter().all(|(given, _)| given != key));
+        line.extend(missing.filter_map(|(key, value)| Some(parameter(key, (*value)?))));
+        folded("Content-Type", &(line + &parameter("name", &self.name)))
+    }
+}
+
+impl<'a> Stretch<'a> {
+    /// Its text in pieces, each made when it is asked for.
+    pub(super) fn pieces(self) -> Box<dyn Iterator<Item = String> + 'a> {
+        match self {
+            Self::Text(text) => Box::new(core::iter::once(text)),
+            Self::Base64(bytes) => {
+                Box::new((0..).map_while(move |at| Some(in_lines(&STANDARD.encode(bytes.pieces().nth(at)?)))))
+            }
+            Self::Mail(bytes) => {
+                // Each piece begins with a line break, so that SMTP sees every dot at the start of a line.
+                let mut left = "\n".to_owned();
+                Box::new((0..=bytes.pieces().count()).map(move |at| {
+                    let piece = bytes.pieces().nth(at);
+                    left += &String::from_utf8_lossy(piece.unwrap_or_default()).replace('\r', "");
+                    let end = piece.and(left.rfind('\n')).unwrap_or(left.len());
+                    left.drain(..end).as_str().replace('\n', "\r\n")
+                }))
+            }
+        }
+    }
+}
+
+pub(super) fn in_lines(base64: &str) -> String {
+    let lines = base64.as_bytes().chunks(LINE_DIGITS);
+    let lines = lines.map(|line| str::from_utf8(line).unwrap_or_default());
+    lines.flat_map(|line| [line, "\r\n"]).collect()
+}
+
+/// Whether a file begins with headers, and every server takes its lines as they are (RFC 2045, section 2.7).
+fn is_7bit_mail(bytes: &Bytes) -> bool {
+    let start = String::from_utf8_lossy(bytes.pieces().next().unwrap_or_default());
+    let is_name = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_graphic());
+    let is_header = |line: &str| line.split_once(':').is_some_and(|(name, _)| is_name(name));
+    let mut head = start.lines().take_while(|line| !line.is_empty());
+    let has_head =
+        head.next().is_some_and(is_header) && head.all(|line| line.starts_with([' ', '\t']) || is_header(line));
+    let step = |(column, last), &byte| match byte {
+        b'\n' => Some((0, byte)),
+        _ if last == b'\r' => None,
+        b'\r' => Some((column, byte)),
+        1..=127 if column < LINE_BYTES_MAX => Some((column + 1, byte)),
+        _ => None,
+    };
+    has_head
+        && bytes
+            .pieces()
+            .flatten()
+            .try_fold((0, b'\n'), step)
+            .is_some_and(|(_, last)| last != b'\r')
+}
+
+fn calendar_method(bytes: &Bytes) -> Option<String> {
+    let start = String::from_utf8_lossy(bytes.pieces().next()?).to_ascii_uppercase();
+    let method = start.lines().find_map(|line| line.strip_prefix("METHOD:"))?.trim();
+    let is_word =
+        (1..=METHOD_BYTES_MAX).contains(&method.len()) && method.bytes().all(|byte| byte.is_ascii_alphabetic());
+    is_word.then(|| method.to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_piece_of_an_attached_mail_begins_with_a_line_break() {
+        let bytes = Bytes::from(".\r\n".repeat(100_000).as_bytes());
+        let pieces = Vec::from_iter(Stretch::Mail(Cow::Owned(bytes)).pieces());
+        assert!(pieces.len() > 2 && pieces.iter().all(|piece| piece.starts_with("\r\n")));
+    }
+}

@@ -1,0 +1,186 @@
+//! Writes headers in ASCII and in short lines, so that a mail program reads what was given.
+//!
+//! Only the words that need it are encoded (RFC 2047). Ids, links and addresses thus stay readable, also in a header that is unknown here.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode};
+
+use crate::mail::message::address::{self, Address};
+use crate::mail::message::headers::{MESSAGE_ID, is_of_ids_or_links};
+
+/// Bytes of any line of a message (RFC 5322, section 2.1.1).
+pub(super) const LINE_BYTES_MAX: usize = 998;
+/// Bytes of a line that can be folded (RFC 2047, section 2).
+const FOLD_BYTES: usize = 76;
+/// Bytes of text that an encoded word has room for, however long the header's name is.
+const ENCODED_BYTES_MIN: usize = 12;
+/// Bytes of text in a section of a parameter. With three characters for each, it fits a line.
+const SECTION_BYTES: usize = 18;
+const ESCAPED_IN_PARAMETER: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'-').remove(b'_');
+
+/// The subject, or a header that the caller has added.
+pub(super) fn given(name: &str, value: &str) -> String {
+    let lower = name.to_ascii_lowercase();
+    let is_of_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
+    let ascii = if lower == MESSAGE_ID && !value.contains('<') {
+        structured(name, &format!("<{}>", value.trim()))
+    } else if is_of_addresses || is_of_ids_or_links(&lower) {
+        structured(name, value)
+    } else {
+        unstructured(name, value)
+    };
+    folded(name, &ascii)
+}
+
+/// A mailbox for the header of this name, on one line.
+pub(super) fn mailbox(header: &str, address: &Address) -> String {
+    let is_atom = |word: &str| word.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    match &address.name {
+        Some(name) if !name.is_ascii() || name.contains("=?") => {
+            format!("{} <{}>", encoded_unless(header, name, &is_atom), address.email)
+        }
+        Some(_) => address.mailbox(),
+        None => format!("<{}>", address.email),
+    }
+}
+
+/// `; key="value"`, or the form of RFC 2231 for a value that would be misread in quotation marks.
+pub(super) fn parameter(key: &str, value: &str) -> String {
+    if value.is_ascii() && !value.contains("=?") {
+        return format!("; {key}=\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\""));
+    }
+    let escaped = |text| utf8_percent_encode(text, ESCAPED_IN_PARAMETER);
+    let whole = format!("; {key}*=utf-8''{}", escaped(value));
+    if whole.len() <= FOLD_BYTES {
+        return whole;
+    }
+    let sections = chunks(value, SECTION_BYTES).enumerate().map(|(number, section)| {
+        let charset = if number == 0 { "utf-8''" } else { "" };
+        format!("; {key}*{number}*={charset}{}", escaped(section))
+    });
+    sections.collect()
+}
+
+/// A whole header with its line break, from a value in ASCII.
+pub(super) fn folded(name: &str, value: &str) -> String {
+    let (mut header, mut line_start) = (format!("{name}:"), 0);
+    let mut push = |word: &str| {
+        // Some readers keep the space of a fold that stands before the first word.
+        let is_first = header.len() == name.len() + 1;
+        if !is_first && header.len() - line_start + word.len() >= FOLD_BYTES {
+            header.push_str("\r\n");
+            line_start = header.len();
+        }
+        header.extend([" ", word]);
+    };
+    for word in words(value) {
+        if word.len() <= room(name) {
+            push(word);
+        } else {
+            // Readers ignore spaces between ids, and within a link (RFC 2369, section 2).
+            let items = word.split_inclusive('>').flat_map(str::split_ascii_whitespace);
+            items.flat_map(|item| chunks(item, room(name))).for_each(&mut push);
+        }
+    }
+    header + "\r\n"
+}
+
+/// Bytes of the longest word that fits a line with this name.
+const fn room(name: &str) -> usize {
+    (LINE_BYTES_MAX - ": ".len()).saturating_sub(name.len())
+}
+
+/// Splits at each single space between two words. Only there do all readers undo a fold alike.
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let triples = text.as_bytes().windows(3).zip(1..);
+    let gaps = triples.filter(|(bytes, _)| matches!(bytes, [b'!'..=u8::MAX, b' ', b'!'..=u8::MAX]));
+    let ends = gaps.map(|(_, at)| at).chain([text.len()]);
+    ends.scan(0, |start, end| text.get(core::mem::replace(start, end + 1)..end))
+}
+
+/// Pieces of whole characters, of at most this many bytes each.
+fn chunks(mut text: &str, bytes: usize) -> impl Iterator<Item = &str> {
+    core::iter::from_fn(move || {
+        let (chunk, rest) = text.split_at_checked(text.floor_char_boundary(bytes))?;
+        text = rest;
+        (!chunk.is_empty()).then_some(chunk)
+    })
+}
+
+/// Encoded words, each of which fits a line with the header's name.
+fn encoded(header: &str, text: &str) -> String {
+    let digits = (FOLD_BYTES - ": =?utf-8?B??=".len()).saturating_sub(header.len());
+    let chunks = chunks(text, (digits / 4 * 3).max(ENCODED_BYTES_MIN));
+    Vec::from_iter(chunks.map(|chunk| format!("=?utf-8?B?{}?=", STANDARD.encode(chunk)))).join(" ")
+}
+
+/// Neighbours are encoded together, because readers drop the space between two encoded words.
+fn encoded_unless(header: &str, text: &str, stays: &dyn Fn(&str) -> bool) -> String {
+    let words = Vec::from_iter(words(text));
+    let runs = words.chunk_by(|one, next| !stays(one) && !stays(next));
+    let runs = runs.map(|run| match run {
+        [word] if stays(word) => (*word).to_owned(),
+        _ => encoded(header, &run.join(" ")),
+    });
+    Vec::from_iter(runs).join(" ")
+}
+
+/// Text in which every character counts, also a space at its ends and what looks like an encoded word.
+fn unstructured(name: &str, text: &str) -> String {
+    let fits = |word: &str| word.is_ascii() && word.len() <= room(name) && word.trim() == word;
+    let has_closing = text.contains("?=") || !words(text).all(fits);
+    encoded_unless(name, text, &|word| fits(word) && !(has_closing && word.contains("=?")))
+}
+
+/// Ids, links or addresses, with names and comments. What is ASCII is taken to be in the header's own syntax.
+fn structured(name: &str, text: &str) -> String {
+    let (mut ascii, mut rest) = (String::new(), text);
+    while !rest.is_empty() {
+        let (token, after) = rest.split_at_checked(token_bytes(rest)).unwrap_or((rest, ""));
+        rest = after;
+        let within = |open, close| token.strip_prefix(open)?.strip_suffix(close);
+        ascii += &if token.is_ascii() {
+            token.to_owned()
+        } else if let Some(id) = within('<', '>') {
+            format!("<{}>", ascii_id(id))
+        } else if let Some(comment) = within('(', ')') {
+            format!("({})", encoded(name, comment))
+        } else if let Ok(bare) = address::from_parts(token, None) {
+            format!(" {}", bare.email)
+        } else {
+            let unquoted = token.strip_prefix('"').and_then(address::unquote);
+            let phrase = unquoted.as_ref().map_or(token.trim_matches(' '), |(phrase, _)| phrase);
+            rest = rest.trim_start_matches(' ');
+            let gap = if ascii.ends_with(' ') { "" } else { " " };
+            format!("{gap}{} ", encoded(name, phrase))
+        };
+    }
+    ascii.trim().to_owned()
+}
+
+/// The length of the first token: a comma, something in brackets or quotation marks, or the text before one of them.
+fn token_bytes(text: &str) -> usize {
+    let through = |close| text.find(close).map(|at| at + 1);
+    let bytes = match text.split_at_checked(1) {
+        Some((",", _)) => Some(1),
+        Some(("<", _)) => through('>'),
+        Some(("(", _)) => through(')'),
+        Some(("\"", rest)) => address::unquote(rest).map(|(_, after)| text.len() - after.len()),
+        _ => None,
+    };
+    let next = || {
+        text.match_indices([',', '<', '(', '"'])
+            .map(|(at, _)| at)
+            .find(|at| *at > 0)
+    };
+    bytes.or_else(next).unwrap_or(text.len())
+}
+
+/// A link, an address or an id, with its domain in Punycode and percent signs for the rest.
+fn ascii_id(id: &str) -> String {
+    let link = url::Url::parse(id).map(String::from);
+    link.or_else(|_| address::from_parts(id, None).map(|address| address.email))
+        .or_else(|_| address::ascii_domain(id))
+        .unwrap_or_else(|_| utf8_percent_encode(id, CONTROLS).to_string())
+}

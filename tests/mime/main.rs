@@ -1,0 +1,212 @@
+//! The messages that SMTP and SES are sent, as mail programs read them.
+
+#![allow(
+    clippy::unwrap_used,
+    clippy::indexing_slicing,
+    clippy::panic,
+    reason = "a test fails by panicking"
+)]
+
+use std::io::Write as _;
+use std::process::{Command, Stdio};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use proptest::prelude::*;
+use sealpost::mail::message::address;
+use sealpost::mail::message::attachment::{Attachment, Bytes, FileContent, StoredFile};
+use sealpost::mail::message::letter::Letter;
+use sealpost::mail::proof::frozen::{Assembled, freeze};
+use sealpost::mail::time::Millis;
+use sealpost::ports::MailRequest;
+use sealpost::provider::cloudflare::Cloudflare;
+use sealpost::provider::ses::Ses;
+use sealpost::provider::{ALL, Access, Call, Provider, build_request};
+use sealpost::render::{Draft, Sender};
+use serde_json::{Value as Json, json};
+
+/// The frozen body and the stored files of a mail in the form of `corpus.py`.
+fn frozen(provider: &dyn Provider, mail: &Json) -> (String, Vec<Bytes>) {
+    let ada = address::from_parts("ada@example.com", mail["name"].as_str()).unwrap();
+    let sender = Sender {
+        from: ada.mailbox(),
+        reply_to: Some(ada.mailbox()),
+        environment: "test".to_owned(),
+        message_id: true,
+        company: String::new(),
+    };
+    let to = json!({ "email": ada.email, "name": ada.name.as_deref().unwrap_or("Ada") });
+    let letter = json!({ "v": 1, "to": to, "content": mail["content"] });
+    let files = mail["files"].as_array().into_iter().flatten();
+    let files = Json::from_iter(files.map(|file| file["given"].clone()));
+    let (mut files, mut store) = (Attachment::list_from_json(&files.to_string()).unwrap(), Vec::new());
+    for file in files.iter_mut().filter(|_| mail["stored"] == true) {
+        if let FileContent::Bytes(bytes) = file.content.clone() {
+            file.content = FileContent::Stored(StoredFile {
+                key: store.len().to_string(),
+                bytes: bytes.len(),
+                sha256: bytes.sha256_hex(),
+            });
+            store.push(bytes);
+        }
+    }
+    let draft = Draft {
+        letter: &Letter::from_json(&letter.to_string()).unwrap(),
+        family: None,
+        template: None,
+        outbox_id: "ntc_01",
+        unsubscribe: None,
+        attachments: &files,
+        date: Millis::new(0),
+    };
+    let body = freeze(build_request(provider, &sender, &draft).unwrap());
+    let stored = body
+        .files()
+        .iter()
+        .map(|file| store[file.key.parse::<usize>().unwrap()].clone());
+    (body.body().to_owned(), stored.collect())
+}
+
+/// The message in the call that sends a frozen body. The call is not made.
+fn sent((body, files): (String, Vec<Bytes>)) -> String {
+    let mut access = Access {
+        url: "https://ses.example".to_owned(),
+        ..Access::default()
+    };
+    access
+        .others
+        .extend(["SES_REGION", "AWS_ACCESS_KEY_ID"].map(|name| (name, "a".to_owned())));
+    let request = MailRequest {
+        provider: "ses",
+        body: Assembled::new(&body, &files),
+        idempotency_key: "key",
+        batch: false,
+    };
+    let Some(Call::Post { pieces, .. }) = Ses.sending(&access, &request, Millis::new(0)) else {
+        panic!("the body cannot be sent")
+    };
+    let call: Json = serde_json::from_str(&String::from_iter(pieces)).unwrap();
+    String::from_utf8(
+        STANDARD
+            .decode(call["Content"]["Raw"]["Data"].as_str().unwrap())
+            .unwrap(),
+    )
+    .unwrap()
+}
+
+/// What a script of this folder prints; `None` without Python.
+fn python(script: &str, input: &str) -> Option<String> {
+    let script = format!("{}/tests/mime/{script}", env!("CARGO_MANIFEST_DIR"));
+    let mut child = Command::new("python3")
+        .arg(script)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .ok()?;
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
+    let output = child.wait_with_output().unwrap();
+    assert!(output.status.success());
+    Some(String::from_utf8(output.stdout).unwrap())
+}
+
+#[test]
+fn pythons_strict_parser_finds_no_defect_and_reads_what_was_given() {
+    let Some(corpus) = python("corpus.py", "") else {
+        // The gate repeats this line. `eprintln!` would be captured.
+        return std::io::stderr()
+            .write_all(b"NOT CHECKED: the strict MIME parser needs Python 3\n")
+            .unwrap();
+    };
+    let mails = Vec::from_iter(corpus.lines().map(|line| {
+        let mut mail: Json = serde_json::from_str(line).unwrap();
+        mail["mime"] = sent(frozen(&Ses, &mail)).into();
+        mail.to_string()
+    }));
+    let faults = python("strict.py", &mails.join("\n")).unwrap();
+    assert!(
+        faults.is_empty() && !mails.is_empty(),
+        "of {} mails:\n{faults}",
+        mails.len()
+    );
+}
+
+#[test]
+fn html_gets_a_text_part_unless_the_provider_makes_one_or_has_no_room() {
+    for provider in ALL {
+        let has_text = |html: &str, files: Json| {
+            let (body, _) = frozen(
+                provider,
+                &json!({ "content": { "subject": "s", "html": html }, "files": files }),
+            );
+            body.contains("Hello")
+        };
+        assert_eq!(has_text("<b>H</b>ello", json!([])), provider.name() != "resend");
+        let file = json!({ "given": { "filename": "a.pdf", "content": "A".repeat(2_700_000) } });
+        assert!(!has_text(
+            &format!("<b>H</b>ello {}", "a".repeat(1_300_000)),
+            json!([file])
+        ));
+    }
+}
+
+#[test]
+fn at_cloudflare_only_a_file_that_is_shown_is_inline() {
+    let files =
+        ["a", "b", "a"].map(|id| json!({ "given": { "filename": "a.png", "contentId": id, "content": "aGk=" } }));
+    let mail = json!({ "content": { "subject": "s", "html": "<img src=cid:a>" }, "files": files });
+    let body: Json = serde_json::from_str(&frozen(&Cloudflare, &mail).0).unwrap();
+    let files = [0, 1, 2].map(|at| ["disposition", "contentId"].map(|name| &body["attachments"][at][name]));
+    assert_eq!(
+        json!(files),
+        json!([["inline", "a"], ["attachment", null], ["attachment", null]])
+    );
+}
+
+/// Each entry has a body as a release froze it, its stored files, and the message that this release sent for it.
+fn released() -> Vec<Json> {
+    serde_json::from_str(include_str!("frozen.json")).unwrap()
+}
+
+#[test]
+fn a_frozen_request_keeps_its_bytes() {
+    for entry in released() {
+        let files = entry["files"].as_array().unwrap().iter();
+        let files = files.map(|file| file.as_str().unwrap().as_bytes().into());
+        assert_eq!(
+            sent((entry["body"].as_str().unwrap().to_owned(), files.collect())),
+            entry["mime"]
+        );
+    }
+}
+
+#[test]
+fn the_added_headers_are_read_from_any_frozen_request() {
+    let header = ("X-MC-BccAddress".to_owned(), ["eve@example.org"; 6].join(", "));
+    let mail = json!({ "content": { "subject": "s", "text": "t", "headers": { &header.0: header.1 } } });
+    for provider in ALL {
+        assert!(
+            provider.summarize(&frozen(provider, &mail).0)[0]
+                .headers
+                .contains(&header)
+        );
+    }
+    for entry in released() {
+        let mut headers = Ses.summarize(entry["body"].as_str().unwrap()).remove(0).headers;
+        headers.retain(|(name, _)| name != "Message-ID");
+        assert_eq!(headers, core::slice::from_ref(&header));
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn any_value_is_one_header_in_short_lines_of_ascii(value in r#"([<>()",\\@:. aü🎉]|[<>()", ü]|=\?|\?=| {1000}|x{970}){0,12}[aü>)"]"#) {
+        let headers = json!({ "List-Id": value, "Message-ID": value, "X-A": value });
+        let mime = sent(frozen(&Ses, &json!({ "content": { "subject": "s", "text": "t", "headers": headers } })));
+        let lines = Vec::from_iter(mime.split_once("\r\nMIME-Version").unwrap().0.split("\r\n"));
+        prop_assert!(lines.iter().all(|line| line.is_ascii() && line.len() <= 998 && !line.trim().is_empty()));
+        // With Date, From, To, Reply-To and Subject.
+        prop_assert_eq!(lines.iter().filter(|line| !line.starts_with(' ')).count(), 8);
+    }
+}
