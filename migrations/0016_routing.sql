@@ -3,6 +3,9 @@
 -- The provider that was called. A mail's own `provider` changes when it moves.
 ALTER TABLE attempts ADD COLUMN provider TEXT;
 
+-- A JSON list that says how often each provider has refused the mail. Its next try takes the one with the fewest.
+ALTER TABLE outbox ADD COLUMN refusals TEXT;
+
 -- The mail whose answer began or renewed the pause. Its attempt has the provider's words.
 ALTER TABLE pauses ADD COLUMN outbox_id TEXT;
 

@@ -293,7 +293,8 @@ impl Config {
 
     /// JSON array of the families whose mails go out in batch calls.
     pub fn batch_families(&self) -> String {
-        let goes_in_batch_calls = |family: &&Family| family.batch && self.providers.takes_batches_of(family.name);
+        let goes_in_batch_calls =
+            |family: &&Family| family.batch && !family.at_least_once && self.providers.takes_batches_of(family.name);
         let names: Vec<&str> = self
             .policy
             .families()

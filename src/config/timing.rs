@@ -23,6 +23,8 @@ const CONNECTIONS_MAX: usize = 6;
 /// Slots are planned farther apart than the pace requires, by the interval divided by this. A timer always fires a little late,
 /// and a late call must not come too close to the next worker's first.
 const PACE_MARGIN_SHARE: i64 = 50;
+/// A mail server's last reply may take this many times `PROVIDER_TIMEOUT_MS`.
+const LAST_REPLY_TIMEOUTS: u32 = 3;
 /// A claim's reserve for scheduling and rendering, beyond calls, pace and database.
 const CLAIM_MARGIN: Duration = Duration::from_secs(1);
 
@@ -185,6 +187,11 @@ impl Timing {
     /// How many provider calls run at once. Calls beyond the platform's connections would use up their timeout while they wait.
     pub fn connections(&self) -> usize {
         self.calls_at_once.min(CONNECTIONS_MAX)
+    }
+
+    /// How long a mail server's reply to the final dot may take. It often comes only after a virus scan, and the mail is unknown without it.
+    pub const fn last_reply_time(&self) -> Duration {
+        self.provider_timeout.saturating_mul(LAST_REPLY_TIMEOUTS)
     }
 
     /// A full counter, for an invocation that begins.

@@ -3,6 +3,7 @@
 use crate::db::query::json;
 use crate::db::row::{json_lists, row};
 use crate::db::transaction::{Handle, Results, TransactionBuilder};
+use crate::mail::attempt::Refusals;
 use crate::mail::facts::{Mail, Pause, Program, Recipient, Suppression, Surroundings};
 use crate::ports::database::{Database, DatabaseError};
 
@@ -34,6 +35,8 @@ row!(Mail {
     idle_claims,
     claim_count,
     ambiguous_attempts = "doubts",
+    first_copy_provider,
+    refusals,
     window_anchor_at,
     request_id,
     request_position,
@@ -47,7 +50,8 @@ row!(Pause {
     scope,
     reason,
     until,
-    probing
+    probing,
+    mail_probes_at
 });
 row!(Suppression {
     recipient_hash,
@@ -58,7 +62,7 @@ row!(Suppression {
     complained_about
 });
 
-json_lists!(Recipient, usize);
+json_lists!(Recipient, Refusals, usize);
 
 /// The handles of the statements that read the facts.
 pub(in crate::db) struct Facts {

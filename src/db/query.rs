@@ -62,6 +62,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "passes_filter",
     "reach",
     "replaced_mails",
+    "request_doubts",
     "revisions",
     "shared_mail",
     "shows_acceptance",

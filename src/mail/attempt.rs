@@ -1,6 +1,6 @@
 //! One call to the provider, as it is recorded.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// How a closed attempt ended. The words are those of the database column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -65,6 +65,46 @@ impl Outcome {
             Self::Accepted | Self::Refused | Self::Throttled | Self::NotSent => false,
         }
     }
+}
+
+/// Why a frozen request is given up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum GivesUp {
+    /// Its provider, its account, its sender, its recipients or one of its mails may be another next time.
+    Outdated,
+    /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
+    Refused,
+    /// The next request leaves out those in `cc` and `bcc`.
+    Copies,
+    /// It may have been accepted, unlike the others, and its family prefers a second copy to none.
+    FirstCopy,
+}
+
+/// How a provider has refused a mail that goes on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// By a short rate limit.
+    RateLimit,
+    /// It may take the mail later.
+    ForNow,
+    /// It never will.
+    ForGood,
+}
+
+/// The refusals of one mail by one provider, as `outbox.refusals` lists them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Refusals {
+    /// Its name.
+    pub provider: String,
+    /// How many short rate limits there were.
+    pub rate_limits: u32,
+    /// How many others.
+    pub count: u32,
+    /// When the last of those came (Unix ms).
+    pub last_at: Option<i64>,
+    /// Whether that one was for good.
+    pub for_good: bool,
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::attempt::{Refusal, Refusals};
 use super::delivery::EventKind;
 use super::family::{FamilyVersion, Mode};
 use super::providers::Providers;
@@ -12,7 +13,7 @@ use super::time::Millis;
 use crate::mail::order::Gather;
 
 /// A mail as the database has it. The fields are the columns of its row, with times in Unix ms.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 #[allow(
     missing_docs,
     reason = "the fields are the columns of the outbox, documented in the migrations"
@@ -53,8 +54,11 @@ pub struct Mail {
     pub idle_claims: u32,
     /// How often it was claimed, a running claim included.
     pub claim_count: u32,
-    /// The number of ambiguous attempts: those that the provider may have accepted.
+    /// The number of ambiguous attempts with its present request: those that the provider may have accepted.
     pub ambiguous_attempts: u32,
+    /// The provider that may have accepted an earlier request, in a family with `at_least_once`.
+    pub first_copy_provider: Option<String>,
+    pub refusals: Vec<Refusals>,
     pub window_anchor_at: Option<i64>,
     pub request_id: Option<String>,
     pub request_position: Option<usize>,
@@ -84,7 +88,7 @@ pub struct Recipient {
 /// A circuit breaker: no mail in its scope is sent until it ends.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
-    /// A family, or `*` for everything.
+    /// A family, a provider's scope, or `*` for everything.
     pub scope: String,
     /// What it is for.
     pub reason: String,
@@ -92,6 +96,8 @@ pub struct Pause {
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.
     pub probing: bool,
+    /// Set if a health check may not show its fault. From then on (Unix ms) a mail probes, even one that has another provider.
+    pub mail_probes_at: Option<i64>,
 }
 
 /// A recipient who must not be written to.
@@ -163,7 +169,7 @@ impl Mail {
         is_shared && !self.bulk && self.may_have_been_accepted()
     }
 
-    /// Whether any attempt may have been accepted: then nothing may say that the mail did not go out.
+    /// Whether its present request may have been accepted: then nothing may say that the mail did not go out.
     pub fn may_have_been_accepted(&self) -> bool {
         self.ambiguous_attempts > 0
     }
@@ -171,6 +177,25 @@ impl Mail {
     /// Whether it is frozen in a batch request, so that it goes out with the other mails or not at all.
     pub fn is_in_a_batch(&self) -> bool {
         self.request_id.as_ref().is_some_and(|id| *id != self.idempotency_key)
+    }
+
+    /// How this provider has refused it.
+    pub fn refusals_by(&self, provider: &str) -> Option<&Refusals> {
+        self.refusals.iter().find(|refusals| refusals.provider == provider)
+    }
+
+    /// Its refusals with one more.
+    pub fn refusals_with(&self, refusal: Refusal, provider: &str, now: Millis) -> Vec<Refusals> {
+        let mut own = self.refusals_by(provider).cloned().unwrap_or_default();
+        provider.clone_into(&mut own.provider);
+        if refusal == Refusal::RateLimit {
+            own.rate_limits = own.rate_limits.saturating_add(1);
+        } else {
+            own.count = own.count.saturating_add(1);
+            (own.last_at, own.for_good) = (Some(now.get()), refusal == Refusal::ForGood);
+        }
+        let others = self.refusals.iter().filter(|other| other.provider != provider);
+        others.cloned().chain([own]).collect()
     }
 
     /// The hashes of its recipients' domains, each once.
@@ -217,6 +242,14 @@ impl Program<'_> {
                 .any(|way| mail.provider.as_deref() == Some(way))
     }
 
+    /// Whether a mail gets a new request although its present one may have been accepted. That needs `at_least_once` and a fallback,
+    /// and happens once.
+    pub fn may_go_twice(&self, mail: &Mail) -> bool {
+        let allows_it = |kind: &FamilyVersion| kind.family.name == mail.family && kind.family.at_least_once;
+        let has_fallback = self.providers.ways_of(&mail.family).count() > 1;
+        has_fallback && self.kinds.iter().any(allows_it) && mail.first_copy_provider.is_none() && !mail.is_in_a_batch()
+    }
+
     /// Until when a mail that may have been accepted can be repeated without becoming a second one.
     pub fn repeated_until(&self, mail: &Mail) -> Option<Millis> {
         let is_repeated = mail.may_have_been_accepted() && mail.status.standing() == Standing::Open;
@@ -227,15 +260,6 @@ impl Program<'_> {
 }
 
 impl Surroundings<'_> {
-    /// The pauses for this family that have run out. The first mail that goes out now is their probe.
-    pub fn pauses_to_probe(&self, family: &str, now: Millis) -> impl Iterator<Item = &Pause> {
-        let is_over = move |pause: &&Pause| pause.until <= now.get();
-        self.pauses
-            .iter()
-            .filter(is_over)
-            .filter(move |pause| pause.scope == "*" || pause.scope == family)
-    }
-
     /// The pause that keeps this family back for the longest.
     pub(super) fn pause_of(&self, family: &str, now: Millis) -> Option<&Pause> {
         let in_force = self

@@ -70,12 +70,26 @@ impl Providers {
         known.map_or_else(|| self.of_family(family), |account| account.provider)
     }
 
-    /// Whether the families use more than one provider.
-    pub fn are_several(&self) -> bool {
+    /// The providers of the families and the fallback; one may come twice.
+    pub fn in_use(&self) -> impl Iterator<Item = &'static str> {
         self.of_families
             .values()
-            .chain(&self.fallback)
-            .any(|provider| *provider != self.usual)
+            .copied()
+            .chain([self.usual])
+            .chain(self.fallback)
+    }
+
+    /// Whether more than one is in use.
+    pub fn are_several(&self) -> bool {
+        self.in_use().any(|provider| provider != self.usual)
+    }
+
+    /// The scopes of those that can have a pause of their own.
+    pub fn pause_scopes(&self) -> Vec<String> {
+        self.in_use()
+            .filter(|_| self.fallback.is_some())
+            .map(pause_scope)
+            .collect()
     }
 
     /// The providers that are configured.

@@ -3,11 +3,12 @@
 use serde::Serialize;
 
 /// An intent's state. The names are the values of the database column.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Status {
     /// Committed; its publication is not recorded.
+    #[default]
     Pending,
     /// The queue took its envelope.
     Enqueued,

@@ -91,6 +91,14 @@ pub enum MailAnswer {
 }
 
 impl MailAnswer {
+    /// Its HTTP status or SMTP code, if one has arrived.
+    pub const fn status(&self) -> Option<u16> {
+        match *self {
+            Self::Response { status: 0, .. } | Self::TimedOut | Self::Disconnected => None,
+            Self::Response { status, .. } => Some(status),
+        }
+    }
+
     /// The value of a header, by its name in lower case.
     pub fn header(&self, name: &str) -> Option<&str> {
         let Self::Response { headers, .. } = self else {

@@ -8,6 +8,7 @@ use core::time::Duration;
 use az::SaturatingAs;
 
 use super::code::ProviderCode;
+use crate::mail::codes::Cause;
 use crate::mail::message::address::Address;
 use crate::mail::time::Millis;
 
@@ -28,6 +29,17 @@ pub enum ThrottleKind {
     Day,
     /// Mails per month.
     Month,
+}
+
+impl ThrottleKind {
+    /// The code under which it is recorded.
+    pub const fn cause(self) -> Cause {
+        match self {
+            Self::Rate => Cause::ProviderRateLimited,
+            Self::Day => Cause::ProviderDayQuota,
+            Self::Month => Cause::ProviderMonthQuota,
+        }
+    }
 }
 
 /// What an answer means for the mail it answers.
@@ -91,6 +103,16 @@ pub enum Answer {
         /// The wait that the provider asked for, if it did.
         wait: Option<Duration>,
     },
+}
+
+impl Answer {
+    /// The provider's id of the mail, if it has accepted it.
+    pub fn message_id(&self) -> Option<&str> {
+        let Self::Accepted { message_id } = self else {
+            return None;
+        };
+        Some(message_id)
+    }
 }
 
 /// A recipient who did not get the mail, whatever became of the others.

@@ -4,12 +4,10 @@ use serde::Serialize;
 
 use super::standing::{self, MailState};
 use crate::db::query::json;
-use crate::db::transaction::{Handle, Results, TransactionBuilder};
-use crate::mail::attempt::Outcome;
-use crate::mail::codes::Cause;
+use crate::db::transaction::{Handle, TransactionBuilder};
+use crate::mail::attempt::{GivesUp, Outcome, Refusals};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::ports::database::DatabaseError;
 
 /// The next state of a claimed mail, and the outcome of its attempt.
 #[derive(Clone, Debug, Serialize)]
@@ -55,6 +53,9 @@ pub struct Change {
     /// Why the frozen request of the mail is given up, where it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub gives_up: Option<GivesUp>,
+    /// All refusals of the mail, if this is one more.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refusals: Option<Vec<Refusals>>,
     /// Where the request is given up: the positions of the recipients that the next one leaves out. Otherwise those of
     /// all who did not get it, if the provider has refused any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -65,10 +66,6 @@ pub struct Change {
     /// Whether the answer proves that no earlier attempt of the request was accepted.
     #[serde(skip)]
     pub rules_out: bool,
-    /// Whether the call went to a provider that the family does not use any more. Such a call says nothing about the
-    /// family's pauses.
-    #[serde(skip)]
-    pub went_elsewhere: bool,
 }
 
 /// A provider's words. `Debug` does not show them, because they may quote the mail.
@@ -96,16 +93,6 @@ impl core::fmt::Debug for Reply {
     }
 }
 
-/// Why a frozen request is given up that is known not to have been accepted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum GivesUp {
-    /// It is out of date: its account, its sender, its recipients or one of its mails has changed.
-    Outdated,
-    /// The provider refused a batch request because of some mail in it, so each mail goes out by itself.
-    Refused,
-}
-
 /// Adds the statements that write these changes, and returns the handle of the mails' new states; `None` without
 /// changes. They come first in their transaction. Each statement gets only the changes that concern it, and is left out
 /// if there are none.
@@ -117,7 +104,6 @@ pub(in crate::db) fn add(
     token: &str,
     now: Millis,
     changes: &[Change],
-    probed_pauses: &[String],
 ) -> Option<Handle<MailState>> {
     let those = |is_meant: fn(&Change) -> bool| {
         let meant: Vec<&Change> = changes.iter().filter(|change| is_meant(change)).collect();
@@ -157,39 +143,5 @@ pub(in crate::db) fn add(
     if let Some(accepted) = &accepted {
         transaction.add_all(crate::db::receipts::events::joined_by(accepted, now));
     }
-    if !probed_pauses.is_empty() {
-        transaction.add(query!("consume/lift_pauses", changes = all, token = token));
-    }
     Some(states)
-}
-
-/// Reads the mails' states after the changes of [`add`].
-pub(in crate::db) fn read(
-    results: &Results,
-    states: Option<&Handle<MailState>>,
-) -> Result<Vec<MailState>, DatabaseError> {
-    states.map_or(Ok(Vec::new()), |states| results.all(states))
-}
-
-/// Whether these changes of a claim need [`update_pauses`]: only if it probes a pause, or puts a mail aside for one.
-pub(in crate::db) fn concern_pauses(changes: &[Change], probed_pauses: &[String]) -> bool {
-    !probed_pauses.is_empty() || changes.iter().any(|change| Cause::Paused == change.cause)
-}
-
-/// Gives back the claim's unused probes, and wakes the mails that no pause holds any more. Returns the handle of their ids. This
-/// comes last in its transaction, so that a pause that begins in it keeps its mails. `ids`: the mails whose answers a later settle
-/// still has to evaluate.
-pub(in crate::db) fn update_pauses(
-    transaction: &mut TransactionBuilder,
-    ids: &[&str],
-    token: &str,
-    now: Millis,
-) -> Handle<String> {
-    transaction.add(query!(
-        "consume/return_pauses",
-        ids = json(&ids),
-        token = token,
-        now = now
-    ));
-    transaction.fetch(crate::db::operate::pauses::wake(None, now))
 }

@@ -9,6 +9,7 @@ use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
+use crate::mail::findings::Streak;
 use crate::mail::order::{Gather, Order};
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
@@ -86,6 +87,12 @@ pub struct FrozenRequest {
     pub has_ended_mails: bool,
 }
 
+row!(Streak {
+    provider,
+    since,
+    recipients
+});
+
 /// The result of a claim.
 #[derive(Clone, Debug)]
 pub struct Claimed<'a> {
@@ -93,6 +100,8 @@ pub struct Claimed<'a> {
     pub mails: Vec<Mail>,
     /// What else decides their next step.
     pub surroundings: Surroundings<'a>,
+    /// The unexplained refusals of each provider.
+    pub streaks: Vec<Streak>,
     /// Their letters.
     pub letters: Vec<StoredLetter>,
     /// Their frozen requests.
@@ -154,6 +163,7 @@ pub async fn claim<'a>(
     ));
     let buckets = transaction.fetch::<Bucket>(query!("consume/pace", lanes = json(&lanes), token = token));
     let standings = transaction.fetch(standing::of(request.ids, token, request.now));
+    let streaks = transaction.fetch(query!("consume/streaks"));
     let facts = Facts::fetch(&mut transaction, &[], Some(token));
     let results = transaction.run(database).await?;
     let (mails, mut surroundings) = facts.read(&results, program)?;
@@ -162,6 +172,7 @@ pub async fn claim<'a>(
     Ok(Claimed {
         mails,
         surroundings,
+        streaks: results.all(&streaks)?,
         letters: with_attachments(results.all(&letters)?, results.all(&files)?),
         requests: results.all(&requests)?,
         free_at: buckets.into_iter().map(|one| (one.name, one.next_free_at)).gather(),

@@ -4,6 +4,5 @@ pub mod change;
 pub mod claim;
 pub mod dead_letters;
 pub mod open;
-pub mod providers;
 pub mod settle;
 pub mod standing;

@@ -4,12 +4,14 @@
 use libsql::Value;
 use serde::Serialize;
 
-use super::change::{self, Change};
+use super::change::Change;
+use super::settle::{Settled, Written};
 use super::standing::{self, MailState};
 use crate::db::lists::lists;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::TransactionBuilder;
+use crate::mail::findings::Findings;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
@@ -21,6 +23,8 @@ pub struct Opening<'a> {
     pub id: &'a str,
     /// The provider that it is for.
     pub provider: &'a str,
+    /// Whether its attempt counts only after [`hand_over`].
+    pub has_dialogue: bool,
     /// The hash of its bytes.
     pub sha256: &'a str,
     /// The body, if it is to be frozen now.
@@ -75,12 +79,12 @@ pub struct OpenRequest<'a> {
     pub provider_scope: &'a str,
     /// The changes of other mails, including the outcomes of earlier calls.
     pub changes: &'a [Change],
+    /// What those calls have shown about the providers.
+    pub findings: &'a Findings,
     /// Requests to open attempts for.
     pub openings: &'a [Opening<'a>],
-    /// The scopes of expired pauses that the first mail probes.
+    /// The scopes of the expired pauses that they probe.
     pub probed_pauses: &'a [String],
-    /// The providers whose own pause has run out and which this claim probes, each with the time when the answer is overdue.
-    pub probed_providers: &'a [(&'static str, Millis)],
     /// No call is planned later than this.
     pub latest: Millis,
 }
@@ -100,8 +104,8 @@ pub struct OpenedAttempt {
 pub struct Opened {
     /// The attempts that are open; a mail without one is not to be sent now.
     pub attempts: Vec<OpenedAttempt>,
-    /// The states of the changed mails.
-    pub changed: Vec<MailState>,
+    /// What became of the changes and the findings.
+    pub settled: Settled,
     /// The states of the mails for which attempts were to be opened.
     pub standings: Vec<MailState>,
 }
@@ -128,6 +132,8 @@ impl<'a> OpenRequest<'a> {
             provider: &'a str,
             sha256: &'a str,
             is_new: bool,
+            #[serde(skip_serializing_if = "core::ops::Not::not")]
+            has_dialogue: bool,
             planned_at: i64,
             urgent_lane: bool,
             position: usize,
@@ -138,6 +144,7 @@ impl<'a> OpenRequest<'a> {
             request: opening.id,
             provider: opening.provider,
             sha256: opening.sha256,
+            has_dialogue: opening.has_dialogue,
             is_new: opening.body.is_some(),
             planned_at: opening.planned_at,
             urgent_lane: opening.lane == Lane::Urgent,
@@ -192,10 +199,8 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     }));
     let opened: Vec<&str> = request.mails().map(|(_, _, mail)| mail.id).collect();
     let (mails, takes) = (request.mails_as_json(), request.takes_as_json());
-    let changed = request.changes.iter().map(|change| change.id.as_str());
-    let all: Vec<&str> = changed.chain(opened.iter().copied()).collect();
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let changed = change::add(&mut transaction, token, now, request.changes, request.probed_pauses);
+    let mut written = Written::add(&mut transaction, token, now, request.changes, request.findings);
     transaction.add(query!(
         "consume/freeze",
         mails = &mails,
@@ -222,9 +227,6 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
             probe_ends = request.probe_ends
         ));
     }
-    for (provider, ends) in request.probed_providers {
-        transaction.add(super::providers::probe(provider, now, *ends));
-    }
     transaction.add(query!(
         "consume/open_attempts",
         mails = &mails,
@@ -238,13 +240,34 @@ pub async fn open(database: &impl Database, request: &OpenRequest<'_>) -> Result
     }
     let attempts = transaction.fetch(query!("consume/opened", mails = mails, token = token));
     let standings = transaction.fetch(standing::of(&opened, token, now));
-    if change::concern_pauses(request.changes, request.probed_pauses) {
-        change::update_pauses(&mut transaction, &all, token, now);
-    }
+    written.wake(&mut transaction, now);
     let results = transaction.run(database).await?;
     Ok(Opened {
         attempts: results.all(&attempts)?,
-        changed: change::read(&results, changed.as_ref())?,
+        settled: written.read(&results, now)?,
         standings: results.all(&standings)?,
     })
+}
+
+/// Lets these attempts of dialogues count, and returns those that do. It also closes the attempts that have `finished`, so that a crash
+/// does not leave them in doubt; the settle writes their changes once more, and in full.
+///
+/// Repeatable: only open attempts of the claim are changed.
+pub async fn hand_over(
+    database: &impl Database,
+    token: &str,
+    now: Millis,
+    attempts: &[String],
+    finished: &[Change],
+) -> Result<Vec<String>, DatabaseError> {
+    let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
+    // A mail that went without somebody must not be `sent` before that is written too.
+    let finished = Vec::from_iter(finished.iter().filter(|change| change.leaves_out.is_empty()));
+    if !finished.is_empty() {
+        let accepted = Vec::from_iter(finished.iter().filter(|change| change.message_id.is_some()));
+        transaction.add(query!("consume/accept", changes = json(&accepted), now = now));
+        transaction.add(query!("consume/close_attempts", changes = json(&finished), now = now));
+    }
+    let begun = transaction.fetch(query!("consume/hand_over", attempts = json(&attempts), token = token));
+    transaction.run(database).await?.all(&begun)
 }

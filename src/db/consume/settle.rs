@@ -1,69 +1,34 @@
-//! The consumer's last round trip: it writes the outcomes of the calls, and the pause that follows from them.
+//! Writes the outcomes of calls, and what they have shown about the providers. That is the consumer's last round trip, and the first
+//! part of each that opens another round.
 
 use super::change::{self, Change};
-use super::providers::{ProviderStates, Written};
 use super::standing::MailState;
-use crate::db::operate::pauses::passing;
+use crate::db::operate::pauses::{passing, wake};
 use crate::db::query::json;
-use crate::db::transaction::TransactionBuilder;
+use crate::db::row::{derive_with, row};
+use crate::db::transaction::{Handle, Results, TransactionBuilder};
 use crate::db::waits::doubling_waits;
 use crate::db::watch::alarms::{PauseAlarm, Raised};
-use crate::mail::attempt::Outcome;
-use crate::mail::time::Millis;
+use crate::mail::codes::Cause;
+use crate::mail::findings::{Findings, NewPause};
+use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::provider::code::ends_by_itself;
-
-/// The wait after a probe that met a transient error, in ms. Each further one in a row adds as much: after a minute of
-/// errors the wait is a quarter of a minute, after an hour two minutes. Each round costs a claim or two for every
-/// waiting mail.
-const PROBE_STEP_MS: i64 = 2_000;
-/// The longest such wait, in ms.
-const PROBE_WAIT_MS_MAX: i64 = 300_000;
-
-/// A reason not to send anything for a while.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NewPause {
-    /// Families, or `*` for everything.
-    pub scopes: Vec<String>,
-    /// A code of ours.
-    pub reason: &'static str,
-    /// The first length of the pause, in ms. It doubles with each strike up to `cap_ms`. If the provider named a time,
-    /// both are that time.
-    pub base_ms: i64,
-    /// No pause is longer, in ms.
-    pub cap_ms: i64,
-}
 
 /// What a settle found.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Settled {
     /// The mails' states after the settle.
     pub standings: Vec<MailState>,
-    /// What became of the pause that was asked for.
-    pub pause: Option<PauseNow>,
-    /// The alarm that this settle has raised, where its pause needs a person.
+    /// For each pause that was asked for, whether this settle began it.
+    pub begun: Vec<bool>,
+    /// The scopes whose pause it has ended.
+    pub ended: Vec<String>,
+    /// The alarm that it has raised, where a pause needs a person.
     pub alarms: Vec<Raised>,
-    /// The providers whose own pause has begun or ended.
-    pub changed_providers: Vec<&'static str>,
 }
 
-/// Whether the pause that a settle asked for is new. Only a new one is worth an alarm: the operator need not be told
-/// again with every probe.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PauseNow {
-    /// This settle began it.
-    New {
-        /// Why.
-        reason: &'static str,
-    },
-    /// It was there already, and was renewed at most.
-    Known {
-        /// Why it was asked for.
-        reason: &'static str,
-    },
-}
-
-/// Writes the outcomes of the calls, and sets or renews a pause.
+/// Writes the changes and the findings.
 ///
 /// Repeatable, as the changes are. A pause that another Worker wrote at the same moment is not a second strike.
 ///
@@ -74,63 +39,137 @@ pub async fn settle(
     token: &str,
     now: Millis,
     changes: &[Change],
-    pause: Option<&NewPause>,
-    providers: &ProviderStates,
-    probed_pauses: &[String],
+    findings: &Findings,
 ) -> Result<Settled, DatabaseError> {
     let mut transaction = TransactionBuilder::without_schema_guard(Mode::Write, Repeat::Safe);
-    let states = change::add(&mut transaction, token, now, changes, probed_pauses);
-    let providers = Written::add(&mut transaction, providers, now);
-    let pause = pause.map(|pause| {
-        transaction.add(query!(
-            "consume/pause",
-            scopes = json(&pause.scopes),
-            reason = pause.reason,
-            now = now,
-            waits = doubling_waits(pause.base_ms, pause.cap_ms),
-            passing = passing(),
-            token = token
-        ));
-        let begun = transaction.fetch::<bool>(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now));
-        (pause.reason, begun)
-    });
-    let needs_a_person = pause.as_ref().is_some_and(|(reason, _)| !ends_by_itself(reason));
-    let alarm = needs_a_person.then(|| PauseAlarm::raise(&mut transaction, now));
-    let undecided: Vec<&Change> = changes
-        .iter()
-        .filter(|change| matches!(change.outcome, Some(Outcome::Ambiguous | Outcome::Throttled)))
-        .filter(|change| !change.went_elsewhere && change.error.is_some_and(ends_by_itself))
-        .collect();
-    if !undecided.is_empty() {
-        transaction.add(query!(
-            "consume/repeat_probe",
-            changes = json(&undecided),
-            passing = passing(),
-            step_ms = PROBE_STEP_MS,
-            cap_ms = PROBE_WAIT_MS_MAX,
-            now = now,
-            token = token
-        ));
+    let mut written = Written::add(&mut transaction, token, now, changes, findings);
+    written.wake(&mut transaction, now);
+    written.read(&transaction.run(database).await?, now)
+}
+
+/// The statements of a settle.
+pub(super) struct Written {
+    states: Option<Handle<MailState>>,
+    ended: Option<Handle<String>>,
+    begun: Vec<Handle<bool>>,
+    alarm: Option<PauseAlarm>,
+    concerns_pauses: bool,
+    woken: Option<Handle<String>>,
+}
+
+impl Written {
+    pub(super) fn add(
+        transaction: &mut TransactionBuilder,
+        token: &str,
+        now: Millis,
+        changes: &[Change],
+        findings: &Findings,
+    ) -> Self {
+        let Findings {
+            probed,
+            ended,
+            pauses,
+            streaks,
+        } = findings;
+        let states = change::add(transaction, token, now, changes);
+        for (provider, streak) in streaks {
+            transaction.add(match streak {
+                Some(streak) => query!(
+                    "consume/set_streak",
+                    provider = *provider,
+                    since = streak.since,
+                    recipients = json(&streak.recipients)
+                ),
+                None => query!("consume/end_streak", provider = *provider),
+            });
+        }
+        let ended = (!ended.is_empty())
+            .then(|| transaction.fetch(query!("consume/lift_pauses", scopes = json(ended), token = token)));
+        let add_pause = |pause: &NewPause| {
+            transaction.add(query!(
+                "consume/pause",
+                scopes = json(&pause.scopes),
+                reason = pause.reason,
+                now = now,
+                waits = doubling_waits(whole_ms(pause.first), whole_ms(pause.max)),
+                mail = pause.mail.as_deref(),
+                mail_probes_at = pause.mail_probes_at,
+                passing = passing(),
+                token = token
+            ));
+            transaction.fetch(query!("consume/pause_begun", scopes = json(&pause.scopes), now = now))
+        };
+        let begun = pauses.iter().map(add_pause).collect();
+        if !probed.is_empty() {
+            transaction.add(query!(
+                "consume/return_pauses",
+                scopes = json(probed),
+                token = token,
+                now = now
+            ));
+        }
+        let needs_a_person = pauses.iter().any(|pause| !ends_by_itself(pause.reason));
+        Self {
+            states,
+            ended,
+            begun,
+            alarm: needs_a_person.then(|| PauseAlarm::raise(transaction, now)),
+            concerns_pauses: !probed.is_empty() || changes.iter().any(|change| Cause::Paused == change.cause),
+            woken: None,
+        }
     }
-    // All answers are evaluated, so a probe that this claim still holds has proved nothing.
-    let concerns_pauses = pause.is_some() || change::concern_pauses(changes, probed_pauses);
-    let woken = concerns_pauses.then(|| change::update_pauses(&mut transaction, &[], token, now));
-    let results = transaction.run(database).await?;
-    let pause = match pause {
-        None => None,
-        Some((reason, begun)) if results.first(&begun)? == Some(true) => Some(PauseNow::New { reason }),
-        Some((reason, _)) => Some(PauseNow::Known { reason }),
-    };
-    // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
-    let woken = woken.map_or(Ok(Vec::new()), |woken| results.all(&woken))?;
-    let mut standings = change::read(&results, states.as_ref())?;
-    for mail in standings.iter_mut().filter(|mail| woken.contains(&mail.id)) {
-        mail.due_at = now.get();
+
+    /// Wakes the mails that no pause holds any more. It comes last, so that a pause or a probe of the same transaction keeps its mails.
+    pub(super) fn wake(&mut self, transaction: &mut TransactionBuilder, now: Millis) {
+        self.woken = self.concerns_pauses.then(|| transaction.fetch(wake(None, now)));
     }
-    Ok(Settled {
-        standings,
-        pause,
-        changed_providers: providers.changed(&results)?,
-        alarms: alarm.map_or(Ok(Vec::new()), |alarm| alarm.read(&results))?,
-    })
+
+    pub(super) fn read(self, results: &Results, now: Millis) -> Result<Settled, DatabaseError> {
+        let ids = |handle: Option<Handle<String>>| handle.map_or(Ok(Vec::new()), |handle| results.all(&handle));
+        let woken = ids(self.woken)?;
+        let mut standings = self.states.map_or(Ok(Vec::new()), |states| results.all(&states))?;
+        // A mail that met the fault of a pause that was lifted meanwhile is woken at once, after its state was read.
+        for mail in standings.iter_mut().filter(|mail| woken.contains(&mail.id)) {
+            mail.due_at = now.get();
+        }
+        Ok(Settled {
+            standings,
+            begun: self
+                .begun
+                .iter()
+                .map(|begun| results.one(begun))
+                .collect::<Result<_, _>>()?,
+            ended: ids(self.ended)?,
+            alarms: self.alarm.map_or(Ok(Vec::new()), |alarm| alarm.read(results))?,
+        })
+    }
+}
+
+/// A pause whose probe is a health check.
+#[derive(Clone, Debug)]
+#[derive_with(row)]
+pub struct HealthCheck {
+    /// Its scope.
+    pub scope: String,
+    /// Whether a check that passes proves that its fault is gone.
+    pub is_proof: bool,
+}
+
+/// Takes the probes of those of these scopes whose pause has run out. Repeatable: a second run finds them by the token.
+pub async fn start_health_checks(
+    database: &impl Database,
+    scopes: &[String],
+    token: &str,
+    now: Millis,
+    probe_ends: Millis,
+) -> Result<Vec<HealthCheck>, DatabaseError> {
+    let mut transaction = TransactionBuilder::repeatable_write();
+    let checks = transaction.fetch(query!(
+        "consume/start_health_checks",
+        scopes = json(&scopes),
+        token = token,
+        now = now,
+        probe_ends = probe_ends
+    ));
+    transaction.run(database).await?.all(&checks)
 }

@@ -1,7 +1,5 @@
-//! Pauses stop sending for a while. A fault pauses everything, or the families that it affects; an operator pauses
-//! everything or one family. An expired pause first lets a single mail through, its probe. The provider's answer to the
-//! probe lifts the pause, renews it, or has the probe repeated (`start_probe.sql`, `lift_pauses.sql`, `pause.sql` and
-//! `repeat_probe.sql` in `queries/consume/`).
+//! Pauses stop sending for a while. A fault pauses everything, the families that it affects, or its provider; an operator
+//! pauses everything or one family. `pipeline/consume/breaker/` says how a pause that has run out is probed.
 //!
 //! Mails that a pause holds back, including those that met its fault, have the cause `paused` and sleep until the pause
 //! should end. A pause may end earlier, so each tick and each transaction that can end one wakes the mails that no
@@ -14,6 +12,7 @@ use super::operator_log::Attribution;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::transaction::{TransactionBuilder, read_all};
+use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::time::Millis;
 use crate::ports::database::{Database, DatabaseError, Statement};
 use crate::provider::code::{ProviderCode, ends_by_itself};
@@ -141,7 +140,10 @@ pub async fn lift(database: &impl Database, scope: &str, by: &Attribution<'_>) -
     ));
     transaction.add(query!("operate/next_pause", scope = scope, now = now));
     transaction.add(in_front(scope, by.now));
-    let woken = transaction.fetch(wake(Some(scope), now));
+    let woken = transaction.fetch(match scope.starts_with(PAUSE_PREFIX) {
+        true => query!("operate/wake_for_provider", now = now, rows_max = WAKE_ROWS_MAX),
+        false => wake(Some(scope), now),
+    });
     transaction.add(query!(
         "operate/wake_line",
         now = by.now,

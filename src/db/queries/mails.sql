@@ -6,7 +6,7 @@ SELECT o.id, o.seq, o.family, o.template, o.recipient_hash, o.domain_hash, o.ide
   -- An expired claim in isolation counts as a crash at once.
   o.lone_deaths + (o.status = 'processing' AND o.lone_claim = 1 AND o.claim_token IS NOT :token) AS lone_deaths,
   o.attempt_count, max(0, o.claim_count - o.claims_before - o.attempt_count - 1) AS idle_claims,
-  o.claim_count, o.last_error, o.doubts, o.window_anchor_at,
+  o.claim_count, o.last_error, {request_doubts} AS doubts, o.first_copy_provider, o.refusals, o.window_anchor_at,
   o.request_id, o.request_position, o.request_sha256, o.provider, o.provider_scope, o.batch_of, o.left_out,
   (SELECT nullif(json_group_array(json_object('hash', r.recipient_hash, 'domain_hash', r.domain_hash,
       'is_to', json(iif(r.is_to, 'true', 'false')))), '[]')

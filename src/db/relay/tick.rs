@@ -5,6 +5,7 @@ use super::prune;
 use crate::db::backup;
 use crate::db::operate::operator_log::{self, Linked};
 use crate::db::operate::pauses;
+use crate::db::query::json;
 use crate::db::receipts::{events, reconciliations};
 use crate::db::transaction::TransactionBuilder;
 use crate::db::watch::alarms::{AlarmCheck, Raised, Watch};
@@ -26,6 +27,8 @@ pub struct TickRecord<'a> {
     pub prune_settled_until: Millis,
     /// What this version may send.
     pub sender: Sender<'a>,
+    /// The scopes of the providers that can have a pause of their own.
+    pub pause_scopes: &'a [String],
     /// What alarms need to know.
     pub watch: Watch,
     /// Whether the app has an endpoint for events.
@@ -82,7 +85,10 @@ pub async fn record_tick(
     }
     rates::count(&mut transaction);
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
-    transaction.add(crate::db::consume::providers::forget(now));
+    transaction.add(query!(
+        "relay/forget_provider_pauses",
+        scopes = json(&tick.pause_scopes)
+    ));
     transaction.add(pauses::wake(None, now));
     transaction.add(kept_back::released(&tick.sender, now));
     let day_due = transaction.fetch(reconciliations::due(now));

@@ -6,6 +6,7 @@
 use super::codes::Cause;
 use super::facts::{Mail, Pause, Program, Surroundings};
 use super::family::Mode;
+use super::providers::pause_scope;
 use super::status::{Standing, Status};
 use super::time::Millis;
 
@@ -29,6 +30,8 @@ pub enum Payload {
     Frozen,
     /// A request that has to be made and frozen first.
     New,
+    /// The same, although the frozen one may have been accepted.
+    SecondCopy,
 }
 
 /// Why a mail waits.
@@ -117,7 +120,7 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
         return NextStep::Wait(Reason::Claimed, Some(end));
     }
     if let Some(cause) = stop_cause(mail, around, now) {
-        let state = if mail.may_have_been_accepted() {
+        let state = if mail.may_have_been_accepted() || mail.first_copy_provider.is_some() {
             Status::Unknown
         } else {
             cause.state()
@@ -133,6 +136,9 @@ pub fn next_step<'a>(mail: &Mail, around: &'a Surroundings<'_>, now: Millis) -> 
             Reason::NextTry
         };
         return NextStep::Wait(reason, Some(due));
+    }
+    if needs_second_copy(mail, around, now) {
+        return NextStep::Send(Payload::SecondCopy);
     }
     if let Some((reason, until)) = kept_back(mail, around, now) {
         return NextStep::Wait(reason, until);
@@ -158,7 +164,7 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
     let can_be_kept_back = !mail.must_be_repeated_for_others();
     let is_copied = mail.copied_recipients > 0 && !mail.may_have_been_accepted();
 
-    if program.repeated_until(mail).is_some_and(|end| end <= now) {
+    if program.repeated_until(mail).is_some_and(|end| end <= now) && !program.may_go_twice(mail) {
         Some(StopCause::ProviderWindowClosed)
     } else if mail.earlier_was_sent && !mail.may_have_been_accepted() {
         Some(StopCause::FirstWasSent)
@@ -179,6 +185,15 @@ fn stop_cause(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> Option<Sto
     } else {
         None
     }
+}
+
+/// Whether a mail that may go twice cannot be repeated any more, or only at a provider that is paused while another one is not.
+fn needs_second_copy(mail: &Mail, around: &Surroundings<'_>, now: Millis) -> bool {
+    let program = &around.program;
+    let is_paused = |provider: &str| around.pauses.iter().any(|pause| pause.scope == pause_scope(provider));
+    let is_stuck =
+        || mail.provider.as_deref().is_some_and(is_paused) && !program.providers.ways_of(&mail.family).all(is_paused);
+    program.repeated_until(mail).is_some_and(|end| end <= now || is_stuck()) && program.may_go_twice(mail)
 }
 
 /// Why a mail that is due must wait, and until when.

@@ -76,6 +76,7 @@ pub(crate) fn pause(scope: &str, until: i64) -> Pause {
         reason: "manual".to_owned(),
         until,
         probing: false,
+        mail_probes_at: None,
     }
 }
 
@@ -102,32 +103,7 @@ pub(crate) fn mail() -> Mail {
         idempotency_key: "a key".to_owned(),
         status: Status::Pending,
         cause: "recorded".to_owned(),
-        last_error: None,
-        delivery: None,
-        claim_expires_at: None,
-        next_attempt_at: None,
-        not_before: None,
-        not_after: None,
-        called_off_at: None,
-        resolved_at: None,
-        bulk: false,
-        goes_alone: false,
-        isolated_crashes: 0,
-        recipients: Vec::new(),
-        left_out: Vec::new(),
-        batch_of: None,
-        attempt_count: 0,
-        idle_claims: 0,
-        claim_count: 0,
-        ambiguous_attempts: 0,
-        window_anchor_at: None,
-        request_id: None,
-        request_position: None,
-        request_sha256: None,
-        provider: None,
-        provider_scope: None,
-        earlier_was_sent: false,
-        copied_recipients: 0,
+        ..Mail::default()
     }
 }
 

@@ -14,7 +14,7 @@ use az::SaturatingAs;
 use crate::mail::time::calendar::Moment;
 
 /// A point in time, in Unix milliseconds: the one format of every time column, query and comparison.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Millis(i64);
 
 /// Why a time from outside was refused.

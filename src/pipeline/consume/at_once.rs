@@ -30,7 +30,7 @@ pub(in crate::pipeline) async fn send_at_once<W: World>(
     let mut subrequests = config.timing.subrequests();
     subrequests.take(INTAKE);
     let mut run = Run::new(world, config, subrequests);
-    run.claim_time = run.claim_time.min(CLAIM_TIME_MAX);
+    (run.claim_time, run.last_reply_time) = (run.claim_time.min(CLAIM_TIME_MAX), Duration::ZERO);
     let Some((claimed, claim)) = run.claim(&ids, kind).await else {
         return Vec::new();
     };

@@ -9,7 +9,7 @@ use core::time::Duration;
 use futures_util::future::{Either, select};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 
-use super::next_state::{NotCalled, not_called};
+use super::next_state::{NotCalled, release};
 use super::request::ProviderRequest;
 use crate::config::Config;
 use crate::db::consume::change::Change;
@@ -68,25 +68,19 @@ pub(super) async fn load_files<W: World>(
             Err(cause) => cause,
         };
         let (now, random) = (clock.now(), random_number(world.random()));
-        for context in request.contexts(now, random) {
-            let reason = if cause == Cause::WorkerBusy {
-                NotCalled::Waits(cause, now.plus(BUSY_WAIT))
-            } else if cause == Cause::FilesUnavailable {
-                // A store that has failed is not asked again: each request could take its whole time limit out of the lease.
-                store = None;
-                NotCalled::Waits(
-                    cause,
-                    now.plus(backoff(UNAVAILABLE_WAIT, context.idle_claims.saturating_add(1), random)),
-                )
-            } else {
-                NotCalled::Ends(Status::DeadLetter, cause)
-            };
-            let change = not_called(&context, reason, &config.timing_of(request.provider));
-            changes.push(Change {
-                error: Some(cause.as_str()),
-                ..change
-            });
-        }
+        let history = request.history(now, random);
+        let reason = if cause == Cause::WorkerBusy {
+            NotCalled::Waits(cause, now.plus(BUSY_WAIT))
+        } else if cause == Cause::FilesUnavailable {
+            // A store that has failed is not asked again: each request could take its whole time limit out of the lease.
+            store = None;
+            let wait = backoff(UNAVAILABLE_WAIT, history.idle_claims.saturating_add(1), random);
+            NotCalled::Waits(cause, now.plus(wait))
+        } else {
+            NotCalled::Ends(Status::DeadLetter, cause)
+        };
+        let (released, error) = (release(&request, reason, &history, config), Some(cause.as_str()));
+        changes.extend(released.into_iter().map(|change| Change { error, ..change }));
     }
     share.filter(|_| requests.iter().any(|request| !request.files.is_empty()))
 }

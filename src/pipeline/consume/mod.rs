@@ -10,14 +10,14 @@
 //!    slots of the pace, and open attempts. After a crash it is as after 1, and the open attempts are ambiguous: the
 //!    frozen bytes are repeated under their key until the provider's window closes, and then the mail is `unknown`.
 //! 3. *Call* the provider, concurrently (`calls.rs`). After a crash it is the same, and the provider answers the
-//!    repetition with the first message id.
+//!    repetition with the first message id. An attempt at a mail server is ambiguous only from its last step on (`handover.rs`).
 //! 4. *Settle* (one transaction, `settle.rs`): write each mail's new state. After a crash the messages come again, and
 //!    the claim finds settled mails and acknowledges them.
 //! 5. *Acknowledge or retry* each message; the caller does that. If it is lost, it is as after 4.
 //!
-//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), chooses their providers (`fallback.rs`), renders them,
+//! Between 1 and 2 the consumer decides which requests go out (`send_or_wait.rs`), chooses their providers (`route/`), renders them,
 //! merges them into batch requests, reads their stored files (`files.rs`) and plans their slots.
-//! `next_state.rs` decides what an answer means for a mail.
+//! `decide/` says what an answer means for its mail and for the circuit breaker (`breaker/`).
 //!
 //! If little of the provider's window is left, steps 2 and 3 run in several rounds (`rounds.rs`). The transaction that
 //! opens a round also writes the results of the one before.
@@ -30,24 +30,26 @@
 mod ack_or_retry;
 mod at_once;
 mod batch_requests;
-mod blame;
+mod breaker;
 mod calls;
-mod fallback;
+mod decide;
 mod files;
+mod handover;
+mod health_check;
 mod next_state;
-mod pauses;
 mod queue_batch;
 mod refused_recipients;
 mod render;
 mod request;
 mod rounds;
+mod route;
 mod run;
 mod send;
 mod send_or_wait;
 mod settle;
 mod slots;
-mod suppressed_by_provider;
 
 pub use ack_or_retry::{AckOrRetry, redelivery_delay};
 pub(super) use at_once::send_at_once;
+pub(super) use health_check::check_paused_providers;
 pub use queue_batch::{ReceivedMessage, consume};

@@ -1,34 +1,29 @@
-//! Decides a mail's next state from the provider's answer, or from the reason why no call was made. It does no IO.
+//! Makes the changes that the database writes: from the provider's answer, or from the reason why no call was made. It does no IO.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 use super::ack_or_retry::queue_holds_message;
-use super::pauses::{UNAVAILABLE_PAUSE, pause_of};
-use super::request::ClaimedMail;
-use crate::config::Timing;
-use crate::db::consume::change::{Change, GivesUp};
-use crate::mail::attempt::Outcome;
+use super::breaker::{Breaker, Signal};
+use super::decide::{Case, Decision, History, Next, Recipients, Role, SHORT_WAIT, Sender, decide};
+use super::refused_recipients::with_refused;
+use super::request::{ClaimedMail, ProviderRequest};
+use super::route::other_provider_in;
+use crate::config::{Config, Timing};
+use crate::db::consume::change::{Change, Reply};
+use crate::mail::attempt::{GivesUp, Outcome};
 use crate::mail::codes::Cause;
+use crate::mail::message::address;
+use crate::mail::order::Gather;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
-use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
-use crate::mail::time::window::Repetition;
-use crate::provider::answer::{Answer, ThrottleKind};
-use crate::provider::code::ProviderCode;
+use crate::mail::time::backoff::spread;
+use crate::ports::MailAnswer;
+use crate::provider::Provider;
+use crate::provider::summary::MailSummary;
 
-/// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
-const SLOW_DOWN_CAP: Duration = Duration::from_secs(120);
 /// The longest wait for room in the pace, so that a raised pace takes effect within this time.
 const PACED_WAIT_MAX: Duration = Duration::from_secs(900);
-/// The wait of a mail that the next claim may take.
-pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
-
-/// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait, so the mail
-/// goes out or becomes the next probe without a tick of the relay.
-pub(super) const PROBE_POLL: Duration = Duration::from_secs(2);
-/// The largest back-off base of a mail whose probe failed: if no other mail waits, it is the next probe. This is twice
-/// [`PROBE_POLL`], so that any other mail probes first, since the error may be this mail's own.
-const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
 
 /// Why no call is made for a claimed mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,348 +32,205 @@ pub(super) enum NotCalled {
     Ends(Status, Cause),
     /// It waits for this cause until this time.
     Waits(Cause, Millis),
-    /// Its frozen request no longer fits and is dropped. The next claim freezes a new one.
+    /// The same, because the answer to another call of this claim has begun a pause.
+    Stopped(Cause, Millis),
+    /// Its frozen request no longer fits and is given up. The next claim freezes a new one.
     RequestOutdated,
+    /// The same for a request that may have been accepted, in a family with `at_least_once`.
+    SecondCopy,
     /// Its batch request cannot go out because of another mail. It goes on without that one.
     BatchStopped,
     /// The pace has no room for it before this time.
     Paced(Millis),
+    /// The answer to another call was a rate limit until this time.
+    CoolingDown(Millis),
     /// The claim could end before the answer comes.
     LeaseTooShort,
     /// The invocation has no subrequests left for it.
     InvocationFull,
-    /// Its provider has just been paused, and there is a fallback.
-    ProviderDown,
-    /// The answer to another call told us to stop.
-    CoolingDown {
-        /// When calls may be made again.
-        until: Millis,
-        /// Whether a pause is stored for it.
-        paused: bool,
-    },
 }
 
-/// What the decision about one mail depends on: the mail, the history of its request, the time and the jitter.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct MailContext<'a> {
-    pub(super) claimed: &'a ClaimedMail,
-    /// The tries that were counted before this one.
-    pub(super) attempt_count: u32,
-    /// Earlier claims that counted no try, because of a rate limit, a cooldown or the pace.
-    pub(super) idle_claims: u32,
-    /// Earlier attempts that the provider may have accepted.
-    pub(super) ambiguous_attempts: u32,
-    /// Whether an earlier answer or an event suggests that the provider has accepted the request.
-    pub(super) shows_acceptance: bool,
-    /// When the provider may first have seen the idempotency key, this attempt included.
-    pub(super) key_first_seen_at: Millis,
-    /// When the first mail of its request expires.
-    pub(super) not_after: Option<Millis>,
-    /// Whether it shares a batch request with other mails.
-    pub(super) is_in_a_batch: bool,
-    pub(super) now: Millis,
-    pub(super) random: u64,
-}
-
-/// The reason for a mail that waits while another one is the probe.
-pub(super) fn behind_a_probe(now: Millis) -> NotCalled {
-    NotCalled::Waits(Cause::Paused, now.plus(PROBE_POLL))
-}
-
-/// Like [`after_answer`], for a probe. Its mail is retried soon, however often the pause has delayed it.
-pub(super) fn after_probe(
-    context: &MailContext<'_>,
-    answer: &Answer,
-    http_status: Option<u16>,
-    timing: &Timing,
-) -> Change {
-    let timing = Timing {
-        backoff_base: timing.backoff_base.min(PROBE_BACKOFF_BASE),
-        ..*timing
-    };
-    let context = MailContext {
-        idle_claims: 0,
-        ..*context
-    };
-    after_answer(&context, answer, http_status, &timing)
+/// The changes that end the claim on a request's mails without a call.
+pub(super) fn release(request: &ProviderRequest, reason: NotCalled, history: &History, config: &Config) -> Vec<Change> {
+    let timing = config.timing_of(request.provider);
+    Vec::from_iter(
+        request
+            .mails
+            .iter()
+            .map(|claimed| not_called(claimed, reason, history, &timing)),
+    )
 }
 
 /// The next state of a mail for which no call is made. It does not count as a try.
-pub(super) fn not_called(context: &MailContext<'_>, reason: NotCalled, timing: &Timing) -> Change {
-    let base = |cause: Cause| Change {
-        outcome: Some(Outcome::NotSent),
-        ..blank_change(context, cause.as_str())
+pub(super) fn not_called(claimed: &ClaimedMail, reason: NotCalled, history: &History, timing: &Timing) -> Change {
+    let with_error = |cause: Cause, wait| Decision::new(Next::Waits(wait), Outcome::NotSent, cause.as_str());
+    let waits = |cause, wait| Decision {
+        error: None,
+        ..with_error(cause, wait)
     };
-    match reason {
-        NotCalled::Ends(status, code) => Change {
-            status,
-            dead_class: Some("pipeline"),
-            error: Some(code.as_str()),
-            template_version: context.claimed.template_version,
-            ..base(code)
-        },
-        NotCalled::Waits(code, until) => retry(base(code), context, until.since(context.now), timing),
-        NotCalled::RequestOutdated => retry(base(Cause::FrozenAnew), context, SHORT_WAIT, timing),
-        NotCalled::BatchStopped => retry(base(Cause::BatchStopped), context, SHORT_WAIT, timing),
-        NotCalled::Paced(at) => {
-            let wait = throttled_wait(context, at.since(context.now), timing).min(PACED_WAIT_MAX);
-            retry(base(Cause::Paced), context, wait, timing)
-        }
-        NotCalled::LeaseTooShort => {
-            let wait = spread(SHORT_WAIT, timing.backoff_base, context.random);
-            retry(with_error(base(Cause::LeaseTooShort)), context, wait, timing)
-        }
-        NotCalled::InvocationFull => retry(with_error(base(Cause::InvocationFull)), context, SHORT_WAIT, timing),
-        NotCalled::ProviderDown if context.ambiguous_attempts > 0 => {
-            retry(base(Cause::ProviderDown), context, timing.backoff_base, timing)
-        }
-        NotCalled::ProviderDown => choose_anew(base(Cause::ProviderDown), context, timing),
-        NotCalled::CoolingDown { until, paused } => {
-            let wait = throttled_wait(context, until.since(context.now), timing);
-            let mut change = with_error(base(Cause::ProviderBraked));
-            if paused {
-                change.cause = Cause::Paused.as_str();
-            }
-            retry(change, context, wait, timing)
-        }
-    }
-}
-
-/// The next state of a mail whose call was made. `http_status` is only recorded.
-///
-/// If a change ends a mail that may have been accepted, the statement that writes it stores `unknown` instead. Here
-/// ambiguous attempts only decide whether the mail goes on.
-pub(super) fn after_answer(
-    context: &MailContext<'_>,
-    answer: &Answer,
-    http_status: Option<u16>,
-    timing: &Timing,
-) -> Change {
-    let base = |outcome, code| Change {
-        outcome: Some(outcome),
-        http_status,
-        ..with_error(blank_change(context, code))
+    let anew = |cause, gives_up| Decision {
+        gives_up: Some(gives_up),
+        ..waits(cause, SHORT_WAIT)
     };
-    let counted = |change| Change {
-        counts_as_try: true,
-        ..change
-    };
-    // If the answer starts a pause, this mail gets the cause `paused` too, so that the pause's end wakes it.
-    let held = |outcome, code| Change {
-        cause: pause_of(answer, timing).map_or(code, |_| Cause::Paused.as_str()),
-        ..base(outcome, code)
-    };
-    match answer {
-        Answer::Accepted { message_id } => Change {
-            message_id: Some(message_id.clone()),
-            status: Status::Sent,
-            ..counted(base(Outcome::Accepted, Cause::Accepted.as_str()))
-        },
-        // Earlier calls had the same bytes, so they were refused too, unless the provider has shown otherwise.
-        Answer::Malformed { code } => {
-            let rules_out = context.ambiguous_attempts > 0 && !context.shows_acceptance;
-            let context = MailContext {
-                ambiguous_attempts: if rules_out { 0 } else { context.ambiguous_attempts },
-                ..*context
-            };
-            Change {
-                rules_out,
-                ..after_answer(&context, &Answer::Refused { code: *code }, http_status, timing)
-            }
-        }
-        // The request was frozen with a `MAIL_FROM` that has changed since. That is not the mail's fault.
-        Answer::Refused {
-            code: ProviderCode::DomainNotVerified,
-        }
-        | Answer::Declined {
-            code: ProviderCode::DomainNotVerified,
-        } if !context.claimed.own_sender && context.ambiguous_attempts == 0 => {
-            let gives_up = Some(GivesUp::Outdated);
-            let base = base(Outcome::NotSent, Cause::SenderChanged.as_str());
-            retry(Change { gives_up, ..base }, context, SHORT_WAIT, timing)
-        }
-        // The provider refuses a whole batch for one mail's fault, so each mail is tried by itself.
-        Answer::Refused { code } | Answer::Declined { code }
-            if context.is_in_a_batch && context.ambiguous_attempts == 0 =>
-        {
-            let gives_up = Some(GivesUp::Refused);
-            let base = base(Outcome::Refused, code.as_str());
-            retry(Change { gives_up, ..base }, context, SHORT_WAIT, timing)
-        }
-        Answer::Refused { code } => Change {
-            status: Status::Failed,
-            ..counted(base(Outcome::Refused, code.as_str()))
-        },
-        // The fault may be in our set-up or at the provider, so no try is counted. The request is frozen anew, since the
-        // remedy may be another `MAIL_FROM`.
-        Answer::Declined { code } if code.is_of_the_set_up() || code.is_outage() => {
-            let first = if code.is_outage() {
-                timing.backoff_base
-            } else {
-                timing.pause
-            };
-            let gives_up = (context.ambiguous_attempts == 0).then_some(GivesUp::Outdated);
-            let wait = backoff(first, context.idle_claims.saturating_add(1), context.random);
-            let base = base(Outcome::Refused, code.as_str());
-            retry(Change { gives_up, ..base }, context, wait, timing)
-        }
-        Answer::Declined { code } | Answer::Unexplained { code } => {
-            retry_declined(counted(base(Outcome::Refused, code.as_str())), context, timing)
-        }
-        Answer::Throttled { kind, wait } => {
-            let code = match kind {
-                ThrottleKind::Rate => Cause::ProviderRateLimited,
-                ThrottleKind::Day => Cause::ProviderDayQuota,
-                ThrottleKind::Month => Cause::ProviderMonthQuota,
-            };
-            let wait = throttled_wait(context, *wait, timing);
-            retry(held(Outcome::Throttled, code.as_str()), context, wait, timing)
-        }
-        Answer::Misconfigured { code } => {
-            let wait = spread(timing.pause, timing.backoff_base, context.random);
-            retry(held(Outcome::NotSent, code.as_str()), context, wait, timing)
-        }
-        Answer::Unavailable { code } => retry(
-            held(Outcome::NotSent, code.as_str()),
-            context,
-            UNAVAILABLE_PAUSE,
-            timing,
+    let throttled = |until: Millis| history.throttled_wait(until.since(history.now), timing);
+    let decision = match reason {
+        NotCalled::Ends(status, cause) => Decision::new(Next::Ends(status), Outcome::NotSent, cause.as_str()),
+        NotCalled::Stopped(cause @ Cause::ProviderDown, _) if !history.is_in_doubt => anew(cause, GivesUp::Outdated),
+        NotCalled::Waits(cause, until) | NotCalled::Stopped(cause, until) => waits(cause, until.since(history.now)),
+        NotCalled::RequestOutdated => anew(Cause::FrozenAnew, GivesUp::Outdated),
+        NotCalled::SecondCopy => anew(Cause::SecondCopy, GivesUp::FirstCopy),
+        NotCalled::BatchStopped => waits(Cause::BatchStopped, SHORT_WAIT),
+        NotCalled::Paced(until) => waits(Cause::Paced, throttled(until).min(PACED_WAIT_MAX)),
+        NotCalled::CoolingDown(until) => with_error(Cause::ProviderBraked, throttled(until)),
+        NotCalled::LeaseTooShort => with_error(
+            Cause::LeaseTooShort,
+            spread(SHORT_WAIT, timing.backoff_base, history.random),
         ),
-        Answer::InProgress { wait } => {
-            let base = base(Outcome::InProgress, Cause::ProviderInProgress.as_str());
-            repeat_ambiguous(base, context, Some(*wait), timing)
-        }
-        Answer::PayloadConflict => counted(base(Outcome::PayloadConflict, Cause::PayloadConflict.as_str())),
-        Answer::Ambiguous { code, wait } => {
-            repeat_ambiguous(counted(base(Outcome::Ambiguous, code.as_str())), context, *wait, timing)
-        }
-    }
-}
-
-/// Retries a declined mail as often as its family allows, and then makes it a dead letter of the class `recipient`. If
-/// an earlier attempt was ambiguous, [`repeat_ambiguous`] decides instead.
-fn retry_declined(base: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
-    let tries = context.attempt_count.saturating_add(1);
-    if context.ambiguous_attempts > 0 {
-        repeat_ambiguous(base, context, None, timing)
-    } else if tries >= context.claimed.retry_limit() {
-        Change {
-            status: Status::DeadLetter,
-            dead_class: Some("recipient"),
-            ..base
-        }
-    } else {
-        let wait = backoff(timing.backoff_base, tries, context.random);
-        retry(base, context, wait, timing)
-    }
-}
-
-/// Repeats a mail that may have been accepted for as long as the provider knows its key, whatever its retry limit.
-/// After that it is `unknown`.
-fn repeat_ambiguous(base: Change, context: &MailContext<'_>, requested: Option<Duration>, timing: &Timing) -> Change {
-    match timing.window.repetition(context.key_first_seen_at, context.now) {
-        Repetition::Closed => base,
-        Repetition::OpenUntil(end) => {
-            let own = backoff(
-                timing.backoff_base,
-                context.attempt_count.saturating_add(1),
-                context.random,
-            );
-            // The requested wait is capped: a day would use up the window, and the mail would be `unknown` without a
-            // repetition.
-            let requested = requested.unwrap_or(Duration::ZERO).min(BACKOFF_CAP);
-            let wait = own.max(requested).min(end.since(context.now));
-            retry(base, context, wait, timing)
-        }
-    }
-}
-
-/// The wait of a mail that a rate limit or the pace has delayed: the requested wait, or its own growing back-off if
-/// that is longer. The back-off takes at most half of the time until the mail expires. No try is counted here, so
-/// without the back-off the mail could come back every second for as long as the limit lasts.
-fn throttled_wait(context: &MailContext<'_>, requested: Duration, timing: &Timing) -> Duration {
-    let own = backoff(
-        timing.backoff_base,
-        context.idle_claims.saturating_add(1),
-        context.random,
-    )
-    .min(SLOW_DOWN_CAP);
-    let own = own.min(context.not_after.map_or(own, |end| end.since(context.now) / 2));
-    spread(requested, timing.backoff_base, context.random).max(own)
-}
-
-/// Moves a mail to `retry`. It is due after `wait`, or earlier if it expires or its key does, since a quota may ask for
-/// weeks. If the queue keeps its message, the relay only steps in one grace period later.
-pub(super) fn retry(base: Change, context: &MailContext<'_>, wait: Duration, timing: &Timing) -> Change {
-    let at = context.now.plus(wait);
-    let closes = context.not_after.unwrap_or(at);
-    let key_expires_at = context.key_first_seen_at.plus(timing.window.usable());
-    let at = at.min(closes).min(if context.ambiguous_attempts > 0 {
-        key_expires_at
-    } else {
-        at
-    });
-    let is_kept = queue_holds_message(at.since(context.now), timing);
-    let relay_at = if is_kept { at.plus(timing.pending_grace) } else { at };
-    Change {
-        status: Status::Retry,
-        next_attempt_at: Some(at.get()),
-        relay_at: Some(relay_at.get()),
-        ..base
-    }
-}
-
-/// Gives up a request that was certainly not accepted, so that the next claim chooses a provider and freezes a new one.
-pub(super) fn choose_anew(base: Change, context: &MailContext<'_>, timing: &Timing) -> Change {
-    let change = Change {
-        gives_up: Some(GivesUp::Outdated),
-        counts_as_try: false,
-        ..base
+        NotCalled::InvocationFull => with_error(Cause::InvocationFull, SHORT_WAIT),
     };
-    retry(change, context, SHORT_WAIT, timing)
-}
-
-/// Stores the cause as the mail's last error too.
-fn with_error(change: Change) -> Change {
-    let error = Some(change.cause);
-    Change { error, ..change }
-}
-
-/// Adjusts the change of a mail whose call went to a former provider of its family. That provider's answers do not
-/// pause the family, so the mail waits for its own next try.
-pub(super) fn via_former_provider(change: Change) -> Change {
-    let cause = change
-        .error
-        .filter(|_| Cause::Paused == change.cause)
-        .unwrap_or(change.cause);
+    let ends = matches!(reason, NotCalled::Ends(..));
     Change {
-        cause,
-        went_elsewhere: true,
-        ..change
+        dead_class: ends.then_some("pipeline"),
+        template_version: claimed.template_version.filter(|_| ends),
+        ..change(claimed, &decision, history, timing)
     }
 }
 
-/// A change with this cause that makes the mail `unknown`, unless the caller sets another state.
-fn blank_change(context: &MailContext<'_>, code: &'static str) -> Change {
+/// The next states of a request's mails after its call, and what the answer says about the provider.
+pub(super) fn after_answer(
+    (request, history): (&ProviderRequest, History),
+    (provider, raw): (&dyn Provider, &MailAnswer),
+    breaker: &Breaker<'_>,
+    config: &Config,
+) -> (Vec<Change>, Signal) {
+    let timing = config.timing_of(request.provider);
+    let answers = provider.answers(raw, request.body(), request.batch_size, history.now);
+    let is_accepted = answers.iter().all(|answer| answer.message_id().is_some());
+    let sent = if is_accepted {
+        Vec::new()
+    } else {
+        provider.summarize(request.body())
+    };
+    // The answer to a batch may quote another person's mail.
+    let reply = provider.reply(raw).filter(|_| !history.is_a_batch);
+    let refused = provider.refused_recipients(raw);
+    let (mut changes, mut signals) = (Vec::new(), Vec::new());
+    for claimed in &request.mails {
+        let Some(answer) = answers.get(claimed.position) else {
+            continue;
+        };
+        let (decision, signal) = decide(
+            answer,
+            case(claimed, history, (provider, &sent), breaker, config),
+            timing,
+        );
+        let change = Change {
+            http_status: raw.status(),
+            reply: reply.as_deref().map(Reply::of),
+            message_id: answer.message_id().map(str::to_owned),
+            refusals: decision
+                .refusal
+                .map(|refusal| claimed.mail.refusals_with(refusal, request.provider, history.now)),
+            ..change(claimed, &decision, &history, &timing)
+        };
+        changes.push(with_refused(change, claimed, &refused, &config.recipient_secret));
+        signals.push(signal);
+    }
+    let signal = signals.into_iter().min_by_key(|signal| *signal != Signal::Accepted);
+    (changes, signal.unwrap_or(Signal::Nothing))
+}
+
+/// Gathers what the decision about a mail needs. `sent` is read from its request, to which `REDIRECT_TO` can add an address.
+fn case(
+    claimed: &ClaimedMail,
+    history: History,
+    (provider, sent): (&dyn Provider, &[MailSummary]),
+    breaker: &Breaker<'_>,
+    config: &Config,
+) -> Case {
+    let (mail, name, providers) = (&claimed.mail, provider.name(), &config.providers);
+    let identity = |mailbox: &str| {
+        let email = address::parse(mailbox).ok()?.hash_input();
+        let domain = email.rsplit('@').next()?.to_owned();
+        Some(if provider.judges_each_sender() { email } else { domain })
+    };
+    let usual = [
+        Some(config.sender.from.as_str()),
+        claimed.family.and_then(|family| family.from),
+    ];
+    let is_usual = |sender: &str| usual.iter().flatten().any(|usual| identity(sender) == identity(usual));
+    let named = sent.iter().flat_map(|mail| &mail.recipients);
+    let named: BTreeSet<String> = named.map(|address| address.to_ascii_lowercase()).gather();
+    let refused_at = mail.refusals_by(name).and_then(|refusals| refusals.last_at);
+    Case {
+        history,
+        role: match (
+            providers.ways_of(&mail.family).position(|way| way == name),
+            providers.fallback,
+        ) {
+            (None, _) => Role::Former,
+            (Some(_), None) => Role::Only,
+            (Some(0), Some(_)) => Role::Own,
+            (Some(_), Some(_)) => Role::Fallback,
+        },
+        sender: match (
+            sent.iter().filter_map(|mail| mail.from.as_deref()).all(is_usual),
+            claimed.own_sender,
+        ) {
+            (true, _) => Sender::Usual,
+            (false, true) => Sender::Own,
+            (false, false) => Sender::Former,
+        },
+        recipients: match (named.len(), claimed.copies().all(|at| claimed.left_out.contains(&at))) {
+            (..2, _) => Recipients::One,
+            (_, true) => Recipients::Several,
+            (_, false) => Recipients::WithCopies,
+        },
+        is_probe: breaker.probed_by(mail, name).next().is_some(),
+        is_first_claim: mail.claim_count == 1,
+        is_last_try: claimed.is_last_try(),
+        was_refused: refused_at.is_some(),
+        was_overtaken: refused_at.is_some_and(|at| breaker.streak(name).is_none_or(|streak| at < streak.since)),
+        other_provider_in: other_provider_in(mail, name, providers, breaker, history.now),
+        may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,
+    }
+}
+
+/// A mail that waits is due earlier if it expires or its key does, since a quota may ask for weeks. If the queue keeps its message,
+/// the relay only steps in one grace period later.
+fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing: &Timing) -> Change {
+    let stays_in_doubt = history.is_in_doubt && decision.gives_up.is_none();
+    let key_expires_at = stays_in_doubt.then(|| history.key_first_seen_at.plus(timing.window.usable()));
+    let (status, due_at) = match decision.next {
+        Next::Ends(status) => (status, None),
+        Next::Waits(wait) => {
+            let times = [Some(history.now.plus(wait)), history.not_after, key_expires_at];
+            (Status::Retry, times.into_iter().flatten().min())
+        }
+    };
+    let relay_at = due_at.map(|at| match queue_holds_message(at.since(history.now), timing) {
+        true => at.plus(timing.pending_grace),
+        false => at,
+    });
     Change {
-        id: context.claimed.mail.id.clone(),
-        attempt: Some(context.claimed.attempt.clone()),
-        outcome: None,
+        id: claimed.mail.id.clone(),
+        attempt: Some(claimed.attempt.clone()),
+        outcome: Some(decision.outcome),
         http_status: None,
         reply: None,
         message_id: None,
-        status: Status::Unknown,
-        cause: code,
-        error: None,
-        dead_class: None,
-        next_attempt_at: None,
-        relay_at: None,
-        counts_as_try: false,
+        status,
+        cause: decision.cause,
+        error: decision.error,
+        dead_class: (status == Status::DeadLetter).then_some("recipient"),
+        next_attempt_at: due_at.map(Millis::get),
+        relay_at: relay_at.map(Millis::get),
+        counts_as_try: decision.counts_as_try,
         template_version: None,
-        gives_up: None,
-        leaves_out: Vec::new(),
+        gives_up: decision.gives_up,
+        refusals: None,
+        leaves_out: Vec::from_iter(claimed.copies().filter(|_| decision.gives_up == Some(GivesUp::Copies))),
         suppresses: Vec::new(),
-        rules_out: false,
-        went_elsewhere: false,
+        rules_out: decision.rules_out,
     }
 }

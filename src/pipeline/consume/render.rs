@@ -1,10 +1,11 @@
 //! Renders a stored letter into the body of a provider request.
 
-use super::fallback::Router;
-use super::next_state::{NotCalled, not_called};
+use super::breaker::Breaker;
+use super::next_state::{NotCalled, release};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
+use super::route;
 use crate::config::Config;
-use crate::db::consume::change::{Change, GivesUp};
+use crate::db::consume::change::Change;
 use crate::db::consume::claim::StoredLetter;
 use crate::mail::codes::Cause;
 use crate::mail::facts::Surroundings;
@@ -23,34 +24,39 @@ use crate::render::{Draft, RenderError};
 pub(super) fn render_all(
     requests: Vec<ProviderRequest>,
     changes: &mut Vec<Change>,
-    router: &mut Router<'_>,
+    breaker: &mut Breaker<'_>,
     surroundings: &Surroundings<'_>,
     config: &Config,
     now: Millis,
 ) -> Vec<ProviderRequest> {
     let mut ready = Vec::new();
     for mut request in requests {
-        let Err(reason) = route_and_render(&mut request, router, surroundings, config, now) else {
+        if let Err(reason) = route_and_render(&mut request, breaker, surroundings, config, now) {
+            changes.extend(release(&request, reason, &request.history(now, 0), config));
+        } else if let Some(claimed) = request.mails.first() {
+            breaker.admit(&claimed.mail, request.provider);
             ready.push(request);
-            continue;
-        };
-        let timing = config.timing_of(request.provider);
-        changes.extend(request.contexts(now, 0).iter().map(|context| Change {
-            gives_up: (reason == NotCalled::RequestOutdated).then_some(GivesUp::Outdated),
-            ..not_called(context, reason, &timing)
-        }));
+        }
     }
     ready
 }
 
 fn route_and_render(
     request: &mut ProviderRequest,
-    router: &mut Router<'_>,
+    breaker: &Breaker<'_>,
     surroundings: &Surroundings<'_>,
     config: &Config,
     now: Millis,
 ) -> Result<(), NotCalled> {
-    let chosen = router.choose(request, true)?;
+    let choose = |request: &ProviderRequest, may_move: bool| {
+        let claimed = request.mails.first().ok_or(NotCalled::BatchStopped)?;
+        let providers = match may_move && claimed.family.is_some() {
+            true => route::providers_of(&claimed.mail, &config.providers),
+            false => vec![request.provider],
+        };
+        route::choose(&claimed.mail, &providers, breaker, now).map_err(|(cause, until)| NotCalled::Waits(cause, until))
+    };
+    let chosen = choose(request, !request.is_in_doubt())?;
     let letter = match core::mem::replace(&mut request.body, RequestBody::Unusable(Cause::LetterMissing)) {
         RequestBody::Unrendered(letter) => letter,
         body @ (RequestBody::New(_) | RequestBody::Frozen(_) | RequestBody::Unusable(_)) => {
@@ -80,7 +86,7 @@ fn route_and_render(
     let spare = (chosen != request.provider).then(|| letter.clone());
     let written = match (write(request, letter, chosen), spare) {
         (Err(Cause::NotCarried | Cause::LetterTooLarge), Some(letter)) => {
-            let own = router.choose(request, false)?;
+            let own = choose(request, false)?;
             write(request, letter, own)
         }
         (written, _) => written,

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::next_state::MailContext;
+use super::breaker::Breaker;
+use super::decide::History;
+use super::next_state::NotCalled;
 use crate::config::Config;
 use crate::db::consume::claim::{FrozenRequest, StoredLetter};
 use crate::db::consume::open::{Opening, OpeningMail, Take};
@@ -16,6 +18,7 @@ use crate::mail::proof::frozen::FrozenBody;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::pipeline::quiet_hours::QuietHours;
+use crate::provider::{self, Provider};
 
 /// The retry limit of a mail whose family this version does not know: that of the first version's families.
 const RETRY_LIMIT_DEFAULT: u32 = 12;
@@ -223,16 +226,9 @@ impl ProviderRequest {
         self.mails.iter().any(|claimed| claimed.mail.request_sha256.is_some())
     }
 
-    /// The number of earlier attempts that the provider may have accepted. What holds for one mail of a request holds
-    /// for all.
-    pub(super) fn ambiguous_attempts(&self) -> u32 {
-        let most = self
-            .mails
-            .iter()
-            .map(|claimed| claimed.mail.ambiguous_attempts)
-            .max()
-            .unwrap_or(0);
-        most.max(u32::from(self.may_be_accepted))
+    /// Whether the provider may have accepted an earlier call. What holds for one mail of a request holds for all.
+    pub(super) fn is_in_doubt(&self) -> bool {
+        self.may_be_accepted || self.mails.iter().any(|claimed| claimed.mail.may_have_been_accepted())
     }
 
     /// When the provider may first have seen the idempotency key. Its window for repetitions counts from then.
@@ -250,23 +246,39 @@ impl ProviderRequest {
             .map(Millis::new)
     }
 
-    /// The context of each of its mails. They share one call, so they all get the same counts, times and jitter, and
-    /// therefore the same wait.
-    pub(super) fn contexts(&self, now: Millis, random: u64) -> Vec<MailContext<'_>> {
+    /// What its mails share.
+    pub(super) fn history(&self, now: Millis, random: u64) -> History {
         let most = |count: fn(&Mail) -> u32| self.mails.iter().map(|claimed| count(&claimed.mail)).max().unwrap_or(0);
-        let common = |claimed| MailContext {
-            claimed,
+        History {
             attempt_count: most(|mail| mail.attempt_count),
             idle_claims: most(|mail| mail.idle_claims),
-            ambiguous_attempts: self.ambiguous_attempts(),
+            is_in_doubt: self.is_in_doubt(),
             shows_acceptance: self.shows_acceptance,
             key_first_seen_at: self.key_first_seen_at().unwrap_or(now),
             not_after: self.not_after(),
-            is_in_a_batch: self.batch_size.is_some(),
+            is_a_batch: self.batch_size.is_some(),
             now,
             random,
-        };
-        self.mails.iter().map(common).collect()
+        }
+    }
+
+    pub(super) fn has_dialogue(&self) -> bool {
+        provider::named(self.provider).is_some_and(Provider::has_dialogue)
+    }
+
+    /// The scopes of the pauses that its call probes.
+    pub(super) fn probes(&self, breaker: &Breaker<'_>) -> Vec<String> {
+        let pauses = self
+            .mails
+            .first()
+            .map(|claimed| breaker.probed_by(&claimed.mail, self.provider));
+        pauses.into_iter().flatten().map(|pause| pause.scope.clone()).collect()
+    }
+
+    /// Whether an answer to its claim has paused one of its scopes.
+    pub(super) fn stopped_by(&self, breaker: &Breaker<'_>) -> Option<NotCalled> {
+        let (cause, until) = breaker.stops(&self.mails.first()?.mail, self.provider)?;
+        Some(NotCalled::Stopped(cause, until))
     }
 
     /// What step 2 asks the database to freeze and open; `None` if the request has no body.
@@ -279,6 +291,7 @@ impl ProviderRequest {
         Some(Opening {
             id: &self.id,
             provider: self.provider,
+            has_dialogue: self.has_dialogue(),
             sha256: frozen.sha256_hex(),
             body: is_new.then(|| frozen.body()),
             planned_at: at.get(),
@@ -300,15 +313,22 @@ impl ProviderRequest {
 }
 
 impl ClaimedMail {
-    /// How many tries its family allows.
-    pub(super) fn retry_limit(&self) -> u32 {
-        self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)
+    /// Whether its family allows no try after this one.
+    pub(super) fn is_last_try(&self) -> bool {
+        self.mail.attempt_count.saturating_add(1)
+            >= self.family.map_or(RETRY_LIMIT_DEFAULT, |family| family.retry_limit)
+    }
+
+    /// The positions of its recipients in `cc` and `bcc`.
+    pub(super) fn copies(&self) -> impl Iterator<Item = usize> {
+        let recipients = self.mail.recipients.iter().enumerate();
+        recipients.filter(|(_, one)| !one.is_to).map(|(at, _)| at)
     }
 
     /// With which other mails of its family it may share a batch request; `None` if with none.
     pub(super) fn shares_with(&self) -> Option<SharesWith> {
         match (self.family?.batch, &self.mail.batch_of) {
-            _ if self.mail.goes_alone || self.has_files => None,
+            _ if self.mail.goes_alone || self.has_files || self.family?.at_least_once => None,
             (true, _) => Some(SharesWith::All),
             (false, batch_of) => batch_of.clone().map(SharesWith::ItsBatch),
         }

@@ -39,7 +39,8 @@ pub(super) fn plan_in_turn<W>(
 
 /// Puts all requests into one round, except those that could not be repeated after a crash, because the provider's
 /// window closes within the lease. A crash would make all their open attempts `unknown`, so they go in small rounds of
-/// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`.
+/// as many as are called concurrently. Each further round costs a subrequest, which is taken from `calls_max`. A dialogue
+/// needs none, because its attempt counts only from its last step on.
 fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run<'_, W>) -> RoundPlan {
     let (config, timing) = (run.config, &run.config.timing);
     let lease_end = now.plus(run.claim_time);
@@ -54,10 +55,11 @@ fn plan<W>(ready: Vec<ProviderRequest>, calls_max: usize, now: Millis, run: &Run
         ready.into_iter().partition(|request| {
             let key_first_seen_at = request.key_first_seen_at().unwrap_or(now);
             let window = config.providers.window(request.provider);
-            matches!(
-                window.repetition(key_first_seen_at, lease_end),
-                Repetition::OpenUntil(_)
-            )
+            request.has_dialogue()
+                || matches!(
+                    window.repetition(key_first_seen_at, lease_end),
+                    Repetition::OpenUntil(_)
+                )
         });
     // The claim could only estimate the number of batch calls: letters may render longer, and quiet hours may split a
     // batch.

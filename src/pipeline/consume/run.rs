@@ -14,6 +14,7 @@ use crate::mail::status;
 use crate::mail::time::Millis;
 use crate::ports::subrequests::{CONSUMER, POISON_MESSAGE, REPEATED, REQUEST, Subrequests};
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::provider::{self, Provider};
 
 /// The most bytes of letters, attachments and frozen requests that one claim reads: the answer must fit into a Worker's
 /// memory several times. A larger mail is claimed alone. Its files in the store may have as much again, or be one mail's.
@@ -47,7 +48,10 @@ pub(super) enum ClaimKind {
 pub(super) struct Claim {
     pub(super) kind: ClaimKind,
     pub(super) token: String,
+    /// When its calls must have ended.
     pub(super) ends: Millis,
+    /// When it is over. Until then a mail server's last reply may still come.
+    pub(super) expires_at: Millis,
     /// How long the claim's round trip took: the estimate for the next one.
     pub(super) took: Duration,
 }
@@ -58,6 +62,8 @@ pub(super) struct Run<'a, W> {
     pub(super) config: &'a Config,
     /// How long its claims last.
     pub(super) claim_time: Duration,
+    /// How much of that is kept for a mail server's last reply.
+    pub(super) last_reply_time: Duration,
     pub(super) subrequests: Subrequests,
     /// The most calls that it plans.
     pub(super) calls_max: usize,
@@ -67,13 +73,24 @@ pub(super) struct Run<'a, W> {
 
 impl<'a, W: World> Run<'a, W> {
     pub(super) fn new(world: &'a W, config: &'a Config, mut subrequests: Subrequests) -> Self {
-        let calls_max = subrequests.beyond(CONSUMER);
+        let has_dialogue = config
+            .providers
+            .in_use()
+            .filter_map(provider::named)
+            .any(Provider::has_dialogue);
+        let (connections, last_reply_time) = match has_dialogue {
+            true => (config.timing.connections(), config.timing.last_reply_time()),
+            false => (0, Duration::ZERO),
+        };
+        // A dialogue's own subrequest is its handover.
+        let calls_max = subrequests.beyond(CONSUMER.saturating_add(connections)).max(1);
         // For parking, and one to spare.
         subrequests.take(REPEATED);
         Self {
             world,
             config,
-            claim_time: config.timing.claim_time,
+            claim_time: config.timing.claim_time.saturating_add(last_reply_time),
+            last_reply_time,
             subrequests,
             calls_max,
             outcomes: BTreeMap::new(),
@@ -112,7 +129,8 @@ impl<'a, W: World> Run<'a, W> {
         let mut lease = Claim {
             kind,
             token: claim_token(self.world.random()),
-            ends: now.plus(self.claim_time),
+            ends: now.plus(self.claim_time).minus(self.last_reply_time),
+            expires_at: now.plus(self.claim_time),
             took: Duration::ZERO,
         };
         let (calls_max, room_by) = match kind {
@@ -125,8 +143,8 @@ impl<'a, W: World> Run<'a, W> {
             ids,
             token: &lease.token,
             now,
-            expires_at: lease.ends,
-            relay_at: lease.ends.plus(timing.skew),
+            expires_at: lease.expires_at,
+            relay_at: lease.expires_at.plus(timing.skew),
             calls_max,
             calls_beside_poison: self.calls_max.saturating_sub(POISON_MESSAGE).clamp(1, calls_max),
             bytes_max: CLAIM_BYTES_MAX,

@@ -1,25 +1,25 @@
 //! Steps 2 to 4 for the mails of one claim: decide, render, open attempts, call the provider, settle.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
 
 use super::batch_requests::merge_into_batches;
-use super::calls::{CallResults, call_all};
-use super::fallback::Router;
+use super::breaker::Breaker;
+use super::calls::call_all;
+use super::decide::SHORT_WAIT;
 use super::files::load_files;
-use super::next_state::{NotCalled, behind_a_probe, not_called};
+use super::next_state::{NotCalled, release};
 use super::render::render_all;
 use super::request::{ProviderRequest, group_by_request};
 use super::rounds::{self, RoundPlan};
 use super::run::{Claim, ClaimKind, Run};
-use super::send_or_wait::{is_probe, select_requests};
+use super::send_or_wait::select_requests;
 use super::slots::{Pace, Slot};
 use crate::db::consume::change::Change;
 use crate::db::consume::claim::Claimed;
 use crate::db::consume::open::{OpenRequest, Opened, Take, open};
-use crate::db::consume::providers::ProviderState;
-use crate::mail::codes::LogCode;
+use crate::mail::codes::{Cause, LogCode};
 use crate::mail::order::Order;
+use crate::mail::providers::pause_scope;
 use crate::mail::time::Millis;
 use crate::mail::time::pace::Lane;
 use crate::ports::database::DatabaseError;
@@ -41,12 +41,11 @@ impl<W: World> Run<'_, W> {
             world.random(),
         );
         let mut selected = select_requests(requests, &claimed.surroundings, world, config, now);
-        let is_alone = selected.requests.len() == 1;
-        let mut router = Router::new(&config.providers, &claimed.surroundings.pauses, is_alone, now);
+        let mut breaker = Breaker::new(config, &claimed.surroundings.pauses, claimed.streaks);
         let mut ready = render_all(
             selected.requests,
             &mut selected.changes,
-            &mut router,
+            &mut breaker,
             &claimed.surroundings,
             config,
             now,
@@ -62,24 +61,21 @@ impl<W: World> Run<'_, W> {
         // Calls to a paused provider may hang until their timeout, so no other mail waits behind them.
         let (last, first): (Vec<_>, Vec<_>) = ready
             .into_iter()
-            .partition(|request| router.is_paused(request.provider));
+            .partition(|request| request.probes(&breaker).contains(&pause_scope(request.provider)));
         let plan = rounds::plan_in_turn(first, last, calls_max, now, self);
-        let dispatch = Dispatch {
+        let mut dispatch = Dispatch {
             run: self,
             claim,
-            probed_pauses: &selected.probed_pauses,
-            probed_providers: router.probed,
+            breaker,
             pace: Pace(claimed.free_at),
-            unwritten: CallResults {
-                changes: selected.changes,
-                ..CallResults::default()
-            },
+            changes: selected.changes,
         };
-        let unwritten = holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
+        holding(share.as_ref(), world.clock(), dispatch.run_rounds(plan)).await;
         drop(share);
-        if !unwritten.changes.is_empty() || !unwritten.providers.is_empty() {
-            self.settle_halving(claim, unwritten, &selected.probed_pauses).await;
-        }
+        let Dispatch {
+            run, changes, breaker, ..
+        } = dispatch;
+        run.settle_halving(claim, changes, breaker.findings).await;
         calls
     }
 }
@@ -88,13 +84,10 @@ impl<W: World> Run<'_, W> {
 struct Dispatch<'a, 'run, W> {
     run: &'a mut Run<'run, W>,
     claim: &'a Claim,
-    /// The scopes of the pauses that this claim probes.
-    probed_pauses: &'a [String],
-    /// The providers whose own pause it probes, until the first round has extended that.
-    probed_providers: BTreeMap<&'static str, Millis>,
+    breaker: Breaker<'a>,
     pace: Pace,
-    /// What is decided and not written yet. The next round's transaction writes the changes, or else the settle does.
-    unwritten: CallResults,
+    /// What is decided and not written yet. The next round's transaction writes it with the breaker's findings, or else the settle does.
+    changes: Vec<Change>,
 }
 
 /// A request that got a slot of the pace.
@@ -107,8 +100,8 @@ struct PlannedCall<'a> {
 }
 
 impl<W: World> Dispatch<'_, '_, W> {
-    /// Runs the rounds until one cannot be opened. Returns what is left for the settle.
-    async fn run_rounds(mut self, plan: RoundPlan) -> CallResults {
+    /// Runs the rounds until one cannot be opened.
+    async fn run_rounds(&mut self, plan: RoundPlan) {
         let mut rounds = plan.rounds.into_iter();
         for round in rounds.by_ref() {
             if let Err(error) = self.run_round(round).await {
@@ -118,12 +111,11 @@ impl<W: World> Dispatch<'_, '_, W> {
         }
         // The requests that no round reached are released: a claim that nobody settles looks like a crash.
         self.release_uncalled(rounds.flatten().chain(plan.left_over));
-        self.unwritten
     }
 
     /// Steps 2 and 3 for one round.
     async fn run_round(&mut self, round: Vec<ProviderRequest>) -> Result<(), DatabaseError> {
-        let is_stopped = |request: &ProviderRequest| self.unwritten.stopped.contains_key(request.provider);
+        let is_stopped = |request: &ProviderRequest| request.stopped_by(&self.breaker).is_some();
         let (stopped, round): (Vec<_>, Vec<_>) = round.into_iter().partition(is_stopped);
         let are_all_stopped = round.is_empty() && !stopped.is_empty();
         self.release_uncalled(stopped);
@@ -133,8 +125,14 @@ impl<W: World> Dispatch<'_, '_, W> {
         let now = self.run.world.clock().now();
         let planned = self.plan_slots(&round, now);
         self.run.subrequests.take(REQUEST);
-        let opened = self.open_attempts(&planned, now).await?;
-        self.run.report_changes(&opened.changed, &self.unwritten.changes, now);
+        let probed = Vec::from_iter(planned.iter().flat_map(|call| call.request.probes(&self.breaker)));
+        let opened = self.open_attempts(&planned, &probed, now).await?;
+        let (changes, findings) = (
+            core::mem::take(&mut self.changes),
+            core::mem::take(&mut self.breaker.findings),
+        );
+        self.breaker.findings.probed = probed;
+        self.run.report(&opened.settled, &changes, &findings, now);
         self.run.report_lost_claims(&opened.standings);
         self.call_provider(&planned, &opened, now).await;
         Ok(())
@@ -169,94 +167,81 @@ impl<W: World> Dispatch<'_, '_, W> {
                     lane,
                     takes,
                 }),
-                Slot::Later(at) => {
-                    let changes = self.release(request, NotCalled::Paced(at));
-                    self.unwritten.changes.extend(changes);
-                }
+                Slot::Later(at) => self.release(request, NotCalled::Paced(at)),
             }
         }
         planned
     }
 
     /// Step 2, in one transaction: writes the changes so far, freezes new requests, takes the slots and opens the attempts.
-    async fn open_attempts(&mut self, planned: &[PlannedCall<'_>], now: Millis) -> Result<Opened, DatabaseError> {
+    async fn open_attempts(
+        &self,
+        planned: &[PlannedCall<'_>],
+        probed_pauses: &[String],
+        now: Millis,
+    ) -> Result<Opened, DatabaseError> {
         let config = self.run.config;
         let openings: Vec<_> = planned
             .iter()
             .filter_map(|call| call.request.opening(call.at, call.lane, &call.takes))
             .collect();
-        let overdue_at = |at: Millis| at.plus(config.timing.provider_timeout).plus(config.timing.skew);
-        // Others are kept from a provider from the first round on, though its probe may come in the last.
-        let mut probed_providers = Vec::new();
-        for (provider, ran_out_at) in core::mem::take(&mut self.probed_providers) {
-            let call = planned.iter().find(|call| call.request.provider == provider);
-            let probe_ends = call.map_or(self.claim.ends, |call| overdue_at(call.at));
-            probed_providers.push((provider, probe_ends));
-            // An answer replaces this.
-            let state = ProviderState::NotProbed { ran_out_at, probe_ends };
-            self.unwritten.providers.insert(provider, state);
-        }
-        let probes = planned.iter().filter(|call| is_probe(call.request, self.probed_pauses));
-        let probe_at = probes.map(|call| call.at).max().unwrap_or(now);
+        let probes = planned
+            .iter()
+            .filter(|call| !call.request.probes(&self.breaker).is_empty());
+        let answered_at = probes.map(|call| match call.request.has_dialogue() {
+            true => call
+                .at
+                .plus(config.timing.provider_timeout)
+                .plus(config.timing.last_reply_time()),
+            false => call.at.plus(config.timing.provider_timeout),
+        });
         let request = OpenRequest {
             token: &self.claim.token,
             now,
-            probe_ends: overdue_at(probe_at),
+            probe_ends: answered_at.max().unwrap_or(now).plus(config.timing.skew),
             provider_scope: &config.provider_scope,
-            changes: &self.unwritten.changes,
+            changes: &self.changes,
+            findings: &self.breaker.findings,
             openings: &openings,
-            probed_pauses: self.probed_pauses,
-            probed_providers: &probed_providers,
+            probed_pauses,
             latest: self.latest_slot(now),
         };
         open(self.run.world.database(), &request).await
     }
 
-    /// Step 3: makes the calls whose attempts were opened, and releases the other requests. Their changes replace those that
-    /// step 2 has written.
+    /// Step 3: makes the calls whose attempts were opened, and releases the other requests.
     async fn call_provider(&mut self, planned: &[PlannedCall<'_>], opened: &Opened, now: Millis) {
-        let (mut calls, mut released) = (Vec::new(), Vec::new());
+        let mut calls = Vec::new();
         for &PlannedCall { request, lane, .. } in planned {
             match granted_slot(opened, request) {
                 Some(at) => calls.push((request, at, lane)),
-                // Another claim was faster and makes the probe.
-                None if is_probe(request, self.probed_pauses) => {
-                    released.extend(self.release(request, behind_a_probe(now)));
-                }
-                // Since the claim, another Worker has taken the slot or begun a pause.
-                None => released.extend(self.release(request, NotCalled::Paced(now))),
+                // Since the claim, another Worker has taken the slot or the probe, or has begun a pause. The next claim sees which.
+                None => self.release(request, NotCalled::Waits(Cause::Paced, now.plus(SHORT_WAIT))),
             }
         }
         // Calls start in the order of their slots, so one that waits long for its family or domain delays no other.
         calls.order_by_key(|(_, planned_at, _)| *planned_at);
         let Run { world, config, .. } = *self.run;
         self.run.subrequests.take(calls.len());
-        let results = call_all(world, config, self.claim.ends, self.probed_pauses, calls).await;
-        self.unwritten.changes = results.changes.into_iter().chain(released).collect();
-        self.unwritten.pause = results.pause.or(self.unwritten.pause.take());
-        self.unwritten.providers.extend(results.providers);
-        self.unwritten.stopped.extend(results.stopped);
+        let changes = call_all(world, config, self.claim, &mut self.breaker, calls).await;
+        self.changes.extend(changes);
     }
 
     /// Releases requests whose provider has told us to stop, or for which the invocation has no subrequests left.
     fn release_uncalled(&mut self, requests: impl IntoIterator<Item = ProviderRequest>) {
         for request in requests {
-            let stop = self.unwritten.stopped.get(request.provider).copied();
-            let changes = self.release(&request, stop.unwrap_or(NotCalled::InvocationFull));
-            self.unwritten.changes.extend(changes);
+            self.release(
+                &request,
+                request.stopped_by(&self.breaker).unwrap_or(NotCalled::InvocationFull),
+            );
         }
     }
 
-    /// The changes that end the claim on a request's mails without a call.
-    fn release(&self, request: &ProviderRequest, reason: NotCalled) -> Vec<Change> {
+    /// Ends the claim on a request's mails without a call.
+    fn release(&mut self, request: &ProviderRequest, reason: NotCalled) {
         let Run { world, config, .. } = *self.run;
-        let now = world.clock().now();
-        let timing = config.timing_of(request.provider);
-        let contexts = request.contexts(now, random_number(world.random()));
-        contexts
-            .iter()
-            .map(|context| not_called(context, reason, &timing))
-            .collect()
+        let history = request.history(world.clock().now(), random_number(world.random()));
+        self.changes.extend(release(request, reason, &history, config));
     }
 }
 

@@ -1,9 +1,11 @@
 //! Decides for each request of a claim, before anything is rendered or sent, whether it goes out now, waits or ends.
 
-use super::next_state::{MailContext, NotCalled, PROBE_POLL, behind_a_probe, not_called};
+use super::breaker::PROBE_POLL;
+use super::next_state::{NotCalled, not_called};
 use super::request::{ClaimedMail, ProviderRequest, RequestBody};
 use crate::config::Config;
-use crate::db::consume::change::{Change, GivesUp};
+use crate::db::consume::change::Change;
+use crate::mail::attempt::GivesUp;
 use crate::mail::codes::Cause;
 use crate::mail::facts::Surroundings;
 use crate::mail::next_step::{NextStep, Payload, Reason, next_step};
@@ -24,15 +26,6 @@ pub(super) struct Selection {
     pub(super) requests: Vec<ProviderRequest>,
     /// The new states of the other requests' mails.
     pub(super) changes: Vec<Change>,
-    /// The scopes (a family, or `*`) of pauses that have run out. A pause works as a circuit breaker: the first request
-    /// in its scope is the probe, and the others wait for its answer.
-    pub(super) probed_pauses: Vec<String>,
-}
-
-/// Whether this request is the probe of one of the pauses that its claim probes.
-pub(super) fn is_probe(request: &ProviderRequest, probed_pauses: &[String]) -> bool {
-    let is_of = |scope: &String| scope == "*" || request.mails.iter().any(|claimed| claimed.mail.family == *scope);
-    probed_pauses.iter().any(is_of)
 }
 
 /// Decides about each request. The mails of one request go out, wait and end together.
@@ -45,22 +38,16 @@ pub(super) fn select_requests<W: World>(
 ) -> Selection {
     let mut selection = Selection::default();
     for request in requests {
-        let contexts = request.contexts(now, random_number(world.random()));
-        let timing = config.timing_of(request.provider);
-        let mut withheld = why_not_called(&request, &contexts, surroundings, world, config, now);
-        if withheld.is_none() && !pass_or_probe(&request, surroundings, now, &mut selection.probed_pauses) {
-            withheld = Some(Withheld::all(&contexts, behind_a_probe(now)));
-        }
-        let Some(withheld) = withheld else {
+        let history = request.history(now, random_number(world.random()));
+        let Some(withheld) = why_not_called(&request, surroundings, world, config, now) else {
             selection.requests.push(request);
             continue;
         };
-        let gives_up = withheld.gives_up.then_some(GivesUp::Outdated);
-        let changes = contexts.iter().zip(withheld.reasons).map(|(context, reason)| Change {
-            gives_up,
-            ..not_called(context, reason, &timing)
-        });
-        selection.changes.extend(changes);
+        for (claimed, reason) in request.mails.iter().zip(withheld.reasons) {
+            let change = not_called(claimed, reason, &history, &config.timing_of(request.provider));
+            let gives_up = change.gives_up.or(withheld.gives_up.then_some(GivesUp::Outdated));
+            selection.changes.push(Change { gives_up, ..change });
+        }
     }
     selection
 }
@@ -74,9 +61,9 @@ struct Withheld {
 }
 
 impl Withheld {
-    fn all(contexts: &[MailContext<'_>], reason: NotCalled) -> Self {
+    fn all(request: &ProviderRequest, reason: NotCalled) -> Self {
         Self {
-            reasons: vec![reason; contexts.len()],
+            reasons: vec![reason; request.mails.len()],
             gives_up: false,
         }
     }
@@ -85,16 +72,20 @@ impl Withheld {
 /// Why a request does not go out now; `None` if it does.
 fn why_not_called(
     request: &ProviderRequest,
-    contexts: &[MailContext<'_>],
     surroundings: &Surroundings<'_>,
     world: &impl World,
     config: &Config,
     now: Millis,
 ) -> Option<Withheld> {
-    let steps: Vec<NextStep<'_>> = contexts
-        .iter()
-        .map(|context| next_step(&context.claimed.mail, surroundings, now))
-        .collect();
+    let steps = Vec::from_iter(
+        request
+            .mails
+            .iter()
+            .map(|claimed| next_step(&claimed.mail, surroundings, now)),
+    );
+    if steps == [NextStep::Send(Payload::SecondCopy)] {
+        return Some(Withheld::all(request, NotCalled::SecondCopy));
+    }
     let stops = steps.iter().map(|step| match step {
         NextStep::Stop(status, stop) => Some((*status, stop.cause())),
         NextStep::Send(_) | NextStep::Wait(_, _) | NextStep::Nothing => None,
@@ -108,7 +99,7 @@ fn why_not_called(
             .repetition(key_first_seen_at, now)
             == Repetition::Closed
     };
-    let is_key_expired = request.ambiguous_attempts() > 0 && request.key_first_seen_at().is_some_and(is_closed);
+    let is_key_expired = request.is_in_doubt() && request.key_first_seen_at().is_some_and(is_closed);
     if stops.iter().any(Option::is_some) || request.has_ended_mails || is_key_expired {
         let cause = if is_key_expired {
             Cause::ProviderWindowClosed
@@ -125,26 +116,23 @@ fn why_not_called(
         NextStep::Send(_) | NextStep::Stop(_, _) | NextStep::Nothing => None,
     });
     if let Some((cause, until)) = waits.max_by_key(|(_, until)| *until) {
-        return Some(Withheld::all(contexts, NotCalled::Waits(cause, until)));
+        return Some(Withheld::all(request, NotCalled::Waits(cause, until)));
     }
     let wants_a_new_one = |step: &NextStep<'_>| *step == NextStep::Send(Payload::New);
     let is_forbidden = names_somebody_not_allowed(request, config);
-    if is_forbidden && request.ambiguous_attempts() > 0 {
+    if is_forbidden && request.is_in_doubt() {
         return Some(Withheld::all(
-            contexts,
+            request,
             NotCalled::Ends(Status::Unknown, Cause::RecipientNotAllowed),
         ));
     }
-    if request.is_frozen() && request.ambiguous_attempts() == 0 && (is_forbidden || steps.iter().any(wants_a_new_one)) {
-        return Some(Withheld {
-            gives_up: true,
-            ..Withheld::all(contexts, NotCalled::RequestOutdated)
-        });
+    if request.is_frozen() && !request.is_in_doubt() && (is_forbidden || steps.iter().any(wants_a_new_one)) {
+        return Some(Withheld::all(request, NotCalled::RequestOutdated));
     }
     if let RequestBody::Unusable(code) = request.body {
-        return Some(Withheld::all(contexts, NotCalled::Ends(Status::DeadLetter, code)));
+        return Some(Withheld::all(request, NotCalled::Ends(Status::DeadLetter, code)));
     }
-    wait_for_quiet_hours(request, contexts, world, now)
+    wait_for_quiet_hours(request, world, now)
 }
 
 /// Whether a frozen request names somebody whom `ALLOWED_RECIPIENTS` keeps out. It may be older than the setting, or come from a
@@ -160,19 +148,19 @@ fn names_somebody_not_allowed(request: &ProviderRequest, config: &Config) -> boo
 /// Stops a request of which some mail must not be sent any more. If the provider may have accepted the request, all its
 /// mails become `unknown`, the others with `cause`. Otherwise they go on without that one.
 fn stop_request(request: &ProviderRequest, stops: &[Option<(Status, Cause)>], cause: Cause) -> Withheld {
-    let others = if request.ambiguous_attempts() == 0 {
+    let others = if !request.is_in_doubt() {
         NotCalled::BatchStopped
     } else {
         NotCalled::Ends(Status::Unknown, cause)
     };
     let of_one = |stop: &Option<(Status, Cause)>| match stop {
-        Some((_, cause)) if request.ambiguous_attempts() > 0 => NotCalled::Ends(Status::Unknown, *cause),
+        Some((_, cause)) if request.is_in_doubt() => NotCalled::Ends(Status::Unknown, *cause),
         Some((status, cause)) => NotCalled::Ends(*status, *cause),
         None => others,
     };
     Withheld {
         reasons: stops.iter().map(of_one).collect(),
-        gives_up: request.ambiguous_attempts() == 0 && request.batch_size.is_some(),
+        gives_up: !request.is_in_doubt() && request.batch_size.is_some(),
     }
 }
 
@@ -191,12 +179,7 @@ const fn cause_of(reason: &Reason<'_>) -> Cause {
 /// Applies quiet hours. The mails of one request wait until all of them may go out. If their quiet hours end at
 /// different times, no hour may suit them all. So a request that was certainly not accepted is then dropped, and each
 /// mail waits for its own hours.
-fn wait_for_quiet_hours(
-    request: &ProviderRequest,
-    contexts: &[MailContext<'_>],
-    world: &impl World,
-    now: Millis,
-) -> Option<Withheld> {
+fn wait_for_quiet_hours(request: &ProviderRequest, world: &impl World, now: Millis) -> Option<Withheld> {
     let permitted = |claimed: &ClaimedMail| match &claimed.hours {
         Some(hours) => hours.earliest_call_at(world.zones(), now),
         None => Some(now),
@@ -212,8 +195,8 @@ fn wait_for_quiet_hours(
     }
     let times: Vec<Millis> = permitted.into_iter().flatten().collect();
     let last = times.iter().max().copied().filter(|last| *last > now)?;
-    if times.iter().all(|at| *at == last) || request.ambiguous_attempts() > 0 {
-        return Some(Withheld::all(contexts, NotCalled::Waits(Cause::OutsideHours, last)));
+    if times.iter().all(|at| *at == last) || request.is_in_doubt() {
+        return Some(Withheld::all(request, NotCalled::Waits(Cause::OutsideHours, last)));
     }
     let own = |at: &Millis| match *at > now {
         true => NotCalled::Waits(Cause::OutsideHours, *at),
@@ -223,26 +206,4 @@ fn wait_for_quiet_hours(
         reasons: times.iter().map(own).collect(),
         gives_up: true,
     })
-}
-
-/// Whether the request may go out past the pauses that have run out. The first request in a pause's scope becomes its
-/// probe, and the scope is added to `probed_pauses`. Later requests in that scope must wait.
-fn pass_or_probe(
-    request: &ProviderRequest,
-    surroundings: &Surroundings<'_>,
-    now: Millis,
-    probed_pauses: &mut Vec<String>,
-) -> bool {
-    let Some(claimed) = request.mails.first() else {
-        return true;
-    };
-    let scopes: Vec<&String> = surroundings
-        .pauses_to_probe(&claimed.mail.family, now)
-        .map(|pause| &pause.scope)
-        .collect();
-    if scopes.iter().any(|scope| probed_pauses.contains(scope)) || probed_pauses.iter().any(|scope| scope == "*") {
-        return false;
-    }
-    probed_pauses.extend(scopes.into_iter().cloned());
-    true
 }

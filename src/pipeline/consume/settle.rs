@@ -3,20 +3,20 @@
 use az::SaturatingAs;
 
 use super::ack_or_retry;
-use super::calls::CallResults;
 use super::run::{Claim, MessageOutcome, Run};
 use crate::db::consume::change::Change;
-use crate::db::consume::providers::{ProviderState, ProviderStates};
-use crate::db::consume::settle::{PauseNow, settle};
-use crate::db::consume::standing::MailState;
+use crate::db::consume::settle::{Settled, settle};
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::{Cause, LogCode};
+use crate::mail::findings::Findings;
+use crate::mail::providers::PAUSE_PREFIX;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::pipeline::alarms;
 use crate::ports::database::DatabaseError;
 use crate::ports::subrequests::REQUEST;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
+use crate::provider;
 use crate::provider::code::ends_by_itself;
 
 /// How often a list of changes that the database refuses is halved: enough to isolate one bad row among a hundred.
@@ -34,60 +34,40 @@ impl<W: World> Run<'_, W> {
     /// Step 4. If the database refuses the changes, they are halved until the bad row is isolated. Changes that still
     /// cannot be written, or all of them if the database is down, are dropped: the attempt stays open, and once the
     /// claim has run out the same bytes are sent again under the same key.
-    pub(super) async fn settle_halving(&mut self, claim: &Claim, called: CallResults, probed_pauses: &[String]) {
-        let mut settles = 0u32;
-        let (mut raised, mut providers) = (Vec::new(), called.providers);
-        let mut stack = vec![(called.changes, called.pause, 0u32)];
-        while let Some((changes, pause, halvings)) = stack.pop() {
+    pub(super) async fn settle_halving(&mut self, claim: &Claim, changes: Vec<Change>, mut findings: Findings) {
+        let (mut settles, mut raised) = (0u32, Vec::new());
+        let mut stack = Vec::from_iter((!changes.is_empty()).then_some((changes, 0u32)));
+        while let Some((mut changes, halvings)) = stack.pop() {
             settles = settles.saturating_add(1);
             let now = self.world.clock().now();
             self.subrequests.take(REQUEST);
-            let database = self.world.database();
-            match settle(
-                database,
-                &claim.token,
-                now,
-                &changes,
-                pause.as_ref(),
-                &providers,
-                probed_pauses,
-            )
-            .await
-            {
+            // Other mails depend on the findings, so they go with each transaction until one has succeeded.
+            match settle(self.world.database(), &claim.token, now, &changes, &findings).await {
                 Ok(settled) => {
-                    self.log_providers(&core::mem::take(&mut providers), &settled.changed_providers);
-                    self.report_changes(&settled.standings, &changes, now);
-                    self.log_pause(settled.pause);
+                    self.report(&settled, &changes, &core::mem::take(&mut findings), now);
                     raised.extend(settled.alarms);
                 }
                 Err(error) => {
                     self.world.log().warn(LogCode::SettleFailed, error.code());
-                    let mut changes = changes;
                     let helps = may_be_one_row(&error) && settles < SETTLES_MAX && self.subrequests.has(REQUEST);
                     if helps && changes.len() > 1 && halvings < HALVINGS_MAX {
                         let rest = changes.split_off(changes.len().div_ceil(2));
-                        stack.push((rest, None, halvings.saturating_add(1)));
-                        stack.push((changes, pause, halvings.saturating_add(1)));
-                    } else if let (Some(pause), Some((_, of_next, _))) = (pause, stack.last_mut()) {
-                        // Other mails depend on the pause, so the next transaction writes it even though this row
-                        // failed.
-                        of_next.get_or_insert(pause);
+                        stack.extend([rest, changes].map(|half| (half, halvings.saturating_add(1))));
                     }
                 }
             }
         }
-        // Alarms come after the mails are written.
-        alarms::log(self.world, &raised);
+        // Alarms come after the mails are written. The next tick posts one that an earlier round has raised.
         alarms::post(self.world, self.config, &mut self.subrequests, &raised).await;
     }
 
-    /// Logs what became of the changed mails, and decides about their messages. `at` is the time of the write.
-    pub(super) fn report_changes(&mut self, states: &[MailState], changes: &[Change], at: Millis) {
+    /// Logs what a transaction has written at the time `at`, and decides about the messages of its mails.
+    pub(super) fn report(&mut self, settled: &Settled, changes: &[Change], findings: &Findings, at: Millis) {
         let (now, log) = (self.world.clock().now(), self.world.log());
         let mut sent = 0;
         for change in changes {
             let id = [("outboxId", Field::Id(&change.id))];
-            let Some(mail) = states.iter().find(|mail| mail.id == change.id) else {
+            let Some(mail) = settled.standings.iter().find(|mail| mail.id == change.id) else {
                 log.write(Level::Warn, LogCode::ClaimLost, &id);
                 continue;
             };
@@ -141,44 +121,31 @@ impl<W: World> Run<'_, W> {
             let fields = [("rows", Field::Number(called)), ("sent", Field::Number(sent))];
             log.write(Level::Info, LogCode::BatchSettled, &fields);
         }
+        log_pauses(self.world, findings, settled);
     }
+}
 
-    fn log_providers(&self, states: &ProviderStates, changed: &[&'static str]) {
-        for (name, state) in states.iter().filter(|(name, _)| changed.contains(name)) {
-            let (log, provider) = (self.world.log(), ("provider", Field::Code(name)));
-            match state {
-                ProviderState::Fails(pause) => log.write(
-                    Level::Warn,
-                    LogCode::ProviderDown,
-                    &[provider, ("reason", Field::Code(pause.reason))],
-                ),
-                ProviderState::Works => log.write(Level::Info, LogCode::ProviderBack, &[provider]),
-                ProviderState::NotProbed { .. } => {}
-            }
+/// Logs the pauses that have begun, been renewed or ended, and their alarm.
+pub(super) fn log_pauses<W: World>(world: &W, findings: &Findings, settled: &Settled) {
+    let log = world.log();
+    let provider_of = |scope: &String| {
+        let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
+        Some(("provider", Field::Code(provider.name())))
+    };
+    for (pause, is_new) in findings.pauses.iter().zip(&settled.begun) {
+        let reason = ("reason", Field::Code(pause.reason));
+        match (pause.scopes.first().and_then(provider_of), is_new) {
+            (Some(provider), true) => log.write(Level::Warn, LogCode::ProviderDown, &[provider, reason]),
+            (Some(_), false) => {}
+            (None, true) if ends_by_itself(pause.reason) => log.write(Level::Warn, LogCode::SendingPaused, &[reason]),
+            (None, true) => log.write(Level::Alarm, LogCode::SendingPaused, &[reason]),
+            (None, false) => log.write(Level::Warn, LogCode::SendingStillPaused, &[reason]),
         }
     }
-
-    fn log_pause(&self, pause: Option<PauseNow>) {
-        let log = self.world.log();
-        match pause {
-            Some(PauseNow::New { reason }) => {
-                let level = if ends_by_itself(reason) {
-                    Level::Warn
-                } else {
-                    Level::Alarm
-                };
-                log.write(level, LogCode::SendingPaused, &[("reason", Field::Code(reason))]);
-            }
-            Some(PauseNow::Known { reason }) => {
-                log.write(
-                    Level::Warn,
-                    LogCode::SendingStillPaused,
-                    &[("reason", Field::Code(reason))],
-                );
-            }
-            None => {}
-        }
+    for provider in settled.ended.iter().filter_map(provider_of) {
+        log.write(Level::Info, LogCode::ProviderBack, &[provider]);
     }
+    alarms::log(world, &settled.alarms);
 }
 
 /// Whether a single row could have caused this failure of the whole transaction.

@@ -17,7 +17,7 @@
 //!    crash the mail is due again ten minutes later.
 //! 6. *Prune* what step 4 left, one transaction after the other. After a crash the next tick goes on.
 //!
-//! Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
+//! Beside 0 to 3 it probes the paused providers (`consume/health_check.rs`). Between 4 and 5 it sweeps the file store, if there is one (`files.rs`).
 //!
 //! Two ticks may overlap, since a reserved mail is in no other page.
 
@@ -26,7 +26,7 @@ mod maintenance;
 use core::pin::pin;
 use core::time::Duration;
 
-use futures_util::future::{Either, select};
+use futures_util::future::{Either, join, select};
 use serde_json::json;
 
 use crate::config::Config;
@@ -43,10 +43,11 @@ use crate::mail::codes::LogCode;
 use crate::mail::order::Order;
 use crate::mail::time::{Millis, whole_ms};
 use crate::pipeline::admission::{admit, bulk_page_size};
+use crate::pipeline::consume::check_paused_providers;
 use crate::pipeline::letterbox::{LetterSelection, adopt_letters};
 use crate::pipeline::publish::publish_page;
 use crate::pipeline::{alarms, files};
-use crate::ports::subrequests::{ADOPTION, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
+use crate::ports::subrequests::{ADOPTION, HEALTH_CHECKS, PAGE, RECONCILIATION, REQUEST, Subrequests, TICK_END};
 use crate::ports::{Broker, BrokerError, Clock as _, Field, Level, Log as _, World};
 
 /// The most pages of one tick: 100 × 100 mails is more than any known pace sends in two ticks. What remains is
@@ -91,7 +92,8 @@ pub struct Tick {
 pub async fn tick<W: World>(world: &W, broker: &impl Broker, config: &Config) -> Tick {
     let began = world.clock().now();
     let subrequests = &mut subrequests_for_pages(config);
-    let (mut tick, refused) = publish_pages(world, broker, config, subrequests, TICK_TIME_MAX, ROOM_TIME_MAX).await;
+    let pages = publish_pages(world, broker, config, subrequests, TICK_TIME_MAX, ROOM_TIME_MAX);
+    let ((), (mut tick, refused)) = join(check_paused_providers(world, config), pages).await;
     let more_to_prune = finish_tick(world, broker, config, subrequests, &mut tick, refused).await;
     log_tick(world, &tick);
     files::sweep(world, config, subrequests).await;
@@ -110,9 +112,10 @@ pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
     publish_pages(world, broker, config, subrequests, SWEEP_TIME_MAX, Duration::ZERO).await;
 }
 
-/// The counter of a tick, from which the tick's end is taken in advance. Even the smallest budget has a page.
+/// The counter of a tick, from which its end and the health checks are taken in advance. Even the smallest budget has a page.
 fn subrequests_for_pages(config: &Config) -> Subrequests {
-    let left = config.timing.subrequests().beyond(TICK_END).max(PAGE);
+    let checks = config.providers.fallback.map_or(0, |_| HEALTH_CHECKS);
+    let left = config.timing.subrequests().beyond(TICK_END + checks).max(PAGE);
     Subrequests { left }
 }
 
@@ -240,6 +243,7 @@ async fn finish_tick<W: World>(
             providers: &json!(config.providers.open().collect::<Vec<_>>()).to_string(),
             provider_scope: &config.provider_scope,
         },
+        pause_scopes: &config.providers.pause_scopes(),
         watch: Watch {
             parked_alarm_at: config.parked_alarm_at,
             several_providers: config.providers.are_several(),

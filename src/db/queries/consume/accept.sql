@@ -2,6 +2,8 @@
 -- whose message id belongs to another mail; accept_conflict handles that one. :changes lists accepted mails only.
 UPDATE OR IGNORE outbox SET
   status = 'sent', cause = 'accepted', provider_message_id = c.value ->> 'message_id',
+  provider = iif(first_copy_provider IS NULL, provider,
+    coalesce((SELECT a.provider FROM attempts a WHERE a.id = c.value ->> 'attempt'), provider)),
   settled_at = coalesce(settled_at, :now), dead_class = NULL, last_error = NULL,
   claim_token = NULL, claim_expires_at = NULL, suspect = 0, lone_claim = 0, lone_deaths = 0,
   next_attempt_at = NULL, relay_at = NULL, attempt_count = attempt_count + (c.value ->> 'counts_as_try'),

@@ -9,6 +9,7 @@ UPDATE outbox SET
   next_attempt_at = change.next_attempt_at, relay_at = change.relay_at,
   attempt_count = attempt_count + change.counts_as_try,
   claims_before = claims_before + (change.cause IN ('paused', 'provider_down', 'worker_busy')),
+  refusals = coalesce(change.refusals, outbox.refusals),
   template_version = coalesce(outbox.template_version, change.template_version),
   suspect = iif(change.was_opened OR change.status <> 'retry', 0, lone_claim), lone_claim = 0,
   lone_deaths = iif(change.was_opened, 0, lone_deaths),
@@ -17,6 +18,7 @@ FROM (SELECT o.id, iif(o.doubts > 0 AND c.value ->> 'status' <> 'retry', 'unknow
     c.value ->> 'cause' AS cause, c.value ->> 'error' AS error, c.value ->> 'dead_class' AS dead_class,
     c.value ->> 'next_attempt_at' AS next_attempt_at, c.value ->> 'relay_at' AS relay_at,
     c.value ->> 'counts_as_try' AS counts_as_try, c.value ->> 'template_version' AS template_version,
+    c.value ->> 'refusals' AS refusals,
     EXISTS (SELECT 1 FROM attempts a WHERE a.id = c.value ->> 'attempt') AS was_opened
   FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change
 WHERE outbox.id = change.id AND outbox.claim_token = :token

@@ -2,20 +2,26 @@
 -- frozen again under a new idempotency key, because the provider may remember the old one. Only mails that this very
 -- list has just changed are affected: a late repetition would find other requests. :changes lists only mails that give
 -- up their request. Without a request, `left_out` names the recipients that the next one leaves out.
+-- A first copy is given up although it may have been accepted, once. It keeps its provider, whose answer or event may
+-- still come.
 UPDATE outbox SET
   request_id = NULL, request_position = NULL, request_sha256 = NULL, request_bytes = NULL, template_version = NULL,
-  provider = NULL, provider_scope = NULL, window_anchor_at = NULL, left_out = given_up.leaves_out, updated_at = :now,
-  goes_alone = max(goes_alone, given_up.was_refused),
+  first_copy_provider = coalesce(first_copy_provider, iif(doubts > 0, provider, NULL)),
+  provider = iif(doubts > 0, coalesce(first_copy_provider, provider), NULL),
+  provider_scope = iif(doubts > 0, provider_scope, NULL),
+  window_anchor_at = NULL, left_out = given_up.leaves_out, updated_at = :now,
+  goes_alone = max(goes_alone, given_up.was_refused, given_up.is_first_copy),
   idempotency_key = CASE
     WHEN outbox.request_id <> idempotency_key THEN idempotency_key
     WHEN instr(idempotency_key, '.') = 0
       THEN substr(idempotency_key, 1, length(idempotency_key) - length(resend) - 1) || '.' || :now || '-' || resend
     ELSE substr(idempotency_key, 1, instr(idempotency_key, '.') - 1) || '.' || :now || '-' || resend END
 FROM (SELECT o.request_id, max(c.value ->> 'gives_up' = 'refused') AS was_refused,
+    max(c.value ->> 'gives_up' = 'first_copy' AND o.first_copy_provider IS NULL) AS is_first_copy,
     max(c.value ->> 'leaves_out') AS leaves_out
   FROM json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id'
   WHERE o.updated_at = :now AND o.cause = c.value ->> 'cause'
   GROUP BY o.request_id) AS given_up
 WHERE outbox.request_id = given_up.request_id AND outbox.settled_at IS NULL
-  AND NOT EXISTS (SELECT 1 FROM outbox m
-    WHERE m.request_id = given_up.request_id AND (m.doubts > 0 OR m.status IN ('sent', 'unknown', 'processing')))
+  AND NOT EXISTS (SELECT 1 FROM outbox o WHERE o.request_id = given_up.request_id
+    AND (({request_doubts} > 0 AND NOT given_up.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')))

@@ -1,12 +1,13 @@
--- Pauses everything or some families. An existing pause is renewed if this claim made its probe, or if it has expired
+-- Pauses these scopes. An existing pause is renewed if this claim made its probe, or if it has expired
 -- without being lifted. A pause that another Worker wrote at the same moment is not a second strike. After a lift only
 -- the probe counts, because other calls began before the lift. Strikes and age start again when a transient fault
 -- follows a lasting one or an operator's pause, or the reverse. :waits has the length of the pause for each number of
 -- strikes.
-INSERT INTO pauses (scope, reason, until, strikes, created_at)
-SELECT value, :reason, :now + (:waits ->> 0), 1, :now FROM json_each(:scopes) WHERE true
+INSERT INTO pauses (scope, reason, until, strikes, created_at, outbox_id, mail_probes_at)
+SELECT value, :reason, :now + (:waits ->> 0), 1, :now, :mail, :mail_probes_at FROM json_each(:scopes) WHERE true
 ON CONFLICT (scope) DO UPDATE SET
   reason = :reason, set_by = 'system', probe_token = NULL,
+  outbox_id = coalesce(:mail, outbox_id), mail_probes_at = :mail_probes_at,
   (strikes, until, created_at) = (
     SELECT iif(goes_on, strikes + 1, 1),
       :now + coalesce(:waits ->> iif(goes_on, strikes, 0), :waits ->> '$[#-1]'),

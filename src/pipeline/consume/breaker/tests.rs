@@ -1,0 +1,137 @@
+//! Which scopes an answer pauses, and when refusals are the account's.
+
+use super::*;
+
+pub(crate) const NOW: Millis = Millis::new(100_000);
+const FAILURE: Failure = Failure {
+    reason: "why",
+    first: Duration::from_secs(5),
+    max: Duration::from_secs(9),
+    hidden_for: None,
+};
+
+/// Resend sends everything, with this fallback or none.
+pub(crate) fn config(fallback: &str) -> Config {
+    let settings = [
+        ("FALLBACK_PROVIDER", fallback),
+        ("ENVIRONMENT", "test"),
+        ("DATABASE_URL", "http://127.0.0.1:1"),
+        ("PROVIDER_URL", "https://api.example.com"),
+        ("PUBLIC_URL", "https://mail.example.com"),
+        ("MAIL_FROM", "mail@example.com"),
+        ("QUEUE_NAME", "outbox"),
+        ("DEAD_LETTER_QUEUE_NAME", "outbox-dead"),
+        ("KEY_SECRETS", "k1:MDEyMzQ1Njc4OWFiY2RlZg=="),
+        ("RECIPIENT_SECRET", "ZmVkY2JhOTg3NjU0MzIxMA=="),
+        ("RESEND_API_KEY", "re_test"),
+        ("SMTP_URL", "smtp://127.0.0.1:2525"),
+    ];
+    Config::read(&|name: &str| Some(settings.iter().find(|(other, _)| *other == name)?.1.to_owned())).unwrap()
+}
+
+pub(crate) fn mail(to: &str) -> Mail {
+    Mail {
+        family: "notice".to_owned(),
+        recipient_hash: to.to_owned(),
+        claim_count: 1,
+        ..Mail::default()
+    }
+}
+
+/// A pause that ends so many ms from now.
+pub(crate) fn pause(scope: &str, ends_in: i64) -> Pause {
+    Pause {
+        scope: scope.to_owned(),
+        reason: String::new(),
+        until: NOW.get() + ends_in,
+        probing: false,
+        mail_probes_at: None,
+    }
+}
+
+/// Resend answers once for each letter: `+` accepts, `-` refuses a mail again, any other refuses a new mail to that person.
+pub(crate) fn answer(breaker: &mut Breaker<'_>, letters: &str) {
+    for letter in letters.chars() {
+        let refusal = Signal::Unexplained {
+            failure: FAILURE,
+            is_new: letter != '-',
+        };
+        let signal = if letter == '+' { Signal::Accepted } else { refusal };
+        breaker.hear(signal, &mail(&letter.to_string()), "resend", NOW);
+    }
+}
+
+fn paused(breaker: &Breaker<'_>) -> String {
+    Vec::from_iter(breaker.findings.pauses.iter().map(|pause| pause.scopes.join(","))).join(" ")
+}
+
+#[test]
+fn refusals_are_the_accounts_once_several_mails_get_them_in_a_row() {
+    for (fallback, letters, expected) in [
+        ("", "ab", ""),
+        ("", "abc", "notice"),
+        ("smtp", "abcd", "provider:resend"),
+        ("", "ab+cd", ""),
+        ("", "ab-------", ""),
+        ("", "aaaaa", ""),
+        ("", "aaaaaa", "notice"),
+    ] {
+        let config = config(fallback);
+        let mut breaker = Breaker::new(&config, &[], Vec::new());
+        answer(&mut breaker, letters);
+        assert_eq!(paused(&breaker), expected, "{letters}");
+        assert_eq!(breaker.findings.streaks["resend"].as_ref(), breaker.streak("resend"));
+        assert_eq!(breaker.streak("smtp"), None);
+    }
+}
+
+#[test]
+fn a_failure_pauses_everything_or_beside_a_fallback_its_provider_and_the_longest_counts() {
+    let longer = Failure {
+        first: Duration::from_secs(7),
+        ..FAILURE
+    };
+    for (fallback, scope, cause) in [
+        ("", "*", Cause::Paused),
+        ("smtp", "provider:resend", Cause::ProviderDown),
+    ] {
+        let config = config(fallback);
+        let mut breaker = Breaker::new(&config, &[], Vec::new());
+        for failure in [FAILURE, longer, FAILURE] {
+            breaker.hear(Signal::Fails(failure), &mail("a"), "resend", NOW);
+        }
+        assert_eq!(
+            breaker.findings.pauses,
+            [longer.pause(vec![scope.to_owned()], Some(&mail("a")), None)]
+        );
+        assert_eq!(
+            breaker.stops(&mail("b"), "resend"),
+            Some((cause, NOW.plus(longer.first)))
+        );
+        assert_eq!(breaker.stops(&mail("b"), "smtp").is_some(), scope == "*");
+    }
+}
+
+#[test]
+fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
+    let (config, pauses) = (
+        config("smtp"),
+        ["notice", "report", "provider:resend", "provider:smtp"].map(|scope| pause(scope, 0)),
+    );
+    for (signal, ended, renewed, cools_down) in [
+        (Signal::Accepted, "notice provider:resend", "", false),
+        (Signal::Works, "notice provider:resend", "", false),
+        (Signal::Nothing, "", "", false),
+        (Signal::StillFails(FAILURE), "", "notice provider:resend", false),
+        (Signal::SlowDown(FAILURE), "", "notice provider:resend", true),
+    ] {
+        let mut breaker = Breaker::new(&config, &pauses, Vec::new());
+        breaker.hear(signal, &mail("a"), "resend", NOW);
+        assert_eq!([breaker.findings.ended.join(" "), paused(&breaker)], [ended, renewed]);
+        assert_eq!(
+            breaker.cooldowns.get("resend").copied(),
+            cools_down.then(|| NOW.plus(FAILURE.first))
+        );
+        assert!(breaker.findings.streaks.is_empty());
+    }
+}

@@ -1,0 +1,393 @@
+//! Decides what a provider's answer means for its mail and for the circuit breaker. It does no IO, and nothing changes its result
+//! afterwards. `docs/providers.md` has the same rules as a table.
+
+use core::time::Duration;
+
+use super::breaker::{Failure, Signal};
+use crate::config::Timing;
+use crate::mail::attempt::{GivesUp, Outcome, Refusal};
+use crate::mail::codes::Cause;
+use crate::mail::status::Status;
+use crate::mail::time::Millis;
+use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
+use crate::mail::time::window::Repetition;
+use crate::provider::answer::{Answer, ThrottleKind};
+use crate::provider::code::ProviderCode as Code;
+
+/// The wait of a mail that the next claim may take.
+pub(super) const SHORT_WAIT: Duration = Duration::from_secs(1);
+/// The longest back-off of a throttled mail: rate limits last seconds, and their end should be noticed soon.
+const THROTTLED_WAIT_MAX: Duration = Duration::from_secs(120);
+/// A rate limit at least this long pauses all Workers. Shorter ones are over before a pause could be noticed.
+const RATE_PAUSE_MIN: Duration = Duration::from_secs(10);
+/// The first pause in an outage.
+const OUTAGE_PAUSE: Duration = Duration::from_secs(5);
+/// The longest wait for the end of an outage.
+const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(300);
+/// The longest pause that a person may end by mending something, or whose probes leave unknown mails.
+const PAUSE_MAX: Duration = Duration::from_secs(900);
+/// The first wait after a probe that met an error for which nothing would be paused.
+const PROBE_PAUSE: Duration = Duration::from_secs(2);
+/// The largest back-off base of a probe's mail. It is the next probe only if no other mail waits, since the error may be its own.
+const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
+/// For how many times `PAUSE_MS` after an unclear answer no mail that has another provider risks the same.
+const UNCLEAR_PAUSES: u32 = 30;
+
+/// What the mails of one request share, so that they all get the same wait.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct History {
+    /// The tries that were counted before this one.
+    pub(super) attempt_count: u32,
+    /// Earlier claims that counted no try and met no pause.
+    pub(super) idle_claims: u32,
+    /// Whether the provider may have accepted an earlier call with this request.
+    pub(super) is_in_doubt: bool,
+    /// Whether an earlier answer or an event suggests that it has.
+    pub(super) shows_acceptance: bool,
+    /// When the provider may first have seen the idempotency key, this attempt included.
+    pub(super) key_first_seen_at: Millis,
+    /// When the first mail of the request expires.
+    pub(super) not_after: Option<Millis>,
+    pub(super) is_a_batch: bool,
+    pub(super) now: Millis,
+    pub(super) random: u64,
+}
+
+/// All that the decision about one mail depends on, beside the answer and the settings.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Case {
+    pub(super) history: History,
+    pub(super) role: Role,
+    pub(super) sender: Sender,
+    pub(super) recipients: Recipients,
+    pub(super) is_probe: bool,
+    pub(super) is_first_claim: bool,
+    pub(super) is_last_try: bool,
+    /// Whether this provider has refused the mail before.
+    pub(super) was_refused: bool,
+    /// Whether it has accepted other mail since then.
+    pub(super) was_overtaken: bool,
+    /// How long the mail's other provider is still paused, if it has one that has never refused it.
+    pub(super) other_provider_in: Option<Duration>,
+    /// Whether `at_least_once` still allows a second copy.
+    pub(super) may_go_twice: bool,
+}
+
+/// What the provider is to the mail.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Role {
+    /// Its family's provider, in a deployment without a fallback.
+    #[default]
+    Only,
+    /// Its family's provider, in a deployment with one.
+    Own,
+    Fallback,
+    /// One that its family used earlier. Its failures pause nothing.
+    Former,
+}
+
+/// The sender of the request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Sender {
+    /// That of the family or `MAIL_FROM`, or one that the provider cannot tell from them.
+    #[default]
+    Usual,
+    /// Another one, which the mail names.
+    Own,
+    /// One that was usual when the request was frozen.
+    Former,
+}
+
+/// Whom the request names.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Recipients {
+    #[default]
+    One,
+    /// Several, all in `to`.
+    Several,
+    /// Several, some of them in `cc` or `bcc`.
+    WithCopies,
+}
+
+/// A mail's next state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Next {
+    /// If the mail may have been accepted, the database stores `unknown` for every state but `sent`.
+    Ends(Status),
+    /// It is tried again after this time.
+    Waits(Duration),
+}
+
+/// What becomes of a mail and of its attempt.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Decision {
+    pub(super) next: Next,
+    pub(super) outcome: Outcome,
+    pub(super) cause: &'static str,
+    pub(super) error: Option<&'static str>,
+    pub(super) counts_as_try: bool,
+    pub(super) gives_up: Option<GivesUp>,
+    /// What routing remembers against this provider.
+    pub(super) refusal: Option<Refusal>,
+    /// Whether the answer proves that no earlier call with this request was accepted.
+    pub(super) rules_out: bool,
+}
+
+impl Decision {
+    /// A decision with this code as its cause and its error, which counts no try and keeps the request.
+    pub(super) const fn new(next: Next, outcome: Outcome, code: &'static str) -> Self {
+        Self {
+            next,
+            outcome,
+            cause: code,
+            error: Some(code),
+            counts_as_try: false,
+            gives_up: None,
+            refusal: None,
+            rules_out: false,
+        }
+    }
+
+    /// The request is given up, and the next claim chooses a provider and freezes a new one.
+    const fn anew(gives_up: GivesUp, outcome: Outcome, code: &'static str) -> Self {
+        let mut decision = Self::new(Next::Waits(SHORT_WAIT), outcome, code);
+        decision.gives_up = Some(gives_up);
+        decision
+    }
+
+    const fn counted(mut self) -> Self {
+        self.counts_as_try = true;
+        self
+    }
+
+    const fn because(mut self, cause: Cause) -> Self {
+        self.cause = cause.as_str();
+        self
+    }
+
+    const fn remembering(mut self, refusal: Refusal) -> Self {
+        self.refusal = Some(refusal);
+        self
+    }
+}
+
+/// Decides about one mail whose call was made.
+pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (Decision, Signal) {
+    if case.is_probe {
+        timing.backoff_base = timing.backoff_base.min(PROBE_BACKOFF_BASE);
+    }
+    // Earlier calls had the same bytes, so they were refused too, unless the provider has shown otherwise.
+    let rules_out =
+        matches!(answer, Answer::Malformed { .. }) && case.history.is_in_doubt && !case.history.shows_acceptance;
+    case.history.is_in_doubt &= !rules_out;
+    let (case, history, timing) = (&case, &case.history, &timing);
+    let ends = |status, outcome, cause: Cause| Decision::new(Next::Ends(status), outcome, cause.as_str()).counted();
+    let paused = |outcome, failure: Failure| (held(outcome, &failure, case, timing), Signal::Fails(failure));
+    let (decision, signal) = match *answer {
+        Answer::Accepted { .. } => (ends(Status::Sent, Outcome::Accepted, Cause::Accepted), Signal::Accepted),
+        Answer::Refused { code } | Answer::Malformed { code } => (refused(code, case), Signal::Works),
+        Answer::Declined { code } => (kept(code, true, case, timing), Signal::Works),
+        Answer::Unexplained { code } => {
+            let failure = Failure::of_account(code.as_str(), timing.pause, timing.pause, timing);
+            let is_new = !case.was_refused && !history.is_a_batch;
+            (
+                kept(code, case.was_overtaken, case, timing),
+                Signal::Unexplained { failure, is_new },
+            )
+        }
+        Answer::Misconfigured { code } => match (code, case.sender) {
+            (Code::DomainNotVerified, Sender::Former) if !history.is_in_doubt => {
+                let cause = Cause::SenderChanged.as_str();
+                (
+                    Decision::anew(GivesUp::Outdated, Outcome::NotSent, cause),
+                    Signal::Nothing,
+                )
+            }
+            (Code::DomainNotVerified, Sender::Own | Sender::Former) => {
+                (kept(code, false, case, timing), Signal::Nothing)
+            }
+            // It may refuse one recipient or nearly all. So only a new mail pauses sending, and afterwards every mail gets its try.
+            (Code::TestingRecipient, _) if case.is_probe || !case.is_first_claim => {
+                (kept(code, false, case, timing), Signal::Works)
+            }
+            _ => paused(
+                Outcome::NotSent,
+                Failure::of_account(code.as_str(), timing.pause, PAUSE_MAX, timing),
+            ),
+        },
+        Answer::Unavailable { code } => paused(Outcome::NotSent, outage(code.as_str(), OUTAGE_PAUSE)),
+        Answer::Throttled {
+            kind: ThrottleKind::Rate,
+            wait,
+        } if wait < RATE_PAUSE_MIN => {
+            let code = Cause::ProviderRateLimited.as_str();
+            let decision = Decision::new(
+                Next::Waits(history.throttled_wait(wait, timing)),
+                Outcome::Throttled,
+                code,
+            );
+            (
+                decision.remembering(Refusal::RateLimit),
+                Signal::SlowDown(outage(code, wait)),
+            )
+        }
+        Answer::Throttled { kind, wait } => {
+            // Beside a fallback a probe delays nobody, and the quota may be raised at any time.
+            let wait = if case.role.has_fallback() {
+                wait.min(PAUSE_MAX)
+            } else {
+                wait
+            };
+            paused(
+                Outcome::Throttled,
+                Failure::of_account(kind.cause().as_str(), wait, wait, timing),
+            )
+        }
+        Answer::InProgress { wait } => {
+            let next = history.repeat(wait, timing);
+            (
+                Decision::new(next, Outcome::InProgress, Cause::ProviderInProgress.as_str()),
+                Signal::Nothing,
+            )
+        }
+        Answer::PayloadConflict => (
+            ends(Status::Unknown, Outcome::PayloadConflict, Cause::PayloadConflict),
+            Signal::Works,
+        ),
+        Answer::Ambiguous { code, wait } => unclear(code.as_str(), wait.unwrap_or_default(), case, timing),
+    };
+    let signal = if case.role == Role::Former {
+        Signal::Nothing
+    } else {
+        signal
+    };
+    (Decision { rules_out, ..decision }, signal)
+}
+
+/// The provider has shown that it will never take this request.
+fn refused(code: Code, case: &Case) -> Decision {
+    let anew = |gives_up, cause: Cause| Decision::anew(gives_up, Outcome::Refused, cause.as_str());
+    let failed = Decision::new(Next::Ends(Status::Failed), Outcome::Refused, code.as_str()).counted();
+    match (code, case.recipients) {
+        _ if case.history.is_in_doubt => failed,
+        _ if case.history.is_a_batch => Decision::anew(GivesUp::Refused, Outcome::Refused, code.as_str()),
+        (Code::RecipientUnknown, _) => failed,
+        _ if case.role == Role::Fallback => {
+            anew(GivesUp::Outdated, Cause::FallbackRefused).remembering(Refusal::ForGood)
+        }
+        // It does not say who is on its list. If that is nobody in `cc` or `bcc`, an operator has to find out.
+        (Code::SuppressedByProvider, Recipients::WithCopies) => anew(GivesUp::Copies, Cause::CopiesLeftOut),
+        (Code::SuppressedByProvider, Recipients::Several) => Decision {
+            next: Next::Ends(Status::DeadLetter),
+            ..anew(GivesUp::Outdated, Cause::SuppressedRecipientUnclear).counted()
+        },
+        _ => failed,
+    }
+}
+
+/// The provider has not taken the mail, and it or another one may. Only a refusal that `is_the_mails` own uses up a try.
+fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decision {
+    let history = &case.history;
+    if history.is_in_doubt {
+        return Decision::new(history.repeat(Duration::ZERO, timing), Outcome::Refused, code.as_str()).counted();
+    }
+    if history.is_a_batch {
+        return Decision::anew(GivesUp::Refused, Outcome::Refused, code.as_str());
+    }
+    let counts_as_try = is_the_mails && !code.is_of_the_set_up() && case.role != Role::Fallback;
+    let wait = |base, earlier: u32| backoff(base, earlier.saturating_add(1), history.random);
+    let wait = match (code.is_of_the_set_up(), counts_as_try) {
+        (true, _) => wait(timing.pause, history.idle_claims),
+        (_, true) => wait(timing.backoff_base, history.attempt_count),
+        _ => wait(timing.backoff_base, history.idle_claims).min(OUTAGE_WAIT_MAX),
+    };
+    let next = match case.other_provider_in {
+        // If the mail is back although the other provider is not paused, that one cannot carry it.
+        Some(pause) if !case.was_refused || !pause.is_zero() => Next::Waits(wait.min(pause).max(SHORT_WAIT)),
+        _ if counts_as_try && case.is_last_try => Next::Ends(Status::DeadLetter),
+        _ => Next::Waits(wait),
+    };
+    Decision {
+        counts_as_try,
+        // The next try may have another provider, and the remedy for what is not the mail's fault may be another sender.
+        gives_up: (case.role.has_fallback() || !counts_as_try).then_some(GivesUp::Outdated),
+        ..Decision::new(next, Outcome::Refused, code.as_str()).remembering(Refusal::ForNow)
+    }
+}
+
+/// The provider takes nothing now, and is paused for it.
+fn held(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> Decision {
+    let waits = |wait| Decision::new(Next::Waits(wait), outcome, failure.reason);
+    match case.role {
+        Role::Only => waits(failure.first).because(Cause::Paused),
+        Role::Former => waits(case.history.throttled_wait(failure.first, timing)),
+        Role::Own | Role::Fallback if case.history.is_in_doubt => waits(failure.first).because(Cause::ProviderDown),
+        Role::Own | Role::Fallback => {
+            Decision::anew(GivesUp::Outdated, outcome, failure.reason).because(Cause::ProviderDown)
+        }
+    }
+}
+
+/// The provider may have taken the mail.
+fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
+    let next = case.history.repeat(asked, timing);
+    let is_repeated = matches!(next, Next::Waits(_));
+    let decision = if case.may_go_twice && (!is_repeated || case.other_provider_in == Some(Duration::ZERO)) {
+        let anew = Decision::anew(GivesUp::FirstCopy, Outcome::Ambiguous, code);
+        anew.because(Cause::SecondCopy)
+    } else {
+        Decision::new(next, Outcome::Ambiguous, code)
+    };
+    let failure = outage(code, OUTAGE_PAUSE);
+    // Each further mail that meets this could not move any more, or would be unknown. A repetition may fail for its own sake.
+    let signal = if case.role.has_fallback() && !case.history.is_in_doubt {
+        let hidden_for = Some(timing.pause.saturating_mul(UNCLEAR_PAUSES));
+        Signal::Fails(Failure { hidden_for, ..failure })
+    } else if timing.window.usable().is_zero() {
+        Signal::Fails(Failure {
+            max: PAUSE_MAX,
+            ..failure
+        })
+    } else {
+        Signal::StillFails(outage(code, PROBE_PAUSE))
+    };
+    (decision.counted(), signal)
+}
+
+const fn outage(reason: &'static str, first: Duration) -> Failure {
+    Failure {
+        reason,
+        first,
+        max: OUTAGE_WAIT_MAX,
+        hidden_for: None,
+    }
+}
+
+impl Role {
+    const fn has_fallback(self) -> bool {
+        matches!(self, Self::Own | Self::Fallback)
+    }
+}
+
+impl History {
+    /// Repeats a request that may have been accepted for as long as the provider knows its key, whatever the retry limit. The wait
+    /// that was `asked` for is capped: a day would use up that time without a repetition.
+    fn repeat(&self, asked: Duration, timing: &Timing) -> Next {
+        let Repetition::OpenUntil(end) = timing.window.repetition(self.key_first_seen_at, self.now) else {
+            return Next::Ends(Status::Unknown);
+        };
+        let own = backoff(timing.backoff_base, self.attempt_count.saturating_add(1), self.random);
+        Next::Waits(own.max(asked.min(BACKOFF_CAP)).min(end.since(self.now)))
+    }
+
+    /// The wait after a rate limit or a full pace: what was `asked` for, or a growing back-off if that is longer, so that the mail
+    /// does not come back every second. The back-off takes at most half of the time until the mail expires.
+    pub(super) fn throttled_wait(&self, asked: Duration, timing: &Timing) -> Duration {
+        let own = backoff(timing.backoff_base, self.idle_claims.saturating_add(1), self.random).min(THROTTLED_WAIT_MAX);
+        let own = own.min(self.not_after.map_or(own, |end| end.since(self.now) / 2));
+        spread(asked, timing.backoff_base, self.random).max(own)
+    }
+}
+
+#[cfg(test)]
+mod tests;

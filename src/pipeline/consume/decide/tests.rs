@@ -1,0 +1,178 @@
+//! The table of answers. Back-offs are at their shortest: half of 10 s, or of `PAUSE_MS`, doubled with each try.
+
+use super::super::breaker::tests::config;
+use super::*;
+
+const fn seconds(seconds: u64) -> Duration {
+    Duration::from_secs(seconds)
+}
+
+/// The decision for a case that these words describe, as a line of words.
+fn decided(answer: &Answer, words: &str) -> String {
+    let (mut case, mut provider) = (Case::default(), "resend");
+    for word in words.split_whitespace() {
+        match word {
+            "keyless" => provider = "smtp",
+            "own" => case.role = Role::Own,
+            "fallback" => case.role = Role::Fallback,
+            "former" => case.role = Role::Former,
+            "own_sender" => case.sender = Sender::Own,
+            "former_sender" => case.sender = Sender::Former,
+            "several" => case.recipients = Recipients::Several,
+            "copies" => case.recipients = Recipients::WithCopies,
+            "probe" => case.is_probe = true,
+            "new" => case.is_first_claim = true,
+            "last_try" => case.is_last_try = true,
+            "refused" => case.was_refused = true,
+            "overtaken" => (case.was_refused, case.was_overtaken) = (true, true),
+            "other_free" => case.other_provider_in = Some(Duration::ZERO),
+            "other_paused" => case.other_provider_in = Some(seconds(3)),
+            "twice" => case.may_go_twice = true,
+            "doubt" => case.history.is_in_doubt = true,
+            "sign" => case.history.shows_acceptance = true,
+            "batch" => case.history.is_a_batch = true,
+            "tried" => case.history.attempt_count = 8,
+            "idle" => case.history.idle_claims = 8,
+            "expiring" => case.history.not_after = Some(Millis::new(40_000)),
+            "key_ending" => case.history.now = Millis::new(23 * 3_600_000 - 3_000),
+            _ => panic!("{word}"),
+        }
+    }
+    let (decision, signal) = decide(answer, case, config("").timing_of(provider));
+    let Decision {
+        next,
+        outcome,
+        cause,
+        error,
+        counts_as_try,
+        gives_up,
+        refusal,
+        rules_out,
+    } = decision;
+    let shown = |name,
+                 Failure {
+                     reason,
+                     first,
+                     max,
+                     hidden_for,
+                 }| {
+        assert_eq!(Some(reason), error);
+        format!(
+            "{name} {first:?}..{max:?}{}",
+            hidden_for.map(|time| format!(" hidden {time:?}")).unwrap_or_default()
+        )
+    };
+    let signal = match signal {
+        Signal::Nothing | Signal::Accepted | Signal::Works => format!("{signal:?}"),
+        Signal::Unexplained { failure, is_new } => shown(if is_new { "New" } else { "Known" }, failure),
+        Signal::Fails(failure) => shown("Fails", failure),
+        Signal::StillFails(failure) => shown("StillFails", failure),
+        Signal::SlowDown(failure) => shown("SlowDown", failure),
+    };
+    let parts = [
+        Some(format!("{}: {next:?} {cause}", outcome.as_str())),
+        counts_as_try.then(|| "try".to_owned()),
+        gives_up.map(|why| format!("{why:?}")),
+        refusal.map(|how| format!("{how:?}")),
+        rules_out.then(|| "rules_out".to_owned()),
+    ];
+    format!("{}; {signal}", Vec::from_iter(parts.into_iter().flatten()).join(" "))
+}
+
+#[test]
+#[rustfmt::skip]
+fn each_answer_has_one_decision() {
+    let throttled = |kind, wait| Answer::Throttled { kind, wait: seconds(wait) };
+    let table: &[(Answer, &[(&str, &str)])] = &[
+        (Answer::Accepted { message_id: "a".to_owned() }, &[
+            ("", "accepted: Ends(Sent) accepted try; Accepted"),
+            ("former", "accepted: Ends(Sent) accepted try; Nothing"),
+        ]),
+        (Answer::Refused { code: Code::BadRequest }, &[
+            ("own other_free copies", "refused: Ends(Failed) bad_request try; Works"),
+            ("batch", "refused: Waits(1s) bad_request Refused; Works"),
+            ("fallback", "refused: Waits(1s) fallback_refused Outdated ForGood; Works"),
+            ("fallback batch doubt", "refused: Ends(Failed) bad_request try; Works"),
+        ]),
+        (Answer::Refused { code: Code::RecipientUnknown }, &[
+            ("fallback", "refused: Ends(Failed) recipient_unknown try; Works"),
+        ]),
+        (Answer::Refused { code: Code::SuppressedByProvider }, &[
+            ("", "refused: Ends(Failed) suppressed_by_provider try; Works"),
+            ("copies", "refused: Waits(1s) copies_left_out Copies; Works"),
+            ("several", "refused: Ends(DeadLetter) suppressed_recipient_unclear try Outdated; Works"),
+        ]),
+        (Answer::Malformed { code: Code::BadRequest }, &[
+            ("", "refused: Ends(Failed) bad_request try; Works"),
+            ("batch doubt", "refused: Waits(1s) bad_request Refused rules_out; Works"),
+            ("batch doubt sign", "refused: Ends(Failed) bad_request try; Works"),
+        ]),
+        (Answer::Declined { code: Code::SecurityError }, &[
+            ("", "refused: Waits(5s) security_error try ForNow; Works"),
+            ("tried", "refused: Waits(1280s) security_error try ForNow; Works"),
+            ("last_try", "refused: Ends(DeadLetter) security_error try ForNow; Works"),
+            ("last_try doubt", "refused: Waits(5s) security_error try; Works"),
+            ("last_try own other_free", "refused: Waits(1s) security_error try Outdated ForNow; Works"),
+            ("last_try fallback", "refused: Waits(5s) security_error Outdated ForNow; Works"),
+            ("refused own other_free", "refused: Waits(5s) security_error try Outdated ForNow; Works"),
+            ("refused fallback other_paused", "refused: Waits(3s) security_error Outdated ForNow; Works"),
+        ]),
+        (Answer::Unexplained { code: Code::RefusalUnexplained }, &[
+            ("last_try", "refused: Waits(5s) refusal_unexplained Outdated ForNow; New 60s..60s hidden 180s"),
+            ("own other_free", "refused: Waits(1s) refusal_unexplained Outdated ForNow; New 60s..60s hidden 180s"),
+            ("batch", "refused: Waits(1s) refusal_unexplained Refused; Known 60s..60s hidden 180s"),
+            ("refused idle", "refused: Waits(300s) refusal_unexplained Outdated ForNow; Known 60s..60s hidden 180s"),
+            ("overtaken last_try", "refused: Ends(DeadLetter) refusal_unexplained try ForNow; Known 60s..60s hidden 180s"),
+        ]),
+        (Answer::Unexplained { code: Code::Forbidden }, &[
+            ("overtaken last_try", "refused: Waits(30s) forbidden Outdated ForNow; Known 60s..60s hidden 180s"),
+        ]),
+        (Answer::Misconfigured { code: Code::DomainNotVerified }, &[
+            ("", "not_sent: Waits(60s) paused; Fails 60s..900s hidden 180s"),
+            ("own", "not_sent: Waits(1s) provider_down Outdated; Fails 60s..900s hidden 180s"),
+            ("own doubt", "not_sent: Waits(60s) provider_down; Fails 60s..900s hidden 180s"),
+            ("former", "not_sent: Waits(60s) domain_not_verified; Nothing"),
+            ("former_sender", "not_sent: Waits(1s) sender_changed Outdated; Nothing"),
+            ("former_sender doubt", "refused: Waits(5s) domain_not_verified try; Nothing"),
+            ("own_sender last_try", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
+            ("own_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
+        ]),
+        (Answer::Misconfigured { code: Code::TestingRecipient }, &[
+            ("new", "not_sent: Waits(60s) paused; Fails 60s..900s hidden 180s"),
+            ("new probe", "refused: Waits(30s) testing_recipient Outdated ForNow; Works"),
+            ("fallback other_paused", "refused: Waits(3s) testing_recipient Outdated ForNow; Works"),
+        ]),
+        (Answer::Unavailable { code: Code::Unreachable }, &[
+            ("", "not_sent: Waits(5s) paused; Fails 5s..300s"),
+            ("fallback", "not_sent: Waits(1s) provider_down Outdated; Fails 5s..300s"),
+        ]),
+        (throttled(ThrottleKind::Rate, 9), &[
+            ("own", "throttled: Waits(9s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
+            ("idle", "throttled: Waits(120s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
+            ("idle expiring", "throttled: Waits(20s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
+        ]),
+        (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s hidden 130s")]),
+        (throttled(ThrottleKind::Day, 7_200), &[
+            ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s hidden 7320s"),
+            ("own", "throttled: Waits(1s) provider_down Outdated; Fails 900s..900s hidden 1020s"),
+        ]),
+        (Answer::InProgress { wait: seconds(86_400) }, &[("", "in_progress: Waits(3600s) provider_in_progress; Nothing")]),
+        (Answer::PayloadConflict, &[("", "payload_conflict: Ends(Unknown) payload_conflict try; Works")]),
+        (Answer::Ambiguous { code: Code::TimedOut, wait: None }, &[
+            ("last_try", "ambiguous: Waits(5s) timed_out try; StillFails 2s..300s"),
+            ("probe", "ambiguous: Waits(2s) timed_out try; StillFails 2s..300s"),
+            ("key_ending", "ambiguous: Waits(3s) timed_out try; StillFails 2s..300s"),
+            ("keyless", "ambiguous: Ends(Unknown) timed_out try; Fails 5s..900s"),
+            ("own other_free", "ambiguous: Waits(5s) timed_out try; Fails 5s..300s hidden 1800s"),
+            ("own doubt", "ambiguous: Waits(5s) timed_out try; StillFails 2s..300s"),
+            ("own twice other_free", "ambiguous: Waits(1s) second_copy try FirstCopy; Fails 5s..300s hidden 1800s"),
+            ("own twice other_paused", "ambiguous: Waits(5s) timed_out try; Fails 5s..300s hidden 1800s"),
+            ("own twice other_paused keyless", "ambiguous: Waits(1s) second_copy try FirstCopy; Fails 5s..300s hidden 1800s"),
+        ]),
+    ];
+    for (answer, rows) in table {
+        for (case, expected) in *rows {
+            assert_eq!(decided(answer, case), *expected, "{answer:?}, {case}");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Probes the paused providers with a request that names no recipient, so that nobody's mail has to while the fallback works.
+//!
+//! A tick takes the probes (one transaction), makes the calls, and writes what they show (one transaction). After a crash in
+//! between, the probes are overdue before the next tick.
+
+use futures_util::future::join_all;
+
+use super::breaker::Signal;
+use super::decide::{Case, Role, decide};
+use super::settle::log_pauses;
+use crate::config::Config;
+use crate::db::consume::settle::{HealthCheck, settle, start_health_checks};
+use crate::mail::codes::LogCode;
+use crate::mail::findings::Findings;
+use crate::mail::id::claim_token;
+use crate::mail::message::address;
+use crate::mail::proof::frozen::Assembled;
+use crate::mail::providers::PAUSE_PREFIX;
+use crate::ports::database::DatabaseError;
+use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, Log as _, MailRequest, Mailer as _, World};
+use crate::provider;
+
+/// Checks each provider whose own pause has run out. It does nothing without a fallback.
+pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, config: &Config) {
+    if config.providers.fallback.is_some()
+        && let Err(error) = check_all(world, config).await
+    {
+        world.log().warn(LogCode::DatabaseFailed, error.code());
+    }
+}
+
+async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseError> {
+    let (token, now) = (claim_token(world.random()), world.clock().now());
+    let overdue_at = now.plus(config.timing.provider_timeout).plus(config.timing.skew);
+    let checks = start_health_checks(
+        world.database(),
+        &config.providers.pause_scopes(),
+        &token,
+        now,
+        overdue_at,
+    )
+    .await?;
+    if checks.is_empty() {
+        return Ok(());
+    }
+    let key = format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
+    let signals = join_all(checks.iter().map(|check| call(world, config, &check.scope, &key))).await;
+    let mut findings = Findings::default();
+    for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
+        match signal.unwrap_or(Signal::Nothing) {
+            // A check that has shown the fault will also show its end.
+            Signal::Fails(failure) => findings.pauses.push(failure.pause(vec![scope], None, None)),
+            Signal::Accepted | Signal::Works | Signal::Unexplained { .. } => {
+                findings.ended.extend(is_proof.then(|| scope.clone()));
+                findings.probed.push(scope);
+            }
+            Signal::Nothing | Signal::StillFails(_) | Signal::SlowDown(_) => findings.probed.push(scope),
+        }
+    }
+    let settled = settle(world.database(), &token, world.clock().now(), &[], &findings).await?;
+    log_pauses(world, &findings, &settled);
+    Ok(())
+}
+
+async fn call<W: World>(world: &W, config: &Config, scope: &str, key: &str) -> Option<Signal> {
+    let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
+    let body = provider.health_check(&address::parse(&config.sender.from).ok()?.email);
+    let request = MailRequest {
+        provider: provider.name(),
+        body: Assembled::new(&body, &[]),
+        idempotency_key: key,
+        batch: false,
+    };
+    let answer = world.mailer().send(request).await;
+    let answers = provider.answers(&answer, &body, None, world.clock().now());
+    let case = Case {
+        role: Role::Own,
+        ..Case::default()
+    };
+    Some(decide(answers.first()?, case, config.timing_of(provider.name())).1)
+}
