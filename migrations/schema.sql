@@ -105,7 +105,8 @@ CREATE TABLE outbox (
   left_out TEXT,
   copy_of TEXT,
   app_tokens TEXT,
-  search_text TEXT, first_copy_provider TEXT,
+  search_text TEXT,
+  refusals TEXT, first_copy_provider TEXT,
 
   CONSTRAINT claim_belongs_to_processing CHECK ((status = 'processing') = (claim_token IS NOT NULL)),
   CONSTRAINT claim_has_an_end CHECK ((claim_token IS NULL) = (claim_expires_at IS NULL)),
