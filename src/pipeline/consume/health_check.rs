@@ -5,7 +5,7 @@
 
 use futures_util::future::join_all;
 
-use super::breaker::Signal;
+use super::breaker::{Failure, Signal};
 use super::decide::{Case, Role, decide};
 use super::settle::log_pauses;
 use crate::config::Config;
@@ -19,6 +19,7 @@ use crate::mail::providers::PAUSE_PREFIX;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, Log as _, MailRequest, Mailer as _, World};
 use crate::provider;
+use crate::provider::code::ends_by_itself;
 
 /// Checks each provider whose own pause has run out. It does nothing without a fallback.
 pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, config: &Config) {
@@ -49,7 +50,17 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
     for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
         match signal.unwrap_or(Signal::Nothing) {
             // A check that has shown the fault will also show its end.
-            Signal::Fails(failure) => findings.pauses.push(failure.pause(vec![scope], None, None)),
+            Signal::Fails(failure) => {
+                // An outage is checked at every tick. Wrong passwords at that rate could lock the account.
+                let max = if ends_by_itself(failure.reason) {
+                    failure.first
+                } else {
+                    failure.max
+                };
+                findings
+                    .pauses
+                    .push(Failure { max, ..failure }.pause(vec![scope], None, None));
+            }
             Signal::Accepted | Signal::Works | Signal::Unexplained { .. } => {
                 findings.ended.extend(is_proof.then(|| scope.clone()));
                 findings.probed.push(scope);

@@ -178,7 +178,8 @@ fn case(
             claimed.own_sender,
         ) {
             (true, _) => Sender::Usual,
-            (false, true) => Sender::Own,
+            (false, true) if provider.judges_each_sender() => Sender::Own,
+            (false, true) => Sender::Foreign,
             (false, false) => Sender::Former,
         },
         recipients: match (named.len(), claimed.copies().all(|at| claimed.left_out.contains(&at))) {

@@ -28,6 +28,8 @@ const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(300);
 const PAUSE_MAX: Duration = Duration::from_secs(900);
 /// The first wait after a probe that met an error for which nothing would be paused.
 const PROBE_PAUSE: Duration = Duration::from_secs(2);
+/// The longest such wait. The queue still keeps the messages of the mails that wait for it.
+const PROBE_PAUSE_MAX: Duration = Duration::from_secs(45);
 /// The largest back-off base of a probe's mail. It is the next probe only if no other mail waits, since the error may be its own.
 const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
 /// For how many times `PAUSE_MS` after an unclear answer no mail that has another provider risks the same.
@@ -92,8 +94,10 @@ pub(super) enum Sender {
     /// That of the family or `MAIL_FROM`, or one that the provider cannot tell from them.
     #[default]
     Usual,
-    /// Another one, which the mail names.
+    /// Another one, which the mail names. Its refusal may still be about the whole account.
     Own,
+    /// The same in another domain, at a provider that judges only domains.
+    Foreign,
     /// One that was usual when the request was frozen.
     Former,
 }
@@ -203,7 +207,10 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
                     Signal::Nothing,
                 )
             }
-            (Code::DomainNotVerified, Sender::Own | Sender::Former) => {
+            (Code::DomainNotVerified, Sender::Foreign) if case.other_provider_in.is_none() => {
+                (refused(code, case), Signal::Works)
+            }
+            (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
                 (kept(code, false, case, timing), Signal::Nothing)
             }
             // It may refuse one recipient or nearly all. So only a new mail pauses sending, and afterwards every mail gets its try.
@@ -349,7 +356,10 @@ fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) ->
             ..failure
         })
     } else {
-        Signal::StillFails(outage(code, PROBE_PAUSE))
+        Signal::StillFails(Failure {
+            max: PROBE_PAUSE_MAX,
+            ..outage(code, PROBE_PAUSE)
+        })
     };
     (decision.counted(), signal)
 }
