@@ -10,6 +10,7 @@ import { databaseEnd, rows } from './database.ts';
 import { first, start } from './invocations.ts';
 import { ABOUT_SECONDS, type MeasureName, readOptions } from './options.ts';
 import { search } from './search.ts';
+import { smtp } from './smtp.ts';
 import { Stack } from './stack.ts';
 import { type Line, table, tableLine } from './table.ts';
 import { answers, backlog, beside, burst, code, death } from './waits.ts';
@@ -24,6 +25,7 @@ const MEASURES: Record<MeasureName, (stack: Stack) => Promise<Line[]>> = {
   death,
   answers,
   sending,
+  smtp,
   first,
   start,
   rows,

@@ -1,0 +1,90 @@
+// SMTP without a pace, beside nodemailer's pool. Both write to one server on this machine, whose replies are delayed.
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Server } from 'node:net';
+import { createTransport } from 'nodemailer';
+import { SMTPServer } from 'smtp-server';
+import { LATENCY_MS, type Outbox } from './outbox.ts';
+import { type Mail, until } from './provider.ts';
+import { type Stack, UNPACED } from './stack.ts';
+import { inTurns, type Line, median } from './table.ts';
+
+const HOST = '127.0.0.1';
+/** Rounds of so many mails. One more comes first and does not count. */
+const ROUNDS = 3;
+const MAILS = 200;
+
+/** Sends mails, and returns when it began to (Unix ms). */
+type Sender = (mails: Mail[]) => Promise<number>;
+
+export async function smtp(stack: Stack): Promise<Line[]> {
+  const [provider, server] = [await stack.provider(0), await stack.ending(startServer())];
+  const variables = { ...UNPACED, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
+  // One consumer has five connections, as the pool has.
+  const outboxes = await stack.both(provider, { variables, consumer: { max_concurrency: 1 } });
+  const senders = [withNodemailer(server.port), ...outboxes.map(withOutbox)];
+  const round = async (send: Sender): Promise<number> => {
+    const began = await send(provider.mails(MAILS, 'single'));
+    await until('the mail server has all mails', async () => server.acceptedAt.length >= MAILS);
+    const times = server.acceptedAt.splice(0);
+    if (times.length > MAILS) throw new Error(`${times.length} mails went out instead of ${MAILS}`);
+    return (MAILS * 1_000) / (Math.max(...times) - began);
+  };
+  await inTurns(1, senders, round);
+  const [direct, sealpost = Number.NaN, object] = (await inTurns(ROUNDS, senders, round)).map(median);
+  return [{ what: "Mails a second by SMTP, no pace, beside nodemailer's pool", unit: '', isRate: true, sealpost, object, direct }];
+}
+
+function withOutbox(outbox: Outbox): Sender {
+  return async (mails) => {
+    await outbox.queue.hold(true);
+    await outbox.post(mails);
+    await outbox.untilFinished();
+    const began = Date.now();
+    await outbox.queue.hold(false);
+    await outbox.untilIdle();
+    return began;
+  };
+}
+
+function withNodemailer(port: number): Sender {
+  return async (mails) => {
+    const [pool, began] = [createTransport({ pool: true, host: HOST, port }), Date.now()];
+    await Promise.all(mails.map(({ to, content }) => pool.sendMail({ from: 'mail@sealpost.example', to, ...content }))).finally(() => pool.close());
+    return began;
+  };
+}
+
+async function startServer() {
+  const acceptedAt: number[] = [];
+  const server = new SMTPServer({
+    disabledCommands: ['AUTH', 'STARTTLS'],
+    disableReverseLookup: true,
+    closeTimeout: 1,
+    onData(stream, _session, done) {
+      stream.resume().on('end', () => {
+        acceptedAt.push(Date.now());
+        done();
+      });
+    },
+  });
+  // It tells of each client that hangs up.
+  server.on('error', () => {});
+  const port = await portOf(server.listen(0, HOST));
+  const delay = createServer({ noDelay: true }, (client) => {
+    const upstream = connect({ host: HOST, port, noDelay: true });
+    for (const socket of [client, upstream]) socket.on('error', () => {});
+    client.pipe(upstream);
+    upstream.on('data', (bytes) => setTimeout(() => client.write(bytes), LATENCY_MS));
+    upstream.on('close', () => setTimeout(() => client.destroy(), LATENCY_MS));
+  });
+  const stop = (): Promise<void> => {
+    delay.close();
+    return new Promise((closed) => server.close(closed));
+  };
+  return { port: await portOf(delay.listen(0, HOST)), acceptedAt, stop };
+}
+
+async function portOf(server: Server): Promise<number> {
+  await once(server, 'listening');
+  return (server.address() as AddressInfo).port;
+}
