@@ -15,6 +15,7 @@ use super::socket::EdgeSockets;
 use super::stream::{Chunks, with_stream};
 use crate::db::hrana::{Reply, Transport, TransportError};
 use crate::mail::proof::frozen::Assembled;
+use crate::ports::handover::Handover;
 use crate::ports::proxy::{Passed, Proxy, Returned};
 use crate::ports::{Clock as _, LookUp, MailAnswer, MailRequest, Mailer};
 use crate::provider::{self, Access, Call, smtp};
@@ -71,10 +72,17 @@ impl Transport for DatabaseServer {
 
 impl Mailer for ProviderMailer {
     async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
-        let call = provider::named(request.provider)
-            .zip(self.access.get(request.provider))
-            .and_then(|(provider, access)| provider.sending(access, &request, EdgeClock.now()));
-        self.make(call, Some(request.body), PROVIDER_ANSWER_BYTES_MAX).await
+        self.make(self.sending(&request), Some(request.body), PROVIDER_ANSWER_BYTES_MAX)
+            .await
+    }
+
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+        let Some(Call::Smtp(server, mail)) = self.sending(&request) else {
+            return MailAnswer::Disconnected;
+        };
+        self.smtp
+            .send_in_dialogue(&server, &mail, &EdgeClock, self.timeout, handover)
+            .await
     }
 
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer {
@@ -96,6 +104,10 @@ impl Mailer for ProviderMailer {
 }
 
 impl ProviderMailer {
+    fn sending<'a>(&self, request: &MailRequest<'a>) -> Option<Call<'a>> {
+        provider::named(request.provider)?.sending(self.access.get(request.provider)?, request, EdgeClock.now())
+    }
+
     /// Makes a call, exactly once. One that cannot be made has no answer.
     async fn make(&self, call: Option<Call<'_>>, body: Option<Assembled<'_>>, bytes_max: usize) -> MailAnswer {
         let (method, url, further, own_body) = match call {

@@ -18,6 +18,7 @@ pub mod smtp;
 pub mod summary;
 pub mod webhook;
 pub mod webhook_secrets;
+mod words;
 
 use core::fmt::Debug;
 use core::time::Duration;
@@ -124,7 +125,8 @@ pub trait Provider: Debug + Sync {
     /// after [`summary::SUMMARY_CHARS_MAX`] characters.
     fn summarize(&self, body: &str) -> Vec<MailSummary>;
 
-    /// The body of a health check: a request from this address without any recipient, which a working provider refuses.
+    /// The body of a health check: a request from this address without any recipient, which a working provider refuses. The
+    /// emulators of SES and of the binding accept it instead.
     fn health_check(&self, from: &str) -> String {
         serde_json::json!({ "from": from, "to": [], "subject": "Health check", "text": "Health check" }).to_string()
     }
@@ -135,18 +137,8 @@ pub trait Provider: Debug + Sync {
     /// What the answer means for each mail of the request with this body. `batch_size` is `None` for a single mail.
     fn answers(&self, answer: &MailAnswer, body: &str, batch_size: Option<usize>, now: Millis) -> Vec<Answer>;
 
-    /// Whether an answer that reads as an outage or a mistake in the set-up came so late that it may be about this mail alone.
-    fn may_be_about_the_mail(&self, _answer: &MailAnswer) -> bool {
-        false
-    }
-
     /// Whether it may allow one sender of a domain and refuse another.
     fn judges_each_sender(&self) -> bool {
-        false
-    }
-
-    /// Whether an answer that reads as `testing_recipient` is about the sender of this frozen body instead.
-    fn blames_sender(&self, _answer: &MailAnswer, _body: &str) -> bool {
         false
     }
 
@@ -163,7 +155,7 @@ pub trait Provider: Debug + Sync {
         details_in(body, &[("", "/message"), ("", "/Message")]).remove("")
     }
 
-    /// The recipients whom the answer to a single mail refuses for good.
+    /// The recipients whom the answer to a single mail refuses for good, or without whom the mail went out.
     fn refused_recipients(&self, _answer: &MailAnswer) -> Vec<RefusedRecipient> {
         Vec::new()
     }

@@ -12,6 +12,18 @@ import { type ResendEvent, Topic } from './sns.ts';
 
 /** The tag that says which way a mail came. */
 const TAG = 'sealpost_provider';
+/** The kinds of fault with which a server refuses before it has seen a mail. */
+const OUTAGE = /^(refuse_connection|service_unavailable|internal_error|bad_gateway_html|invalid_key.*|unverified_domain|rate_limit|.*_quota)$/;
+
+/** What is read of a fault rule. */
+interface Rule {
+  kind: string;
+  count: number;
+  skip: number;
+  skipped: number;
+  accepts?: boolean | null;
+  match?: { key?: string | null; to?: string | null };
+}
 
 export class MimeProviders {
   readonly #ask: Ask;
@@ -33,7 +45,11 @@ export class MimeProviders {
   }
 
   listenForSmtp(port: number): Promise<Running> {
-    return startSmtp(port, (mime, envelope) => this.#take('smtp', mime, envelope));
+    return startSmtp(
+      port,
+      (mime, envelope) => this.#take('smtp', mime, envelope),
+      () => this.#smtpOutage(),
+    );
   }
 
   /** Answers a request below `/ses/`. */
@@ -69,6 +85,14 @@ export class MimeProviders {
     const isTaken = Boolean(id) || (await this.#hasTaken(key));
     if (!isTaken) this.#recipients.delete(key);
     return { status, isTaken, id, name, message };
+  }
+
+  /** The model's answer to a mail for nobody, while a fault without an end refuses every mail by SMTP. */
+  async #smtpOutage(): Promise<Outcome | undefined> {
+    const { rules } = (await this.#ask('GET', '/_/faults')).json as { rules: Rule[] };
+    const refusesAll = ({ kind, count, skip, skipped, accepts, match }: Rule): boolean =>
+      OUTAGE.test(kind) && count === -1 && skipped >= skip && !accepts && !match?.to && 'smtp-'.includes(match?.key ?? '');
+    return rules.some(refusesAll) ? this.#take('smtp', Buffer.alloc(0), []) : undefined;
   }
 
   async #hasTaken(key: string): Promise<boolean> {

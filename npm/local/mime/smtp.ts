@@ -6,24 +6,47 @@ import { SMTPServer } from 'smtp-server';
 import type { Running } from '../serve.ts';
 import type { Outcome } from './request.ts';
 
-/** The reply to the final dot for each refusal of the model. For any other, the server is down. */
-const REPLIES: Record<number, number> = { 400: 554, 401: 530, 403: 530, 409: 451, 413: 552, 422: 554, 429: 451, 451: 554 };
+/** The code for each status of the model. For any other, the server is down. */
+const CODES: Record<number, number> = { 400: 554, 401: 530, 403: 530, 409: 451, 422: 554 };
 const DOWN = 421;
 
-/** Listens at a port of 127.0.0.1; 0 takes a free one. */
-export async function startSmtp(port: number, take: (mime: Buffer, envelope: string[]) => Promise<Outcome>): Promise<Running> {
+/** A refusal of the model in the words of a mail server. */
+function replyTo({ status = 0, name, message = 'Service not available' }: Outcome): [number, string] {
+  if (name?.endsWith('quota_exceeded')) return [550, 'Daily sending quota exceeded'];
+  if (status === 429) return [454, 'Maximum sending rate exceeded'];
+  if (status === 413) return [552, 'Message too large'];
+  if (status === 451) return [554, 'Message content rejected'];
+  if (message.includes('only send testing emails')) return [554, "The recipients' identities failed the check"];
+  if (message.includes('is not verified')) return [553, 'Sender address rejected'];
+  return [CODES[status] ?? DOWN, message];
+}
+
+function refusal(outcome: Outcome): Error {
+  const [responseCode, text] = replyTo(outcome);
+  return Object.assign(new Error(text), { responseCode });
+}
+
+/** Listens at a port of 127.0.0.1; 0 takes a free one. An `outage` is told at MAIL FROM, where a health check meets it too. */
+export async function startSmtp(
+  port: number,
+  take: (mime: Buffer, envelope: string[]) => Promise<Outcome>,
+  outage: () => Promise<Outcome | undefined>,
+): Promise<Running> {
   const server: SMTPServer = new SMTPServer({
     name: 'localhost',
     disabledCommands: ['AUTH', 'STARTTLS'],
     disableReverseLookup: true,
     closeTimeout: 1,
+    onMailFrom(_from, _session, reply) {
+      outage().then((outcome) => reply(outcome && refusal(outcome)), reply);
+    },
     onData(stream, session, reply) {
       const answer = async (): Promise<void> => {
         // The server has decoded the domains, which the headers have in Punycode.
         const envelope = session.envelope.rcptTo.map(({ address }) => address.replace(/[^@]+$/, (domain) => domainToASCII(domain)));
-        const { status = 0, isTaken, id, message } = await take(Buffer.concat(await stream.toArray()), envelope);
-        if (id) return reply(null, `Queued as ${id}`);
-        if (!isTaken) return reply(Object.assign(new Error(message ?? 'Service not available'), { responseCode: REPLIES[status] ?? DOWN }));
+        const outcome = await take(Buffer.concat(await stream.toArray()), envelope);
+        if (outcome.id) return reply(null, `Queued as ${outcome.id}`);
+        if (!outcome.isTaken) return reply(refusal(outcome));
         // Any refusal would be a lie, so the reply is lost.
         for (const connection of server.connections) if (connection.session === session) connection.close();
       };

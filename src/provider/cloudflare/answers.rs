@@ -10,6 +10,7 @@ use crate::ports::MailAnswer;
 use crate::provider::BINDING_MISSING;
 use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
 use crate::provider::code::ProviderCode as Code;
+use crate::provider::words::Words;
 
 /// The wait after a rate limit, which names none.
 const RATE_WAIT: Duration = Duration::from_secs(5);
@@ -24,8 +25,15 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
     let json = body.and_then(|bytes| serde_json::from_slice::<Json>(bytes).ok());
     let text = |name: &str| json.as_ref()?.get(name)?.as_str();
     let code = text("code").or_else(|| text("message").and_then(code_of));
+    let words = Words::of(text("message").unwrap_or_default());
     match (text("messageId").and_then(id_of), code) {
         (Some(message_id), _) => Answer::Accepted { message_id },
+        // The other codes name the fault themselves.
+        (None, Some("E_VALIDATION_ERROR")) if words.may_be_about_us() && !words.blame_the_size() => {
+            Answer::Unexplained {
+                code: Code::RefusalUnexplained,
+            }
+        }
         (None, Some(code)) => thrown(code, now),
         (None, None) if text("message").is_some() => ambiguous(Code::Disconnected),
         (None, None) => ambiguous(Code::AnswerWithoutId),

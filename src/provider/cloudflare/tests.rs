@@ -137,6 +137,8 @@ fn an_error_is_a_refusal_only_where_nothing_can_have_gone_out() {
     ] {
         assert!(matches!(thrown(code), Answer::Refused { .. }), "{code}");
     }
+    let about_us = json!({ "code": "E_VALIDATION_ERROR", "message": "This account has no such sender" });
+    assert!(matches!(answered(&about_us), Answer::Unexplained { .. }));
     for code in ["E_DELIVERY_FAILED", "E_INTERNAL_SERVER_ERROR", "E_NEW", ""] {
         assert!(matches!(thrown(code), Answer::Ambiguous { .. }), "{code}");
     }

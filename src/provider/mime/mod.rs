@@ -13,6 +13,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value as Json};
 
 use self::file::{Label, Stretch};
+use super::answer::Answer;
+use super::code::ProviderCode;
 use super::outline::Outline;
 use super::summary::{MailSummary, leading_members, of_members};
 use crate::mail::codes::FieldCode;
@@ -27,13 +29,16 @@ use crate::render::message::REQUEST_BYTES_MAX;
 /// Bytes of a frozen body beside its parts and files, as a rule: envelope and headers.
 const FRAME_BYTES: usize = 64 * 1024;
 
+/// What a health check has in the place of a mail's id and environment.
+pub(super) const HEALTH_CHECK_ID: &str = "health-check";
+
 const TOO_LARGE: Fault = Fault::new(
     FieldCode::NotCarried,
     "Send less text: the provider of this family takes 4.7 MB for the encoded parts and the files up to 2 MiB together.",
 );
 
 /// The frozen body, in the order in which its members are written. It has no `Debug`, because it is personal data.
-#[derive(Serialize, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 pub(super) struct Frozen {
     /// The sender's address, without a name, as are the recipients'.
     pub(super) from: String,
@@ -121,8 +126,32 @@ pub(super) fn cannot_carry(mail: &Outline<'_>) -> Option<FieldError> {
         .or_else(|| is_too_large.then(|| TOO_LARGE.at(&Pointer::default().field("content"))))
 }
 
-/// Whether an answer quotes the sender of this frozen body. SES has one error for a sender and for recipients that are not verified.
-pub(super) fn names_sender(answer: &MailAnswer, body: &str) -> bool {
+/// The body of a health check: a message that names no recipient, in its envelope or its headers.
+pub(super) fn health_check(from: &str) -> String {
+    let email = write::mailbox(from).email;
+    let message = format!("From: {email}\r\nSubject: Health check\r\n\r\nHealth check\r\n");
+    let frozen = Frozen {
+        from: email.clone(),
+        id: HEALTH_CHECK_ID.to_owned(),
+        environment: HEALTH_CHECK_ID.to_owned(),
+        sender: email,
+        parts: vec![Part::Text(message)],
+        ..Frozen::default()
+    };
+    serde_json::to_string(&frozen).unwrap_or_default()
+}
+
+/// SES has one error for a sender and for recipients that are not verified, by its API and by SMTP. The addresses in it tell which.
+pub(super) fn sender_or_sandbox(meaning: Answer, answer: &MailAnswer, body: &str) -> Answer {
+    let misconfigured = |code| Answer::Misconfigured { code };
+    if meaning == misconfigured(ProviderCode::TestingRecipient) && names_sender(answer, body) {
+        misconfigured(ProviderCode::DomainNotVerified)
+    } else {
+        meaning
+    }
+}
+
+fn names_sender(answer: &MailAnswer, body: &str) -> bool {
     let (MailAnswer::Response { body: Some(said), .. }, Some(from)) = (answer, of_members(&leading_members(body)).from)
     else {
         return false;
@@ -130,8 +159,10 @@ pub(super) fn names_sender(answer: &MailAnswer, body: &str) -> bool {
     let said = String::from_utf8_lossy(said)
         .replace("\\u003c", " ")
         .replace("\\u003e", " ");
-    said.split([' ', ',', '<', '>', '"'])
-        .any(|word| word.eq_ignore_ascii_case(&from))
+    said.contains("not verified")
+        && said
+            .split([' ', ',', '<', '>', '"'])
+            .any(|word| word.eq_ignore_ascii_case(&from))
 }
 
 /// Reads a frozen body back, which may be cut off.

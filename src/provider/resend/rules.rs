@@ -9,8 +9,10 @@ use crate::provider::code::ProviderCode;
 /// What a line of the table decides; waits are filled in when it is applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Meaning {
-    /// This mail is refused for good.
+    /// The status or the name blames this mail. It is refused for good, unless the message speaks of our account.
     Refuse(ProviderCode),
+    /// Not taken. This mail is refused for good only if the message blames it.
+    NotTaken(ProviderCode),
     /// This mail is refused, perhaps not for good.
     Decline(ProviderCode),
     /// Our set-up is wrong, and a person must act.
@@ -103,7 +105,7 @@ pub(crate) const MALFORMED_WORDS: [&str; 9] = [
     "missing `html` or `text` field",
 ];
 
-use Meaning::{Ambiguous, Decline, InProgress, Misconfigured, PayloadConflict, Refuse, Throttle};
+use Meaning::{Ambiguous, Decline, InProgress, Misconfigured, NotTaken, PayloadConflict, Refuse, Throttle};
 use ProviderCode as Code;
 
 /// The table.
@@ -121,8 +123,8 @@ pub(crate) static RULES: &[Rule] = &[
     named(400, "invalid_api_key", Misconfigured(Code::InvalidApiKey)),
     named(400, "missing_api_key", Misconfigured(Code::MissingApiKey)),
     named(400, "invalid_idempotency_key", Refuse(Code::InvalidIdempotencyKey)),
-    named(400, "validation_error", Refuse(Code::ValidationError)),
-    readable(400, 400, Refuse(Code::BadRequest)),
+    named(400, "validation_error", NotTaken(Code::ValidationError)),
+    readable(400, 400, NotTaken(Code::BadRequest)),
     any(400, Ambiguous(Code::AnswerUnreadable)),
     // 401: the key.
     named(401, "missing_api_key", Misconfigured(Code::MissingApiKey)),
@@ -158,16 +160,16 @@ pub(crate) static RULES: &[Rule] = &[
     any(410, Misconfigured(Code::EndpointWrong)),
     any(413, Refuse(Code::RequestTooLarge)),
     any(421, Ambiguous(Code::RequestInterrupted)),
-    // 422: this mail, whatever the name.
+    // 422: only the application reads that far.
     named(422, "invalid_attachment", Refuse(Code::InvalidAttachment)),
-    named(422, "invalid_from_address", Refuse(Code::InvalidFromAddress)),
-    named(422, "invalid_access", Refuse(Code::InvalidAccess)),
+    named(422, "invalid_from_address", NotTaken(Code::InvalidFromAddress)),
+    named(422, "invalid_access", NotTaken(Code::InvalidAccess)),
     named(422, "invalid_parameter", Refuse(Code::InvalidParameter)),
-    named(422, "invalid_region", Refuse(Code::InvalidRegion)),
+    named(422, "invalid_region", NotTaken(Code::InvalidRegion)),
     named(422, "missing_required_field", Refuse(Code::MissingRequiredField)),
     named(422, "missing_required_parameter", Refuse(Code::MissingRequiredField)),
-    named(422, "validation_error", Refuse(Code::ValidationError)),
-    any(422, Refuse(Code::Unprocessable)),
+    named(422, "validation_error", NotTaken(Code::ValidationError)),
+    any(422, NotTaken(Code::Unprocessable)),
     named(423, "resource_locked", Throttle(ThrottleKind::Rate)),
     any(425, Ambiguous(Code::RequestInterrupted)),
     // 429: the two quotas by name; everything else is the rate.
@@ -175,10 +177,11 @@ pub(crate) static RULES: &[Rule] = &[
     named(429, "monthly_quota_exceeded", Throttle(ThrottleKind::Month)),
     any(429, Throttle(ThrottleKind::Rate)),
     // Something about this mail looked wrong: the others go on.
-    any(451, Decline(Code::SecurityError)),
+    named(451, "security_error", Decline(Code::SecurityError)),
+    any(451, NotTaken(Code::RequestRefused)),
     any(499, Ambiguous(Code::RequestInterrupted)),
     // Any other 4xx.
-    readable(400, 499, Refuse(Code::RequestRefused)),
+    readable(400, 499, NotTaken(Code::RequestRefused)),
     range(400, 499, Ambiguous(Code::AnswerUnreadable)),
     // 5xx: the provider may have taken the mail before it failed.
     named(500, "application_error", Ambiguous(Code::ApplicationError)),

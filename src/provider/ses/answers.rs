@@ -9,6 +9,7 @@ use crate::mail::time::Millis;
 use crate::ports::MailAnswer;
 use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
 use crate::provider::code::ProviderCode as Code;
+use crate::provider::words::Words;
 
 /// The wait after too many calls a second.
 const RATE_WAIT: Duration = Duration::from_secs(1);
@@ -31,6 +32,7 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         .unwrap_or_default()
         .to_ascii_lowercase();
     let (misconfigured, refused) = (|code| Answer::Misconfigured { code }, |code| Answer::Refused { code });
+    let is_the_mail = Words::of(&message).blame_the_mail();
     match (status, name.unwrap_or_default()) {
         (200..=299, _) => match text("MessageId").filter(|id| is_message_id(id)) {
             Some(id) => Answer::Accepted {
@@ -63,11 +65,11 @@ pub(super) fn classify(answer: &MailAnswer, now: Millis) -> Answer {
         (300..=399 | 404 | 405, _) => misconfigured(Code::EndpointWrong),
         (_, "BadRequestException") if message.contains("configuration set") => misconfigured(Code::EndpointWrong),
         (413, _) => refused(Code::RequestTooLarge),
-        (_, "MessageRejected") => refused(Code::RequestRefused),
-        (_, "BadRequestException") => refused(Code::BadRequest),
+        (_, "MessageRejected") if is_the_mail => refused(Code::RequestRefused),
+        (_, "BadRequestException") if is_the_mail => refused(Code::BadRequest),
         (400..=499, "") => ambiguous(Code::AnswerUnreadable),
-        (400..=499, _) => Answer::Declined {
-            code: Code::RequestRefused,
+        (400..=499, _) => Answer::Unexplained {
+            code: Code::RefusalUnexplained,
         },
         _ => ambiguous(Code::StatusUnexpected),
     }

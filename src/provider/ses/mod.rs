@@ -146,6 +146,10 @@ impl Provider for Ses {
         mime::summarize(body)
     }
 
+    fn health_check(&self, from: &str) -> String {
+        mime::health_check(from)
+    }
+
     /// The body is made twice, once for its hash, so that large files are never in memory in base64.
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, now: Millis) -> Option<Call<'a>> {
         let mail = Mime::of(request.body)?;
@@ -163,12 +167,8 @@ impl Provider for Ses {
         })
     }
 
-    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
-        vec![answers::classify(answer, now)]
-    }
-
-    fn blames_sender(&self, answer: &MailAnswer, body: &str) -> bool {
-        mime::names_sender(answer, body)
+    fn answers(&self, answer: &MailAnswer, body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
+        vec![mime::sender_or_sandbox(answers::classify(answer, now), answer, body)]
     }
 
     fn certificate_url(&self, access: Option<&Access>, webhook: Webhook<'_>) -> Result<Option<String>, WebhookRefusal> {

@@ -53,10 +53,24 @@ fn what_each_error_means() {
             matches!(meaning(400, "ThrottlingException", message), Answer::Throttled { kind, .. } if kind == wanted)
         );
     }
-    assert_eq!(
-        meaning(400, "BadRequestException", "Illegal address"),
-        Answer::Refused { code: Code::BadRequest }
+    let (refused, kept) = (
+        |code| Answer::Refused { code },
+        || Answer::Unexplained {
+            code: Code::RefusalUnexplained,
+        },
     );
+    #[rustfmt::skip]
+    let table = [
+        ("BadRequestException", "Illegal address", refused(Code::BadRequest)),
+        ("BadRequestException", "Missing required header 'To'.", refused(Code::BadRequest)),
+        ("MessageRejected", "Message contains a virus.", refused(Code::RequestRefused)),
+        ("MessageRejected", "Your account is under review for spam.", kept()),
+        ("BadRequestException", "No tenant was named.", kept()),
+        ("NewException", "", kept()),
+    ];
+    for (name, message, wanted) in table {
+        assert_eq!(meaning(400, name, message), wanted, "{message}");
+    }
     assert!(matches!(meaning(400, "", ""), Answer::Ambiguous { .. }));
 }
 
@@ -66,7 +80,13 @@ fn one_error_stands_for_the_sender_and_for_the_sandbox() {
         let message = format!(
             "Email address is not verified. The following identities failed the check in region EU-WEST-1: {identities}"
         );
-        Ses.blames_sender(&error(400, "MessageRejected", &message), &frozen(&Ses))
+        let code = Code::DomainNotVerified;
+        Ses.answers(
+            &error(400, "MessageRejected", &message),
+            &frozen(&Ses),
+            None,
+            Millis::new(0),
+        ) == [Answer::Misconfigured { code }]
     };
     assert!(blames_sender("ada@example.net, Northwind <post@example.com>"));
     assert!(!blames_sender("ada@example.net, outpost@example.com"));

@@ -5,13 +5,16 @@
 
 mod answers;
 mod client;
+mod connection;
+mod pool;
+mod recipients;
+mod refusal;
 mod reply;
 mod server;
 
 pub use client::Client;
 pub use server::Server;
 
-use self::answers::Step;
 use super::answer::{Answer, RefusedRecipient};
 use super::mime::{self, Mime};
 use super::outline::Outline;
@@ -97,6 +100,10 @@ impl Provider for Smtp {
         mime::summarize(body)
     }
 
+    fn health_check(&self, from: &str) -> String {
+        mime::health_check(from)
+    }
+
     fn sending<'a>(&self, access: &Access, request: &MailRequest<'a>, _now: Millis) -> Option<Call<'a>> {
         Some(Call::Smtp(
             Server::parse(&access.key).ok()?,
@@ -104,18 +111,8 @@ impl Provider for Smtp {
         ))
     }
 
-    fn answers(&self, answer: &MailAnswer, _body: &str, _batch_size: Option<usize>, now: Millis) -> Vec<Answer> {
-        vec![answers::classify(answer, now)]
-    }
-
-    fn blames_sender(&self, answer: &MailAnswer, body: &str) -> bool {
-        answers::Report::of(answer).is_some_and(|report| report.reply.says(&["identities failed"]))
-            && mime::names_sender(answer, body)
-    }
-
-    fn may_be_about_the_mail(&self, answer: &MailAnswer) -> bool {
-        answers::Report::of(answer)
-            .is_some_and(|report| matches!(report.step, Step::Recipient | Step::Content | Step::End))
+    fn answers(&self, answer: &MailAnswer, body: &str, _batch_size: Option<usize>, _now: Millis) -> Vec<Answer> {
+        vec![mime::sender_or_sandbox(answers::classify(answer), answer, body)]
     }
 
     fn reply(&self, answer: &MailAnswer) -> Option<String> {

@@ -1,25 +1,11 @@
-//! A server's replies: how they are read, and what their words say.
+//! A server's replies, and how they are read.
 
 use serde::{Deserialize, Serialize};
 
+use crate::provider::words::Words;
+
 /// Bytes of one reply. A real one has less than a thousand.
 pub(super) const REPLY_BYTES_MAX: usize = 32 * 1024;
-
-/// What the text of a reply has, in lower case, if an address does not exist.
-const NO_SUCH_USER: [&str; 12] = [
-    "user unknown",
-    "unknown user",
-    "recipient unknown",
-    "unknown recipient",
-    "no such",
-    "not exist",
-    "n't exist",
-    "not found",
-    "invalid recipient",
-    "invalid mailbox",
-    "no mailbox",
-    "mailbox unavailable",
-];
 
 /// One reply. It has no `Debug`, because its text may quote an address.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,9 +54,8 @@ pub(super) fn read(bytes: &[u8]) -> Read {
 }
 
 impl Reply {
-    /// "Too many recipients" is temporary whatever its code (RFC 5321, section 4.5.3.1.10).
     pub(super) fn is_permanent(&self) -> bool {
-        self.code / 100 == 5 && !self.says(&["too many recipients"])
+        self.code / 100 == 5
     }
 
     /// Of a reply to EHLO: the parameters of an extension, in upper case, if it is offered.
@@ -91,36 +76,7 @@ impl Reply {
         (word.split('.').count() == 3 && word.split('.').all(is_number)).then_some(word)
     }
 
-    /// Whether its text has one of these phrases. Quoted addresses and links do not count.
-    pub(super) fn says(&self, phrases: &[&str]) -> bool {
-        let words = self.text.split_whitespace().filter(|word| !word.contains(['@', '/']));
-        let text = Vec::from_iter(words).join(" ").to_ascii_lowercase();
-        phrases.iter().any(|phrase| text.contains(phrase))
-    }
-
-    /// Of a reply to RCPT: whether it says that the recipient does not exist. They are suppressed for it, so a refusal by policy
-    /// must never count. Postfix refuses a client or a sender only at this step.
-    pub(super) fn denies_the_recipient(&self) -> bool {
-        let is_about_us = self.says(&[
-            "send",
-            "from address",
-            "mail from",
-            "client",
-            "helo",
-            "relay",
-            "auth",
-            "spam",
-            "block",
-            "polic",
-            "ptr",
-            "reverse",
-        ]);
-        match self.status() {
-            Some("5.1.1" | "5.1.2" | "5.1.6" | "5.1.10") => {
-                self.is_permanent() && !self.says(&["sender address", "sender verif"])
-            }
-            None | Some("5.0.0" | "5.1.0" | "5.5.0") => self.is_permanent() && !is_about_us && self.says(&NO_SUCH_USER),
-            Some(_) => false,
-        }
+    pub(super) fn words(&self) -> Words {
+        Words::of(&self.text)
     }
 }

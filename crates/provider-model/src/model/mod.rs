@@ -123,7 +123,7 @@ impl Model {
             let (reply, wire) = match (fault.kind, key) {
                 // These bytes have passed the check of the fields, so the refusal must have another reason.
                 (FaultKind::Refuse, Some(Known::Running | Known::Same(_))) => {
-                    (Refusal::field("The request cannot be processed.").reply(), Wire::Whole)
+                    (Refusal::field("The content cannot be processed.").reply(), Wire::Whole)
                 }
                 _ => effect::answer(fault, None, &to, self.settings.per_second),
             };
@@ -137,6 +137,20 @@ impl Model {
         let (pass, judged) = self.judge(now, call, parsed.as_ref(), &body);
         match judged {
             Err(reply) => {
+                // A health check names nobody. It meets a fault without an end as a mail would.
+                if let Some(fault) = fault.as_ref().filter(|fault| to.is_empty() && fault.count == -1) {
+                    let (reply, wire) = if matches!(fault.kind, FaultKind::Hold | FaultKind::HoldAccepted) {
+                        (reply, Wire::Stall)
+                    } else {
+                        effect::answer(fault, Some(reply), &to, self.settings.per_second)
+                    };
+                    let n = self.write_down(now, call, &body, to, Some(fault.kind));
+                    self.ledger.close(n, Fate::Faulted, status_seen(&reply, wire), None);
+                    return Arrival {
+                        wait_ms: fault.ms,
+                        next: Next::Answered(Outcome { reply, wire }),
+                    };
+                }
                 // A fault that lets mail through has nothing to do where none goes through: it waits for the next one.
                 if let Some(fault) = &fault {
                     self.faults.give_back(fault);

@@ -3,10 +3,9 @@
 //! Three questions are kept apart: may the provider have taken the mail, is it this mail's fault, and would the same
 //! bytes do better later. Two rules answer most of them:
 //!
-//! - A refusal for good needs proof that the provider's application judged this mail. A JSON object is such a proof,
-//!   and so are the statuses 413 (it measured our bytes) and 422 (only the application reads that far), whatever came
-//!   of their bodies. Any other 4xx with a page of a proxy, or with a body that never arrived whole, proves nothing
-//!   about the mail: it is repeated under the same key, which costs nothing and brings the reason.
+//! - A refusal for good needs a name or a message that blames this mail, or the status 413. Any other JSON object, and
+//!   the statuses 422 and 451, prove only that the mail was not taken. Another 4xx with a page of a proxy, or with a body
+//!   that never arrived whole, proves nothing: it is repeated under the same key, which costs nothing and brings the reason.
 //! - Only a message id is an acceptance. A 2xx without one is repeated under the same key; the provider then gives
 //!   the first answer's id.
 //!
@@ -23,6 +22,7 @@ use crate::ports::MailAnswer;
 use crate::provider::answer::{Answer, ThrottleKind, quota_wait};
 use crate::provider::code::ProviderCode;
 use crate::provider::retry_after;
+use crate::provider::words::Words;
 
 /// The wait after a rate limit that names none: the provider counts by the second.
 pub const RATE_WAIT_DEFAULT: Duration = Duration::from_secs(1);
@@ -53,8 +53,10 @@ pub fn classify(answer: &MailAnswer, now: Millis) -> Answer {
                 .and_then(|header| retry_after::parse(header, now));
             let error = ErrorBody::read(json.as_ref());
             match first_rule(*status, &error).map(|(_, rule)| rule.meaning) {
-                Some(Meaning::Refuse(code)) if is_malformed(*status, &error) => Answer::Malformed { code },
-                Some(meaning) => apply(meaning, asked, now),
+                Some(Meaning::Refuse(code) | Meaning::NotTaken(code)) if is_malformed(*status, &error) => {
+                    Answer::Malformed { code }
+                }
+                Some(meaning) => apply(meaning, &Words::of(&error.message), asked, now),
                 None => ambiguous(ProviderCode::StatusUnexpected),
             }
         }
@@ -102,9 +104,14 @@ fn is_malformed(status: u16, body: &ErrorBody<'_>) -> bool {
     matches!(status, 400 | 422) && MALFORMED_WORDS.iter().any(|words| body.message.contains(words))
 }
 
-fn apply(meaning: Meaning, asked: Option<Duration>, now: Millis) -> Answer {
+fn apply(meaning: Meaning, words: &Words, asked: Option<Duration>, now: Millis) -> Answer {
     match meaning {
-        Meaning::Refuse(code) => Answer::Refused { code },
+        Meaning::Refuse(code) if !words.without("limit|exceed").may_be_about_us() => Answer::Refused { code },
+        // A sender can be invalid for this account only.
+        Meaning::NotTaken(code) if words.blame_the_mail() && !words.say("from field") => Answer::Refused { code },
+        Meaning::Refuse(_) | Meaning::NotTaken(_) => Answer::Unexplained {
+            code: ProviderCode::RefusalUnexplained,
+        },
         Meaning::Decline(code) => Answer::Declined { code },
         Meaning::Misconfigured(code) => Answer::Misconfigured { code },
         Meaning::Throttle(kind) => Answer::Throttled {

@@ -15,6 +15,7 @@ enum Want {
     Accepted,
     Refused(Code),
     Declined(Code),
+    Unexplained(Code),
     Throttled(ThrottleKind),
     Misconfigured(Code),
     InProgress,
@@ -35,6 +36,7 @@ enum Body {
 }
 use Body::{Error, Lost, Raw};
 
+const KEPT: Want = Want::Unexplained(Code::RefusalUnexplained);
 const HTML: Body = Raw("<html><body><h1>Bad Gateway</h1></body></html>");
 const TESTING: &str = "You can only send testing emails to your own email address (ada@example.com). To send emails to \
     other recipients, please verify a domain, and change the `from` address to an email using this domain.";
@@ -74,8 +76,8 @@ const TABLE: &[(u16, Body, Want)] = &[
     (400, Error("missing_api_key", ""),                          Misconfigured(Code::MissingApiKey)),
     (400, Error("invalid_idempotency_key", ""),                  Refused(Code::InvalidIdempotencyKey)),
     (400, Error("validation_error", "Invalid `to` field."),      Refused(Code::ValidationError)),
-    (400, Error("something_new", ""),                            Refused(Code::BadRequest)),
-    (400, Raw("{}"),                                             Refused(Code::BadRequest)),
+    (400, Error("something_new", ""),                            KEPT),
+    (400, Raw("{}"),                                             KEPT),
     (400, HTML,                                                  Ambiguous(Code::AnswerUnreadable)),
     (400, Raw(r#"{"name":"validation_err"#),                     Ambiguous(Code::AnswerUnreadable)),
     (400, Raw("[]"),                                             Ambiguous(Code::AnswerUnreadable)),
@@ -127,17 +129,17 @@ const TABLE: &[(u16, Body, Want)] = &[
     (413, Lost,                                                  Refused(Code::RequestTooLarge)),
     (421, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
     (422, Error("invalid_attachment", ""),                       Refused(Code::InvalidAttachment)),
-    (422, Error("invalid_from_address", ""),                     Refused(Code::InvalidFromAddress)),
-    (422, Error("invalid_access", ""),                           Refused(Code::InvalidAccess)),
+    (422, Error("invalid_from_address", ""),                     KEPT),
+    (422, Error("invalid_access", ""),                           KEPT),
     (422, Error("invalid_parameter", ""),                        Refused(Code::InvalidParameter)),
-    (422, Error("invalid_region", ""),                           Refused(Code::InvalidRegion)),
+    (422, Error("invalid_region", ""),                           KEPT),
     (422, Error("missing_required_field", ""),                   Refused(Code::MissingRequiredField)),
     (422, Error("missing_required_parameter", ""),               Refused(Code::MissingRequiredField)),
-    (422, Error("validation_error", "ada@example.com is bad"),   Refused(Code::ValidationError)),
-    (422, Error("something_new", ""),                            Refused(Code::Unprocessable)),
-    (422, Raw(r#"{"name":["a"]}"#),                              Refused(Code::Unprocessable)),
-    (422, HTML,                                                  Refused(Code::Unprocessable)),
-    (422, Lost,                                                  Refused(Code::Unprocessable)),
+    (422, Error("validation_error", "ada@example.com is bad"),   KEPT),
+    (422, Error("something_new", ""),                            KEPT),
+    (422, Raw(r#"{"name":["a"]}"#),                              KEPT),
+    (422, HTML,                                                  KEPT),
+    (422, Lost,                                                  KEPT),
     (425, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
     // 429.
     (429, Error("daily_quota_exceeded", ""),                     Throttled(ThrottleKind::Day)),
@@ -148,11 +150,22 @@ const TABLE: &[(u16, Body, Want)] = &[
     (429, Lost,                                                  Throttled(ThrottleKind::Rate)),
     // The rest of 4xx.
     (451, Error("security_error", ""),                           Declined(Code::SecurityError)),
-    (451, Lost,                                                  Declined(Code::SecurityError)),
+    (451, Lost,                                                  KEPT),
     (499, HTML,                                                  Ambiguous(Code::RequestInterrupted)),
-    (418, Error("something_new", ""),                            Refused(Code::RequestRefused)),
+    (418, Error("something_new", ""),                            KEPT),
     (431, HTML,                                                  Ambiguous(Code::AnswerUnreadable)),
     (431, Lost,                                                  Ambiguous(Code::AnswerUnreadable)),
+    // The message decides.
+    (400, Error("something_new", "A header is invalid."),        Refused(Code::BadRequest)),
+    (418, Error("something_new", "It has a virus."),             Refused(Code::RequestRefused)),
+    (422, Error("something_new", "The mail is too large."),      Refused(Code::Unprocessable)),
+    (422, Error("invalid_access", "Bad `access` field."),        Refused(Code::InvalidAccess)),
+    (422, Error("invalid_region", "Bad `region` field."),        Refused(Code::InvalidRegion)),
+    (422, Error("invalid_from_address", "Missing `from` field."), Refused(Code::InvalidFromAddress)),
+    (422, Error("invalid_attachment", "Over the size limit."),   Refused(Code::InvalidAttachment)),
+    (422, Error("invalid_from_address", "Invalid `from` field."), KEPT),
+    (422, Error("invalid_attachment", "Not on this plan."),      KEPT),
+    (422, Error("validation_error", "Account closed for spam"),  KEPT),
     // 5xx: the mail may have been taken.
     (500, Error("application_error", ""),                        Ambiguous(Code::ApplicationError)),
     (500, Error("internal_server_error", ""),                    Ambiguous(Code::InternalServerError)),
@@ -202,7 +215,8 @@ fn shape(answer: &Answer) -> Want {
     match answer {
         Answer::Accepted { .. } => Accepted,
         Answer::Refused { code } | Answer::Malformed { code } => Refused(*code),
-        Answer::Declined { code } | Answer::Unexplained { code } | Answer::Unavailable { code } => Declined(*code),
+        Answer::Unexplained { code } => Want::Unexplained(*code),
+        Answer::Declined { code } | Answer::Unavailable { code } => Declined(*code),
         Answer::Throttled { kind, .. } => Throttled(*kind),
         Answer::Misconfigured { code } => Misconfigured(*code),
         Answer::InProgress { .. } => InProgress,
@@ -245,7 +259,9 @@ fn every_code_is_used() {
     let mut used: Vec<Code> = TABLE
         .iter()
         .filter_map(|(_, _, want)| match want {
-            Refused(code) | Declined(code) | Misconfigured(code) | Ambiguous(code) => Some(*code),
+            Refused(code) | Declined(code) | Want::Unexplained(code) | Misconfigured(code) | Ambiguous(code) => {
+                Some(*code)
+            }
             Accepted | Throttled(_) | InProgress | PayloadConflict => None,
         })
         .collect();

@@ -1,4 +1,7 @@
-//! The dialogue against a scripted server, and what each reply means. `tests/providers/` has real servers.
+//! The dialogue against a scripted server. `tests/providers/` has real servers.
+
+mod pool;
+mod replies;
 
 use core::cell::RefCell;
 use core::future::pending;
@@ -13,6 +16,7 @@ use super::reply::{Read, Reply, read};
 use super::*;
 use crate::mail::proof::frozen::Assembled;
 use crate::ports::Clock;
+use crate::ports::handover::{Handover, LeaveOut};
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::tests::frozen;
 
@@ -29,11 +33,9 @@ impl Sockets for Script {
     }
 }
 
-/// A server that has said "slowly" has taken nine tenths of the timeout.
 impl Clock for Script {
     fn now(&self) -> Millis {
-        let is_still_to_come = self.0.borrow().0.iter().any(|reply| reply.contains("slowly"));
-        Millis::new(if is_still_to_come { 0 } else { 9_000 })
+        Millis::new(0)
     }
 
     async fn sleep(&self, _duration: Duration) {
@@ -62,6 +64,20 @@ impl Socket for Script {
     }
 }
 
+/// Notes the handover among what is written, and answers it with this wait.
+struct Consumer(Script, LeaveOut, Option<Duration>);
+
+impl Handover for Consumer {
+    fn may_leave_out(&self) -> LeaveOut {
+        self.1
+    }
+
+    async fn begin(&self) -> Option<Duration> {
+        self.0.0.borrow_mut().1 += "[handover]";
+        self.2
+    }
+}
+
 const TIMEOUT: Duration = Duration::from_secs(10);
 const URL: &str = "smtp://ada:p%40ss@mail.example.com";
 /// Greeting, EHLO, STARTTLS, EHLO, AUTH, MAIL, three times RCPT, DATA, and the final dot.
@@ -86,19 +102,33 @@ const END: usize = 10;
 
 /// Sends one mail so many times. Returns the answers, and what was written.
 fn send(replies: &[&str], mails: usize) -> (Vec<MailAnswer>, String) {
+    converse(replies, &frozen(&Smtp), mails, LeaveOut::Nobody, Some(TIMEOUT))
+}
+
+fn converse(
+    replies: &[&str],
+    body: &str,
+    mails: usize,
+    leave_out: LeaveOut,
+    wait: Option<Duration>,
+) -> (Vec<MailAnswer>, String) {
     let script = Script::default();
     script
         .0
         .borrow_mut()
         .0
         .extend(replies.iter().map(|reply| (*reply).to_owned()));
-    let (client, body) = (Client::new(script.clone()), frozen(&Smtp));
+    let (client, consumer) = (Client::new(script.clone()), Consumer(script.clone(), leave_out, wait));
     let (server, mail) = (
         Server::parse(URL).unwrap(),
-        Mime::of(Assembled::new(&body, &[])).unwrap(),
+        Mime::of(Assembled::new(body, &[])).unwrap(),
     );
-    let answers =
-        Vec::from_iter((0..mails).map(|_| client.send(&server, &mail, &script, TIMEOUT).now_or_never().unwrap()));
+    let answers = Vec::from_iter((0..mails).map(|_| {
+        client
+            .send_in_dialogue(&server, &mail, &script, TIMEOUT, &consumer)
+            .now_or_never()
+            .unwrap()
+    }));
     drop(client);
     (answers, script.0.take().1)
 }
@@ -110,6 +140,13 @@ fn meaning(answer: &MailAnswer) -> String {
         .split(|found: char| !found.is_alphanumeric())
         .filter(|word| word.starts_with(char::is_uppercase));
     Vec::from_iter(words.take(2)).join(" ")
+}
+
+/// The frozen mail with other recipients.
+fn addressed(to: &[&str], bcc: &[&str]) -> String {
+    let mut body: serde_json::Value = serde_json::from_str(&frozen(&Smtp)).unwrap();
+    (body["to"], body["cc"], body["bcc"]) = (to.into(), serde_json::json!([]), bcc.into());
+    body.to_string()
 }
 
 fn with(step: usize, reply: &str) -> (MailAnswer, String) {
@@ -126,7 +163,7 @@ fn mails_share_a_connection_and_the_password_is_written_only_under_tls() {
         message_id: "ntc_01234567.4XyZ".to_owned(),
     };
     assert_eq!(Smtp.answers(&answers[1], "", None, Millis::new(0)), [accepted]);
-    let start = "[connect]EHLO example.com\r\nSTARTTLS\r\n[tls]EHLO example.com\r\nAUTH PLAIN AGFkYQBwQHNz\r\nMAIL FROM:<post@example.com>\r\nRCPT TO:<ada@example.net>\r\nRCPT TO:<bo@example.net>\r\nRCPT TO:<hidden@example.net>\r\nDATA\r\nDate: ";
+    let start = "[connect]EHLO example.com\r\nSTARTTLS\r\n[tls]EHLO example.com\r\nAUTH PLAIN AGFkYQBwQHNz\r\nMAIL FROM:<post@example.com>\r\nRCPT TO:<ada@example.net>\r\nRCPT TO:<bo@example.net>\r\nRCPT TO:<hidden@example.net>\r\nDATA\r\n[handover]Date: ";
     assert!(
         written.starts_with(start) && written.ends_with("\r\n.\r\nQUIT\r\n"),
         "{written}"
@@ -160,6 +197,8 @@ fn a_cut_is_ambiguous_only_after_the_final_dot() {
         let (answers, written) = send(&WELL[..step], 1);
         let wanted = if step == END {
             "Ambiguous Disconnected"
+        } else if step >= TO {
+            "Unexplained Unreachable"
         } else {
             "Unavailable Unreachable"
         };
@@ -171,85 +210,56 @@ fn a_cut_is_ambiguous_only_after_the_final_dot() {
 }
 
 #[test]
-fn what_each_reply_means() {
-    #[rustfmt::skip]
-    let table = [
-        (0, "421 busy", "Unavailable ServiceUnavailable"),
-        (0, "554 no service", "Misconfigured Forbidden"),
-        (0, "HTTP/1.1 400 Bad Request", "Unavailable Unreachable"),
-        (2, "454 TLS not available", "Unavailable ServiceUnavailable"),
-        (3, "250 hi", "Misconfigured Unauthorized"),
-        (4, "535 5.7.8 wrong password", "Misconfigured Unauthorized"),
-        (4, "454 4.7.0 try later", "Unavailable ServiceUnavailable"),
-        (SENDER, "451 try later", "Unavailable ServiceUnavailable"),
-        (SENDER, "530 5.7.0 Authentication required", "Misconfigured Unauthorized"),
-        (SENDER, "552 5.3.4 too large", "Refused RequestTooLarge"),
-        (SENDER, "550 no", "Refused RefusedByServer"),
-        (CC, "450 4.2.0 greylisted", "Declined DeferredByServer"),
-        (CC, "554 5.7.1 <bo@example.net>: Relay access denied", "Misconfigured TestingRecipient"),
-        (CC, "553 5.7.1 <post@example.com>: Sender address rejected: not owned by user", "Misconfigured DomainNotVerified"),
-        (CC, "550 5.1.0 <post@example.com>: Sender address rejected: User unknown", "Misconfigured DomainNotVerified"),
-        (TO, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
-        (SENDER, "550 5.7.0 Mail relay denied. Invalid credentials for relay", "Misconfigured DomainNotVerified"),
-        (CC, "550 5.1.1 Sender verify failed", "Misconfigured DomainNotVerified"),
-        (CC, "550 Sending domain not found", "Misconfigured DomainNotVerified"),
-        (TO, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
-        (CC, "552 Too many recipients", "Declined DeferredByServer"),
-        (DATA, "354 slowly", "Declined Unreachable"),
-        (END, "554 5.2.252 SendAsDenied", "Misconfigured DomainNotVerified"),
-        (END, "554 5.2.0 Exception:SubmissionQuotaExceededException", "Throttled Day"),
-        (END, "554 Access denied: User is not authorized to perform", "Misconfigured Unauthorized"),
-        (END, "554 Message rejected: Sending paused for this account.", "Misconfigured AccountSuspended"),
-        (END, "554 Email address is not verified. The following identities failed the check", "Misconfigured TestingRecipient"),
-        (DATA, "451 try later", "Declined DeferredByServer"),
-        (DATA, "250 out of step", "Unavailable Unreachable"),
-        (END, "452 4.3.1 no room", "Declined ServiceUnavailable"),
-        (END, "554 5.7.1 spam", "Refused RefusedByServer"),
-        (END, "550 5.4.5 Daily user sending limit exceeded", "Throttled Day"),
-        (END, "554 Message rejected: Email address is not verified.", "Misconfigured DomainNotVerified"),
-        (END, "354 out of step", "Ambiguous StatusUnexpected"),
-        (END, "what?", "Ambiguous Disconnected"),
-    ];
-    for (step, reply, wanted) in table {
-        let (answer, written) = with(step, reply);
+fn without_a_handover_the_connection_is_cut_before_the_dot() {
+    let (_, written) = converse(&WELL, &frozen(&Smtp), 1, LeaveOut::Nobody, None);
+    assert!(written.ends_with("DATA\r\n[handover]"), "{written}");
+}
+
+#[test]
+fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails() {
+    let opening = [&WELL[..3], &["250-hi\r\n250-PIPELINING\r\n250 AUTH PLAIN", "235 ok"]].concat();
+    let (refused, taken) = (
+        ["250 ok", "550 No such user"],
+        ["250 ok", "250 ok", "354 go on", "250 ok"],
+    );
+    // Some servers say 354 without a recipient.
+    for (between, connections) in [
+        (vec!["554 nobody", "250 reset"], 1),
+        ([&["354 go on"], &opening[..]].concat(), 2),
+    ] {
+        let script = [&opening[..], &refused, &between, &taken].concat();
+        let (answers, written) = converse(
+            &script,
+            &addressed(&["a@example.net"], &[]),
+            2,
+            LeaveOut::Nobody,
+            Some(TIMEOUT),
+        );
         assert_eq!(
-            (meaning(&answer).as_str(), written.contains("\r\n.\r\n")),
-            (wanted, step == END),
-            "{reply}"
+            Vec::from_iter(answers.iter().map(meaning)),
+            ["Refused RecipientUnknown", "Accepted"]
+        );
+        assert_eq!(
+            ["[connect]", "DATA\r\n", "\r\n.\r\n"].map(|text| written.matches(text).count()),
+            [connections, 2, 1]
         );
     }
 }
 
 #[test]
-fn only_a_recipient_who_does_not_exist_is_called_unknown() {
-    for (reply, is_unknown) in [
-        (
-            "550 5.1.1 <bo@example.net>: Recipient address rejected: User unknown in relay recipient table",
-            true,
-        ),
-        ("550 No such user here", true),
-        ("550 5.5.0 Requested action not taken: mailbox unavailable", true),
-        ("550 5.7.1 Mailbox unavailable, by our policy", false),
-        ("552 5.2.2 Mailbox full", false),
-        ("550 Your host is not found, and is blocked", false),
-        ("550 Rejected", false),
-        ("550 5.7.1 RESOLVER.RST.AuthRequired; authentication required", false),
-    ] {
-        let (answer, _) = with(CC, reply);
-        let refused = Smtp
-            .refused_recipients(&answer)
-            .into_iter()
-            .map(|one| (one.address.email, one.is_unknown));
-        assert_eq!(
-            Vec::from_iter(refused),
-            [("bo@example.net".to_owned(), is_unknown)],
-            "{reply}"
-        );
-        assert_eq!(meaning(&answer), "Accepted");
-    }
-    // A server may take its own addresses without a login, and others only with one.
-    let (answer, _) = with(CC, "530 5.7.0 Authentication required");
-    assert_eq!(meaning(&answer), "Misconfigured Unauthorized");
+fn a_health_check_ends_after_the_sender() {
+    let body = Smtp.health_check("Northwind <post@example.com>");
+    let (answers, written) = converse(&WELL, &body, 1, LeaveOut::Nobody, None);
+    assert_eq!(meaning(&answers[0]), "Refused MissingRequiredField");
+    assert!(written.ends_with("MAIL FROM:<post@example.com>\r\nRSET\r\nQUIT\r\n"));
+    let (answers, _) = converse(
+        &[&WELL[..SENDER], &["550 no"]].concat(),
+        &body,
+        1,
+        LeaveOut::Nobody,
+        None,
+    );
+    assert_eq!(meaning(&answers[0]), "Unavailable RefusalUnexplained");
 }
 
 #[test]

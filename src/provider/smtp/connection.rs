@@ -1,0 +1,228 @@
+//! The commands on one connection to a mail server. Nothing here has a time limit.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+
+use super::answers::{Report, Step};
+use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
+use super::{Server, recipients};
+use crate::ports::handover::LeaveOut;
+use crate::ports::socket::{Broken, Security, Socket, Sockets};
+use crate::provider::mime::Mime;
+
+/// Bytes of a message that are worth a write of their own. A small write after another can wait for the server's delayed ACK.
+const WRITE_BYTES_MIN: usize = 16 * 1024;
+
+pub(super) struct Connection<S> {
+    socket: S,
+    /// What has arrived and is not read yet.
+    unread: Vec<u8>,
+    /// Whether the server wants to know a mail's size first.
+    takes_size: bool,
+    /// Whether the server offers PIPELINING (RFC 2920).
+    takes_groups: bool,
+    /// Commands that were written in a group, and whose replies are not read yet.
+    written_ahead: usize,
+    /// Whether a mail was begun and not accepted.
+    is_in_transaction: bool,
+}
+
+/// Why a dialogue does not go on.
+pub(super) enum Stop {
+    Reply(Reply),
+    Broken,
+    /// The server can be reached, and not with TLS.
+    Insecure,
+}
+
+impl From<Broken> for Stop {
+    fn from(_: Broken) -> Self {
+        Self::Broken
+    }
+}
+
+impl<S: Socket> Connection<S> {
+    /// Connects and logs in.
+    pub(super) async fn open(
+        sockets: &impl Sockets<Socket = S>,
+        server: &Server,
+        mail: &Mime<'_>,
+        step: &mut Step,
+    ) -> Result<Self, Stop> {
+        *step = Step::Greeting;
+        let connect = |security| sockets.connect(&server.host, server.port, security);
+        let socket = match connect(server.security).await {
+            // Only a second connection tells a bad certificate from a server that is down. Nothing is written to it.
+            Err(Broken) if server.security == Security::Tls => {
+                connect(Security::Plain).await?;
+                return Err(Stop::Insecure);
+            }
+            socket => socket?,
+        };
+        let mut connection = Self {
+            socket,
+            unread: Vec::new(),
+            takes_size: false,
+            takes_groups: false,
+            written_ahead: 0,
+            is_in_transaction: false,
+        };
+        expect(connection.reply().await?, 2)?;
+        let hello = format!("EHLO {}", mail.frozen.from.rsplit('@').next().unwrap_or_default());
+        let mut offer = connection.command(&hello, 2).await?;
+        if server.security == Security::StartTls {
+            offer.extension("STARTTLS").ok_or(Stop::Insecure)?;
+            connection.command("STARTTLS", 2).await?;
+            // Whoever is on the way may have added replies to the plain text.
+            connection.unread.clear();
+            connection.socket.start_tls().await.map_err(|_| Stop::Insecure)?;
+            offer = connection.command(&hello, 2).await?;
+        }
+        connection.takes_size = offer.extension("SIZE").is_some();
+        connection.takes_groups = offer.extension("PIPELINING").is_some();
+        if let Some((user, password)) = &server.login {
+            *step = Step::Login;
+            let Some(mechanisms) = offer.extension("AUTH") else {
+                return Err(Stop::Reply(Reply {
+                    text: String::new(),
+                    ..offer
+                }));
+            };
+            if mechanisms.split(' ').any(|name| name == "PLAIN") {
+                let login = STANDARD.encode(format!("\0{user}\0{password}"));
+                connection.command(&format!("AUTH PLAIN {login}"), 2).await?;
+            } else {
+                connection.command("AUTH LOGIN", 3).await?;
+                connection.command(&STANDARD.encode(user), 3).await?;
+                connection.command(&STANDARD.encode(password), 2).await?;
+            }
+        }
+        Ok(connection)
+    }
+
+    /// Begins a mail. A server that refuses it for its size does so here. Later it may just close the connection.
+    pub(super) async fn name_sender(&mut self, mail: &Mime<'_>) -> Result<Reply, Stop> {
+        if self.is_in_transaction {
+            self.reset().await?;
+        }
+        self.is_in_transaction = true;
+        let size = self
+            .takes_size
+            .then(|| mail.pieces().map(|piece| piece.len()).sum::<usize>());
+        let size = size.map(|bytes| format!(" SIZE={bytes}")).unwrap_or_default();
+        let sender = format!("MAIL FROM:<{}>{size}", mail.frozen.from);
+        if self.takes_groups {
+            let all = recipients::of(&mail.frozen);
+            let mut group = vec![sender.clone()];
+            group.extend(all.iter().map(|one| rcpt(one.email)));
+            // With several recipients, their replies decide whether DATA follows.
+            group.extend((all.len() == 1).then(|| "DATA".to_owned()));
+            self.socket.write((group.join("\r\n") + "\r\n").as_bytes()).await?;
+            self.written_ahead = group.len();
+        }
+        self.command(&sender, 2).await
+    }
+
+    /// Names the recipients, and writes the message but for its end, which it returns. A health check stops before both.
+    pub(super) async fn offer(
+        &mut self,
+        mail: &Mime<'_>,
+        leave_out: LeaveOut,
+        report: &mut Report,
+    ) -> Result<String, Stop> {
+        let mut all = recipients::of(&mail.frozen);
+        if all.is_empty() {
+            return Err(Stop::Reply(self.reset().await?));
+        }
+        report.step = Step::Recipient;
+        for one in &mut all {
+            match self.command(&rcpt(one.email), 2).await {
+                Ok(_) => {}
+                Err(Stop::Reply(reply)) => {
+                    report.refused.push((one.email.to_owned(), reply.clone()));
+                    if recipients::holds_everybody(&reply) {
+                        return Err(Stop::Reply(reply));
+                    }
+                    one.refusal = Some(reply);
+                }
+                Err(stop) => return Err(stop),
+            }
+        }
+        if let Some(reply) = recipients::obstacle(&all, leave_out) {
+            return Err(Stop::Reply(reply.clone()));
+        }
+        report.step = Step::Content;
+        self.command("DATA", 3).await?;
+        let (mut rest, mut has_line_end) = (String::new(), true);
+        for piece in mail.pieces().filter(|piece| !piece.is_empty()) {
+            // RFC 5321, section 4.5.2. No piece begins with a dot.
+            rest.push_str(&piece.replace("\n.", "\n.."));
+            has_line_end = piece.ends_with('\n');
+            if rest.len() >= WRITE_BYTES_MIN {
+                self.socket.write(core::mem::take(&mut rest).as_bytes()).await?;
+            }
+        }
+        // A reply that is here already would be taken for the one to the dot.
+        if !self.unread.is_empty() {
+            return Err(Stop::Broken);
+        }
+        Ok(rest + if has_line_end { ".\r\n" } else { "\r\n.\r\n" })
+    }
+
+    /// Writes the end of the message with the final dot, and returns the reply.
+    pub(super) async fn finish(&mut self, end: &str) -> Result<Reply, Stop> {
+        self.socket.write(end.as_bytes()).await?;
+        let reply = expect(self.reply().await?, 2)?;
+        self.is_in_transaction = false;
+        Ok(reply)
+    }
+
+    pub(super) fn quit(self) {
+        self.socket.close_after(b"QUIT\r\n");
+    }
+
+    async fn reset(&mut self) -> Result<Reply, Stop> {
+        for _ in 0..core::mem::take(&mut self.written_ahead) {
+            // Only a dot or a cut ends DATA.
+            if self.reply().await?.code / 100 == 3 {
+                return Err(Stop::Broken);
+            }
+        }
+        self.is_in_transaction = false;
+        self.command("RSET", 2).await
+    }
+
+    /// Sends a line unless it was written ahead, and expects a reply whose code begins with this digit.
+    async fn command(&mut self, line: &str, class: u16) -> Result<Reply, Stop> {
+        match self.written_ahead.checked_sub(1) {
+            Some(left) => self.written_ahead = left,
+            None => self.socket.write(format!("{line}\r\n").as_bytes()).await?,
+        }
+        expect(self.reply().await?, class)
+    }
+
+    async fn reply(&mut self) -> Result<Reply, Stop> {
+        loop {
+            match reply::read(&self.unread) {
+                Read::Whole(reply, bytes) => {
+                    self.unread.drain(..bytes);
+                    return Ok(reply);
+                }
+                Read::Partial if self.unread.len() <= REPLY_BYTES_MAX => self.unread.extend(self.socket.read().await?),
+                Read::Partial | Read::Garbled => return Err(Stop::Broken),
+            }
+        }
+    }
+}
+
+fn expect(reply: Reply, class: u16) -> Result<Reply, Stop> {
+    if reply.code / 100 == class {
+        Ok(reply)
+    } else {
+        Err(Stop::Reply(reply))
+    }
+}
+
+fn rcpt(email: &str) -> String {
+    format!("RCPT TO:<{email}>")
+}

@@ -1,0 +1,104 @@
+//! The connections of one invocation, and how many of them the server allows.
+
+use core::cell::{Cell, RefCell};
+use core::future::poll_fn;
+use core::task::{Poll, Waker};
+use std::rc::{Rc, Weak};
+
+/// Connections to the server. A Worker may have six, and the database needs one.
+const CONNECTIONS_MAX: usize = 5;
+
+pub(super) struct Pool<C> {
+    /// Connections between two mails.
+    idle: RefCell<Vec<C>>,
+    /// Connections that are in use or being opened.
+    busy: Cell<usize>,
+    limit: Cell<usize>,
+    /// How often a connection was left to the next mail.
+    returns: Cell<usize>,
+    /// Those who wait for a slot, in the order in which they came. The entry of one who has left is dead.
+    queue: RefCell<Vec<Weak<()>>>,
+    waiting: RefCell<Vec<Waker>>,
+}
+
+/// The right to one connection, until it is dropped.
+pub(super) struct Slot<'a, C>(&'a Pool<C>);
+
+impl<C> Pool<C> {
+    pub(super) const fn new() -> Self {
+        Self {
+            idle: RefCell::new(Vec::new()),
+            busy: Cell::new(0),
+            limit: Cell::new(CONNECTIONS_MAX),
+            returns: Cell::new(0),
+            queue: RefCell::new(Vec::new()),
+            waiting: RefCell::new(Vec::new()),
+        }
+    }
+
+    /// Connections that are open or being opened.
+    pub(super) fn size(&self) -> usize {
+        self.busy.get().saturating_add(self.idle.borrow().len())
+    }
+
+    /// Whether the next mail would have to wait for a slot.
+    pub(super) fn is_full(&self) -> bool {
+        self.is_full_before(&Weak::new())
+    }
+
+    fn is_full_before(&self, place: &Weak<()>) -> bool {
+        let mut queue = self.queue.borrow_mut();
+        queue.retain(|other| other.strong_count() > 0);
+        let ahead = queue.iter().take_while(|other| !other.ptr_eq(place)).count();
+        self.busy.get().saturating_add(ahead) >= self.limit.get()
+    }
+
+    pub(super) fn returns(&self) -> usize {
+        self.returns.get()
+    }
+
+    pub(super) fn take_idle(&self) -> Option<C> {
+        self.idle.borrow_mut().pop()
+    }
+
+    pub(super) async fn slot(&self) -> Slot<'_, C> {
+        let place = Rc::new(());
+        self.queue.borrow_mut().push(Rc::downgrade(&place));
+        self.until(|| !self.is_full_before(&Rc::downgrade(&place))).await;
+        self.busy.set(self.busy.get().saturating_add(1));
+        Slot(self)
+    }
+
+    /// Waits for a condition, which is checked whenever a slot is dropped.
+    pub(super) async fn until(&self, holds: impl Fn() -> bool) {
+        poll_fn(|context| {
+            if holds() {
+                return Poll::Ready(());
+            }
+            self.waiting.borrow_mut().push(context.waker().clone());
+            Poll::Pending
+        })
+        .await;
+    }
+}
+
+impl<C> Slot<'_, C> {
+    /// Leaves the connection to the next mail.
+    pub(super) fn keep(self, connection: C) {
+        self.0.idle.borrow_mut().push(connection);
+        self.0.returns.set(self.0.returns().saturating_add(1));
+    }
+
+    /// This connection was one too many: from now on the others must do.
+    pub(super) fn give_up(self) {
+        let others = self.0.size().min(self.0.limit.get()).saturating_sub(1);
+        self.0.limit.set(others.max(1));
+    }
+}
+
+impl<C> Drop for Slot<'_, C> {
+    fn drop(&mut self) {
+        self.0.busy.set(self.0.busy.get().saturating_sub(1));
+        self.0.waiting.take().into_iter().for_each(Waker::wake);
+    }
+}

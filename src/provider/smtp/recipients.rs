@@ -1,0 +1,56 @@
+//! Whether a mail goes on when a server has refused some of its recipients. Whoever is left out never gets it: another try would
+//! bring the others a second mail.
+
+use super::answers::Step;
+use super::refusal::{about_us, is_about_the_recipient, is_final_for_the_recipient};
+use super::reply::Reply;
+use crate::ports::handover::LeaveOut;
+use crate::provider::mime::Frozen;
+use crate::provider::words::LIMIT;
+
+/// One address of the envelope.
+pub(super) struct Recipient<'a> {
+    pub(super) email: &'a str,
+    is_copy: bool,
+    /// The reply to its RCPT, unless that accepts it.
+    pub(super) refusal: Option<Reply>,
+}
+
+/// Each address of a mail once, with those in `to` first.
+pub(super) fn of(mail: &Frozen) -> Vec<Recipient<'_>> {
+    let mut all: Vec<Recipient<'_>> = Vec::new();
+    for (place, email) in mail.to.iter().chain(&mail.cc).chain(&mail.bcc).enumerate() {
+        if !all.iter().any(|other| other.email.eq_ignore_ascii_case(email)) {
+            all.push(Recipient {
+                email,
+                is_copy: place >= mail.to.len(),
+                refusal: None,
+            });
+        }
+    }
+    all
+}
+
+/// Whether a reply to RCPT holds the mail whatever the other recipients get.
+pub(super) fn holds_everybody(reply: &Reply) -> bool {
+    reply.code < 400 || about_us(Step::Recipient, reply).is_some() || reply.words().say("too many recipients")
+}
+
+/// The reply for which nobody gets the mail now, once each RCPT is answered.
+pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], leave_out: LeaveOut) -> Option<&'a Reply> {
+    let last_accepted = all.iter().rposition(|one| one.refusal.is_none());
+    let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
+    let holding = all.iter().enumerate().find_map(|(place, one)| {
+        let reply = one.refusal.as_ref()?;
+        // A refusal of our account would have met the next recipient too.
+        let is_theirs = is_final_for_the_recipient(reply) || (reply.is_permanent() && last_accepted > Some(place));
+        let is_allowed = if one.is_copy {
+            leave_out >= LeaveOut::Copies && last_accepted.is_some()
+        } else {
+            leave_out == LeaveOut::Anybody && reaches_to
+        };
+        let is_our_limit = reply.words().say(LIMIT) && !is_about_the_recipient(reply);
+        (!is_theirs && (!is_allowed || is_our_limit)).then_some(reply)
+    });
+    holding.or_else(|| all.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
+}

@@ -1,0 +1,173 @@
+//! What each reply means, for the mail and for its recipients. Many are from public reports; the meanings are model-labelled.
+
+use super::*;
+
+const KEPT: &str = "Unexplained RefusalUnexplained";
+const REFUSED: &str = "Refused RefusedByServer";
+
+#[test]
+fn what_each_reply_means() {
+    #[rustfmt::skip]
+    let table = [
+        (0, "421 busy", "Unavailable ServiceUnavailable"),
+        (0, "554 no service", "Misconfigured Forbidden"),
+        (0, "HTTP/1.1 400 Bad Request", "Unavailable Unreachable"),
+        (0, "421 4.7.0 mx Error: too many connections from 192.0.2.1", "Throttled Rate"),
+        (2, "454 TLS not available", "Unavailable ServiceUnavailable"),
+        (3, "250 hi", "Misconfigured Unauthorized"),
+        (4, "535 5.7.8 wrong password", "Misconfigured Unauthorized"),
+        (4, "454 4.7.0 try later", "Unavailable ServiceUnavailable"),
+        (SENDER, "451 try later", "Unavailable ServiceUnavailable"),
+        (SENDER, "530 5.7.0 Authentication required", "Misconfigured Unauthorized"),
+        (SENDER, "552 5.3.4 too large", "Refused RequestTooLarge"),
+        (SENDER, "550 no", KEPT),
+        (SENDER, "550 5.7.0 Mail relay denied. Invalid credentials for relay", "Misconfigured DomainNotVerified"),
+        (SENDER, "450 4.1.8 Sender address rejected: Domain not found", KEPT),
+        (SENDER, "550 Sender has exceeded the hourly limit", KEPT),
+        (SENDER, "552 5.3.4 Message size exceeds fixed limit", "Refused RequestTooLarge"),
+        (TO, "450 4.2.0 greylisted", "Declined DeferredByServer"),
+        (TO, "554 5.7.1 <bo@example.net>: Relay access denied", "Misconfigured TestingRecipient"),
+        (TO, "553 5.7.1 <post@example.com>: Sender address rejected: not owned by user", "Misconfigured DomainNotVerified"),
+        (TO, "550 5.1.0 <post@example.com>: Sender address rejected: User unknown", "Misconfigured DomainNotVerified"),
+        (TO, "554 5.7.1 Client host rejected: Access denied", "Misconfigured Unauthorized"),
+        (TO, "550 5.1.1 Sender verify failed", "Misconfigured DomainNotVerified"),
+        (TO, "550 Sending domain not found", "Misconfigured DomainNotVerified"),
+        (TO, "504 5.5.2 Helo command rejected", "Misconfigured Unauthorized"),
+        (TO, "552 Too many recipients", KEPT),
+        (TO, "421 4.3.2 Shutting down", "Unexplained ServiceUnavailable"),
+        (TO, "450 4.1.2 <a@b.example>: Recipient address rejected: Domain not found", "Declined DeferredByServer"),
+        (TO, "452 4.2.2 The email account that you tried to reach is over quota", "Declined DeferredByServer"),
+        (TO, "450 4.7.1 Recipient address rejected: Policy Rejection- Quota Exceeded", KEPT),
+        (TO, "501 5.1.3 Bad recipient address syntax", REFUSED),
+        (TO, "550 5.1.1 The email account that you tried to reach does not exist", "Refused RecipientUnknown"),
+        (TO, "550 5.1.1 <sender@quota.example>: User unknown", "Refused RecipientUnknown"),
+        (TO, "550 5.2.1 The email account that you tried to reach is disabled", REFUSED),
+        (TO, "552 5.2.2 Mailbox full", REFUSED),
+        (TO, "552 5.2.2 Your mailbox is full", KEPT),
+        (TO, "550 5.1.1 Account disabled", KEPT),
+        (TO, "550 User has exceeded outgoing email quota", KEPT),
+        (TO, "550-Requested action not taken: mailbox unavailable\r\n550 Failure sending mail. Try again later", KEPT),
+        (TO, "550 Rejected as spam", KEPT),
+        (TO, "550 Authentication is required", "Unexplained Unauthorized"),
+        (DATA, "451 try later", KEPT),
+        (DATA, "250 out of step", "Unexplained Unreachable"),
+        (DATA, "554 5.7.1 <DATA>: Data command rejected: only 10 messages per day", KEPT),
+        (DATA, "354 go on\r\n250 too early", "Unexplained Unreachable"),
+        (END, "554 5.2.252 SendAsDenied", "Misconfigured DomainNotVerified"),
+        (END, "554 5.2.0 Exception:SubmissionQuotaExceededException", "Throttled Day"),
+        (END, "554 Access denied: User is not authorized to perform", "Misconfigured Unauthorized"),
+        (END, "554 Message rejected: Sending paused for this account.", "Misconfigured AccountSuspended"),
+        (END, "554 Email address is not verified. The following identities failed the check", "Misconfigured TestingRecipient"),
+        (END, "452 4.3.1 no room", "Unexplained ServiceUnavailable"),
+        (END, "554 5.7.1 spam", REFUSED),
+        (END, "550 5.4.5 Daily user sending limit exceeded", "Throttled Day"),
+        (END, "554 Message rejected: Email address is not verified.", KEPT),
+        (END, "354 out of step", "Ambiguous StatusUnexpected"),
+        (END, "what?", "Ambiguous Disconnected"),
+        (END, "432 4.3.2 Concurrent connections limit exceeded", "Throttled Rate"),
+        (END, "454 Throttling failure: Maximum sending rate exceeded.", "Throttled Rate"),
+        (END, "450 4.7.1 End-of-data rejected: Number messages per hour exceeded", KEPT),
+        (END, "451 service failure", KEPT),
+        (END, "502 5.7.0 account awaits activation", KEPT),
+        (END, "550 Compte bloque pour spam", KEPT),
+        (END, "550 message rejected", KEPT),
+        (END, "550 send spam mail rejected: exceeded hour limit", KEPT),
+        (END, "550 [192.0.2.1] is a source of spam", KEPT),
+        (END, "552 Message would take you over your relay quota of 500", KEPT),
+        (END, "554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException", KEPT),
+        (END, "554 5.2.2 mailbox full", KEPT),
+        (END, "554 5.7.1 sender is over 300 mails this hour", KEPT),
+        (END, "552 Message rejected for spam or virus content", REFUSED),
+        (END, "554 5.7.0 Your message is infected with Eicar-Test-Signature", REFUSED),
+        (END, "550 5.7.1 message content rejected", REFUSED),
+        (END, "554 Transaction failed: Duplicate header 'Subject'.", REFUSED),
+    ];
+    for (step, reply, wanted) in table {
+        // Each of the three recipients gets it.
+        let (answers, written) = send(&[&WELL[..step], &[reply; 3]].concat(), 1);
+        assert_eq!(
+            (meaning(&answers[0]).as_str(), written.contains("\r\n.\r\n")),
+            (wanted, step == END),
+            "{reply}"
+        );
+    }
+}
+
+#[test]
+fn whom_a_mail_goes_without() {
+    use LeaveOut::{Anybody, Copies, Nobody};
+    let [ok, no, gone, later] = [
+        "250 ok",
+        "550 no",
+        "550 5.1.1 User unknown",
+        "450 4.1.2 Domain not found",
+    ];
+    let declined = "Declined DeferredByServer";
+    let body = addressed(&["a@example.net", "b@example.net"], &["c@example.net"]);
+    for (replies, leave_out, wanted, left_out) in [
+        ([ok, ok, gone], Nobody, "Accepted", "c"),
+        ([no, gone, ok], Nobody, "Accepted", "ab"),
+        ([ok, ok, no], Nobody, KEPT, ""),
+        ([ok, ok, no], Copies, "Accepted", "c"),
+        ([no, ok, later], Nobody, declined, ""),
+        ([ok, ok, later], Copies, "Accepted", "c"),
+        ([later, ok, ok], Copies, declined, ""),
+        ([later, ok, ok], Anybody, "Accepted", "a"),
+        ([later, later, ok], Anybody, declined, ""),
+        ([gone, gone, later], Anybody, declined, "ab"),
+        ([no, gone, gone], Anybody, KEPT, "bc"),
+        ([gone, "552 Mailbox full", gone], Nobody, REFUSED, "abc"),
+        ([ok, "552 Too many recipients", ok], Anybody, KEPT, ""),
+        ([ok, ok, "550 Hourly quota used up"], Anybody, KEPT, ""),
+        (
+            ["550 Relay denied", ok, ok],
+            Anybody,
+            "Misconfigured TestingRecipient",
+            "",
+        ),
+    ] {
+        let script = [&WELL[..TO], &replies, &WELL[DATA..]].concat();
+        let (answers, _) = converse(&script, &body, 1, leave_out, Some(TIMEOUT));
+        let refused = Smtp.refused_recipients(&answers[0]);
+        let names = String::from_iter(refused.iter().filter_map(|one| one.address.email.get(..1)));
+        assert_eq!(
+            (&*meaning(&answers[0]), &*names),
+            (wanted, left_out),
+            "{replies:?} {leave_out:?}"
+        );
+    }
+}
+
+#[test]
+fn only_a_recipient_who_does_not_exist_is_called_unknown() {
+    for (reply, is_unknown) in [
+        (
+            "550 5.1.1 <bo@example.net>: Recipient address rejected: User unknown in relay recipient table",
+            true,
+        ),
+        ("550 No such user here", true),
+        ("550 5.5.0 Requested action not taken: mailbox unavailable", true),
+        ("550 5.7.1 Mailbox unavailable, by our policy", false),
+        ("552 5.2.2 Mailbox full", false),
+        ("550 Your host is not found, and is blocked", false),
+        ("550 Rejected", false),
+        ("552 5.1.1 Recipient overquota", false),
+        ("550 Mailbox unavailable or access denied", false),
+        ("550 5.7.1 RESOLVER.RST.AuthRequired; authentication required", false),
+    ] {
+        let (answer, _) = with(CC, reply);
+        let refused = Smtp
+            .refused_recipients(&answer)
+            .into_iter()
+            .map(|one| (one.address.email, one.is_unknown));
+        assert_eq!(
+            Vec::from_iter(refused),
+            [("bo@example.net".to_owned(), is_unknown)],
+            "{reply}"
+        );
+        assert_eq!(meaning(&answer), "Accepted");
+    }
+    // A server may take its own addresses without a login, and others only with one.
+    let (answer, _) = with(CC, "530 5.7.0 Authentication required");
+    assert_eq!(meaning(&answer), "Misconfigured Unauthorized");
+}
