@@ -15,6 +15,7 @@ use super::words::{duration, grouped, or_empty, phrase, refusal, scope, short, w
 use crate::http::message::Response;
 use crate::mail::message::address;
 use crate::mail::proof::keys::recipient_hash;
+use crate::mail::providers::PAUSE_PREFIX;
 use crate::operate::pauses::ShownPause;
 use crate::operate::queues::{FamilySettings, Queue};
 use crate::operate::reveal::RevealedMail;
@@ -134,8 +135,9 @@ pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
     let cells = |pause: &ShownPause| {
         let (state, tone, holds) = match pause.state {
             "in_force" => ("Paused", Tone::Warn, true),
-            "probing" => ("Testing with one mail", Tone::Info, true),
+            "probing" => ("Being tested", Tone::Info, true),
             "behind" => ("Follows the longer pause", Tone::Plain, false),
+            _ if pause.strikes > 0 && pause.scope.starts_with(PAUSE_PREFIX) => ("Waits for proof", Tone::Warn, true),
             _ => ("Ended", Tone::Plain, false),
         };
         let by = if pause.set_by == "system" {
@@ -146,7 +148,7 @@ pub(super) fn pauses(listed: &Listed<'_>, items: &[ShownPause]) -> Markup {
         vec![
             plain(scope(&pause.scope)),
             badge(state, tone),
-            plain(&phrase(&pause.reason)),
+            html! { (phrase(&pause.reason)) @if let Some(id) = &pause.caused_by { small { (link(&mail_url(id), "See the answer")) } } },
             html! { (by) small { (when(pause.since, now)) } },
             when(pause.until, now),
             html! { @if holds { (visit.button(&url("lift_pause", &[("scope", &pause.scope)]), "Lift")) } },

@@ -12,6 +12,7 @@ use super::{message, personal};
 use crate::db::operate::send_again::original;
 use crate::http::answers::Time;
 use crate::http::message::Response;
+use crate::mail::attempt::Outcome;
 use crate::mail::explain::{May, Why};
 use crate::mail::id::is_outbox_id;
 use crate::mail::status::Status;
@@ -127,10 +128,15 @@ fn candidates(
     all
 }
 
-/// Whether the provider of a mail has a list of its mails.
+/// Whether a provider that may have taken the mail has a list of its mails.
 fn can_be_asked(visit: &Visit<'_>, story: &Story) -> bool {
-    let provider = provider::named(visit.config.providers.of_mail(&story.family, story.provider.as_deref()));
-    provider.is_some_and(|provider| {
+    let provider = visit.config.providers.of_mail(&story.family, story.provider.as_deref());
+    let unclear = story
+        .attempts
+        .iter()
+        .filter(|one| one.outcome.is_none_or(Outcome::is_ambiguous));
+    let names = unclear.filter_map(|one| one.provider.as_deref()).chain([provider]);
+    names.filter_map(provider::named).any(|provider| {
         let any = LookUp::Page { after: None };
         provider.looking_up(&Access::default(), &any).is_some()
     })
@@ -163,6 +169,7 @@ fn render(
     let body = html! {
         div.card {
             p.standing { (state_badge(state)) " " (standing(explained, each)) }
+            @if let Some(copy) = &story.second_copy { p.note.warn { (copy.text) } }
             (recipients(visit, each))
             (facts(&[
                 ("Recipient", html! { @if let Some(message) = message.filter(|message| each.is_empty() && !message.to.is_empty()) {
@@ -184,6 +191,7 @@ fn render(
                 ("Sent again as", html! { @for id in &course.sent_again_as { div { (mail_link(id)) } } }),
             ]))
             @if let Some(message) = message { (message::reports(message, visit.now)) }
+            @if let Some(advice) = explained.advice { p.advice { (advice) } }
             (buttons(actions))
             @if let (Again::No(why), Some(_)) = (again, story.settled_at) {
                 p { small { "It cannot be sent again. " (why) } }
@@ -210,7 +218,7 @@ fn render(
                                 " Reason: " (phrase(or_empty(&step.code))) "."
                             }
                             @let at = step.at.0.to_string();
-                            small { time datetime=(at) { (moment(&at)) } }
+                            small { time datetime=(at) { (moment(&at)) } @if let Some(name) = &step.provider { " · " (name) } }
                         }
                     }
                 }
@@ -276,7 +284,7 @@ fn recipients(visit: &Visit<'_>, each: &[RecipientState]) -> Markup {
                             @if one.address.is_some() { ": " (mailboxes(one.address.as_slice())) }
                         }))
                         " "
-                        @if one.left_out { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.state)) }
+                        @if one.left_out && one.state != "bounced" { (badge("Left out", Tone::Plain)) } @else { (state_badge(one.state)) }
                     }
                 }
             }

@@ -61,6 +61,7 @@ pub(super) fn reports(message: &ShownMessage, now: Millis) -> Markup {
                         "bounced" => "Bounce message",
                         _ => "Report of the provider",
                     }
+                    @if let Some(provider) = &report.provider { " · " (provider) }
                     " · " small { (when(report.at, now)) }
                 }
                 pre { (foreign(&report.text)) }

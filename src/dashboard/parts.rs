@@ -75,7 +75,7 @@ pub(super) fn buttons(all: &[Markup]) -> Markup {
 }
 
 pub(super) fn mail_url(id: &str) -> String {
-    format!("/dashboard/mail/{id}")
+    crate::mail::alarm::mail_page(None, id)
 }
 
 pub(super) fn mail_link(id: &str) -> Markup {

@@ -38,7 +38,7 @@ pub(super) fn state_badge(state: &str) -> Markup {
 pub(super) fn step_tone(step: &str) -> Tone {
     match step {
         "opened" | "clicked" => Tone::Good,
-        "attempt_failed" => Tone::Warn,
+        "attempt_failed" | "second_copy" => Tone::Warn,
         _ => STATES
             .iter()
             .find(|(state, ..)| *state == step)
@@ -53,11 +53,10 @@ pub(super) fn standing(explained: &Explained, recipients: &[RecipientState]) -> 
             "The provider accepted it. This is what is known of each recipient:"
         }
         Why::BeingSent => "It is being sent at this moment.",
-        Why::ClaimLost => {
-            "Its Worker stopped while sending it. Sealpost tries again by itself, without sending it twice."
-        }
+        Why::ClaimLost => "Its Worker stopped while sending it. Sealpost takes it up again by itself.",
         Why::Stopped => "It must not be sent any more, and will end at its next turn.",
         Why::TooEarly => "It is scheduled for later.",
+        Why::WaitsForTry if explained.doubts > 0 => "It may have gone out. Sealpost tries again by itself.",
         Why::WaitsForTry => "It has not gone out yet. Sealpost tries again by itself.",
         Why::WillExpire => "It is held back for longer than it may wait, so it will expire unless that changes.",
         Why::Paused => "Sending is paused. It goes out when the pause ends or is lifted.",

@@ -157,12 +157,16 @@ fn line(visit: &Visit<'_>, cause: &Holdup) -> Markup {
     html! {
         @if let Some(app) = &cause.app {
             (cause.requests.map_or_else(|| counted(mails, "mail"), |count| counted(count, "request"))) " of the app " (app)
+        } @else if let Some(provider) = or_empty(&cause.paused_for).strip_prefix(PAUSE_PREFIX) {
+            "Provider " (provider)
         } @else if mails == 0 { "No waiting mails" } @else { (link(&mails_of(cause), &(counted(mails, "mail") + more))) }
         @if !family.is_empty() { " of the family " (family) }
         " · " @if cause.app.is_some() { code { (why) } } @else { (phrase(why)) }
         " · began " (when(cause.since, visit.now))
         @if cause.last_at.is_some() { " · last " (when(cause.last_at, visit.now)) }
         @if cause.until.is_some_and(|Time(until)| until > visit.now) { " · ends " (when(cause.until, visit.now)) }
+        // The session may belong to another host than that of `PUBLIC_URL`.
+        @if let Some((_, id)) = or_empty(&cause.link).rsplit_once('/') { " · " (link(&mail_url(id), "See the answer")) }
     }
 }
 

@@ -117,6 +117,8 @@ pub(super) fn phrase(code: &str) -> String {
         "claimed" => "Being sent",
         "provider_down" => "Its provider is paused",
         "fallback_refused" => "The fallback refused it",
+        "refusal_unexplained" => "Refused, and it is not clear why",
+        "second_copy" => "Its family prefers a second copy to none",
         "tls_failed" => "No secure connection to the mail server",
         "unreachable" => "The mail server could not be reached",
         "held" => "Its family is on hold",

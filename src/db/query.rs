@@ -28,6 +28,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "accounts",
     "alarming_pauses",
     "app_event",
+    "asked_provider",
     "bulk_by_domain",
     "call_off",
     "cancel",
@@ -64,6 +65,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "replaced_mails",
     "request_doubts",
     "revisions",
+    "sent_twice",
     "shared_mail",
     "shows_acceptance",
     "state",
@@ -72,6 +74,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "suppression_in_force",
     "suppression_stops_intent",
     "takes_place_of_mail",
+    "tells_delivery",
     "uncounted_rates",
 ];
 

@@ -13,6 +13,12 @@ pub const UNHEARD: &str = Trouble::AlarmsUnheard.as_str();
 /// The advice for that trouble.
 pub const UNHEARD_TEXT: &str = "An alarm has reached nobody: ALARM_URL refused it, or did not answer within five seconds. It is posted again each minute. Check that address; a Worker of the same zone needs the flag global_fetch_strictly_public.";
 
+/// The dashboard's page of a mail; only its path without `PUBLIC_URL`. An alarm links to a provider's words, because they may
+/// quote a mail.
+pub fn mail_page(public_url: Option<&str>, id: &str) -> String {
+    format!("{}/dashboard/mail/{id}", public_url.unwrap_or_default())
+}
+
 /// A reason to call somebody. The codes appear in the database, in the log and in answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schemas", derive(schemars::JsonSchema))]
@@ -36,7 +42,7 @@ pub enum Alarm {
     OutcomesUnknown,
     /// Unreadable input is parked.
     InputParked,
-    /// Some mails are dead letters: no deployed version can send them.
+    /// Some mails are dead letters: no deployed version can send them, or the provider refused them until their tries were used up.
     DeadLetters,
     /// The provider accepted these mails and then did not send them.
     MailsDropped,

@@ -15,8 +15,10 @@ pub struct Reach {
     pub delivery: Option<EventKind>,
     /// Its recipients, by position.
     pub hashes: Vec<String>,
-    /// The positions of those that its frozen request leaves out.
+    /// The positions of those that its frozen request leaves out, or that the mail server refused.
     pub left_out: Vec<usize>,
+    /// Whether its provider has no events, so that a bounce is that of somebody who was left out. Lists do not read it.
+    pub has_only_refusals: Option<bool>,
     /// The newest event of each kind for each recipient. A mail with one recipient needs none.
     pub news: Vec<RecipientNews>,
 }
@@ -36,9 +38,9 @@ pub struct RecipientNews {
 pub struct Reached<'a> {
     /// The recipient.
     pub hash: &'a str,
-    /// Whether the mail was frozen without them.
+    /// Whether the mail went without them.
     pub is_left_out: bool,
-    /// The mail's status, or `suppressed` for somebody who was left out.
+    /// The mail's status, or `suppressed` for somebody who was left out without a bounce.
     pub status: Status,
     /// The mail's delivery to them, as far as it is known.
     pub delivery: Option<EventKind>,
@@ -54,18 +56,19 @@ impl Reach {
         // The mail's delivery, unless it is known whose it is.
         let common = self.delivery.filter(|delivery| {
             let mut own = self.hashes.iter().filter_map(|hash| self.delivery_to(hash));
-            !own.any(|own| own.rank() == delivery.rank())
+            self.has_only_refusals != Some(true) && !own.any(|own| own.rank() == delivery.rank())
         });
         // A mail fails as a whole. The other failures are one person's.
         let is_personal = |delivery: &EventKind| sent_to > 1 && delivery.is_worse() && *delivery != EventKind::Failed;
         let (is_unclear, common) = (common.iter().any(is_personal), common.filter(|one| !is_personal(one)));
         self.hashes.iter().enumerate().map(move |(position, hash)| {
             let (is_left_out, own) = (is_left_out(&position), self.delivery_to(hash));
+            let is_kept_back = is_left_out && own != Some(EventKind::Bounced);
             Reached {
                 hash,
                 is_left_out,
-                status: if is_left_out { Status::Suppressed } else { self.status },
-                delivery: own.or(common).filter(|_| !is_left_out),
+                status: if is_kept_back { Status::Suppressed } else { self.status },
+                delivery: own.or(common).filter(|_| !is_kept_back),
                 is_unclear: is_unclear && own.is_none() && !is_left_out,
             }
         })

@@ -1,7 +1,7 @@
 //! `GET /v1/explain/{id}`: where an intent is, why it has not gone, what happens next, and what may be done now.
 
 use super::handler::{Context, Failure};
-use super::story::{intent_id, no_such_intent, time};
+use super::story::{SecondCopy, intent_id, no_such_intent, second_copy, time};
 use crate::db::operate::explain::known;
 use crate::http::answers::{Time, answers};
 use crate::mail::attempt::Outcome;
@@ -38,9 +38,9 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
             opened_at: time(attempt.opened_at),
             outcome: attempt.outcome,
             code: attempt.error.clone(),
-            may_have_gone_out: attempt
-                .outcome
-                .is_none_or(|outcome| outcome == Outcome::Accepted || outcome.is_ambiguous()),
+            provider: attempt.provider.clone(),
+            may_have_gone_out: attempt.outcome == Some(Outcome::Accepted)
+                || attempt.was_offered && attempt.outcome.is_none_or(Outcome::is_ambiguous),
         })
         .collect();
     Ok(Explained {
@@ -51,11 +51,13 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Explaine
         delivery: mail.delivery.map(EventKind::as_str),
         why: explanation.why,
         text: explanation.why.text_for(mail.recipients.len()),
+        advice: explanation.advice(&mail),
+        second_copy: second_copy(&known.row),
         until: explanation.until.map(Time),
         stop: explanation.stop.map(StopCause::as_str),
         paused_for: explanation.pause.map(|pause| pause.scope.clone()),
         pause_reason: explanation.pause.map(|pause| pause.reason.clone()),
-        doubts: mail.ambiguous_attempts,
+        doubts: known.row.doubts,
         repeated_until: around.program.repeated_until(&mail).map(Time),
         recipient_hash: mail.recipient_hash.clone(),
         suppressed_for: around
@@ -73,6 +75,9 @@ answers! {
         opened_at: Time,
         outcome: Option<Outcome>,
         code: Option<String>,
+        /// The provider that was called. Releases before 0.5.0 did not store it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        provider: Option<String>,
         may_have_gone_out: bool,
     }
 
@@ -85,6 +90,11 @@ answers! {
         delivery: Option<&'static str>,
         why: Why,
         text: &'static str,
+        /// What to do about a refusal that Sealpost cannot place.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        advice: Option<&'static str>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        second_copy: Option<SecondCopy>,
         until: Option<Time>,
         stop: Option<&'static str>,
         paused_for: Option<String>,

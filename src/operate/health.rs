@@ -28,22 +28,23 @@ const MEMORY_WAIT_MAX: Duration = Duration::from_secs(10);
 /// How long it stays a trouble that a request got no memory.
 const REFUSAL_SHOWN_FOR: Duration = Duration::from_secs(60);
 
-/// Whether a pause stops all mail, or all mail of a provider, until somebody acts. A pause without strikes was lifted. That of one
-/// provider stops only the families that have no other.
+/// Whether a pause stops all mail, or all of a family, and needs a person or has lasted too long. A pause without strikes was lifted.
+/// That of one provider stops only the families that have no other which is known to work.
 fn stops_sending(pause: &Pause, all: &[Pause], config: &Config, now: Millis) -> bool {
-    let is_in_force = |pause: &Pause| pause.strikes > 0 && pause.until > now.get();
     let is_paused = |provider| {
         all.iter()
-            .any(|other| other.scope == pause_scope(provider) && is_in_force(other))
+            .any(|other| other.scope == pause_scope(provider) && other.strikes > 0)
     };
-    let is_wide = if pause.scope.starts_with(PAUSE_PREFIX) {
+    let is_wide = if let Some(paused) = pause.scope.strip_prefix(PAUSE_PREFIX) {
+        let ways = |family| config.providers.ways_of(family);
         let mut families = config.policy.families();
         config.providers.fallback.is_some()
-            && families.any(|family| config.providers.ways_of(family.name).all(is_paused))
+            && families.any(|family| ways(family.name).any(|way| way == paused) && ways(family.name).all(is_paused))
     } else {
         pause.scope == "*" || pause.set_by == "system"
     };
-    is_wide && is_in_force(pause) && !ends_by_itself(&pause.reason)
+    let is_grave = !ends_by_itself(&pause.reason) || now.since(Millis::new(pause.created_at)) > LATE_MAX;
+    is_wide && is_grave && pause.strikes > 0 && pause.until > now.get()
 }
 
 const fn trouble_of(error: &DatabaseError) -> Trouble {

@@ -126,6 +126,7 @@ fn report(row: &ReportRow, view: &MailView<'_>) -> Option<Report> {
     (!lines.is_empty()).then(|| Report {
         at: time(row.at),
         about: row.kind.clone(),
+        provider: row.provider.clone(),
         text: view.hide_in_report(&lines.join("\n")),
     })
 }
@@ -160,6 +161,8 @@ answers! {
         at: Time,
         /// `attempt` for the answer to an attempt, or else the type of the provider's event, such as `bounced`.
         about: String,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        provider: Option<String>,
         text: String,
     }
 

@@ -162,6 +162,7 @@ fn shown(pause: &Pause, now: Millis) -> ShownPause {
         strikes: pause.strikes,
         set_by: pause.set_by.clone(),
         since: time(pause.created_at),
+        caused_by: pause.caused_by.clone(),
     }
 }
 
@@ -176,6 +177,9 @@ answers! {
         strikes: i64,
         set_by: String,
         since: Time,
+        /// The id of the mail whose answer caused it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        caused_by: Option<String>,
     }
 
     /// The pause that is in force after the request.

@@ -7,7 +7,7 @@ use crate::http::message::Response;
 use crate::mail::attempt::Outcome;
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::is_outbox_id;
-use crate::mail::status::Status;
+use crate::mail::status::{Standing, Status};
 use crate::mail::time::Millis;
 use crate::ports::World;
 
@@ -46,6 +46,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
             outcome: attempt.outcome,
             http_status: attempt.http_status,
             code: attempt.error.clone(),
+            provider: attempt.provider.clone(),
         })
         .collect();
     let events: Vec<_> = story
@@ -72,6 +73,7 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
         .collect();
     let row = story.intent;
     Ok(Story {
+        second_copy: second_copy(&row),
         id: row.id,
         seq: row.seq,
         family: row.family,
@@ -108,6 +110,28 @@ pub(crate) async fn story<W: World>(world: &W, id: &str) -> Result<Story, Failur
     })
 }
 
+/// `None` also for a mail that ended before its second copy left.
+pub(super) fn second_copy(row: &inspect::IntentRow) -> Option<SecondCopy> {
+    let first = row.first_copy_provider.clone()?;
+    let second = match (&row.second_copy_provider, row.status) {
+        (Some(second), Status::Sent) => {
+            format!("was sent a second time, through {second}. The recipient may have two copies")
+        }
+        (Some(second), _) => {
+            format!("was sent a second time, through {second}. The recipient may have two copies, one or none")
+        }
+        (None, status) if status.standing() == Standing::Open => {
+            "will be sent a second time. The recipient may get two copies".to_owned()
+        }
+        (None, _) => return None,
+    };
+    Some(SecondCopy {
+        text: format!("No clear answer came from {first}, so the mail {second}."),
+        first_provider: first,
+        provider: row.second_copy_provider.clone(),
+    })
+}
+
 /// A moment as every answer shows it.
 pub(crate) fn time(unix_ms: i64) -> Time {
     Time(Millis::new(unix_ms))
@@ -122,6 +146,19 @@ answers! {
         outcome: Option<Outcome>,
         http_status: Option<u16>,
         code: Option<String>,
+        /// The provider that was called. Releases before 0.5.0 did not store it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        provider: Option<String>,
+    }
+
+    /// Of a mail whose family has `at_least_once`: it was sent a second time, or is about to be.
+    struct SecondCopy {
+        /// The provider that gave no clear answer to the first copy.
+        first_provider: String,
+        /// The provider that has, or may have, accepted the second; null while that waits.
+        provider: Option<String>,
+        /// The same for a person.
+        text: String,
     }
 
     /// One change of state.
@@ -172,6 +209,8 @@ answers! {
         /// The provider that its request was made for, which may be the fallback.
         provider: Option<String>,
         provider_message_id: Option<String>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        second_copy: Option<SecondCopy>,
         last_error: Option<String>,
         created_at: Time,
         updated_at: Time,

@@ -1,7 +1,7 @@
 //! `GET /v1/intents/{id}/timeline`: what happened to a mail, in one list of plain sentences without personal data.
 
 use super::handler::{Context, Failure};
-use super::story::{intent_id, no_such_intent, time};
+use super::story::{intent_id, no_such_intent, second_copy, time};
 use crate::config::{AppEndpoint, Config};
 use crate::db::operate::inspect::{AttemptRow, Story};
 use crate::db::operate::message::{AppEventRow, Course, course};
@@ -37,18 +37,24 @@ pub(super) fn timeline(course: &Course, config: &Config) -> Timeline {
         steps.push(step(row.created_at, "waiting", text, None));
     }
     steps.extend(story.attempts.iter().filter_map(failed_attempt));
+    steps.extend(second_copy(row).map(|copy| {
+        let call = story.attempts.iter().rfind(|one| one.provider == copy.provider);
+        let at = call.map(|one| one.opened_at).or(row.settled_at);
+        step(at.unwrap_or(row.updated_at), "second_copy", &copy.text, None)
+    }));
     steps.extend(states(story));
-    let left_out = course.reach.left_out.iter().filter(|_| row.status == Status::Sent);
-    steps.extend(left_out.map(|position| {
+    let each = course.reach.each().enumerate().filter(|_| row.status == Status::Sent);
+    let left_out = each.filter(|(_, one)| one.status == Status::Suppressed);
+    steps.extend(left_out.map(|(position, _)| {
         let text = "It was not sent to them, because they were suppressed, the mail server refused them, or this deployment may not write to them.";
         step(
             row.settled_at.unwrap_or(row.updated_at),
             "left_out",
-            &about(*position, text),
+            &about(position, text),
             None,
         )
     }));
-    steps.extend(deliveries(story));
+    steps.extend(deliveries(story, &course.reach.left_out));
     let app_events = course.app_events.iter().rev();
     steps.extend(app_events.filter_map(|event| app_event(event, story, config)));
     steps.extend(course.copies.iter().map(|copy| {
@@ -105,6 +111,7 @@ fn step(at: i64, step: &'static str, text: &str, code: Option<&str>) -> Timed {
         text: text.to_owned(),
         code: code.map(str::to_owned),
         outcome: None,
+        provider: None,
     };
     (at, shown)
 }
@@ -114,13 +121,17 @@ fn failed_attempt(attempt: &AttemptRow) -> Option<Timed> {
         Outcome::Accepted => return None,
         Outcome::Refused => "The provider refused an attempt to send it.",
         Outcome::Throttled => "The provider asked to wait.",
-        Outcome::NotSent => "An attempt to send it did not reach the provider.",
-        Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict => {
+        Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict if attempt.was_offered => {
             "An attempt to send it got no clear answer, so the provider may have accepted it."
+        }
+        Outcome::NotSent | Outcome::Ambiguous | Outcome::InProgress | Outcome::PayloadConflict => {
+            "An attempt to send it did not reach the provider."
         }
     };
     let at = attempt.closed_at.unwrap_or(attempt.opened_at);
-    Some(step(at, "attempt_failed", text, attempt.error.as_deref()))
+    let (at, mut shown) = step(at, "attempt_failed", text, attempt.error.as_deref());
+    shown.provider.clone_from(&attempt.provider);
+    Some((at, shown))
 }
 
 /// The changes of state that matter to a person. Once the retention has taken them, the mail's row still has the last.
@@ -138,7 +149,9 @@ fn states(story: &Story) -> Vec<Timed> {
     let steps = changes.into_iter().filter_map(|(at, status, cause)| {
         let is_open = status.standing() == Standing::Open;
         let name = if is_open { "waiting" } else { status.as_str() };
-        Some(step(at, name, state_text(status, cause)?, Some(cause)))
+        let (at, mut shown) = step(at, name, state_text(status, cause)?, Some(cause));
+        shown.provider = row.provider.clone().filter(|_| status == Status::Sent);
+        Some((at, shown))
     });
     steps.collect()
 }
@@ -178,7 +191,7 @@ fn state_text(status: Status, cause: &str) -> Option<&'static str> {
 }
 
 /// What the provider told of the mail. Once the retention has taken the receipts, the mail's row still has their result.
-fn deliveries(story: &Story) -> Vec<Timed> {
+fn deliveries(story: &Story, left_out: &[usize]) -> Vec<Timed> {
     let row = &story.intent;
     let receipts = story.receipts.iter();
     let mut told: Vec<_> = receipts
@@ -196,6 +209,7 @@ fn deliveries(story: &Story) -> Vec<Timed> {
     }
     let steps = told.into_iter().filter_map(|(at, news, detail, receipt)| {
         let kind = EventKind::of(news)?;
+        let position = receipt.and_then(|one| one.position);
         let text = match (kind, detail) {
             (EventKind::Scheduled | EventKind::Sent, _) => return None,
             (EventKind::Delayed, _) => "The recipient's mail server asked to wait. The provider goes on trying.",
@@ -204,6 +218,9 @@ fn deliveries(story: &Story) -> Vec<Timed> {
             (EventKind::Clicked, _) => "A link in it was clicked.",
             (EventKind::Failed, _) => "The provider could not send it after all.",
             (EventKind::Suppressed, _) => "The provider did not send it, because the recipient is on its own list.",
+            (EventKind::Bounced, _) if position.is_some_and(|position| left_out.contains(&position)) => {
+                "It bounced: the mail server refused this recipient."
+            }
             (EventKind::Bounced, Some("permanent")) => "It bounced: the recipient's mail server refused it for good.",
             (EventKind::Bounced, Some("transient")) if receipt.is_some_and(|one| one.is_refusal) => {
                 "It bounced for a passing reason, such as a full mailbox."
@@ -214,7 +231,7 @@ fn deliveries(story: &Story) -> Vec<Timed> {
             (EventKind::Bounced, _) => "It bounced, and the provider does not know why.",
             (EventKind::Complained, _) => "The recipient marked it as spam.",
         };
-        let text = match receipt.and_then(|one| one.position) {
+        let text = match position {
             Some(position) => about(position, text),
             None if row.recipients > 1 && kind != EventKind::Failed => format!("At least one recipient: {text}"),
             None => text.to_owned(),
@@ -262,7 +279,7 @@ answers! {
     struct TimelineStep {
         at: Time,
         /// `recorded`, `waiting`, `attempt_failed`, a state that the mail ended in, a type of the provider's events,
-        /// `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
+        /// `second_copy`, `left_out`, `unsubscribed`, `app_event`, `sent_again` or `pruned`.
         step: &'static str,
         /// The same for a person.
         text: String,
@@ -271,6 +288,9 @@ answers! {
         /// Only of an `app_event`: `in_feed` where no endpoint takes it, or else `on_its_way`, `accepted`, `refused` or `given_up`.
         #[serde(skip_serializing_if = "Option::is_none")]
         outcome: Option<&'static str>,
+        /// Of `attempt_failed` and `sent`: which provider it was.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        provider: Option<String>,
     }
 
     /// What is known of one recipient.
@@ -281,7 +301,7 @@ answers! {
         address: Option<String>,
         /// The mail's state for this recipient.
         state: &'static str,
-        /// Whether it was not sent to them. Their state is `suppressed` then.
+        /// Whether it was not sent to them. Their state is `bounced` if the mail server refused them, or else `suppressed`.
         left_out: bool,
         /// Whether a bounce, a complaint or the provider's suppression is not known to be somebody else's.
         unclear: bool,

@@ -45,7 +45,8 @@ fn shown(alarm: &alarms::Raised, config: &Config) -> RaisedAlarm {
         since: time(alarm.since),
         told_at: alarm.told_at.filter(|_| !(posts && alarm.is_to_be_posted())).map(time),
         unheard: posts && alarm.reached_nobody(),
-        text: alarm.text(),
+        text: alarm.text(config.public_url.as_deref()),
+        link: alarm.link(config.public_url.as_deref()),
     }
 }
 
@@ -198,6 +199,9 @@ answers! {
         told_at: Option<Time>,
         unheard: bool,
         text: String,
+        /// Of a pause: the dashboard's page with the provider's answer; only its path without `PUBLIC_URL`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        link: Option<String>,
     }
 
     /// Whether everything of one day added up.

@@ -42,7 +42,7 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
     else {
         return;
     };
-    let body = body(url, &config.sender.environment, alarms);
+    let body = body(url, &config.sender.environment, config.public_url.as_deref(), alarms);
     let posted = if world.alarm_sink().post(url, &body.to_string()).await {
         Posted::Taken
     } else {
@@ -57,8 +57,8 @@ pub(crate) async fn post<W: World>(world: &W, config: &Config, subrequests: &mut
 
 /// What is posted. Programs read `alarms`, Slack and Mattermost `text`, Discord `content`; each ignores the rest. Google Chat
 /// and Teams are known by the path of their webhooks, since their hosts vary.
-fn body(url: &str, environment: &str, alarms: &[Raised]) -> Value {
-    let text = message(environment, alarms);
+fn body(url: &str, environment: &str, public_url: Option<&str>, alarms: &[Raised]) -> Value {
+    let text = message(environment, public_url, alarms);
     let path = url.split('?').next().unwrap_or(url);
     if path.contains("/v1/spaces/") && path.ends_with("/messages") {
         // Google Chat refuses every member that it does not know.
@@ -69,7 +69,8 @@ fn body(url: &str, environment: &str, alarms: &[Raised]) -> Value {
             "alarm": alarm.code,
             "figure": alarm.figure,
             "since": Millis::new(alarm.since).to_string(),
-            "text": alarm.text(),
+            "text": alarm.text(public_url),
+            "link": alarm.link(public_url),
         })
     };
     let mut body = json!({
@@ -98,8 +99,8 @@ fn body(url: &str, environment: &str, alarms: &[Raised]) -> Value {
 
 /// The alarms for a person, one a line. Every alarm is named, and explained while there is room.
 ///
-/// It has only our own words, numbers and the environment's name (letters, digits, `_` and `-`), so it can mention nobody.
-fn message(environment: &str, alarms: &[Raised]) -> String {
+/// It has only our own words and links, numbers and the environment's name (letters, digits, `_` and `-`), so it can mention nobody.
+fn message(environment: &str, public_url: Option<&str>, alarms: &[Raised]) -> String {
     let name = |alarm: &Raised| {
         if matches!(alarm.code, Alarm::RowsLate | Alarm::LettersLate) {
             format!("{} ({} min)", alarm.code.as_str(), alarm.figure / 60_000)
@@ -114,7 +115,7 @@ fn message(environment: &str, alarms: &[Raised]) -> String {
     for alarm in alarms {
         message.push('\n');
         message.push_str(&name(alarm));
-        let advice = format!(": {}", alarm.text());
+        let advice = format!(": {}", alarm.text(public_url));
         if let Some(left) = room.checked_sub(advice.len()) {
             message.push_str(&advice);
             room = left;
@@ -137,8 +138,9 @@ mod tests {
             is_new: true,
             unheard: 1,
             reason: Some("x".repeat(40)),
+            outbox_id: Some("i".repeat(64)),
         });
-        let message = message(&"e".repeat(64), &alarms);
+        let message = message(&"e".repeat(64), Some(&"u".repeat(512)), &alarms);
         assert!(message.chars().count() <= 2_000, "{message}");
         assert!(Alarm::ALL.iter().all(|alarm| message.contains(alarm.as_str())));
         assert!(message.contains(Alarm::RowsLate.text()));

@@ -12,7 +12,7 @@ use crate::mail::message::address::{Address, without_needless_quotes};
 use crate::mail::message::head::Head;
 use crate::mail::message::headers::MESSAGE_ID;
 use crate::mail::message::letter::{Body, Letter};
-use crate::mail::message::recipients::{AllowList, Role};
+use crate::mail::message::recipients::Role;
 use crate::mail::message::secrets::{Secrets, stand_in};
 use crate::mail::message::unsubscribe;
 use crate::mail::order::Gather;
@@ -127,22 +127,19 @@ impl<'a> MailView<'a> {
 
     /// Those to whom the mail went or is to go. Who was left out is stored, but a redirect is that of today's settings.
     pub(crate) fn recipients(&self) -> Vec<(Role, Address)> {
-        let (allowed, mut kept, mut dropped) = (self.config.allowed.as_ref(), Vec::new(), Vec::new());
-        for (position, (_, address)) in self.named().enumerate() {
-            if !self.mail.left_out.contains(&position) {
-                kept.push(address.clone());
-            } else if allowed.is_none_or(|allowed| allowed.admits(&address.email)) {
-                dropped.push(position);
-            }
+        let (allowed, mut kept) = (self.config.allowed.as_ref(), Vec::<(Role, Address)>::new());
+        let redirect_to = allowed.and_then(|allowed| allowed.redirect_to.as_ref());
+        let is_redirect = |one: &Address| redirect_to.is_some_and(|to| to.email.eq_ignore_ascii_case(&one.email));
+        for (position, (role, named)) in self.named().enumerate() {
+            let address = if self.mail.left_out.contains(&position) {
+                redirect_to.filter(|_| allowed.is_some_and(|allowed| !allowed.admits(&named.email)))
+            } else {
+                Some(named)
+            };
+            let address = address.filter(|one| !(is_redirect(one) && kept.iter().any(|(_, other)| is_redirect(other))));
+            kept.extend(address.map(|address| (role, address.clone())));
         }
-        let then = AllowList {
-            addresses: kept,
-            domains: Vec::new(),
-            redirect_to: allowed.and_then(|allowed| allowed.redirect_to.clone()),
-        };
-        let selected = self.letter.recipients.select(&dropped, Some(&then));
-        let selected = selected.iter().flat_map(|(recipients, _)| recipients.iter());
-        selected.map(|(role, address)| (role, address.clone())).collect()
+        kept
     }
 
     /// The mailboxes in `to`, `cc` and `bcc` to which the mail went or is to go.
@@ -182,6 +179,16 @@ impl<'a> MailView<'a> {
     pub(crate) fn subject(&self) -> Option<String> {
         self.own_subject()
             .or_else(|| Some(self.harmless(Parts::Subject)?.subject))
+    }
+
+    /// The subject as it went out, with its secrets: only to be compared with a provider's record. `None` if it may have been another.
+    pub(crate) fn sent_subject(&self) -> Option<String> {
+        match (&self.letter.body, &self.letter.subject) {
+            (Body::Content(content), _) => Some(content.subject.clone()),
+            (Body::Data(_), Some(own)) => Some(own.clone()),
+            (Body::Data(_), None) if self.has_template_changed() => None,
+            (Body::Data(_), None) => Some(self.render(&self.letter, Parts::Subject)?.subject),
+        }
     }
 
     /// What a search by parts looks through. It has no secret, so that no search can guess one.

@@ -391,7 +391,7 @@ async fn a_recipient_on_cloudflares_list_fails_no_mail_for_the_others() {
             assert_eq!(went_to(), json!([to, [], []]));
             assert_eq!(world.intent(&id).await["recipientsLeftOut"], 2);
         } else if status == "dead_letter" {
-            assert_eq!(world.notes.alarms(), ["dead_lettered"]);
+            assert_eq!(world.notes.alarms(), ["dead_lettered", "alarm_raised"]);
             // An operator has found out who it is.
             world.suppress("b@example.com").await;
             sealpost_testkit::order(&world, "/v1/queues/main/retry-dead", &json!({ "class": "recipient" })).await;

@@ -58,10 +58,9 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
             .iter()
             .map(|one| (&one["state"], &one["leftOut"])),
     );
-    // The state of whoever was left out is called `suppressed`, whatever the reason.
     assert_eq!(
         json!(states),
-        json!([["suppressed", true], ["sent", false], ["suppressed", true]])
+        json!([["bounced", true], ["sent", false], ["bounced", true]])
     );
     let ids = world
         .record(&[notice_to("a", "nobody@example.com"), notice_to("b", "full@example.com")])

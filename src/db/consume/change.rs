@@ -60,12 +60,23 @@ pub struct Change {
     /// all who did not get it, if the provider has refused any.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub leaves_out: Vec<usize>,
-    /// The hashes of the recipients who, as the provider says, do not exist.
+    /// The recipients whom the provider has refused one by one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub suppresses: Vec<String>,
+    pub bounces: Vec<Bounce>,
     /// Whether the answer proves that no earlier attempt of the request was accepted.
     #[serde(skip)]
     pub rules_out: bool,
+}
+
+/// A mail server's refusal of one recipient.
+#[derive(Clone, Debug, Serialize)]
+pub struct Bounce {
+    /// The recipient.
+    pub hash: String,
+    /// Whether the server says that they do not exist.
+    pub is_unknown: bool,
+    /// Its words.
+    pub reply: Reply,
 }
 
 /// A provider's words. `Debug` does not show them, because they may quote the mail.
@@ -118,8 +129,9 @@ pub(in crate::db) fn add(
     if let Some(partly) = those(|change| change.gives_up.is_none() && !change.leaves_out.is_empty()) {
         transaction.add(query!("consume/leave_out", changes = partly));
     }
-    if let Some(unknown) = those(|change| !change.suppresses.is_empty()) {
-        transaction.add(query!("consume/suppress", changes = unknown, now = now));
+    if let Some(refused) = those(|change| !change.bounces.is_empty()) {
+        transaction.add(query!("consume/suppress", changes = &refused, now = now));
+        transaction.add_all(crate::db::receipts::events::bounced_in(&refused, now));
     }
     transaction.add(query!("consume/close_attempts", changes = &all, now = now));
     if let Some(accepted) = &accepted {

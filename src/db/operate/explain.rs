@@ -1,6 +1,6 @@
 //! What the database has about one mail, for its explanation.
 
-use super::inspect::{AttemptRow, attempts_of};
+use super::inspect::{AttemptRow, IntentRow, attempts_of, intent_of};
 use crate::db::facts::Facts;
 use crate::db::transaction::TransactionBuilder;
 use crate::mail::facts::{Mail, Program, Surroundings};
@@ -13,6 +13,8 @@ pub struct Known<'a> {
     pub mail: Mail,
     /// What decides its next step, apart from its own row.
     pub surroundings: Surroundings<'a>,
+    /// Its row, as it is shown.
+    pub row: IntentRow,
     /// Every call that was planned for it.
     pub attempts: Vec<AttemptRow>,
     /// Its letter, if it is a dead letter.
@@ -28,6 +30,7 @@ pub async fn known<'a>(
     let mut transaction = TransactionBuilder::read();
     let facts = Facts::fetch(&mut transaction, &[id], None);
     let attempts = transaction.fetch(attempts_of(id));
+    let row = transaction.fetch(intent_of(id));
     let letter = transaction.fetch(query!("operate/dead_letter_text", id = id));
     let results = transaction.run(database).await?;
     let (mails, surroundings) = facts.read(&results, program)?;
@@ -37,6 +40,7 @@ pub async fn known<'a>(
     Ok(Some(Known {
         mail,
         surroundings,
+        row: results.one(&row)?,
         attempts: results.all(&attempts)?,
         letter: results.first(&letter)?,
     }))

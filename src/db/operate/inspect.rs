@@ -51,6 +51,10 @@ pub struct IntentRow {
     pub recipients: usize,
     pub recipients_left_out: usize,
     pub pruned_at: Option<i64>,
+    pub doubts: u32,
+    pub first_copy_provider: Option<String>,
+    /// The provider that has, or may have, accepted the second copy.
+    pub second_copy_provider: Option<String>,
     /// One of `STATES`.
     pub state: String,
     /// When its recipient used its link to unsubscribe.
@@ -71,6 +75,9 @@ pub struct AttemptRow {
     pub outcome: Option<Outcome>,
     pub http_status: Option<u16>,
     pub error: Option<String>,
+    pub provider: Option<String>,
+    /// False for a dialogue that has not come to the step at which a mail is taken.
+    pub was_offered: bool,
 }
 
 /// One change of state.
@@ -136,7 +143,7 @@ pub(super) struct StoryRead {
 impl StoryRead {
     pub(super) fn add(transaction: &mut TransactionBuilder, id: &str) -> Self {
         Self {
-            intent: transaction.fetch(query!("operate/intent", id = id)),
+            intent: transaction.fetch(intent_of(id)),
             attempts: transaction.fetch(attempts_of(id)),
             events: transaction.fetch(query!("operate/events", id = id, rows_max = STORY_ROWS_MAX)),
             receipts: transaction.fetch(query!("operate/receipts", id = id, rows_max = STORY_ROWS_MAX)),
@@ -154,6 +161,11 @@ impl StoryRead {
             receipts: results.all(&self.receipts)?,
         }))
     }
+}
+
+/// A mail's [`IntentRow`].
+pub(super) fn intent_of(id: &str) -> Statement {
+    query!("operate/intent", id = id)
 }
 
 /// The attempts of a row, oldest first.

@@ -86,6 +86,7 @@ impl FileRow {
 pub struct ReportRow {
     pub at: i64,
     pub kind: String,
+    pub provider: Option<String>,
     pub reply: Option<String>,
     pub details: Option<String>,
 }

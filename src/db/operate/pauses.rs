@@ -39,6 +39,8 @@ pub struct Pause {
     pub probing: bool,
     /// When it began (Unix ms).
     pub created_at: i64,
+    /// The mail whose answer caused it.
+    pub caused_by: Option<String>,
     /// True if a longer pause of the same scope is in force. This one takes over when that one is lifted.
     pub behind: bool,
 }

@@ -128,7 +128,7 @@ pub async fn store_event(
     if !receipt.event_type.is_worse() {
         let mut transaction = TransactionBuilder::repeatable_write();
         transaction.add(record!("receipts/record_ordinary"));
-        transaction.add(delivery(now, Some(event_id)));
+        transaction.add(delivery(now, Some(event_id), None));
         keep_details(&mut transaction, receipt);
         let result = transaction.fetch(query!("receipts/ordinary_result", event_id = event_id, now = now));
         if let Some(stored) = transaction.run(database).await?.first(&result)? {
@@ -153,14 +153,27 @@ fn keep_details(transaction: &mut TransactionBuilder, receipt: &NewReceipt<'_>) 
     }
 }
 
-/// Updates the delivery of the mails with receipts that are not processed, and of the mail of this event.
-fn delivery(now: Millis, event_id: Option<&str>) -> Statement {
-    query!("receipts/delivery", now = now, ranks = ranks(), event_id = event_id)
+/// Updates the delivery of the mails with receipts that are not processed, of the mail of this event, and of the mail `id`.
+pub(super) fn delivery(now: Millis, event_id: Option<&str>, id: Option<&str>) -> Statement {
+    query!(
+        "receipts/delivery",
+        now = now,
+        ranks = ranks(),
+        event_id = event_id,
+        id = id
+    )
 }
 
 /// The statements that link and process receipts which arrived before a settle wrote their mail's message id.
 pub(in crate::db) fn joined_by(settlements: &Value, now: Millis) -> Vec<Statement> {
     let mut statements = vec![query!("receipts/join_settled", changes = &settlements)];
+    statements.extend(consequences(now));
+    statements
+}
+
+/// The statements that store and process the bounces in a settle's changes. Repeatable: their ids are made from the attempt's.
+pub(in crate::db) fn bounced_in(changes: &Value, now: Millis) -> Vec<Statement> {
+    let mut statements = vec![query!("receipts/record_bounces", changes = &changes, now = now)];
     statements.extend(consequences(now));
     statements
 }
@@ -183,6 +196,7 @@ fn effects(now: Millis) -> Vec<Statement> {
         query!("receipts/prove_conflict", now = now),
         query!("receipts/second_mail", now = now),
         query!("receipts/join_proved"),
+        query!("receipts/other_copy_lives"),
     ];
     statements.extend(consequences(now));
     statements
@@ -191,7 +205,7 @@ fn effects(now: Millis) -> Vec<Statement> {
 /// Updates delivery and suppressions for mails that are known to be sent, and marks their receipts as processed.
 fn consequences(now: Millis) -> [Statement; 3] {
     [
-        delivery(now, None),
+        delivery(now, None, None),
         query!("receipts/suppress", now = now),
         query!("receipts/processed", now = now),
     ]

@@ -7,6 +7,7 @@ use super::events::joined_by;
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
+use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all};
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
@@ -28,18 +29,23 @@ pub struct AmbiguousMail {
     pub first_call_at: Option<i64>,
     /// The subject in its frozen request; `None` where it has no readable one.
     pub subject: Option<String>,
+    /// Whether one of its two copies is known to have the message id of the event.
+    pub has_the_id: bool,
 }
 
-/// The mails to this recipient that an event may be about; none if one of them has the event's message id.
+/// The mails to this recipient that an event may be about; none if one of them has the event's message id. `subject_of` is
+/// asked for a mail without a request at this provider.
 pub async fn ambiguous_mails(
     database: &impl Database,
     provider: &dyn Provider,
     recipient_hash: &str,
     message_id: &str,
+    subject_of: impl Fn(&StoredMail) -> Option<String>,
 ) -> Result<Vec<AmbiguousMail>, DatabaseError> {
     #[derive_with(row)]
     struct Stored {
-        id: String,
+        stored: StoredMail,
+        has_the_id: bool,
         status: Status,
         first_call_at: Option<i64>,
         body_start: Option<String>,
@@ -57,12 +63,14 @@ pub async fn ambiguous_mails(
     let results = transaction.run(database).await?;
 
     let mails = results.all(&stored)?.into_iter().map(|mail| AmbiguousMail {
-        id: mail.id,
+        id: mail.stored.id.clone(),
+        has_the_id: mail.has_the_id,
         status: mail.status,
         first_call_at: mail.first_call_at,
         subject: mail
             .body_start
-            .and_then(|body| provider.summarize(&body).pop()?.subject),
+            .and_then(|body| provider.summarize(&body).pop()?.subject)
+            .or_else(|| subject_of(&mail.stored)),
     });
     Ok(mails.collect())
 }
@@ -114,12 +122,14 @@ pub struct BeginRequest<'a> {
 }
 
 /// An `unknown` mail, as far as a look-up needs it.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 #[derive_with(row)]
 pub struct UnknownMail {
     /// The row.
     pub id: String,
-    /// The provider that its request is frozen for; `None` where it never was.
+    /// It has a letter only if the request of its first copy was given up.
+    pub stored: StoredMail,
+    /// The provider to ask; `None` where no request was ever frozen.
     pub provider: Option<String>,
     /// How often it was looked up.
     pub look_ups: u32,
@@ -139,7 +149,7 @@ pub struct UnknownMail {
 }
 
 /// The mails of a look-up, and the slots for its calls.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct LookUpPlan {
     /// The rows that are still unknown, in the order of their slots.
     pub mails: Vec<UnknownMail>,

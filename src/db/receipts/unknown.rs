@@ -3,7 +3,7 @@
 //! Each verdict is one transaction that checks that the mail is still unknown and unresolved, and writes the operator
 //! log. It is not repeated after a lost answer: the operator repeats the operation, which finds what the first one did.
 
-use super::events::joined_by;
+use super::events::{delivery, joined_by};
 use crate::db::operate::operator_log::{Attribution, line};
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
@@ -104,6 +104,8 @@ pub async fn record_sent(
     // Events about this mail may have arrived while its message id was not known.
     let named = serde_json::json!([{ "id": id, "message_id": message_id }]);
     transaction.add_all(joined_by(&json(&named), by.now));
+    // A mail server may have refused some of its recipients.
+    transaction.add(delivery(by.now, None, Some(id)));
     transaction
         .run(database)
         .await

@@ -4,7 +4,7 @@ use crate::db::operate::pauses::passing;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row, words};
 use crate::db::transaction::{Handle, Results, TransactionBuilder, read_all};
-use crate::mail::alarm::{Alarm, LATE_MAX};
+use crate::mail::alarm::{Alarm, LATE_MAX, mail_page};
 use crate::mail::app_event::FAILING_FOR;
 use crate::mail::rates::alarm_rules;
 use crate::mail::time::{Millis, whole_ms};
@@ -39,6 +39,8 @@ pub struct Raised {
     pub unheard: i64,
     /// Of `sending_paused` and `provider_down`: the reason of the oldest pause; a code of ours.
     pub reason: Option<String>,
+    /// The mail whose answer caused that pause.
+    pub outbox_id: Option<String>,
 }
 
 /// In the column `unheard`: its post was refused, or had no answer.
@@ -57,12 +59,24 @@ impl Raised {
         self.unheard == NOT_TAKEN
     }
 
+    /// The page with the provider's answer.
+    pub fn link(&self, public_url: Option<&str>) -> Option<String> {
+        Some(mail_page(public_url, self.outbox_id.as_ref()?))
+    }
+
     /// What to do, for a person.
-    pub fn text(&self) -> String {
-        match &self.reason {
-            Some(reason) => format!("{} The reason is {reason}.", self.code.text()),
-            None => self.code.text().to_owned(),
-        }
+    pub fn text(&self, public_url: Option<&str>) -> String {
+        let reason = self.reason.as_ref().map(|reason| format!(" The reason is {reason}."));
+        let answer = self.outbox_id.as_ref().map(|id| match public_url {
+            Some(_) => format!(" For the provider's answer, see {}", mail_page(public_url, id)),
+            None => format!(" For the provider's answer, run sealpost message {id}"),
+        });
+        [
+            self.code.text(),
+            &reason.unwrap_or_default(),
+            &answer.unwrap_or_default(),
+        ]
+        .concat()
     }
 }
 

@@ -29,6 +29,10 @@ pub struct Kept {
     pub reason: Option<String>,
     /// When the pause ends (Unix ms).
     pub until: Option<i64>,
+    /// Whether that time has passed.
+    pub has_run_out: bool,
+    /// The mail whose answer caused the pause.
+    pub caused_by: Option<String>,
     /// How many; at most [`CAUSE_ROWS_MAX`].
     pub mails: i64,
     /// Since when (Unix ms).

@@ -51,6 +51,23 @@ pub struct Explanation<'a> {
     pub may: Vec<May>,
 }
 
+/// The advice for a pause after refusals that do not show whose fault they are.
+pub const REFUSES_ALL: &str = "The provider refused mails to several people, in words that Sealpost cannot place. Read its answer: often a sending limit is reached, or the account is blocked or not yet active. The mails are kept, and a limit passes by itself. Mend anything else at the provider, and then lift the pause.";
+/// The advice for a mail that waits after such a refusal.
+pub const REFUSES_ONE: &str = "The provider's refusal does not show whether the mail or the account is at fault, so the mail is kept and tried again. Read the answer on the mail's page, or with sealpost message. If it is about the account, mend that and try the mail now; if it is about the mail, cancel it.";
+
+impl Explanation<'_> {
+    /// What to do about a refusal that Sealpost cannot place, while it keeps this mail.
+    pub fn advice(&self, mail: &Mail) -> Option<&'static str> {
+        let (code, advice) = match self.pause {
+            Some(pause) => (&pause.reason, REFUSES_ALL),
+            None if mail.status == Status::Retry => (mail.last_error.as_ref()?, REFUSES_ONE),
+            None => return None,
+        };
+        (code == "refusal_unexplained").then_some(advice)
+    }
+}
+
 /// Causes of a wait that follows no failure. Trying such a mail at once would change nothing.
 pub const KEPT_BACK: [&str; 5] = ["paused", "held", "outside_hours", "provider_scope_changed", "paced"];
 

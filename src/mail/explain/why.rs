@@ -118,7 +118,7 @@ impl Why {
                 "A worker is sending it. If the worker dies, the relay takes it up after the claim's end."
             }
             Self::ClaimLost => {
-                "Its worker died or lost the database. The relay hands it to the queue again, and the next worker repeats the same bytes under the same key."
+                "Its worker died or lost the database. The relay hands it to the queue again, and it goes out twice only if its family has at_least_once."
             }
             Self::Stopped => {
                 "As things stand it must not be sent any more, for the reason in stop: its next turn ends it."

@@ -2,10 +2,10 @@
 
 use super::Class;
 use crate::db::watch::causes::Kept;
-use crate::mail::explain::{INVALID_DATA_CAUSES, May};
+use crate::mail::explain::{INVALID_DATA_CAUSES, May, REFUSES_ALL, REFUSES_ONE};
 use crate::mail::providers::{PAUSE_PREFIX, Providers};
 use crate::provider;
-use crate::provider::code::{ACCOUNT_CODES, ends_by_itself};
+use crate::provider::code::{ACCOUNT_CODES, ProviderCode, ends_by_itself};
 
 /// The scope of a pause of everything.
 pub(super) const EVERYTHING: &str = "*";
@@ -37,8 +37,10 @@ pub(super) fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
     let last_answer_tells = !providers.are_several();
     let family = kept.family.as_deref().or(kept.scope.as_deref()).unwrap_or_default();
     let paused_alone = family.strip_prefix(PAUSE_PREFIX);
+    let is_unexplained = kept.reason.as_deref() == Some(ProviderCode::RefusalUnexplained.as_str());
     let remedy = provider::named(paused_alone.unwrap_or(providers.of_family(family)))
-        .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)));
+        .and_then(|provider| provider.remedy(kept.reason.as_deref().unwrap_or(cause)))
+        .or(is_unexplained.then_some(REFUSES_ALL));
     match kept.standing.as_str() {
         "failing" if last_answer_tells && kept.answers_again == Some(true) => means(
             Class::Recovering,
@@ -52,10 +54,17 @@ pub(super) fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
             "It gives errors, or no answer. Each mail is tried again by itself for almost a day, with growing waits. Look at the provider's status page. When it works again, try them now.",
             &[May::TryNow],
         ),
+        // A fault that needs a person keeps its advice: the pause runs out before each health check.
+        "paused" if paused_alone.is_some() && kept.has_run_out && remedy.is_none() => means(
+            Class::Provider,
+            "A paused provider has yet to show that it works",
+            "Its pause has run out, and ends when a health check or a mail gets through. Until then the other provider takes over, which can last long if you send few mails. If you know that it works, lift the pause.",
+            &[May::LiftPause],
+        ),
         "paused" if paused_alone.is_some() => means(
             Class::Provider,
             "A provider is paused, and the other one takes over",
-            remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. One mail now and then tries whether it works again."),
+            remedy.unwrap_or("Mails that it has certainly not taken go through the other provider, unless that is paused too. Sealpost checks by itself whether it works again."),
             &[May::LiftPause],
         ),
         "paused" => paused(kept, remedy),
@@ -87,7 +96,7 @@ pub(super) fn meaning(kept: &Kept, providers: &Providers) -> Meaning {
         "recipient" => means(
             Class::Ours,
             "The provider declined these mails",
-            "It did so until their tries were used up, and nothing went out. Look at one: what it says, and to whom. Then retry or cancel them.",
+            "It did so until their tries were used up, and nothing went out. Look at one: its page has the provider's answer. Then retry or cancel them.",
             &[May::RetryDead],
         ),
         _ if cause == "testing_recipient" => means(
@@ -140,6 +149,7 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
             "Sending is paused: the provider fails",
             "Its last answer was an error, or was lost. One mail at a time tries whether it works again, and the others wait.",
         ),
+        reason if is_an_answer(reason) => ("Sending is paused: the provider refuses our mails", REFUSES_ALL),
         _ => {
             if kept.scope.as_deref() != Some(EVERYTHING) {
                 class = Class::OnPurpose;
@@ -153,9 +163,15 @@ fn paused(kept: &Kept, remedy: Option<&'static str>) -> Meaning {
     means(class, title, text, &[May::LiftPause])
 }
 
-/// Whether the cause is a provider's refusal of all our requests. A family's current provider would be paused for it instead.
+/// Whether the cause is a provider's refusal of all our requests. A family's current provider would be paused for it instead,
+/// unless it is about a mail's own sender.
 fn is_refusal(cause: &str) -> bool {
     cause.ends_with("_quota") || ACCOUNT_CODES.contains(&cause)
+}
+
+/// Whether the code stands for a provider's answer.
+fn is_an_answer(code: &str) -> bool {
+    ProviderCode::ALL.iter().any(|known| known.as_str() == code)
 }
 
 /// Explains late mails that have met no outage of the provider.
@@ -211,11 +227,23 @@ fn late(cause: &str) -> Meaning {
             "It may have taken them, so that no other may send them. They go on when its settings are there again (PROVIDER_SCOPE, its key); otherwise they become unknown.",
             &[],
         ),
+        "domain_not_verified" | "sending_not_ready" => means(
+            Class::Ours,
+            "The provider refuses the sender of these mails",
+            "Look at one to see its sender and the answer. Verify that domain at the provider and try them now, or cancel them.",
+            &[May::TryNow],
+        ),
         cause if is_refusal(cause) => means(
             Class::Ours,
             "A former provider refuses our requests",
             "It may have taken these mails, so that no other may send them. Mend its key, account or quota; otherwise they become unknown.",
             &[],
+        ),
+        cause if is_an_answer(cause) => means(
+            Class::Provider,
+            "The provider refuses these mails",
+            REFUSES_ONE,
+            &[May::TryNow],
         ),
         _ => means(
             Class::Queue,

@@ -12,7 +12,7 @@ use crate::db::watch::alarms;
 use crate::db::watch::causes::{Kept, causes};
 use crate::db::watch::refusals::{self, Refused};
 use crate::http::answers::{Items, Time, answers};
-use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT};
+use crate::mail::alarm::{UNHEARD, UNHEARD_TEXT, mail_page};
 use crate::mail::codes::{PASSED_ON, RefusalCode};
 use crate::mail::explain::May;
 use crate::mail::order::Order;
@@ -53,7 +53,10 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Items<Ho
     let (database, now) = (world.database(), world.clock().now());
     let (kept, refused) = try_join(causes(database, now), refusals::lately(database, now)).await?;
     let providers = &context.config.providers;
-    let mut items: Vec<_> = kept.iter().map(|kept| shown(&meaning(kept, providers), kept)).collect();
+    let mut items: Vec<_> = kept
+        .iter()
+        .map(|kept| shown(&meaning(kept, providers), kept, context.config.public_url.as_deref()))
+        .collect();
     items.extend(refused.into_iter().map(of_refusals));
     // The sort is stable, so causes with the same title keep the database's order, the oldest first.
     items.order_by_key(|holdup| (holdup.class, holdup.title));
@@ -81,13 +84,14 @@ fn without_mails(meaning: &Meaning, cause: String, since: i64) -> Holdup {
         paused_for: None,
         pause_reason: None,
         until: None,
+        link: None,
         app: None,
         requests: None,
         last_at: None,
     }
 }
 
-fn shown(meaning: &Meaning, kept: &Kept) -> Holdup {
+fn shown(meaning: &Meaning, kept: &Kept, public_url: Option<&str>) -> Holdup {
     let scope = kept
         .scope
         .clone()
@@ -100,6 +104,7 @@ fn shown(meaning: &Meaning, kept: &Kept) -> Holdup {
         paused_for: kept.reason.as_ref().and(kept.scope.clone()),
         pause_reason: kept.reason.clone(),
         until: kept.until.map(time),
+        link: kept.caused_by.as_ref().map(|id| mail_page(public_url, id)),
         ..without_mails(meaning, kept.cause.clone(), kept.since)
     }
 }
@@ -150,6 +155,9 @@ answers! {
         paused_for: Option<String>,
         pause_reason: Option<String>,
         until: Option<Time>,
+        /// Of a pause: the dashboard's page with the provider's answer; only its path without `PUBLIC_URL`.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        link: Option<String>,
         /// Of refusals: the app that got them.
         #[serde(skip_serializing_if = "Option::is_none")]
         app: Option<String>,

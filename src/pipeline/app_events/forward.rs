@@ -11,6 +11,7 @@ use crate::db::receipts::look_up::{AmbiguousMail, ambiguous_mails};
 use crate::mail::codes::LogCode;
 use crate::mail::proof::keys::recipient_hash;
 use crate::mail::time::Millis;
+use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Field, Level, Log as _, World};
 use crate::provider::Provider;
@@ -39,7 +40,10 @@ pub async fn forward<W: World>(
     if let Some(mail) = &event.mail {
         // It may be about a mail of ours whose id is still on its way. The app would then hear of it twice, and of its secrets.
         let hash = recipient_hash(&config.recipient_secret, &mail.to);
-        let ours = ambiguous_mails(world.database(), provider, &hash, &mail.message_id).await?;
+        let ours = ambiguous_mails(world.database(), provider, &hash, &mail.message_id, |own| {
+            MailView::of(own, config)?.sent_subject()
+        })
+        .await?;
         if ours.iter().any(|own| may_be(mail, own, config.timing.skew)) {
             let fields = [("error", Field::Code("may_be_own_mail"))];
             world.log().write(Level::Warn, LogCode::EventNotForwarded, &fields);

@@ -7,7 +7,7 @@ use super::view::{MailView, ShownHead};
 use crate::config::Config;
 use crate::db::app_events::EventRow;
 use crate::mail::app_event::{AppEvent, AppEventType, Detail, EventData, EventHeader, OwnData, event_id};
-use crate::mail::delivery::{BounceKind, Details};
+use crate::mail::delivery::{BounceKind, Details, EventKind};
 use crate::mail::message::recipients::Role;
 use crate::mail::message::secrets::{HIDDEN_CODE, HIDDEN_LINK};
 use crate::mail::proof::keys::recipient_hash;
@@ -42,12 +42,15 @@ pub fn app_event(row: &EventRow, config: &Config) -> Option<AppEvent> {
 fn of_letter(view: &MailView<'_>, row: &EventRow, config: &Config) -> EventData {
     let mut to = view.recipients();
     let named = row.recipient_hash.as_ref().and_then(|hash| {
-        let mut addresses = to.iter().map(|(_, address)| address);
-        addresses.position(|address| recipient_hash(&config.recipient_secret, address) == *hash)
+        // Somebody whom the mail server refused is no recipient any more.
+        let refused = view.named().filter(|_| row.word == EventKind::Bounced.as_str());
+        let mut all = to.iter().map(|(role, address)| (*role, address)).chain(refused);
+        all.find(|(_, address)| recipient_hash(&config.recipient_secret, address) == *hash)
     });
-    match named {
-        Some(position) => to = vec![to.swap_remove(position)],
-        None => to.retain(|(role, _)| *role == Role::To),
+    if let Some((role, address)) = named {
+        to = vec![(role, address.clone())];
+    } else if to.iter().any(|(role, _)| *role == Role::To) {
+        to.retain(|(role, _)| *role == Role::To);
     }
     let mut subject = view.subject().unwrap_or_default();
     if !view.secret_names().is_empty() {

@@ -231,7 +231,7 @@ fn change(claimed: &ClaimedMail, decision: &Decision, history: &History, timing:
         gives_up: decision.gives_up,
         refusals: None,
         leaves_out: Vec::from_iter(claimed.copies().filter(|_| decision.gives_up == Some(GivesUp::Copies))),
-        suppresses: Vec::new(),
+        bounces: Vec::new(),
         rules_out: decision.rules_out,
     }
 }

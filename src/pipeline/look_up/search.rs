@@ -6,6 +6,7 @@ use crate::config::Config;
 use crate::db::receipts::look_up::{LookUpPlan, UnknownMail};
 use crate::mail::id::is_message_id;
 use crate::mail::time::Millis;
+use crate::pipeline::view::MailView;
 use crate::ports::{Clock as _, LookUp, MailAnswer, Mailer as _, World};
 use crate::provider::look_up::{IsOurs, LookUpAnswer, Page, ProviderRecord};
 use crate::provider::{self, Access, Provider};
@@ -71,15 +72,20 @@ struct SearchCriteria<'a> {
 impl<'a> SearchCriteria<'a> {
     /// `None` if the mail's recipient, subject or times of attempts are not known.
     fn of(unknown: &'a UnknownMail, provider: &dyn Provider, config: &'a Config) -> Option<Self> {
-        let summaries = provider.summarize(unknown.request_body.as_deref()?);
-        let summary = summaries.into_iter().nth(unknown.request_position?)?;
+        let (to, subject) = if let Some(view) = MailView::of(&unknown.stored, config) {
+            (view.recipients().into_iter().next()?.1.email, view.sent_subject()?)
+        } else {
+            let summaries = provider.summarize(unknown.request_body.as_deref()?);
+            let summary = summaries.into_iter().nth(unknown.request_position?)?;
+            (summary.recipients.into_iter().next()?, summary.subject?)
+        };
         let timing = &config.timing;
         let until = Millis::new(unknown.last_at?).plus(timing.provider_timeout);
         Some(Self {
             outbox_id: &unknown.id,
             environment: &config.sender.environment,
-            to: summary.recipients.into_iter().next()?,
-            subject: summary.subject?,
+            to,
+            subject,
             from: Millis::new(unknown.first_at?).minus(timing.skew),
             until: until.plus(timing.skew),
         })

@@ -27,6 +27,9 @@ pub(super) enum MailMatch {
 /// Compares an event that happened `at` with the ambiguous mails to its recipient. A mail that an operator has declared
 /// not sent has no subject any more, so it could be meant too, and prevents a match.
 pub(super) fn match_mail(candidates: Vec<AmbiguousMail>, subject: &str, at: Millis, skew: Duration) -> MailMatch {
+    if let Some(known) = candidates.iter().find(|candidate| candidate.has_the_id) {
+        return MailMatch::Found(known.id.clone());
+    }
     let is_alike = |candidate: &AmbiguousMail| match (&candidate.subject, candidate.first_call_at.map(Millis::new)) {
         (Some(own), Some(first)) => own.trim() == subject.trim() && first <= at.plus(skew),
         (None, Some(first)) => first <= at.plus(skew) && at.since(first) <= LATE_MAX,
@@ -55,6 +58,7 @@ mod tests {
             id: id.to_owned(),
             status,
             first_call_at: Some(1_000),
+            has_the_id: false,
             subject: Some(subject.to_owned()),
         }
     }

@@ -28,6 +28,7 @@ use crate::mail::codes::LogCode;
 use crate::mail::delivery::{BounceKind, DeliveryEvent, EventKind, Named, Reading};
 use crate::mail::proof::keys::recipient_hash;
 use crate::pipeline::unreadable::park_receipt;
+use crate::pipeline::view::MailView;
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 use crate::provider::Provider;
@@ -145,7 +146,10 @@ async fn record<W: World>(
         Named::Each(_) | Named::Several | Named::Nobody => None,
     };
     if let (Some(subject), Some(hash)) = (&receipt.subject, &hash) {
-        let candidates = ambiguous_mails(world.database(), provider, hash, &receipt.message_id).await?;
+        let candidates = ambiguous_mails(world.database(), provider, hash, &receipt.message_id, |mail| {
+            MailView::of(mail, config)?.sent_subject()
+        })
+        .await?;
         match match_mail(candidates, subject, receipt.at, config.timing.skew) {
             MailMatch::Found(id) => receipt.tagged_id = Some(id),
             MailMatch::CallRunning => return Ok(EventOutcome::TooEarly),

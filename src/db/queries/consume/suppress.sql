@@ -1,7 +1,10 @@
--- Suppresses the recipients whom a mail server does not know, as a permanent bounce would. It can be repeated.
+-- Suppresses the recipients whom a mail server does not know, as a permanent bounce would. It comes before the attempt
+-- is closed, so a repetition undoes no lift.
 INSERT INTO suppressions (recipient_hash, family, reason, created_at, fact_at, news_at, outbox_id)
-SELECT one.value, '*', 'bounced', :now, :now, :now, c.value ->> 'id'
-FROM json_each(:changes) c CROSS JOIN json_each(c.value -> 'suppresses') one WHERE true
+SELECT one.value ->> 'hash', '*', 'bounced', :now, :now, :now, c.value ->> 'id'
+FROM json_each(:changes) c CROSS JOIN attempts a ON a.id = c.value ->> 'attempt'
+  CROSS JOIN json_each(c.value -> 'bounces') one
+WHERE a.closed_at IS NULL AND one.value ->> 'is_unknown'
 ON CONFLICT (recipient_hash, family) DO UPDATE SET
   reason = iif(lifted_at IS NULL AND reason = 'complained', reason, 'bounced'),
   created_at = iif(lifted_at IS NULL AND until IS NULL, created_at, :now), until = NULL, lifted_at = NULL,

@@ -1,7 +1,8 @@
 -- All pauses, including those that wait behind a longer one.
-SELECT scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind
+SELECT scope, reason, until, strikes, set_by, probe_token IS NOT NULL AS probing, created_at, 0 AS behind,
+  iif(set_by = 'system', outbox_id, NULL) AS caused_by
 FROM pauses
-UNION ALL SELECT scope, reason, until, 1, 'operator', 0, created_at, 1
+UNION ALL SELECT scope, reason, until, 1, 'operator', 0, created_at, 1, NULL
 FROM pauses_behind
 ORDER BY scope, behind, until DESC
 LIMIT 1000

@@ -6,12 +6,12 @@
 -- same way. The last condition on the ids is redundant, but without it the planner scans the whole outbox.
 WITH touched (id) AS MATERIALIZED (
   SELECT outbox_id FROM receipts WHERE outbox_id IS NOT NULL AND processed_at IS NULL
-  UNION ALL SELECT outbox_id FROM receipts WHERE event_id = :event_id),
+  UNION ALL SELECT outbox_id FROM receipts WHERE event_id = :event_id UNION ALL SELECT :id),
 said (id, person, news, at, detail, is_refusal) AS (
   SELECT r.outbox_id, (SELECT one.recipient_hash FROM outbox_recipients one
       WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}),
     r.news, r.at, r.detail, r.is_refusal
-  FROM receipts r JOIN outbox o ON o.id = r.outbox_id AND o.provider_message_id = r.message_id
+  FROM receipts r JOIN outbox o ON o.id = r.outbox_id AND {tells_delivery}
   WHERE r.outbox_id IN (SELECT id FROM touched)
   UNION ALL SELECT id, NULL, delivery, delivery_at, delivery_detail, 1 FROM outbox
   WHERE id IN (SELECT id FROM touched) AND NOT EXISTS (SELECT 1 FROM receipts kept

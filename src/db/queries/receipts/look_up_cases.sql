@@ -3,12 +3,13 @@
 -- settle time is not enough, because a repetition is answered with the id of an old mail. Message ids that an
 -- operator entered are left out, since they may be mistyped.
 WITH asked AS MATERIALIZED (
-  SELECT o.*, j.key AS place,
+  SELECT {sent_twice}, {asked_provider} AS provider,
+    o.provider_scope, o.look_ups, o.request_id, o.request_position, j.key AS place,
     (SELECT max(coalesce(a.closed_at, a.planned_at + :lease_ms)) FROM possible_attempts a
       WHERE a.outbox_id = o.id) AS last_at
   FROM json_each(:ids) j JOIN outbox o ON o.id = j.value
   WHERE o.status = 'unknown' AND o.resolved_at IS NULL AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now))
-SELECT asked.id, asked.provider, asked.look_ups, asked.last_at,
+SELECT id, family, template, template_version, revision, left_out, letter, provider, look_ups, last_at,
   (SELECT min(a.opened_at) FROM possible_attempts a WHERE a.outbox_id = asked.id) AS first_at,
   (SELECT json_group_array(DISTINCT a.provider_message_id) FILTER (WHERE a.provider_message_id IS NOT NULL)
     FROM possible_attempts a WHERE a.outbox_id = asked.id) AS message_ids,

@@ -2,14 +2,14 @@
 -- up :look_ups_max times are left out.
 SELECT id
 FROM (SELECT *
-  FROM (SELECT id, look_up_at, seq FROM outbox
+  FROM (SELECT id, look_up_at, seq FROM outbox o
     WHERE status = 'unknown' AND resolved_at IS NULL AND look_up_at IS NULL AND look_ups < :look_ups_max
-      AND provider IN (SELECT value FROM json_each(:providers))
+      AND {asked_provider} IN (SELECT value FROM json_each(:providers))
     ORDER BY seq LIMIT :rows_max)
   UNION ALL SELECT *
-  FROM (SELECT id, look_up_at, seq FROM outbox
+  FROM (SELECT id, look_up_at, seq FROM outbox o
     WHERE status = 'unknown' AND resolved_at IS NULL AND look_up_at <= :now AND look_ups < :look_ups_max
-      AND provider IN (SELECT value FROM json_each(:providers))
+      AND {asked_provider} IN (SELECT value FROM json_each(:providers))
     ORDER BY look_up_at, seq LIMIT :rows_max))
 ORDER BY look_up_at, seq
 LIMIT :rows_max

@@ -2,4 +2,4 @@
 INSERT INTO guards (broken)
 SELECT 'proof'
 WHERE EXISTS (SELECT 1 FROM attempts WHERE outbox_id = :id AND outcome = 'accepted')
-  OR EXISTS (SELECT 1 FROM receipts WHERE outbox_id = :id)
+  OR EXISTS (SELECT 1 FROM receipts WHERE outbox_id = :id AND message_id IS NOT NULL)

@@ -1,7 +1,7 @@
 -- Takes slots of the pace for look-ups, unless the first slot is too far away.
 INSERT INTO pace (name, next_free_at)
 SELECT asked.provider, max(:now, coalesce(p.next_free_at, 0)) + asked.calls * :interval_ms
-FROM (SELECT min(o.provider) AS provider, count(*) * :calls_max AS calls
+FROM (SELECT min({asked_provider}) AS provider, count(*) * :calls_max AS calls
     FROM json_each(:ids) j JOIN outbox o ON o.id = j.value
     WHERE o.status = 'unknown' AND o.resolved_at IS NULL
       AND (:due_only = 0 OR coalesce(o.look_up_at, 0) <= :now)) AS asked

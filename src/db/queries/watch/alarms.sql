@@ -1,8 +1,10 @@
 -- The raised alarms. A pause's alarm is left out as soon as the pause's reason is gone, even before the next tick.
-WITH paused AS (SELECT iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused') AS code, reason, created_at
+WITH paused AS (SELECT iif(scope LIKE 'provider:%', 'provider_down', 'sending_paused') AS code, reason, created_at,
+    outbox_id
   FROM pauses WHERE set_by = 'system' AND strikes > 0)
 SELECT code, figure, since, told_at, coalesce(told_at = :now, 0) AS is_new, unheard,
-  (SELECT reason FROM paused WHERE paused.code = alarms.code ORDER BY created_at LIMIT 1) AS reason
+  (SELECT reason FROM paused WHERE paused.code = alarms.code ORDER BY created_at LIMIT 1) AS reason,
+  (SELECT outbox_id FROM paused WHERE paused.code = alarms.code ORDER BY created_at LIMIT 1) AS outbox_id
 FROM alarms
 WHERE code NOT IN ('sending_paused', 'provider_down')
   OR EXISTS (SELECT 1 FROM paused WHERE paused.code = alarms.code AND created_at <= alarms.seen_at)

@@ -21,7 +21,7 @@ WITH found (code, figure) AS MATERIALIZED (
   UNION ALL SELECT 'input_parked', (SELECT count(*) FROM (SELECT 1 FROM parking
     WHERE state = 'parked' AND source <> 'outbox' AND :parked_alarm_at > 0 LIMIT 1000))
   UNION ALL SELECT 'dead_letters', (SELECT count(*) FROM (SELECT 1 FROM outbox
-    WHERE status = 'dead_letter' AND dead_class = 'pipeline' AND family > '' LIMIT 1000))
+    WHERE status = 'dead_letter' AND seq > 0 LIMIT 1000))
   UNION ALL SELECT 'mails_dropped', (SELECT count(*) FROM (SELECT 1 FROM unreached_mails
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
   UNION ALL SELECT * FROM (SELECT 'webhook_fails',

@@ -1,0 +1,147 @@
+//! What people are told of refusals and pauses: advice, and a link to the server's words in the place of the words.
+
+use sealpost::ports::MailAnswer;
+use sealpost_testkit::{DAY, HOUR, MINUTE, SECOND, TestWorld, config_with, items, look, notice_with_key, ok};
+use serde_json::json;
+
+use crate::browser::Browser;
+use crate::smtp::{SETTINGS, ends};
+
+const WORDS: &str = "5.7.1 not today, says the gatekeeper";
+
+async fn refused(world: &TestWorld, key: &str) -> String {
+    let id = world.record(&[notice_with_key(key)]).await.remove(0);
+    let report = json!({ "id": "m", "step": "End", "reply": { "code": 554, "text": WORDS }, "refused": [] });
+    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+        status: 554,
+        headers: Vec::new(),
+        body: Some(report.to_string().into_bytes()),
+    });
+    world.deliver_ids(&[&id]).await;
+    id
+}
+
+#[tokio::test]
+async fn the_alarm_of_a_pause_links_to_the_words_and_never_has_them() {
+    for (fallback, code, status, health) in [
+        ("", "sending_paused", "retry", 503),
+        ("resend", "provider_down", "sent", 200),
+    ] {
+        let settings = [
+            ("FALLBACK_PROVIDER", fallback),
+            ("ALARM_URL", "https://pager.example/hook"),
+            SETTINGS[0],
+            SETTINGS[1],
+        ];
+        let mut world = TestWorld::with(config_with(&settings)).await;
+        let [_, _, id] = [
+            refused(&world, "a").await,
+            refused(&world, "b").await,
+            refused(&world, "c").await,
+        ];
+        world.clock.advance(40 * SECOND);
+        world.deliver_ids(&[&id]).await;
+        world.tick().await;
+        assert_eq!(
+            (world.status(&id).await.as_str(), look(&world, "/health").await.status),
+            (status, health)
+        );
+        let path = format!("/dashboard/mail/{id}");
+        let link = format!("{}{path}", world.config.public_url.as_ref().unwrap());
+        let (alarm, cause) = (
+            items(&world, "/v1/alarms").await.remove(0),
+            items(&world, "/v1/causes").await.remove(0),
+        );
+        assert_eq!(alarm["alarm"], code);
+        assert!(cause["text"].as_str().unwrap().contains("sending limit"), "{cause}");
+        for told in [
+            alarm.to_string(),
+            cause.to_string(),
+            world.notes.carried.take().remove(0).1,
+        ] {
+            assert!(told.contains(&link) && !told.contains("gatekeeper"), "{told}");
+        }
+        let mut browser = Browser::sign_in(&world).await;
+        for page in ["/dashboard", "/dashboard/pauses"] {
+            browser.open(page).await;
+            assert!(!browser.click("See the answer").await.contains(WORDS));
+            assert!(browser.submit("Show the mail", &[]).await.contains(WORDS));
+        }
+        world.config.public_url = None;
+        let alarm = items(&world, "/v1/alarms").await.remove(0);
+        assert_eq!(alarm["link"], path);
+        assert!(
+            alarm["text"]
+                .as_str()
+                .unwrap()
+                .ends_with(&format!("sealpost message {id}"))
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_single_mail_that_is_refused_without_a_reason_has_advice() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = refused(&world, "a").await;
+    world.clock.advance(3 * MINUTE);
+    let cause = items(&world, "/v1/causes").await.remove(0);
+    assert_eq!(cause["title"], "The provider refuses these mails");
+    assert_eq!(
+        ok(look(&world, &format!("/v1/explain/{id}")).await)["advice"],
+        cause["text"]
+    );
+}
+
+#[tokio::test]
+async fn health_shows_an_outage_that_has_held_all_mail_for_ten_minutes() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = world.notices(1).await.remove(0);
+    for troubles in [json!([]), json!(["sending_paused"])] {
+        world.tick().await;
+        ends(&world, "Greeting", 0, &[]);
+        world.deliver_ids(&[&id]).await;
+        assert_eq!(look(&world, "/health").await.body["troubles"], troubles);
+        world.clock.advance(11 * MINUTE);
+    }
+}
+
+#[tokio::test]
+async fn a_pause_that_has_run_out_is_not_shown_as_ended() {
+    let world = TestWorld::with(config_with(&[
+        ("FALLBACK_PROVIDER", "resend"),
+        SETTINGS[0],
+        SETTINGS[1],
+    ]))
+    .await;
+    world.notices(1).await;
+    ends(&world, "Greeting", 0, &[]);
+    world.deliver().await;
+    world.clock.advance(MINUTE);
+    let mut browser = Browser::sign_in(&world).await;
+    assert!(browser.page.contains("has yet to show that it works"));
+    assert!(browser.open("/dashboard/pauses").await.contains("Waits for proof"));
+}
+
+#[tokio::test]
+async fn a_mail_that_uses_up_its_tries_on_refusals_raises_an_alarm() {
+    let world = TestWorld::new().await;
+    let id = world.notices(1).await.remove(0);
+    world.mailer.fault("security_error", -1);
+    world.run_for(2 * DAY, HOUR).await;
+    assert_eq!(world.intent(&id).await["deadLetterClass"], "recipient");
+    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "dead_letters");
+}
+
+#[tokio::test]
+async fn a_dialogue_that_died_before_the_handover_cannot_have_sent_the_mail() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = world.notices(1).await.remove(0);
+    let before = world.transport.executed();
+    // The claim, and the opening of the attempt.
+    sealpost_testkit::die_when(|| world.transport.executed() == before + 2, world.deliver()).await;
+    let attempt = &ok(look(&world, &format!("/v1/explain/{id}")).await)["attempts"][0];
+    assert_eq!(
+        json!([attempt["outcome"], attempt["mayHaveGoneOut"]]),
+        json!([null, false])
+    );
+}

@@ -1,0 +1,120 @@
+//! What the app and people are told of recipients whom a mail server refuses while it takes the mail for others.
+
+use sealpost_testkit::{DAY, MINUTE, PRODUCER, TestWorld, config_with, id_of, items, look, ok, order, resolve};
+use serde_json::{Value as Json, json};
+
+use crate::smtp::{SETTINGS, ends};
+
+const UNKNOWN: &str = "5.1.1 User unknown";
+const FULL: &str = "5.2.2 Mailbox full";
+
+/// Sends a mail to Ada and an archive. The server refuses one of them, and answers the final dot with `code`.
+async fn refusing(refused: (&str, &str), code: u16) -> (TestWorld, String) {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    ends(&world, "End", code, &[refused]);
+    let mail = json!({ "from": world.config.sender.from, "to": "ada@example.com", "bcc": "archive@example.com", "subject": "Hi", "text": "Hi" });
+    let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
+    world.deliver().await;
+    (world, id)
+}
+
+/// The app's events: type, `to` and bounce.
+pub async fn heard(world: &TestWorld) -> Json {
+    let feed = ok(world.get("/v1/events", PRODUCER).await);
+    let events = feed["items"].as_array().unwrap().iter();
+    events
+        .map(|one| json!([one["type"], one["data"]["to"], one["data"]["bounce"]]))
+        .collect()
+}
+
+async fn states(world: &TestWorld, id: &str) -> Json {
+    let timeline = ok(look(world, &format!("/v1/intents/{id}/timeline")).await);
+    timeline["recipients"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| one["state"].clone())
+        .collect()
+}
+
+#[tokio::test]
+async fn the_app_hears_of_a_bounce_that_names_the_one_who_was_refused() {
+    let (ada, archive) = ("ada@example.com", "archive@example.com");
+    for (refused, taken, words, kind, suppressions) in [
+        (ada, archive, UNKNOWN, "Permanent", 1),
+        (ada, archive, FULL, "Transient", 0),
+        (archive, ada, UNKNOWN, "Permanent", 1),
+    ] {
+        let (world, id) = refusing((refused, words), 250).await;
+        let bounce = json!({ "type": kind, "subType": "General", "message": format!("550 {words}") });
+        assert_eq!(
+            heard(&world).await,
+            json!([["email.sent", [taken], null], ["email.bounced", [refused], bounce]])
+        );
+        assert_eq!(items(&world, "/v1/suppressions").await.len(), suppressions);
+        assert_eq!(world.intent(&id).await["delivery"], "bounced");
+        let email = ok(world.get(&format!("/emails/{id}"), PRODUCER).await);
+        assert_eq!(json!([email["to"], email["last_event"]]), json!([[ada], "bounced"]));
+        for (person, state) in [(refused, "bounced"), (taken, "sent")] {
+            let found = ok(order(&world, "/v1/mails/search", &json!({ "q": person })).await);
+            assert_eq!(found["items"][0]["state"], state);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_settle_that_is_written_again_repeats_no_bounce_and_undoes_no_lift() {
+    let (world, _) = refusing(("ada@example.com", UNKNOWN), 250).await;
+    let settle = world
+        .transport
+        .bodies()
+        .into_iter()
+        .rfind(|body| body.contains(UNKNOWN))
+        .unwrap();
+    let (events, then) = (heard(&world).await, world.clock.now().get().to_string());
+    world.clock.advance(MINUTE);
+    ok(order(
+        &world,
+        "/v1/suppressions/lift",
+        &json!({ "address": "ada@example.com" }),
+    )
+    .await);
+    let lifted = items(&world, "/v1/suppressions").await;
+    assert!(settle.contains(&then));
+    world
+        .transport
+        .arrives_late(&settle.replace(&then, &world.clock.now().get().to_string()));
+    assert_eq!(
+        (heard(&world).await, items(&world, "/v1/suppressions").await),
+        (events, lifted)
+    );
+}
+
+#[tokio::test]
+async fn the_bounce_is_nobody_elses_after_the_retention() {
+    let (world, id) = refusing(("ada@example.com", FULL), 250).await;
+    world.clock.advance(400 * DAY);
+    world.tick().await;
+    assert_eq!(states(&world, &id).await, json!(["suppressed", "sent"]));
+}
+
+#[tokio::test]
+async fn a_bounce_before_a_lost_reply_proves_nothing_and_outlasts_the_verdict() {
+    for (verdict, wanted) in [
+        (
+            json!({ "verdict": "sent", "messageId": "q1", "note": "the log" }),
+            ["bounced", "sent"],
+        ),
+        (
+            json!({ "verdict": "not_sent", "note": "the log" }),
+            ["suppressed", "failed"],
+        ),
+    ] {
+        let (world, id) = refusing(("ada@example.com", FULL), 0).await;
+        world.tick().await;
+        assert_eq!(heard(&world).await[1][0], "email.bounced");
+        ok(resolve(&world, &id, &verdict).await);
+        assert_eq!(states(&world, &id).await, json!(wanted));
+        assert_eq!(world.intent(&id).await["delivery"] == "bounced", wanted[0] == "bounced");
+    }
+}

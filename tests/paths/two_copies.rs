@@ -1,0 +1,190 @@
+//! `at_least_once`: what is shown of a mail that was sent twice, and what the events of either copy lead to.
+
+use sealpost_testkit::{
+    Config, HOUR, MINUTE, SECOND, TestWorld, config_with, hear, hear_from_queue, items, look, message_ids,
+    notice_with_key, ok, order, policy_with, resolve,
+};
+use serde_json::{Value as Json, json};
+
+use crate::browser::Browser;
+use crate::refused_recipients::heard;
+
+const WAYS: [[&str; 2]; 2] = [["resend", "cloudflare"], ["cloudflare", "resend"]];
+
+/// A mail whose first copy was taken without an answer. The second has not left yet.
+async fn first_copy([own, fallback]: [&str; 2]) -> (TestWorld, String) {
+    let settings = [
+        ("PROVIDER", own),
+        ("FALLBACK_PROVIDER", fallback),
+        ("RESEND_READ_KEY", "re_full"),
+        ("EMAIL", "a binding"),
+        ("EVENTS_QUEUE_NAME", "events"),
+    ];
+    let policy = policy_with(|family| family.at_least_once = family.name == "notice");
+    let world = TestWorld::with(Config {
+        policy,
+        ..config_with(&settings)
+    })
+    .await;
+    world.mailer.fault("accept_then_drop", 1);
+    let id = world.record(&[notice_with_key("a")]).await.remove(0);
+    world.deliver_ids(&[&id]).await;
+    (world, id)
+}
+
+async fn second_copy(world: &TestWorld, id: &str) {
+    world.clock.advance(3 * SECOND);
+    world.deliver_ids(&[id]).await;
+}
+
+async fn tell(world: &TestWorld, provider: &str, copy: usize, kind: &str) {
+    let message = &message_ids(world)[copy];
+    if provider == "resend" {
+        hear(
+            world,
+            &format!("e{copy}{}", kind.replace('.', "_")),
+            message,
+            kind,
+            json!({}),
+        )
+        .await;
+    } else {
+        hear_from_queue(world, message, kind).await;
+    }
+}
+
+async fn proof(world: &TestWorld, id: &str) -> Json {
+    let mail = world.intent(id).await;
+    json!([mail["provider"], mail["providerMessageId"], mail["delivery"]])
+}
+
+#[tokio::test]
+async fn page_timeline_and_explain_say_that_it_was_sent_twice() {
+    let (world, id) = first_copy(WAYS[0]).await;
+    assert!(
+        world.intent(&id).await["secondCopy"]["text"]
+            .as_str()
+            .unwrap()
+            .contains("will be sent a second time")
+    );
+    second_copy(&world, &id).await;
+    let text = "No clear answer came from resend, so the mail was sent a second time, through cloudflare. The recipient may have two copies.";
+    let explained = ok(look(&world, &format!("/v1/explain/{id}")).await);
+    assert_eq!(explained["secondCopy"]["text"], text);
+    assert_eq!([0, 1].map(|at| explained["attempts"][at]["provider"].clone()), WAYS[0]);
+    let mut browser = Browser::sign_in(&world).await;
+    let page = browser.open(&format!("/dashboard/mail/{id}")).await;
+    assert_eq!(page.matches(text).count(), 2, "at the top, and in the timeline");
+}
+
+#[tokio::test]
+async fn an_event_before_the_second_copy_spares_it() {
+    let (world, id) = first_copy(WAYS[0]).await;
+    tell(&world, "resend", 0, "email.delivered").await;
+    second_copy(&world, &id).await;
+    assert_eq!(
+        proof(&world, &id).await,
+        json!(["resend", message_ids(&world)[0], "delivered"])
+    );
+    assert_eq!(
+        (world.mailer.accepted(), &world.intent(&id).await["secondCopy"]),
+        (1, &Json::Null)
+    );
+}
+
+#[tokio::test]
+async fn an_event_during_the_second_call_keeps_its_own_provider_and_both_copies_are_heard() {
+    let (world, id) = first_copy(WAYS[0]).await;
+    world.mailer.hold_next.set(true);
+    tokio::join!(second_copy(&world, &id), async {
+        for _ in 0..1_000 {
+            tokio::task::yield_now().await;
+        }
+        assert_eq!(
+            (world.mailer.accepted(), world.status(&id).await.as_str()),
+            (2, "processing")
+        );
+        tell(&world, "resend", 0, "email.sent").await;
+        world.mailer.let_go.set(true);
+    });
+    tell(&world, "resend", 0, "email.failed").await;
+    tell(&world, "cloudflare", 1, "email.delivered").await;
+    assert_eq!(
+        proof(&world, &id).await,
+        json!(["resend", message_ids(&world)[0], "delivered"])
+    );
+    assert!(!heard(&world).await.to_string().contains("email.failed"));
+    let mail = world.intent(&id).await;
+    assert_eq!(mail["secondCopy"]["provider"], "cloudflare");
+    assert!(!mail.to_string().contains("duplicate_seen"));
+    assert_eq!(world.notes.alarms(), [""; 0]);
+}
+
+#[tokio::test]
+async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
+    for ways in WAYS {
+        let (world, id) = first_copy(ways).await;
+        second_copy(&world, &id).await;
+        tell(&world, ways[0], 0, "email.bounced").await;
+        assert_eq!(
+            proof(&world, &id).await,
+            json!([ways[1], message_ids(&world)[1], "bounced"])
+        );
+        assert_eq!(items(&world, "/v1/suppressions").await.len(), 1);
+        assert_eq!(world.notes.alarms(), [""; 0]);
+    }
+}
+
+#[tokio::test]
+async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
+    let (mut world, id) = first_copy(WAYS[1]).await;
+    second_copy(&world, &id).await;
+    world.config = sealpost_testkit::with_provider("cloudflare").await.config;
+    world.lift("provider:cloudflare").await;
+    let mut alike = notice_with_key("a");
+    alike["idempotencyKey"] = json!("b");
+    let other = world.record(&[alike]).await.remove(0);
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver_ids(&[&other]).await;
+    tell(&world, "cloudflare", 0, "email.delivered").await;
+    assert_eq!(world.status(&other).await, "unknown");
+}
+
+#[tokio::test]
+async fn a_look_up_finds_the_first_copy_of_an_unknown_mail() {
+    let (world, id) = first_copy(WAYS[0]).await;
+    world.mailer.fault("accept_then_drop", 1);
+    second_copy(&world, &id).await;
+    assert_eq!(world.status(&id).await, "unknown");
+    world.run_for(HOUR, 20 * MINUTE).await;
+    assert_eq!(
+        proof(&world, &id).await,
+        json!(["resend", message_ids(&world)[0], null])
+    );
+}
+
+#[tokio::test]
+async fn canceled_between_the_copies_it_is_unknown_and_can_be_judged_and_forgotten() {
+    let (world, id) = first_copy(WAYS[0]).await;
+    world.cancel(&id).await;
+    second_copy(&world, &id).await;
+    assert_eq!(
+        (world.status(&id).await.as_str(), world.mailer.accepted()),
+        ("unknown", 1)
+    );
+    ok(resolve(
+        &world,
+        &id,
+        &json!({ "verdict": "sent", "messageId": "m1", "note": "the log" }),
+    )
+    .await);
+    assert_eq!(proof(&world, &id).await, json!(["resend", "m1", null]));
+    ok(order(&world, "/v1/recipients/forget", &json!({ "address": "a@example.com" })).await);
+    assert!(
+        !world
+            .everything()
+            .await
+            .iter()
+            .any(|text| text.contains("a@example.com"))
+    );
+}
