@@ -61,8 +61,8 @@ async fn the_alarm_of_a_pause_links_to_the_words_and_never_has_them() {
         ] {
             assert!(told.contains(&link) && !told.contains("gatekeeper"), "{told}");
         }
-        let mut browser = Browser::sign_in(&world).await;
         for page in ["/dashboard", "/dashboard/pauses"] {
+            let mut browser = Browser::sign_in(&world).await;
             browser.open(page).await;
             assert!(!browser.click("See the answer").await.contains(WORDS));
             assert!(browser.submit("Show the mail", &[]).await.contains(WORDS));

@@ -20,6 +20,8 @@ pub struct MailState {
     pub updated_at: i64,
     /// The provider's id, where it has one.
     pub provider_message_id: Option<String>,
+    /// True if it is sent, and may have a second message id on purpose.
+    pub is_sent_twice: bool,
     /// The request that is frozen for it.
     pub request_id: Option<String>,
     /// True if the claim that asks holds it.

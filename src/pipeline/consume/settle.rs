@@ -79,7 +79,7 @@ impl<W: World> Run<'_, W> {
             // A repeated transaction carries the same time, so the time shows that the change is ours.
             let is_changed = mail.updated_at == at.get() && mail.cause == change.cause;
             let is_unreadable = change.status == Status::DeadLetter && change.outcome == Some(Outcome::NotSent);
-            if is_accepted && mail.provider_message_id != change.message_id {
+            if is_accepted && mail.provider_message_id != change.message_id && !mail.is_sent_twice {
                 log.write(Level::Alarm, LogCode::MessageIdConflict, &id);
             } else if !is_accepted && !is_changed {
                 log.write(Level::Warn, LogCode::ClaimLost, &id);

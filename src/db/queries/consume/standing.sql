@@ -8,6 +8,7 @@ WITH requests (id, claim_expires_at, due_at, is_poison) AS MATERIALIZED (
     SELECT o.request_id FROM json_each(:ids) j JOIN outbox o ON o.id = j.value WHERE o.request_id IS NOT NULL)
   GROUP BY m.request_id)
 SELECT o.id, o.status, o.cause, o.updated_at, o.provider_message_id, o.request_id, o.claim_token IS :token AS is_ours,
+  o.status = 'sent' AND o.first_copy_provider IS NOT NULL AS is_sent_twice,
   coalesce(max(o.claim_expires_at, r.claim_expires_at), o.claim_expires_at, r.claim_expires_at) AS claim_expires_at,
   max(coalesce(o.next_attempt_at, 0), coalesce(o.not_before, 0), coalesce(r.due_at, 0)) AS due_at,
   o.suspect = 1 OR coalesce(o.claim_expires_at <= :now, 0) OR coalesce(r.is_poison, 0) AS is_poison
