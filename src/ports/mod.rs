@@ -57,7 +57,7 @@ pub trait Zones {
 }
 
 /// How the idempotency key of a health check begins.
-pub const HEALTH_CHECK_PREFIX: &str = "health-check-";
+pub const HEALTH_CHECK_PREFIX: &str = "sealpost-health-check-";
 
 /// One call to the provider: bytes that were frozen before, and the key they were frozen under.
 #[derive(Clone, Copy, Debug)]

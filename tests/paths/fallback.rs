@@ -15,8 +15,12 @@ pub const SETTINGS: &[(&str, &str)] = &[
 
 /// Notices are urgent, and reports are not.
 async fn world(settings: &[(&str, &str)]) -> TestWorld {
+    world_with(settings, false).await
+}
+
+async fn world_with(settings: &[(&str, &str)], at_least_once: bool) -> TestWorld {
     let config = config_with(&[settings, SETTINGS].concat());
-    let policy = policy_with(|family| family.urgent = family.name == "notice");
+    let policy = policy_with(|family| (family.urgent, family.at_least_once) = (family.name == "notice", at_least_once));
     let timing = config.timing.for_families(policy);
     TestWorld::with(Config {
         policy,
@@ -85,14 +89,99 @@ async fn a_mail_that_may_have_been_taken_stays_and_its_repetition_ends_the_pause
 }
 
 #[tokio::test]
-async fn an_urgent_mail_is_no_probe_and_returns_all_the_same() {
+async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let world = world(&[]).await;
-    world.mailer.fault("invalid_key", 1);
+    fail(&world, "resend", "invalid_key");
     code(&world, "a").await;
-    world.run_queue_for(5 * MINUTE, MINUTE).await;
-    assert_eq!(way(&world, &code(&world, "b").await).await, sent_by("cloudflare"));
-    world.run_queue_for(7 * MINUTE, MINUTE).await;
-    assert_eq!(way(&world, &code(&world, "c").await).await, sent_by("resend"));
+    world.run_queue_for(60 * MINUTE, 4 * MINUTE).await;
+    let id = code(&world, "b").await;
+    assert_eq!(way(&world, &id).await, sent_by("cloudflare"));
+    world.mailer.outages.take();
+    world.run_queue_for(16 * MINUTE, 4 * MINUTE).await;
+    assert!(items(&world, "/v1/pauses").await.is_empty());
+    assert_eq!(world.mailer.accepted(), 2);
+}
+
+#[tokio::test]
+async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
+    for (fault, minutes) in [("daily_quota", 17), ("accept_then_drop", 30)] {
+        let world = world_with(&[], true).await;
+        world.mailer.fault(fault, 1);
+        code(&world, "a").await;
+        world.run_queue_for((minutes - 2) * MINUTE, MINUTE).await;
+        assert_eq!(
+            way(&world, &code(&world, "b").await).await,
+            sent_by("cloudflare"),
+            "{fault}"
+        );
+        world.run_queue_for(3 * MINUTE, MINUTE).await;
+        assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+        assert_eq!(
+            way(&world, &code(&world, "c").await).await,
+            sent_by("resend"),
+            "{fault}"
+        );
+        assert!(items(&world, "/v1/pauses").await.is_empty());
+    }
+}
+
+#[tokio::test]
+async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_one_probe() {
+    let world = world(&[]).await;
+    fail(&world, "resend", "daily_quota");
+    fail(&world, "cloudflare", "daily_quota");
+    let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
+    world.run_without_ticks(5 * SECOND).await;
+    let before = world.mailer.calls();
+    assert_eq!(world.lift("provider%3Aresend").await, (3, 0));
+    let [a, b, c] = [0, 1, 2].map(|at| [ids[at].as_str()]);
+    tokio::join!(world.deliver_ids(&a), world.deliver_ids(&b), world.deliver_ids(&c));
+    assert_eq!(world.mailer.calls(), before + 1);
+}
+
+#[tokio::test]
+async fn a_second_copy_is_the_last_and_its_mail_never_fails() {
+    for (fault, copies) in [("accept_then_drop", 2), ("refuse", 1)] {
+        let world = world_with(&[], true).await;
+        world.mailer.fault("accept_then_drop", 1);
+        let id = code(&world, "a").await;
+        assert_eq!(world.state(&id).await, state("retry", "second_copy"));
+        world.mailer.fault(fault, -1);
+        world.run_queue_for(2 * MINUTE, 10 * SECOND).await;
+        assert_eq!(
+            (world.status(&id).await.as_str(), world.mailer.accepted()),
+            ("unknown", copies)
+        );
+    }
+}
+
+/// A quiet app: a code every three minutes. With `--nocapture` it prints when each went out.
+#[tokio::test]
+async fn half_an_hour_of_an_outage() {
+    for [own, fallback] in [["resend", "cloudflare"], ["cloudflare", "resend"]] {
+        for (fault, answered_after_ms) in [("unverified_domain", 0), ("service_unavailable", 0), ("stall", 10_000)] {
+            let world = world_with(&[("PROVIDER", own), ("FALLBACK_PROVIDER", fallback)], true).await;
+            fail(&world, own, fault);
+            for number in 0..10 {
+                let id = code(&world, &format!("code{number}")).await;
+                world.run_without_ticks(5 * SECOND).await;
+                assert_eq!(way(&world, &id).await, sent_by(fallback), "{own} {fault} {number}");
+                world.run_queue_for(3 * MINUTE, MINUTE).await;
+            }
+            let waits = waits_of_codes(&world).await;
+            println!("{own}, {fault}: {waits:?} ms");
+            assert!(
+                waits[0] < answered_after_ms + 5_000 && waits[1..] == [20; 9],
+                "{own} {fault} {waits:?}"
+            );
+        }
+    }
+}
+
+async fn waits_of_codes(world: &TestWorld) -> Vec<i64> {
+    let waits = "SELECT settled_at - created_at FROM outbox WHERE family = 'notice' ORDER BY seq";
+    let rows = world.sql(waits, vec![]).await;
+    rows.iter().map(|row| sealpost_testkit::integer(&row[0])).collect()
 }
 
 #[tokio::test]
@@ -150,7 +239,7 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
     let world = world(&[]).await;
     world.mailer.fault("invalid_key", 1);
     code(&world, "a").await;
-    world.run_without_ticks(MINUTE).await;
+    world.run_without_ticks(3 * MINUTE).await;
     fail(&world, "resend", "stall");
     let start = world.clock.now();
     let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
@@ -160,51 +249,18 @@ async fn no_mail_waits_behind_a_probe_that_hangs() {
 }
 
 #[tokio::test]
-async fn a_probe_that_finds_no_slot_is_made_when_it_has_one() {
-    let policy = policy_with(|family| family.pace_per_minute = u32::from(family.name == "report"));
-    let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
-    let world = TestWorld::with(Config { policy, ..config }).await;
-    world.mailer.fault("invalid_key", 1);
-    code(&world, "a").await;
-    world.run_without_ticks(10 * SECOND).await;
-    world.record(&[ordinary("takes the slot")]).await;
-    world.run_without_ticks(55 * SECOND).await;
-    let probe = world.record(&[ordinary("probe")]).await.remove(0);
-    world.run_without_ticks(2 * SECOND).await;
-    assert_eq!(world.state(&probe).await, state("retry", "paced"));
-    world.run_without_ticks(10 * SECOND).await;
-    assert_eq!(way(&world, &probe).await, sent_by("resend"));
-    assert!(items(&world, "/v1/pauses").await.is_empty());
-}
-
-#[tokio::test]
 async fn a_probe_that_others_have_overtaken_goes_first_the_next_time() {
     let policy = policy_with(|family| family.pace_per_minute = u32::from(family.name == "report"));
     let config = config_with(&[SETTINGS, &[("PACE_WAIT_MS", "0")]].concat());
     let world = TestWorld::with(Config { policy, ..config }).await;
     world.mailer.fault("invalid_key", 1);
     code(&world, "a").await;
-    world.run_without_ticks(65 * SECOND).await;
+    world.run_without_ticks(185 * SECOND).await;
     let ids = world.record(&["a", "b", "c"].map(ordinary)).await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["retry", "sent", "retry"]);
     world.run_queue_for(90 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent", "sent", "retry"]);
-}
-
-#[tokio::test]
-async fn a_probe_that_is_given_back_does_not_put_off_the_return() {
-    let world = world(&[]).await;
-    world.mailer.fault("invalid_key", 1);
-    code(&world, "a").await;
-    world.run_without_ticks(5 * MINUTE).await;
-    let ran_out_at = column(&world, "/v1/pauses", "until").await;
-    world.mailer.fault("rate_limit", 1);
-    let probe = world.record(&[ordinary("probe")]).await.remove(0);
-    world.deliver_ids(&[&probe]).await;
-    assert_eq!(way(&world, &probe).await, (json!("retry"), json!("resend")));
-    assert!(ran_out_at[0].is_string());
-    assert_eq!(column(&world, "/v1/pauses", "until").await, ran_out_at);
 }
 
 /// Resend fails for ten minutes, in which 1,000 mails and 100 codes come. With `--nocapture` it prints when the codes went out.
@@ -240,14 +296,7 @@ async fn ten_minutes_of_an_outage() {
             (world.count("sent").await, world.mailer.accepted(), people.len()),
             (1_100, 1_100, 1_100)
         );
-        let waits = "SELECT settled_at - created_at FROM outbox WHERE family = 'notice' ORDER BY seq";
-        let waits = Vec::from_iter(
-            world
-                .sql(waits, vec![])
-                .await
-                .iter()
-                .map(|row| sealpost_testkit::integer(&row[0])),
-        );
+        let waits = waits_of_codes(&world).await;
         println!("{fault}: {in_time} mails went out during the outage; the codes after {waits:?} ms");
         assert_eq!(
             waits.iter().filter(|ms| **ms > 10_000).count(),

@@ -263,18 +263,14 @@ async fn an_outage_after_a_lift_is_probed_by_single_mails_and_named_for_what_it_
     world.mailer.fault("service_unavailable", -1);
     world.lift("*").await;
     world.run_without_ticks(MINUTE).await;
-    assert_eq!(
-        world.mailer.calls() - before,
-        8,
-        "after 0, 2, 6, 12, 20, 30, 42 and 56 seconds"
-    );
+    assert_eq!(world.mailer.calls() - before, 5, "after 0, 2, 6, 14 and 30 seconds");
     assert_eq!(pauses(&world).await, ["service_unavailable in_force"]);
     world.mailer.clear_faults();
     world.lift("*").await;
     world.run_without_ticks(2 * SECOND).await;
     assert_eq!(pauses(&world).await, Vec::<String>::new());
     assert!(
-        world.count("sent").await >= 22,
+        world.count("sent").await >= 25,
         "all but those that wait for their own next try"
     );
 }

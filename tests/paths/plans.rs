@@ -17,7 +17,7 @@ use sealpost_testkit::{
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
 /// rows for each family, and `outbox_refusals` for each app.
-const SMALL_TABLES: [&str; 12] = [
+const SMALL_TABLES: [&str; 13] = [
     "alarms",
     "outbox_feed",
     "outbox_refusals",
@@ -25,6 +25,7 @@ const SMALL_TABLES: [&str; 12] = [
     "parking",
     "pauses",
     "pauses_behind",
+    "outbox_streaks",
     "reconciliations",
     "relay_health",
     "schema_migrations",
@@ -152,17 +153,18 @@ impl Tour {
     /// A mail server that refuses recipients, and a provider that is paused and returns.
     async fn providers(&mut self) {
         let usual = std::mem::replace(&mut self.world.config, config_with(crate::smtp::SETTINGS));
+        crate::smtp::refuses(&self.world, 1);
+        let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
+        self.world.deliver_ids(&[&id]).await;
         crate::smtp::partly_refused(&self.world).await;
         self.world.config = config_with(crate::fallback::SETTINGS);
-        let id = self.world.record(&[notice_with_key("moves")]).await.remove(0);
-        // A probe that meets a rate limit proves nothing, and is given back.
-        for fault in [Some("invalid_key"), Some("rate_limit"), None] {
-            if let Some(fault) = fault {
-                self.world.mailer.fault(fault, 1);
-            }
-            self.world.deliver_ids(&[&id]).await;
+        self.world.mailer.fault("invalid_key", 1);
+        for _ in 0..2 {
             self.world.clock.advance(Duration::from_secs(120));
+            self.world.deliver_ids(&[&id]).await;
         }
+        self.world.lift("provider%3Aresend").await;
+        self.world.tick().await;
         self.world.config = usual;
         self.keep();
     }

@@ -17,7 +17,7 @@ pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) 
             .iter()
             .map(|(email, text)| json!([email, { "code": 550, "text": text }])),
     );
-    let id = format!("m{}", world.mailer.calls());
+    let id = format!("m{}", world.mailer.calls() + world.mailer.answers.borrow().len());
     let report = json!({ "id": id, "step": step, "reply": { "code": code, "text": "" }, "refused": refused });
     world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
         status: code,
@@ -72,6 +72,62 @@ async fn refused_recipients_are_left_out_and_only_one_who_does_not_exist_is_supp
     assert_eq!(items(&world, "/v1/suppressions").await.len(), 2);
 }
 
+/// The next dialogues end with a 554 that says nothing.
+pub fn refuses(world: &TestWorld, times: usize) {
+    (0..times).for_each(|_| ends(world, "End", 554, &[]));
+}
+
+#[tokio::test]
+async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
+    let world = TestWorld::with(config_with(&[SETTINGS, &[("CALLS_AT_ONCE", "1")]].concat())).await;
+    let mails = (0..8).map(|number| notice_to(&format!("k{number}"), format!("p{number}@example.com")));
+    let ids = world.record(&Vec::from_iter(mails)).await;
+    refuses(&world, 100);
+    world.run_without_ticks(30 * SECOND).await;
+    assert_eq!(world.mailer.calls(), 3);
+    assert_eq!(items(&world, "/v1/alarms").await[0]["alarm"], "sending_paused");
+    world.run_queue_for(HOUR / 3, 30 * SECOND).await;
+    assert!(world.mailer.calls() <= 3 + 20, "one probe a minute at most");
+    world.mailer.answers.take();
+    ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
+    world.run_queue_for(240 * SECOND, 10 * SECOND).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 8]);
+    assert!(items(&world, "/v1/pauses").await.is_empty());
+}
+
+#[tokio::test]
+async fn a_refusal_in_unknown_words_uses_a_try_only_after_another_mail_was_accepted() {
+    let world = TestWorld::with(config_with(SETTINGS)).await;
+    let id = world.notices(1).await.remove(0);
+    for (is_overtaken, tries) in [(false, 0), (false, 0), (true, 1), (false, 1)] {
+        if is_overtaken {
+            ends(&world, "End", 250, &[]);
+            world
+                .deliver_ids(&[&world.record(&[notice_with_key("good")]).await[0]])
+                .await;
+        }
+        refuses(&world, 1);
+        world.deliver_ids(&[&id]).await;
+        assert_eq!(world.intent(&id).await["attemptCount"], tries);
+        world.clock.advance(HOUR);
+    }
+    assert!(items(&world, "/v1/pauses").await.is_empty());
+}
+
+#[tokio::test]
+async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
+    let world = TestWorld::with(config_with(&[SETTINGS, &[("CALLS_AT_ONCE", "1")]].concat())).await;
+    let ids = world.notices(6).await;
+    ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
+    assert!(world.die_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);
+    world.run_queue_for(120 * SECOND, 10 * SECOND).await;
+    assert_eq!(
+        world.statuses(&ids).await,
+        ["sent", "unknown", "sent", "sent", "sent", "sent"]
+    );
+    assert_eq!(world.mailer.calls(), 6);
+}
+
 #[tokio::test]
 async fn a_server_that_cannot_be_reached_pauses_briefly_and_uses_no_try() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
@@ -93,13 +149,12 @@ async fn a_server_that_cannot_be_reached_pauses_briefly_and_uses_no_try() {
 async fn a_mail_that_ends_every_connection_keeps_no_other_back() {
     let world = TestWorld::with(config_with(SETTINGS)).await;
     let bad = world.record(&[notice_with_key("bad")]).await.remove(0);
-    ends(&world, "Recipient", 421, &[]);
-    world.deliver_all_due().await;
+    for _ in 0..8 {
+        world.clock.advance(HOUR);
+        ends(&world, "Recipient", 421, &[]);
+        world.deliver_ids(&[&bad]).await;
+    }
     let good = world.record(&[notice_with_key("good")]).await.remove(0);
-    world.clock.advance(30 * SECOND);
-    ends(&world, "Recipient", 421, &[]);
-    world.deliver_ids(&[&bad, &good]).await;
-    world.clock.advance(2 * SECOND);
     ends(&world, "End", 250, &[]);
     world.deliver_ids(&[&good]).await;
     assert_eq!(world.statuses(&[bad, good]).await, ["retry", "sent"]);

@@ -4,6 +4,7 @@
 use core::time::Duration;
 
 use super::breaker::{Failure, Signal};
+use super::route::RATE_LIMITS_PER_REFUSAL;
 use crate::config::Timing;
 use crate::mail::attempt::{GivesUp, Outcome, Refusal};
 use crate::mail::codes::Cause;
@@ -228,11 +229,13 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
             wait,
         } if wait < RATE_PAUSE_MIN => {
             let code = Cause::ProviderRateLimited.as_str();
-            let decision = Decision::new(
-                Next::Waits(history.throttled_wait(wait, timing)),
-                Outcome::Throttled,
-                code,
-            );
+            // A mail that moves after a few of these needs no back-off.
+            let own = if case.can_move() && history.idle_claims < RATE_LIMITS_PER_REFUSAL {
+                wait.max(SHORT_WAIT)
+            } else {
+                history.throttled_wait(wait, timing)
+            };
+            let decision = Decision::new(Next::Waits(own), Outcome::Throttled, code);
             (
                 decision.remembering(Refusal::RateLimit),
                 Signal::SlowDown(outage(code, wait)),
@@ -339,7 +342,7 @@ fn held(outcome: Outcome, failure: &Failure, case: &Case, timing: &Timing) -> De
 fn unclear(code: &'static str, asked: Duration, case: &Case, timing: &Timing) -> (Decision, Signal) {
     let next = case.history.repeat(asked, timing);
     let is_repeated = matches!(next, Next::Waits(_));
-    let decision = if case.may_go_twice && (!is_repeated || case.other_provider_in == Some(Duration::ZERO)) {
+    let decision = if case.may_go_twice && (!is_repeated || case.can_move()) {
         let anew = Decision::anew(GivesUp::FirstCopy, Outcome::Ambiguous, code);
         anew.because(Cause::SecondCopy)
     } else {
@@ -370,6 +373,12 @@ const fn outage(reason: &'static str, first: Duration) -> Failure {
         first,
         max: OUTAGE_WAIT_MAX,
         hidden_for: None,
+    }
+}
+
+impl Case {
+    fn can_move(&self) -> bool {
+        self.other_provider_in == Some(Duration::ZERO)
     }
 }
 

@@ -154,6 +154,11 @@ fn each_answer_has_one_decision() {
             ("idle", "throttled: Waits(120s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
             ("idle expiring", "throttled: Waits(20s) provider_rate_limited RateLimit; SlowDown 9s..300s"),
         ]),
+        (throttled(ThrottleKind::Rate, 2), &[
+            ("own other_free", "throttled: Waits(2s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
+            ("own other_paused", "throttled: Waits(5s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
+            ("own other_free idle", "throttled: Waits(120s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
+        ]),
         (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s hidden 130s")]),
         (throttled(ThrottleKind::Day, 7_200), &[
             ("", "throttled: Waits(7200s) paused; Fails 7200s..7200s hidden 7320s"),

@@ -13,7 +13,7 @@ use crate::mail::providers::{Providers, pause_scope};
 use crate::mail::time::Millis;
 
 /// So many short rate limits weigh as much as one refusal.
-const RATE_LIMITS_PER_REFUSAL: u32 = 3;
+pub(super) const RATE_LIMITS_PER_REFUSAL: u32 = 3;
 
 /// The providers that a mail may take. The one that has refused it least comes first, or else its family's.
 pub(super) fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
