@@ -42,7 +42,12 @@ pub(super) fn render(visit: &Visit<'_>, rates: &Rates) -> Markup {
             &one.period.counts,
         );
         if !one.reports_delivery {
-            row.splice(2..5, [NO_REPORTS, NONE, NONE].map(plain));
+            // A recipient whom the mail server refuses at once is a bounce, and counts for the alarm.
+            let bounced = row.get(3).filter(|_| one.period.counts.bounced > 0).cloned();
+            row.splice(
+                2..5,
+                [plain(NO_REPORTS), bounced.unwrap_or_else(|| plain(NONE)), plain(NONE)],
+            );
         }
         row
     };

@@ -136,7 +136,7 @@ answers! {
     /// One family's counts. Days without mails are left out.
     struct FamilyRates {
         family: String,
-        /// False if its provider has no events, as with SMTP. Its deliveries, bounces and complaints are not known then.
+        /// False if its provider has no events, as with SMTP. Its deliveries, later bounces and complaints are not known then.
         reports_delivery: bool,
         #[serde(flatten)]
         period: PeriodRates,

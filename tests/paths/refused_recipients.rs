@@ -1,17 +1,25 @@
 //! What the app and people are told of recipients whom a mail server refuses while it takes the mail for others.
 
+use sealpost::ports::MailAnswer;
 use sealpost_testkit::{DAY, MINUTE, PRODUCER, TestWorld, config_with, id_of, items, look, ok, order, resolve};
 use serde_json::{Value as Json, json};
 
-use crate::smtp::{SETTINGS, ends};
+use crate::smtp::SETTINGS;
 
-const UNKNOWN: &str = "5.1.1 User unknown";
-const FULL: &str = "5.2.2 Mailbox full";
+const UNKNOWN: &str = "550 5.1.1 User unknown";
+const FULL: &str = "552 5.2.2 Mailbox full";
 
 /// Sends a mail to Ada and an archive. The server refuses one of them, and answers the final dot with `code`.
 async fn refusing(refused: (&str, &str), code: u16) -> (TestWorld, String) {
     let world = TestWorld::with(config_with(SETTINGS)).await;
-    ends(&world, "End", code, &[refused]);
+    let (status, text) = refused.1.split_once(' ').unwrap();
+    let refusal = json!([refused.0, { "code": status.parse::<u16>().unwrap(), "text": text }]);
+    let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": "" }, "refused": [refusal] });
+    world.mailer.answers.borrow_mut().push_back(MailAnswer::Response {
+        status: code,
+        headers: Vec::new(),
+        body: Some(report.to_string().into_bytes()),
+    });
     let mail = json!({ "from": world.config.sender.from, "to": "ada@example.com", "bcc": "archive@example.com", "subject": "Hi", "text": "Hi" });
     let id = id_of(&world.post("/emails", PRODUCER, &mail).await);
     world.deliver().await;
@@ -43,10 +51,10 @@ async fn the_app_hears_of_a_bounce_that_names_the_one_who_was_refused() {
     for (refused, taken, words, kind, suppressions) in [
         (ada, archive, UNKNOWN, "Permanent", 1),
         (ada, archive, FULL, "Transient", 0),
-        (archive, ada, UNKNOWN, "Permanent", 1),
+        (archive, ada, "450 4.1.2 Domain not found", "Transient", 0),
     ] {
         let (world, id) = refusing((refused, words), 250).await;
-        let bounce = json!({ "type": kind, "subType": "General", "message": format!("550 {words}") });
+        let bounce = json!({ "type": kind, "subType": "General", "message": words });
         assert_eq!(
             heard(&world).await,
             json!([["email.sent", [taken], null], ["email.bounced", [refused], bounce]])
@@ -69,7 +77,7 @@ async fn a_settle_that_is_written_again_repeats_no_bounce_and_undoes_no_lift() {
         .transport
         .bodies()
         .into_iter()
-        .rfind(|body| body.contains(UNKNOWN))
+        .rfind(|body| body.contains("INSERT INTO receipts"))
         .unwrap();
     let (events, then) = (heard(&world).await, world.clock.now().get().to_string());
     world.clock.advance(MINUTE);

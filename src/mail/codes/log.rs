@@ -17,7 +17,7 @@ codes! {
         "alarm" => DeadLettered = "dead_lettered", RowUnreadable = "row_unreadable";
         /// Sealpost has kept an input that it could not read. `reason` says why.
         "alarm" => InputParked = "input_parked";
-        /// The provider has reported a second message for this mail, so it went out twice.
+        /// The provider has reported a second message for this mail, so it went out twice. The second copy of `at_least_once` does not count.
         "alarm" => DuplicateSeen = "duplicate_seen";
         /// The provider's message id for this mail belongs to another mail, or the provider has seen its idempotency key with different content.
         "alarm" => MessageIdConflict = "message_id_conflict", PayloadConflict = "payload_conflict";

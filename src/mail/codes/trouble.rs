@@ -15,7 +15,7 @@ codes! {
         LettersLate = "letters_late";
         /// The queue refuses messages. Check in Cloudflare's dashboard whether it is full or deleted, or your plan's operations are used up. No mail is lost.
         QueueRefuses = "queue_refuses";
-        /// Fix the reason for the [pause](runbook.md#pauses), and lift it.
+        /// Fix the reason for the [pause](runbook.md#pauses), and lift it. A pause for a temporary fault counts after ten minutes, and that of one provider only if a family has no other that works.
         SendingPaused = "sending_paused";
         /// A [large request](api.md#large-requests) or mail has waited more than ten seconds for the memory of the instance that answers, or was refused with `worker_busy` in the last minute. Send fewer large files at once.
         MemoryShort = "memory_short";

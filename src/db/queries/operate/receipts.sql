@@ -5,4 +5,4 @@ SELECT news, detail, at, received_at, is_refusal,
     WHERE one.outbox_id = r.outbox_id AND one.recipient_hash = r.recipient_hash AND {event_is_about_one}) AS position,
   (news = 'complained' OR detail IS 'permanent') AND NOT {event_is_about_one} AS recipient_unclear
 FROM (SELECT * FROM receipts WHERE outbox_id = :id ORDER BY at DESC LIMIT :rows_max) r
-ORDER BY at, received_at
+ORDER BY at, received_at, position

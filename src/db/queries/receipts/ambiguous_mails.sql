@@ -13,7 +13,8 @@ SELECT {sent_twice}, o.status,
 FROM outbox o
 WHERE o.id IN {mails_to_recipient} AND iif(o.first_copy_provider IS NULL,
     o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL,
-    EXISTS (SELECT 1 FROM attempts a WHERE a.outbox_id = o.id AND coalesce(a.provider, o.first_copy_provider) = :provider
+    EXISTS (SELECT 1 FROM attempts a WHERE a.outbox_id = o.id
+      AND coalesce(a.provider, o.first_copy_provider) = :provider
       AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id)))
   AND NOT EXISTS (SELECT 1 FROM outbox known
     WHERE known.id IN {mails_to_recipient} AND known.provider_message_id = :message_id)

@@ -24,7 +24,8 @@ WITH kept (standing, cause, scope, reason, until, family, id, since, failed_at) 
   GROUP BY e.outbox_id))
 SELECT standing, cause, scope, reason, until, count(id) AS mails, min(since) AS since, min(id) AS example,
   iif(min(family) = max(family), min(family), NULL) AS family,
-  (SELECT outbox_id FROM pauses p WHERE standing = 'paused' AND p.scope = kept.scope AND set_by = 'system') AS caused_by,
+  (SELECT outbox_id FROM pauses p
+    WHERE standing = 'paused' AND p.scope = kept.scope AND set_by = 'system') AS caused_by,
   coalesce(until <= :now, 0) AS has_run_out,
   max(failed_at) < (SELECT at FROM events INDEXED BY events_settled
     WHERE from_status = 'processing' AND to_status IN ('sent', 'failed') AND seq > 0
