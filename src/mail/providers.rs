@@ -84,6 +84,12 @@ impl Providers {
         self.in_use().any(|provider| provider != self.usual)
     }
 
+    /// The fallback, if it is no family's own provider.
+    pub fn standby(&self) -> Option<&'static str> {
+        self.fallback
+            .filter(|fallback| self.in_use().filter(|used| used == fallback).count() == 1)
+    }
+
     /// The scopes of those that can have a pause of their own.
     pub fn pause_scopes(&self) -> Vec<String> {
         self.in_use()

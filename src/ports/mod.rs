@@ -11,6 +11,7 @@ pub mod database;
 pub mod file_store;
 pub mod handover;
 pub mod intl;
+mod mailer;
 pub mod memory;
 pub mod proxy;
 pub mod socket;
@@ -23,10 +24,9 @@ use serde_json::{Map, Value};
 
 use crate::mail::codes::LogCode;
 pub use crate::mail::id::Random;
-use crate::mail::proof::frozen::Assembled;
 use crate::mail::time::Millis;
 use file_store::{FileStore, NoStore};
-use handover::Handover;
+pub use mailer::{HEALTH_CHECK_PREFIX, LookUp, MailAnswer, MailRequest, Mailer};
 use memory::Memory;
 use proxy::{NoProxy, Proxy};
 use webhook::{NoSender, WebhookSender};
@@ -54,93 +54,6 @@ pub trait Zones {
     /// How many seconds the clocks of a zone are ahead of UTC at an instant; `None` where there is no such zone. Names
     /// are those of [`crate::mail::time::quiet::is_zone_name`].
     fn offset(&self, zone: &str, at: Millis) -> Option<i32>;
-}
-
-/// How the idempotency key of a health check begins.
-pub const HEALTH_CHECK_PREFIX: &str = "sealpost-health-check-";
-
-/// One call to the provider: bytes that were frozen before, and the key they were frozen under.
-#[derive(Clone, Copy, Debug)]
-pub struct MailRequest<'a> {
-    /// The provider that it was frozen for.
-    pub provider: &'static str,
-    /// The request body, byte for byte as it was frozen.
-    pub body: Assembled<'a>,
-    /// The key of the request, where the provider has keys.
-    pub idempotency_key: &'a str,
-    /// Whether the body is a batch request.
-    pub batch: bool,
-}
-
-/// The raw result of one call to the provider, before [`crate::provider::Provider::answers`] interprets it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum MailAnswer {
-    /// An answer arrived. `provider::Call` says how that of a binding or a mail server is represented.
-    Response {
-        /// HTTP status, or the code of an SMTP reply; 0 where there is neither.
-        status: u16,
-        /// Its headers, with names in lower case. Those of a 2xx may be left out.
-        headers: Vec<(String, String)>,
-        /// The body up to a limit; `None` where it never arrived whole (stalled, reset, too long).
-        body: Option<Vec<u8>>,
-    },
-    /// No status line within the time limit. The provider may have taken the mail.
-    TimedOut,
-    /// The connection failed or was reset. The provider may have taken the mail.
-    Disconnected,
-}
-
-impl MailAnswer {
-    /// Its HTTP status or SMTP code, if one has arrived.
-    pub const fn status(&self) -> Option<u16> {
-        match *self {
-            Self::Response { status: 0, .. } | Self::TimedOut | Self::Disconnected => None,
-            Self::Response { status, .. } => Some(status),
-        }
-    }
-
-    /// The value of a header, by its name in lower case.
-    pub fn header(&self, name: &str) -> Option<&str> {
-        let Self::Response { headers, .. } = self else {
-            return None;
-        };
-        let found = headers.iter().find(|(other, _)| other == name);
-        found.map(|(_, value)| value.as_str())
-    }
-}
-
-/// What is read back at the provider.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LookUp<'a> {
-    /// One mail, by the provider's id, which must satisfy [`crate::mail::id::is_message_id`].
-    Mail(&'a str),
-    /// A page of the account's sent mails, newest first, of the largest size that the provider allows.
-    Page {
-        /// Only mails older than the one with this id, which must be valid in the same way.
-        after: Option<&'a str>,
-    },
-}
-
-/// The mail providers.
-pub trait Mailer {
-    /// Makes exactly one call, bounded in time. It never repeats by itself.
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer;
-
-    /// The same for a provider that [has a dialogue](crate::provider::Provider::has_dialogue).
-    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
-        match handover.begin().await {
-            Some(_) => self.send(request).await,
-            None => MailAnswer::Disconnected,
-        }
-    }
-
-    /// Reads back, in exactly one call, bounded in time. It sends nothing.
-    async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer;
-
-    /// Gets an address that a provider's event names and its provider has checked, in one call that is bounded in time.
-    async fn get(&self, _url: &str) -> MailAnswer {
-        MailAnswer::Disconnected
-    }
 }
 
 /// One message for the queue.

@@ -126,6 +126,18 @@ async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later
 }
 
 #[tokio::test]
+async fn the_pause_of_the_fallback_ends_although_no_mail_goes_there() {
+    let world = world(&[]).await;
+    world.mailer.fault("unverified_domain", 2);
+    let id = code(&world, "a").await;
+    world.run_without_ticks(2 * SECOND).await;
+    assert_eq!(items(&world, "/v1/pauses").await.len(), 2);
+    world.run_queue_for(5 * MINUTE, MINUTE).await;
+    assert_eq!(way(&world, &id).await, sent_by("resend"));
+    assert!(items(&world, "/v1/pauses").await.is_empty());
+}
+
+#[tokio::test]
 async fn a_lift_wakes_the_mails_that_have_no_provider_and_three_consumers_make_one_probe() {
     let world = world(&[]).await;
     fail(&world, "resend", "daily_quota");

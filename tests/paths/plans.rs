@@ -25,7 +25,6 @@ const SMALL_TABLES: [&str; 13] = [
     "parking",
     "pauses",
     "pauses_behind",
-    "outbox_streaks",
     "reconciliations",
     "relay_health",
     "schema_migrations",

@@ -10,6 +10,8 @@ pub const SETTINGS: &[(&str, &str)] = &[
     ("WEBHOOK_SECRETS", ""),
 ];
 
+const ONE_AT_A_TIME: &[(&str, &str)] = &[("CALLS_AT_ONCE", "1"), ("SUBREQUEST_BUDGET", "50")];
+
 /// The next dialogue ends at this step with this code, after these recipients were refused with these texts.
 pub fn ends(world: &TestWorld, step: &str, code: u16, refused: &[(&str, &str)]) {
     let refused = Vec::from_iter(
@@ -79,7 +81,7 @@ pub fn refuses(world: &TestWorld, times: usize) {
 
 #[tokio::test]
 async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
-    let world = TestWorld::with(config_with(&[SETTINGS, &[("CALLS_AT_ONCE", "1")]].concat())).await;
+    let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
     let mails = (0..8).map(|number| notice_to(&format!("k{number}"), format!("p{number}@example.com")));
     let ids = world.record(&Vec::from_iter(mails)).await;
     refuses(&world, 100);
@@ -116,7 +118,7 @@ async fn a_refusal_in_unknown_words_uses_a_try_only_after_another_mail_was_accep
 
 #[tokio::test]
 async fn a_crash_leaves_only_the_mail_unknown_that_was_handed_over() {
-    let world = TestWorld::with(config_with(&[SETTINGS, &[("CALLS_AT_ONCE", "1")]].concat())).await;
+    let world = TestWorld::with(config_with(&[SETTINGS, ONE_AT_A_TIME].concat())).await;
     let ids = world.notices(6).await;
     ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
     assert!(world.die_in_batch_when(|| world.mailer.calls() == 2, SECOND).await);

@@ -154,6 +154,10 @@ impl ModelMailer {
         }
         let (key, body) = (Some(request.idempotency_key), request.body.whole());
         let next = provider::arrive(&mut self.model.borrow_mut(), self.clock.now(), &request, key, &body);
+        // A health check is refused before it meets a fault that follows an acceptance.
+        if self.outages.borrow().contains_key(request.provider) {
+            self.clear_faults();
+        }
         let work = match next {
             Next::Answered(outcome) => Ok(outcome),
             Next::Running { ticket, .. } => Err(Working {

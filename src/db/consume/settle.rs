@@ -11,6 +11,7 @@ use crate::db::waits::doubling_waits;
 use crate::db::watch::alarms::{PauseAlarm, Raised};
 use crate::mail::codes::Cause;
 use crate::mail::findings::{Findings, NewPause};
+use crate::mail::providers::{Providers, pause_scope};
 use crate::mail::time::{Millis, whole_ms};
 use crate::ports::database::{Database, DatabaseError, Mode, Repeat};
 use crate::provider::code::ends_by_itself;
@@ -155,10 +156,10 @@ pub struct HealthCheck {
     pub is_proof: bool,
 }
 
-/// Takes the probes of those of these scopes whose pause has run out. Repeatable: a second run finds them by the token.
+/// Takes the probes of the providers whose own pause has run out. Repeatable: a second run finds them by the token.
 pub async fn start_health_checks(
     database: &impl Database,
-    scopes: &[String],
+    providers: &Providers,
     token: &str,
     now: Millis,
     probe_ends: Millis,
@@ -166,7 +167,8 @@ pub async fn start_health_checks(
     let mut transaction = TransactionBuilder::repeatable_write();
     let checks = transaction.fetch(query!(
         "consume/start_health_checks",
-        scopes = json(&scopes),
+        scopes = json(&providers.pause_scopes()),
+        standby = providers.standby().map(pause_scope).as_deref(),
         token = token,
         now = now,
         probe_ends = probe_ends

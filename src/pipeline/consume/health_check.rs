@@ -33,14 +33,7 @@ pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, con
 async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseError> {
     let (token, now) = (claim_token(world.random()), world.clock().now());
     let overdue_at = now.plus(config.timing.provider_timeout).plus(config.timing.skew);
-    let checks = start_health_checks(
-        world.database(),
-        &config.providers.pause_scopes(),
-        &token,
-        now,
-        overdue_at,
-    )
-    .await?;
+    let checks = start_health_checks(world.database(), &config.providers, &token, now, overdue_at).await?;
     if checks.is_empty() {
         return Ok(());
     }

@@ -112,10 +112,12 @@ pub async fn sweep<W: World>(world: &W, broker: &impl Broker, config: &Config) {
     publish_pages(world, broker, config, subrequests, SWEEP_TIME_MAX, Duration::ZERO).await;
 }
 
-/// The counter of a tick, from which its end and the health checks are taken in advance. Even the smallest budget has a page.
+/// The counter of a tick, from which its end and the health checks are taken in advance. Even the smallest budget has a page,
+/// and the checks, which are seldom made, keep none from adopting letters.
 fn subrequests_for_pages(config: &Config) -> Subrequests {
     let checks = config.providers.fallback.map_or(0, |_| HEALTH_CHECKS);
-    let left = config.timing.subrequests().beyond(TICK_END + checks).max(PAGE);
+    let all = config.timing.subrequests().beyond(TICK_END).max(PAGE);
+    let left = all.saturating_sub(checks).max(all.min(PAGE + ADOPTION));
     Subrequests { left }
 }
 

@@ -1,7 +1,8 @@
 -- Opens attempts for requests that are frozen, whose open mails this claim holds, and that no pause holds back. An
 -- expired pause still holds back every claim but the one that probes it. If other Workers have taken slots of the pace
 -- since it was read, all calls of that lane move back by that much, and those that would come too late are not opened.
--- The attempt of a dialogue is ruled out until hand_over. CROSS JOIN fixes the join order, so that the list is read once.
+-- The attempt of a dialogue is ruled out until hand_over.
+-- CROSS JOIN fixes the join order, so that the list is read once.
 INSERT INTO attempts (id, outbox_id, claim_token, opened_at, planned_at, request_id, provider, ruled_out_at)
 SELECT m.value ->> 'attempt', o.id, :token, :now,
   (m.value ->> 'planned_at') + iif(m.value ->> 'urgent_lane', late.urgent, late.ordinary), o.request_id,

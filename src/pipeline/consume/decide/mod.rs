@@ -1,15 +1,17 @@
 //! Decides what a provider's answer means for its mail and for the circuit breaker. It does no IO, and nothing changes its result
 //! afterwards. `docs/providers.md` has the same rules as a table.
 
+mod case;
+
 use core::time::Duration;
 
+pub(super) use self::case::{Case, History, Recipients, Role, Sender};
 use super::breaker::{Failure, Signal};
 use super::route::RATE_LIMITS_PER_REFUSAL;
 use crate::config::Timing;
 use crate::mail::attempt::{GivesUp, Outcome, Refusal};
 use crate::mail::codes::Cause;
 use crate::mail::status::Status;
-use crate::mail::time::Millis;
 use crate::mail::time::backoff::{BACKOFF_CAP, backoff, spread};
 use crate::mail::time::window::Repetition;
 use crate::provider::answer::{Answer, ThrottleKind};
@@ -35,84 +37,6 @@ const PROBE_PAUSE_MAX: Duration = Duration::from_secs(45);
 const PROBE_BACKOFF_BASE: Duration = Duration::from_secs(4);
 /// For how many times `PAUSE_MS` after an unclear answer no mail that has another provider risks the same.
 const UNCLEAR_PAUSES: u32 = 30;
-
-/// What the mails of one request share, so that they all get the same wait.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct History {
-    /// The tries that were counted before this one.
-    pub(super) attempt_count: u32,
-    /// Earlier claims that counted no try and met no pause.
-    pub(super) idle_claims: u32,
-    /// Whether the provider may have accepted an earlier call with this request.
-    pub(super) is_in_doubt: bool,
-    /// Whether an earlier answer or an event suggests that it has.
-    pub(super) shows_acceptance: bool,
-    /// When the provider may first have seen the idempotency key, this attempt included.
-    pub(super) key_first_seen_at: Millis,
-    /// When the first mail of the request expires.
-    pub(super) not_after: Option<Millis>,
-    pub(super) is_a_batch: bool,
-    pub(super) now: Millis,
-    pub(super) random: u64,
-}
-
-/// All that the decision about one mail depends on, beside the answer and the settings.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Case {
-    pub(super) history: History,
-    pub(super) role: Role,
-    pub(super) sender: Sender,
-    pub(super) recipients: Recipients,
-    pub(super) is_probe: bool,
-    pub(super) is_first_claim: bool,
-    pub(super) is_last_try: bool,
-    /// Whether this provider has refused the mail before.
-    pub(super) was_refused: bool,
-    /// Whether it has accepted other mail since then.
-    pub(super) was_overtaken: bool,
-    /// How long the mail's other provider is still paused, if it has one that has never refused it.
-    pub(super) other_provider_in: Option<Duration>,
-    /// Whether `at_least_once` still allows a second copy.
-    pub(super) may_go_twice: bool,
-}
-
-/// What the provider is to the mail.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Role {
-    /// Its family's provider, in a deployment without a fallback.
-    #[default]
-    Only,
-    /// Its family's provider, in a deployment with one.
-    Own,
-    Fallback,
-    /// One that its family used earlier. Its failures pause nothing.
-    Former,
-}
-
-/// The sender of the request.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Sender {
-    /// That of the family or `MAIL_FROM`, or one that the provider cannot tell from them.
-    #[default]
-    Usual,
-    /// Another one, which the mail names. Its refusal may still be about the whole account.
-    Own,
-    /// The same in another domain, at a provider that judges only domains.
-    Foreign,
-    /// One that was usual when the request was frozen.
-    Former,
-}
-
-/// Whom the request names.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) enum Recipients {
-    #[default]
-    One,
-    /// Several, all in `to`.
-    Several,
-    /// Several, some of them in `cc` or `bcc`.
-    WithCopies,
-}
 
 /// A mail's next state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -373,18 +297,6 @@ const fn outage(reason: &'static str, first: Duration) -> Failure {
         first,
         max: OUTAGE_WAIT_MAX,
         hidden_for: None,
-    }
-}
-
-impl Case {
-    fn can_move(&self) -> bool {
-        self.other_provider_in == Some(Duration::ZERO)
-    }
-}
-
-impl Role {
-    const fn has_fallback(self) -> bool {
-        matches!(self, Self::Own | Self::Fallback)
     }
 }
 

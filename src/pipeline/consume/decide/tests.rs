@@ -2,6 +2,7 @@
 
 use super::super::breaker::tests::config;
 use super::*;
+use crate::mail::time::Millis;
 
 const fn seconds(seconds: u64) -> Duration {
     Duration::from_secs(seconds)

@@ -40,15 +40,24 @@ pub(super) fn choose(
     breaker: &Breaker<'_>,
     now: Millis,
 ) -> Result<&'static str, (Cause, Millis)> {
-    let works =
-        |provider: &&str| setbacks(mail, provider) == 0 && breaker.scope(&pause_scope(provider), now) == Scope::Free;
+    // Of two pauses that have run out, the safer one is that which a mail may probe sooner. Without such a time, health checks fail.
+    let risk = |provider: &str| match breaker.scope(&pause_scope(provider), now) {
+        Scope::Free => i64::MIN,
+        Scope::RanOut(Some(at)) => at.get(),
+        Scope::RanOut(None) | Scope::PausedUntil(_) => i64::MAX,
+    };
+    let has_safer = |than| {
+        providers
+            .iter()
+            .any(|other| setbacks(mail, other) == 0 && risk(other) < risk(than))
+    };
     let mut waits = Vec::new();
     for &provider in providers {
         let wait = |(scope, cause): (String, Cause)| match breaker.scope(&scope, now) {
             Scope::Free => None,
             Scope::PausedUntil(until) => Some((cause, until)),
             // Health checks probe in the mail's place, as far as they can. A probe gets its slot last, so no mail is one twice.
-            Scope::RanOut(mail_probes_at) if cause == Cause::ProviderDown && providers.iter().any(works) => {
+            Scope::RanOut(mail_probes_at) if cause == Cause::ProviderDown && has_safer(provider) => {
                 let is_needed = mail_probes_at.is_some_and(|at| at <= now) && mail.claim_count == 1;
                 (!is_needed).then_some((cause, Millis::new(i64::MAX)))
             }

@@ -78,6 +78,8 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ("resend:needs_mail behind", "smtp"),
         ("resend:ran_out smtp:refused", "resend"),
         ("resend:ran_out smtp:ran_out", "resend"),
+        ("resend:ran_out smtp:needs_mail_soon", "smtp"),
+        ("resend:needs_mail_soon smtp:needs_mail", "smtp"),
         ("resend:ran_out smtp:paused behind", "provider_down 2s"),
         ("mail:family_ran_out", "resend"),
         ("mail:family_ran_out behind", "paused 2s"),
