@@ -158,12 +158,11 @@ impl Tour {
         crate::smtp::partly_refused(&self.world).await;
         self.world.config = config_with(crate::fallback::SETTINGS);
         self.world.mailer.fault("invalid_key", 1);
-        for _ in 0..2 {
-            self.world.clock.advance(Duration::from_secs(120));
-            self.world.deliver_ids(&[&id]).await;
-        }
+        self.world.clock.advance(Duration::from_secs(120));
+        self.world.deliver_ids(&[&id]).await;
         self.world.lift("provider%3Aresend").await;
         self.world.tick().await;
+        self.world.deliver_ids(&[&id]).await;
         self.world.config = usual;
         self.keep();
     }

@@ -1,5 +1,5 @@
 -- The pipeline's health, read from indexes and single rows only.
-WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM bulk_waiting)
+WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM {bulk_by_domain})
   UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family) FROM waiting
   WHERE waiting.family IS NOT NULL)
 SELECT (SELECT max(version) FROM schema_migrations) AS schema_version,

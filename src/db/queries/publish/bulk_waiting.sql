@@ -1,7 +1,7 @@
 -- The bulk mails that may be admitted next: the first of each family, and the first of up to :domains_max domains. The
 -- caller starts at another domain each time, so a busy domain cannot hide the others.
 WITH RECURSIVE families (family) AS (
-  SELECT min(family) FROM bulk_waiting
+  SELECT min(family) FROM {bulk_by_domain}
   UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > families.family) FROM families
     WHERE family IS NOT NULL),
 domains (family, domain) AS (

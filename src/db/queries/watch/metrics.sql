@@ -1,5 +1,5 @@
 -- The figures for a monitoring system. Each reads at most :rows_max rows.
-WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM bulk_waiting)
+WITH RECURSIVE waiting (family) AS (SELECT (SELECT min(family) FROM {bulk_by_domain})
   UNION ALL SELECT (SELECT min(family) FROM {bulk_by_domain} WHERE family > waiting.family) FROM waiting
   WHERE waiting.family IS NOT NULL),
   page AS MATERIALIZED (SELECT s.at - (SELECT claimed.at FROM events claimed
