@@ -47,8 +47,12 @@ function withOutbox(outbox: Outbox): Sender {
 }
 
 function withNodemailer(port: number): Sender {
+  // This version leaves Nagle's algorithm on, which delays each mail. Later ones turn it off.
+  const getSocket = (_options: unknown, done: (error: Error | null, socket: object) => void): void => {
+    const connection = connect({ host: HOST, port, noDelay: true }, () => done(null, { connection }));
+  };
   return async (mails) => {
-    const [pool, began] = [createTransport({ pool: true, host: HOST, port }), Date.now()];
+    const [pool, began] = [createTransport({ pool: true, host: HOST, port, getSocket }), Date.now()];
     await Promise.all(mails.map(({ to, content }) => pool.sendMail({ from: 'mail@sealpost.example', to, ...content }))).finally(() => pool.close());
     return began;
   };

@@ -124,11 +124,21 @@ suite('SMTP and SES on the local stack', () => {
     ['resend', 'smtp', 'sealpost-', 'invalid_key'],
     ['cloudflare', 'smtp', 'cloudflare-', 'invalid_key'],
   ]) {
-    test(`a fault takes ${PROVIDER} down, and ${FALLBACK_PROVIDER} sends`, async () => {
+    test(`a fault takes ${PROVIDER} down, and ${FALLBACK_PROVIDER} sends until a health check passes`, async () => {
       await project({ PROVIDER, FALLBACK_PROVIDER });
       await model.faults({ kind, count: -1, match: { key } });
       const [id] = await record(stack, [report()]);
       await until(async () => (await stack.intent(id)).status === 'sent', { what: 'the mail is sent' });
+      const pausesAfterCheck = async () => {
+        await stack.sql('UPDATE pauses SET until = 1');
+        await stack.tick();
+        return (await stack.sql('SELECT scope FROM pauses')).length;
+      };
+      // A health check has a key of its own.
+      await model.faults({ kind, count: -1 });
+      assert.equal(await pausesAfterCheck(), 1);
+      await model.clearFaults();
+      assert.equal(await pausesAfterCheck(), 0);
       assert.deepEqual((await inbox()).map(wayOf), [FALLBACK_PROVIDER]);
     });
   }

@@ -145,7 +145,7 @@ proptest! {
         });
         let answer = classify(&MailAnswer::Response { status, headers: sealpost::provider::retry_after::as_headers(retry_after), body }, Millis::new(0));
         if let Answer::Refused { code } = answer {
-            prop_assert!(is_object || status == 413 || status == 422, "{status} {code:?}");
+            prop_assert!(is_object || status == 413, "{status} {code:?}");
             prop_assert!(ProviderCode::ALL.contains(&code));
         }
     }

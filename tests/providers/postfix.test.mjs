@@ -89,7 +89,8 @@ const BEFORE_THE_DOT = [
   ...both('smtp', 'STARTTLS'),
   // The runtime reports it as it reports a bad certificate.
   ['the handshake', 'smtp', { at: /STARTTLS\r\n./s, loses: 'reply' }, 'tls_failed'],
-  ...['EHLO', 'AUTH', 'MAIL FROM', 'RCPT TO', 'DATA'].flatMap((command) => both('smtps', command)),
+  // For one recipient, RCPT TO and DATA are written with MAIL FROM.
+  ...['EHLO', 'AUTH', 'MAIL FROM'].flatMap((command) => both('smtps', command)),
 ];
 for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
   test(`after a cut that takes ${step}, the mail goes out once`, async (context) => {
@@ -97,6 +98,15 @@ for (const [step, scheme, fault, reason = 'unreachable'] of BEFORE_THE_DOT) {
     const story = await triedThrough(context, scheme, fault, intent);
     await assertKept(story, reason);
     await assertRecovers(scheme, story.id, intent.to);
+  });
+}
+
+for (const [step, scheme, fault] of both('smtps', 'DATA')) {
+  test(`after a cut that takes ${step}, a mail for two goes out once, and nothing pauses`, async (context) => {
+    const intent = mail({ cc: somebody() });
+    const { id, status, lastError } = await triedThrough(context, scheme, fault, intent);
+    assert.deepEqual([status, lastError, await pauses()], ['retry', 'unreachable', {}]);
+    await assertRecovers(scheme, id, intent.to);
   });
 }
 

@@ -11,8 +11,9 @@ import { Sha256 } from '@aws-crypto/sha256-js';
 import { SignatureV4 } from '@smithy/signature-v4';
 import emulator from 'aws-ses-v2-local';
 import { request } from '../e2e/control.mjs';
+import { freePort } from '../e2e/ports.mjs';
 import { assertReadsAs, FILES, HARD, lines, summary } from './hard-mail.ts';
-import { assertKept, assertNotRepeated, assertUntold, mail, operator, resume, sent, somebody, stack, suppressions, tried } from './stack.ts';
+import { assertKept, assertNotRepeated, assertUntold, mail, operator, pauses, resume, sent, somebody, stack, suppressions, tried } from './stack.ts';
 
 const REGION = 'eu-west-1';
 const TOPIC = `arn:aws:sns:${REGION}:123456789012:sealpost`;
@@ -46,8 +47,9 @@ describe('Amazon SES', () => {
     else response.writeHead(answer.status, { 'content-type': 'application/json' }).end(JSON.stringify(answer.body));
   }
 
-  const use = ({ accessKeyId, secretAccessKey, sessionToken }) =>
+  const use = ({ accessKeyId, secretAccessKey, sessionToken }, more) =>
     stack.configure({
+      ...more,
       PROVIDER: 'ses',
       SES_URL: urlOf(front),
       SES_REGION: REGION,
@@ -154,6 +156,18 @@ describe('Amazon SES', () => {
     assert.ok(calls[0].body.equals(calls[1].body), 'the same bytes');
     await assertSigned(calls[0], CREDENTIALS);
     await assertSigned(calls[1], temporary);
+  });
+
+  test('a health check names nobody, and ends the pause', async () => {
+    await use(CREDENTIALS, { FALLBACK_PROVIDER: 'smtp', SMTP_URL: `smtp://127.0.0.1:${await freePort()}` });
+    fault = { status: 503, type: 'ServiceUnavailable', message: 'No.' };
+    await tried(mail());
+    assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
+    fault = undefined;
+    await resume();
+    const { Content, Destination } = JSON.parse(calls[1].body);
+    assert.deepEqual([Object.values(Destination).flat(), await stack.sql('SELECT scope FROM pauses')], [[], []]);
+    assert.doesNotMatch(atob(Content.Raw.Data), /^(to|cc|bcc):/im);
   });
 
   test('the name of an error is read from its header', async () => {

@@ -11,6 +11,8 @@ import { assertReadsAs, HARD, LONG } from './hard-mail.ts';
 import { FINAL_DOT, startProxy } from './proxy.ts';
 import { assertKept, assertNotRepeated, assertUntold, mail, operator, pauses, resume, sent, somebody, soon, stack, suppressions, tried } from './stack.ts';
 
+const IN_A_ROW = { CALLS_AT_ONCE: 1, SUBREQUEST_BUDGET: 50, PROVIDER_TIMEOUT_MS: 10_000 };
+
 const refusal = (reply) => reply && Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
 
 /**
@@ -23,6 +25,8 @@ async function startSmtp(context, { replies = {}, fault, options } = {}) {
     disableReverseLookup: true,
     allowInsecureAuth: true,
     hideENHANCEDSTATUSCODES: true,
+    // The proxy strikes at single commands.
+    hidePIPELINING: Boolean(fault),
     ...options,
     onConnect(_session, done) {
       smtp.connections += 1;
@@ -81,9 +85,14 @@ describe('SMTP', () => {
     });
   }
 
-  test('a batch shares a connection, also after a refused mail, and ends it with QUIT', async (context) => {
+  test('mails in a row share a connection, also after a refused mail, and ends it with QUIT', async (context) => {
     const intents = Array.from({ length: 5 }, () => mail());
-    const smtp = await startSmtp(context, { replies: { [intents[1].to]: '554 5.7.1 Refused' }, fault: { at: /QUIT\r\n$/, answers: '221 Bye' } });
+    const smtp = await startSmtp(context, {
+      replies: { [intents[1].to]: '552 5.2.2 Mailbox full' },
+      fault: { at: /QUIT\r\n$/, answers: '221 Bye' },
+      options: { hidePIPELINING: false },
+    });
+    await smtp.use(IN_A_ROW);
     const stories = await tried(...intents);
     assert.deepEqual(
       stories.map(({ status }) => status),
@@ -102,9 +111,24 @@ describe('SMTP', () => {
 
   test('a shared connection that has died is replaced at once', async (context) => {
     const smtp = await startSmtp(context, { fault: { at: /\r\n\.\r\n./s, loses: 'command' } });
+    await smtp.use(IN_A_ROW);
     const stories = await tried(mail(), mail());
     assert.deepEqual([stories.map(({ status }) => status), smtp.mails.length, smtp.connections, await pauses()], [['sent', 'sent'], 2, 2, {}]);
   });
+
+  for (const [maxClients, connections] of [
+    [9, 5],
+    [2, 2],
+  ]) {
+    test(`a server that allows ${maxClients} connections gets its mails over at most ${connections}, and nothing pauses`, async (context) => {
+      const smtp = await startSmtp(context, { options: { maxClients } });
+      const intents = Array.from({ length: 20 }, () => mail());
+      const stories = await tried(...intents);
+      assert.deepEqual([new Set(stories.map(({ status }) => status)), await pauses()], [new Set(['sent']), {}]);
+      assert.deepEqual(smtp.recipients().flat().sort(), intents.map(({ to }) => to).sort());
+      assert.ok(smtp.connections > 1 && smtp.connections <= connections, `${smtp.connections} connections`);
+    });
+  }
 
   test('AUTH LOGIN does where PLAIN is not offered, and nobody waits for events', async (context) => {
     const smtp = await startSmtp(context, { options: { authMethods: ['LOGIN'] } });
@@ -120,8 +144,6 @@ describe('SMTP', () => {
     ['4xx at EHLO', 'service_unavailable', { fault: { at: /^EHLO .*\r\n$/, answers: '451 4.3.0 Try later' } }],
     ['4xx at AUTH', 'service_unavailable', { replies: { AUTH: '454 4.7.0 Temporary authentication failure' } }],
     ['4xx at MAIL FROM', 'service_unavailable', { replies: { MAIL: '451 4.3.0 Try later' } }],
-    ['421 at RCPT TO', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
-    ['a cut at DATA', 'unreachable', { fault: { at: /DATA\r\n$/, loses: 'reply' } }],
     ['a server that stays silent', 'unreachable', { fault: { at: /^EHLO/, answers: '250-more follows' } }, () => ({ PROVIDER_TIMEOUT_MS: 200 })],
     ['no connection', 'unreachable', {}, async () => ({ SMTP_URL: smtpUrl(await freePort()) })],
     ['530 without a login', 'unauthorized', {}, (port) => ({ SMTP_URL: `smtp://127.0.0.1:${port}` })],
@@ -150,9 +172,11 @@ describe('SMTP', () => {
   });
 
   const ABOUT_ONE_MAIL = [
-    ['4xx at DATA', 'retry', 'deferred_by_server', { fault: { at: /DATA\r\n$/, answers: '451 4.7.1 Try later' } }],
+    ['421 at RCPT TO', 'retry', 'service_unavailable', { replies: { RCPT: '421 4.3.2 Shutting down' } }],
+    ['a cut at DATA', 'retry', 'unreachable', { fault: { at: /DATA\r\n$/, loses: 'reply' } }],
+    ['4xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, answers: '451 4.7.1 Try later' } }],
     ['4xx after the dot', 'retry', 'service_unavailable', { replies: { dot: '452 4.3.1 Out of storage' } }],
-    ['5xx at DATA', 'failed', 'refused_by_server', { fault: { at: /DATA\r\n$/, answers: '554 5.5.0 No' } }],
+    ['5xx at DATA', 'retry', 'refusal_unexplained', { fault: { at: /DATA\r\n$/, answers: '554 5.5.0 No' } }],
     ['5xx after the dot', 'failed', 'refused_by_server', { replies: { dot: '554 5.7.1 Spam' } }],
     ['552 after the dot', 'failed', 'request_too_large', { replies: { dot: '552 5.3.4 Message too big' } }],
     ['"No such user" for the only recipient', 'failed', 'recipient_unknown', { replies: { RCPT: '550 No such user' } }, ['bounced']],
@@ -165,6 +189,20 @@ describe('SMTP', () => {
       assert.deepEqual([story.status, story.lastError, await pauses(), await suppressions(intent.to)], [status, code, {}, suppressed]);
     });
   }
+
+  test('a quota in unknown words pauses, and each mail goes out once afterwards', async (context) => {
+    const smtp = await startSmtp(context, { replies: { dot: '554 5.7.1 sender is over 300 mails this hour' } });
+    const stories = await tried(mail(), mail(), mail());
+    assert.deepEqual(Object.values(await pauses()), ['refusal_unexplained']);
+    smtp.replies = {};
+    await resume();
+    await soon(async () => {
+      await stack.tick();
+      return smtp.mails.length === 3;
+    }, 'the server has all mails');
+    for (const { id } of stories) await sent(id);
+    assert.equal(new Set(smtp.recipients().flat()).size, smtp.mails.length);
+  });
 
   test('refused recipients are left out and named, the unknown one is suppressed, and the others get the mail', async (context) => {
     const to = Array.from({ length: 4 }, somebody);

@@ -25,6 +25,7 @@ afterEach(async () => {
   await operator('/v1/queues/main/purge', { scope: 'pending', note: 'The test has ended.' });
   // A pause that is lifted would stay until its probe.
   await stack.sql('DELETE FROM pauses');
+  await stack.sql('DELETE FROM outbox_streaks');
 });
 
 export const soon = <T>(check: () => T | Promise<T>, what: string): Promise<T> => until(check, { what, pollMs: 25 });

@@ -352,3 +352,23 @@ fn a_fault_that_spoils_answers_waits_for_a_mail_that_gets_through() {
     assert_eq!(send_at(&mut model, 1_000, "b", BODY, "id-2").wire, Wire::Cut);
     assert_eq!(model.faults().rules()[0].hits, 1);
 }
+
+#[test]
+fn a_request_for_nobody_meets_a_fault_without_an_end() {
+    let nobody = r#"{"from":"a@acme.test","to":[],"subject":"s","text":"x"}"#;
+    for (kind, count, wire) in [
+        (FaultKind::AcceptThenDrop, -1, Wire::Cut),
+        (FaultKind::Hold, -1, Wire::Stall),
+        (FaultKind::AcceptThenDrop, 1, Wire::Whole),
+    ] {
+        let mut model = model();
+        model
+            .faults()
+            .add(vec![Fault {
+                count,
+                ..Fault::once(kind)
+            }])
+            .unwrap();
+        assert_eq!(send(&mut model, "k", nobody, "e1").wire, wire, "{kind:?} {count}");
+    }
+}
