@@ -17,7 +17,7 @@ use sealpost_testkit::{
 
 /// The tables that may be scanned, because they stay small. `parking` is only counted, and only up to a limit; `tallies` has a few
 /// rows for each family, and `outbox_refusals` for each app.
-const SMALL_TABLES: [&str; 13] = [
+const SMALL_TABLES: &[&str] = &[
     "alarms",
     "outbox_feed",
     "outbox_refusals",
