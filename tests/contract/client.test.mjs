@@ -15,8 +15,8 @@ import { startRuntime } from '../e2e/runtime.mjs';
 import { failure, program } from './client/program.ts';
 import { isObject, stack } from './stack.mjs';
 
-/** The client's declarations at cb611be, b0b31cb and 1770e08. */
-const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
+/** The client's declarations at cb611be, b0b31cb, 1770e08 and 12fdd94. */
+const RELEASED = ['client', 'client-b0b31cb', 'client-1770e08', 'client-12fdd94'].map((folder) => join(import.meta.dirname, 'released', folder, 'index.d.ts'));
 
 /** What the programs of the README count on in the app around them. */
 const AROUND = `declare const process: { env: Record<string, string | undefined> };
@@ -146,5 +146,6 @@ describe('the client package', () => {
     const declare = ['--ignoreConfig', '--declaration', '--emitDeclarationOnly', '--noCheck', '--noResolve', '--rootDir', join(root, 'npm'), '--outDir', folder];
     await must(pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), ...declare, join(root, 'npm', 'testing', 'index.ts')]);
     await compile(['compare.ts', 'compare-1770e08.ts'], RELEASED[2]);
+    await compile(['compare.ts', 'compare-12fdd94.ts'], RELEASED[3]);
   });
 });

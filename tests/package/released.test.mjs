@@ -1,4 +1,4 @@
-// The project that `init` wrote at 1770e08, with today's package. deploy-more.test.mjs deploys it.
+// The projects that `init` wrote in 0.3.0 and 0.4.0, with today's package. deploy-more.test.mjs and tokens.test.mjs deploy them.
 import assert from 'node:assert/strict';
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,13 +29,18 @@ const MAILS = [
   ['Ihr Beleg 2027-0042 von Acme', '8. Januar 2027', 'Gesamt', '1.414,00\u00a0€'],
 ];
 
-test('the project that 1770e08 wrote builds without a warning, and its mails say what they said', async () => {
-  const cwd = mkdtempSync(join(folder, 'released-'));
-  cpSync(join(import.meta.dirname, 'released-1770e08'), cwd, { recursive: true });
-  assert.match((await mustRun('sealpost build', command, ['build'], { cwd, env })).stdout, /^build +5 families.*samples: 8\n$/);
+for (const commit of ['1770e08', '12fdd94']) {
+  test(`the project that ${commit} wrote builds without a warning, and its mails say what they said`, async () => {
+    const cwd = mkdtempSync(join(folder, 'released-'));
+    cpSync(join(import.meta.dirname, `released-${commit}`), cwd, { recursive: true });
+    assert.match((await mustRun('sealpost build', command, ['build'], { cwd, env })).stdout, /^build +5 families.*samples: 8\n$/);
 
-  writeFileSync(join(cwd, 'app.js'), APP);
-  const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
-  const found = mails.map(({ subject, html, text }, place) => [subject, ...MAILS[place].slice(1).filter((word) => html.includes(word) && text.includes(word))]);
-  assert.deepEqual(found, MAILS);
-});
+    writeFileSync(join(cwd, 'app.js'), APP);
+    const mails = JSON.parse((await mustRun('the app', pinnedNode, ['app.js'], { cwd })).stdout);
+    const found = mails.map(({ subject, html, text }, place) => [
+      subject,
+      ...MAILS[place].slice(1).filter((word) => html.includes(word) && text.includes(word)),
+    ]);
+    assert.deepEqual(found, MAILS);
+  });
+}

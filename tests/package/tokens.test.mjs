@@ -32,7 +32,7 @@ async function add(project, line) {
 
 suite('sealpost token', { concurrency: 2 }, () => {
   test('changes the tokens of one environment, from any machine, and never locks its admins out', async (context) => {
-    const project = await newProject(context, { init: INIT });
+    const project = await newProject(context, { released: 'released-12fdd94' });
     const { account, says } = project;
     const { url } = await project.edge('sealpost-staging');
     const token = (words) => `npx sealpost token ${words} --env staging`;

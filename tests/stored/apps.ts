@@ -10,7 +10,7 @@ interface Caller {
 }
 
 /** What `makeStages` lends to these stages. */
-interface Steps {
+export interface Steps {
   mails: Record<string, { id: string }>;
   address(stage: string): string;
   notice(stage: string, more?: Json): Json;

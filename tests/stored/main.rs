@@ -20,10 +20,11 @@ use program::{Mail, Program, unix_ms};
 use serde_json::{Map, Value as Json, json};
 
 /// Each release's tables, and its record.
-const RELEASES: [(&str, &str); 3] = [
+const RELEASES: [(&str, &str); 4] = [
     (include_str!("schema-5.sql"), include_str!("schema-5.json")),
     (include_str!("schema-7.sql"), include_str!("schema-7.json")),
     (include_str!("schema-11.sql"), include_str!("schema-11.json")),
+    (include_str!("schema-15.sql"), include_str!("schema-15.json")),
 ];
 const HOUR: Duration = Duration::from_secs(3_600);
 

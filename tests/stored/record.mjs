@@ -1,19 +1,21 @@
 // Records what a released Worker leaves in its database: `node tests/stored/record.mjs` (see README.md).
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
+import { gzipSync } from 'node:zlib';
+import { BACKUP_SETTINGS } from './backup.ts';
 import { SETTINGS, makeStages } from './stages.mjs';
 
 const { values: options } = parseArgs({
   options: {
     /** The commit whose Worker writes. */
-    commit: { type: 'string', default: '1770e08' },
+    commit: { type: 'string', default: '12fdd94' },
     /** A checkout of that commit that is built already, instead of a fresh one. */
     checkout: { type: 'string' },
-    /** Where the two files go. */
+    /** Where the files go. */
     out: { type: 'string', default: import.meta.dirname },
   },
 });
@@ -81,6 +83,7 @@ async function record(folder) {
   const { startStack, until } = await from('tests/e2e/harness.mjs');
   const { compileProject, writeProject } = await from('npm/lib/project.mjs');
   const { bodyOf, serve } = await from('npm/local/serve.ts');
+  const { mustRun } = await from('npm/lib/run.mjs');
   const stack = await startStack();
   // The endpoint of the app `blog` is broken.
   const posted = new Set();
@@ -100,7 +103,7 @@ async function record(folder) {
   };
   try {
     await stack.stopWorker();
-    const { mails, now, look } = await makeStages(stack, buildWith, until, app.url);
+    const { mails, now, look, goOn } = await makeStages(stack, buildWith, until, app.url);
     const [accepted, frozen] = [await stack.accepted(), await frozenRequests(stack)];
     const recordedAt = new Date(now()).toISOString();
     for (const [stage, mail] of Object.entries(mails)) {
@@ -121,7 +124,7 @@ async function record(folder) {
       views[token] = { '/emails?limit=100': list };
       for (const { id } of list.data) views[token][`/emails/${id}`] = await look(`/emails/${id}`, token);
     }
-    for (const token of FEED_READERS) feeds[token] = await feedOf(token, look, mails);
+    for (const token of FEED_READERS) feeds[token] = await feedOf(token, look);
     const bucket = await stack.worker.bucket();
     for (const { key } of await stack.files()) files[key] = await (await bucket.get(key)).text();
     // Nothing may write while the tables are read.
@@ -133,22 +136,24 @@ async function record(folder) {
     const [{ version }] = await stack.sql('SELECT max(version) AS version FROM schema_migrations');
     writeFileSync(join(options.out, `schema-${version}.sql`), await dump(stack));
     writeFileSync(join(options.out, `schema-${version}.json`), inLines({ commit, recordedAt, settings: SETTINGS, mails, lists, business, views, feeds, posted: [...posted], files }));
+
+    const backup = { commit, settings: { ...SETTINGS, ...BACKUP_SETTINGS }, frozen: await goOn() };
+    const words = ['backup', '--close', '--file', 'backup.db', '--url', stack.settings.workerUrl, '--token', stack.secrets.operatorToken];
+    await mustRun('the backup', process.execPath, [join(folder, 'npm', 'sealpost.mjs'), ...words], { cwd: stack.home });
+    writeFileSync(join(options.out, `backup-${version}.db.gz`), gzipSync(readFileSync(join(stack.home, 'backup.db'))));
+    writeFileSync(join(options.out, `backup-${version}.json`), inLines(backup));
   } finally {
     await stack.stop();
     await app.close();
   }
 }
 
-/** An app's events by their ids, without what 1770e08 told wrongly: recipients who were left out, and a link from `secret`. */
-async function feedOf(token, look, mails) {
+/** An app's events by their ids. */
+async function feedOf(token, look) {
   const events = {};
   for (let page = { hasMore: true }; page.hasMore; ) {
     page = await look(`/v1/events${page.next ? `?after=${page.next}` : ''}`, token);
-    for (const event of page.items) {
-      if (event.data.email_id === mails.several.id) delete event.data.to;
-      if (event.data.email_id === mails.shop_renewal.id) delete event.data.click?.link;
-      events[event.id] = event;
-    }
+    for (const event of page.items) events[event.id] = event;
   }
   return events;
 }

@@ -4,6 +4,7 @@ import { createHmac } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { APP_SETTINGS, EARLIER_RULES, appsSend, appsWait, clubAsks, sendLargeFile } from './apps.ts';
+import { providersFail } from './backup.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
@@ -43,8 +44,9 @@ export const SETTINGS = {
 const QUIET = { RESEND_READ_KEY: undefined, BACKOFF_BASE_MS: 600_000, DATABASE_TIMEOUT_MS: 30_000 };
 
 /** A build's first module, with a clock that runs ahead and can be moved. */
-const clockModule = (ahead) => `import './project.js';
+export const clockModule = (ahead) => `import './project.js';
 import Worker from './worker.js';
+export * from './worker.js';
 const Machine = Date;
 let ahead = ${ahead};
 globalThis.Date = class extends Machine {
@@ -64,8 +66,8 @@ export default class extends Worker {
 /**
  * Makes all stages in a stack that has no Worker yet. `buildWith(modes)` gives the folder of a build whose families have these
  * modes, `until` is the function of the stack's harness, and `appUrl` is the server on this machine that takes the apps' events.
- * Returns `{ mails, now, look }`: the mails by the name of their stage, `{ id, request }` each, the clock, and a GET with an app's
- * token or the one that the path wants.
+ * Returns `{ mails, now, look, goOn }`: the mails by the name of their stage, `{ id, request }` each, the clock, and a GET with an app's
+ * token or the one that the path wants. `goOn` makes the stages that only the backup has.
  */
 export async function makeStages(stack, buildWith, until, appUrl) {
   const mails = {};
@@ -82,11 +84,11 @@ export async function makeStages(stack, buildWith, until, appUrl) {
     await stack.provider.clock({ nowMs: moment });
     if (stack.worker) await stack.fetch(`/__clock?ahead=${ahead}`);
   }
-  async function start(keys, modes = { demo_request_team: 'hold' }) {
+  async function start(keys, modes = { demo_request_team: 'hold' }, more = {}) {
     const build = buildWith(modes);
     writeFileSync(join(build, 'index.js'), clockModule(ahead));
     const APP_WEBHOOK_URL = SETTINGS.APP_WEBHOOK_URL.replaceAll('https://app.example.org', appUrl);
-    await stack.startWorker({ ...SETTINGS, ...QUIET, KEY_SECRETS: keys, PRODUCER_RULES: rules, APP_WEBHOOK_URL }, { build });
+    await stack.startWorker({ ...SETTINGS, ...QUIET, KEY_SECRETS: keys, PRODUCER_RULES: rules, APP_WEBHOOK_URL, ...more }, { build });
   }
   /** Lets the Worker die while the database holds a request of it; what was held and did not run never runs. */
   async function die() {
@@ -404,5 +406,12 @@ export async function makeStages(stack, buildWith, until, appUrl) {
   await order('/v1/pauses', { scope: '*', until: time(2 * HOUR), reason: 'maintenance' });
   await order('/v1/pauses', { scope: '*', until: time(HOUR), reason: 'reputation' });
   await letter('letter-waiting', notice('letter_waiting'));
-  return { mails, now, look };
+
+  async function goOn() {
+    // The pauses of everything and the claims are over.
+    await moveTo(now() + 3 * HOUR);
+    const restart = (more) => stack.stopWorker().then(() => start(SETTINGS.KEY_SECRETS, undefined, more));
+    return providersFail(steps, restart, stack.faults.provider);
+  }
+  return { mails, now, look, goOn };
 }
