@@ -1,7 +1,7 @@
 // The stages of `npm run test:deep`: what is slow and finds rare things. Each has both cores for itself.
 import { existsSync } from 'node:fs';
 import { countCargo, piece } from './gate.mjs';
-import { mutantsStage } from './mutants.mjs';
+import { pinnedNode } from '../../npm/lib/paths.mjs';
 import { realServer } from './real-database.mjs';
 import { schemathesisStage } from './schemathesis.mjs';
 import { simulationPart } from './simulation-stage.mjs';
@@ -30,7 +30,8 @@ export const deepStages = [
   { name: 'postfix', needs: ['build'], run: postfix },
   { name: 'sdks', needs: ['build'], run: () => nodeTests('sdks') },
   { name: 'schemathesis', needs: ['build'], run: schemathesisStage },
-  { name: 'mutants', run: mutantsStage },
+  { name: 'mutants', run: () => mutants('mutants', 'decisions') },
+  { name: 'mutants-more', run: () => mutants('mutants-more', 'share') },
   { name: 'same', run: () => simulate('same', '--seeds', SAME_SEEDS) },
   { name: 'interleavings', run: () => simulate('interleavings') },
   { name: 'exhaustive', run: () => simulate('exhaustive') },
@@ -45,6 +46,11 @@ function minutesLeft() {
 /** These runs take many minutes, so their program is optimised. */
 function simulate(name, ...options) {
   return simulationPart(name, options.map(String), { optimised: true });
+}
+
+async function mutants(name, which) {
+  const { stdout } = await piece(name, pinnedNode, ['--disable-warning=ExperimentalWarning', 'scripts/mutants/main.ts', which]);
+  return JSON.parse(stdout.trim().split('\n').at(-1));
 }
 
 function postfix() {

@@ -38,7 +38,7 @@ const TOOLS = [
 /** What the Durable Object and the backups depend on. */
 const OBJECT_INPUTS = [
   ...['src/db', 'src/pipeline', 'src/cloudflare', 'migrations', 'npm/backup'],
-  ...['src/api', 'src/config', 'crates/command', 'package-lock.json', 'tests/object', 'tests/contract', 'tests/e2e'],
+  ...['src/api', 'src/config', 'crates/command', 'package-lock.json', 'tests/object', 'tests/stored', 'tests/contract', 'tests/e2e'],
 ];
 const GUIDE_INPUTS = [...TOOLS, 'docs/first-app.md', 'client/src', 'examples/react-router/package-lock.json', 'tests/browser'];
 
@@ -183,7 +183,7 @@ async function biome() {
 }
 
 async function types() {
-  for (const project of ['npm', 'benches', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
+  for (const project of ['npm', 'benches', 'scripts', 'src/cloudflare']) await piece(`types-${project.replace('/', '-')}`, pinnedNode, [nodeModule('typescript', 'bin', 'tsc'), '--project', project]);
 }
 
 /** The example app in a real browser. */

@@ -1,0 +1,54 @@
+// Changes what decides about mails, one place at a time, and looks whether the unit tests notice. With `decisions` it tries every
+// mutant of the consumer's decisions, and otherwise today's share of the other pure modules. Its last line is the stage's result.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { nativeTargetDir } from '../../npm/lib/paths.mjs';
+import { run, withoutProgress } from '../../npm/lib/run.mjs';
+import { Failure, main, say } from '../../npm/lib/say.mjs';
+import { ensureCargoTool } from '../lib/tools.mjs';
+import { writeCrates } from './crates.ts';
+import { faultsOf } from './survivors.ts';
+
+const VERSION = '27.1.0';
+
+/** Days after which every mutant of `SHARED` was tried. */
+const DAYS = 14;
+const SHARED = ['src/mail/**', 'src/provider/**', 'src/render/**', 'src/config/policy.rs'];
+
+/** The crates, and what was found in them. */
+const FOLDER = join(nativeTargetDir, 'mutants');
+
+/** How cargo-mutants ends once it has tried all: without a survivor, with one, and with a test that never ended. */
+const FINISHED = [0, 2, 3];
+
+/** Generated cases of a property: a change that matters shows in a few, and every change waits for all tests. */
+const CASES = 32;
+
+async function mutate(options: string[]): Promise<{ passed: number; survivors: string[] }> {
+  const program = await ensureCargoTool('cargo-mutants', VERSION, 'cargo-mutants', '2 min');
+  writeCrates(FOLDER);
+  const args = ['mutants', '--dir', FOLDER, '--output', FOLDER, '--colors', 'never', '--cargo-arg=--lib', ...options];
+  const { code, stdout, stderr } = await run(program, args, { env: { PROPTEST_CASES: CASES, CARGO_TARGET_DIR: undefined } });
+  if (!FINISHED.includes(code)) throw new Failure(`cargo-mutants ended with ${code}\n${withoutProgress(`${stdout}\n${stderr}`).slice(-4_000)}`);
+  say(stdout);
+  const found = (name: string) => readFileSync(join(FOLDER, 'mutants.out', `${name}.txt`), 'utf8').match(/.+/g) ?? [];
+  if (found('caught').length === 0) throw new Failure('No mutant was caught.');
+  return { passed: found('caught').length, survivors: [...found('missed'), ...found('timeout')] };
+}
+
+async function decisions(): Promise<object> {
+  // In place, so that the next run finds the dependencies compiled.
+  const { passed, survivors } = await mutate(['--package', 'decisions', '--in-place']);
+  const faults = faultsOf(survivors.map((name) => name.replace('decisions/', '')));
+  if (faults.length > 0) throw new Failure(`${faults.join('\n')}\nAdd a test in src/pipeline/consume/, or correct scripts/mutants/survivors.ts.`);
+  return { passed };
+}
+
+async function share(): Promise<object> {
+  const day = Math.floor(Date.now() / 86_400_000) % DAYS;
+  const { passed, survivors } = await mutate(['--shard', `${day}/${DAYS}`, '--jobs', '2', ...SHARED.flatMap((path) => ['--file', path])]);
+  // Not every change makes a difference: a person looks at the rest.
+  return { passed, skipped: survivors.length > 0 ? `in share ${day + 1} of ${DAYS}, no test notices\n${survivors.join('\n')}` : undefined };
+}
+
+await main(async () => say(JSON.stringify(await (process.argv[2] === 'decisions' ? decisions() : share()))));

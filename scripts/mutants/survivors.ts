@@ -1,0 +1,16 @@
+// The mutants of the consumer's decisions that no test can notice.
+
+/** Each as cargo-mutants names it, without line and column, and the reason. An entry excuses one mutant. */
+export const EXCUSED: [mutant: string, reason: string][] = [];
+
+/** The survivors that have no entry, and the entries that have no survivor. */
+export function faultsOf(survivors: string[], excused = EXCUSED): string[] {
+  const unused = excused.map(([mutant]) => mutant);
+  const faults = [];
+  for (const survivor of survivors) {
+    const at = unused.indexOf(survivor.replace(/:\d+:\d+:/, ':'));
+    if (at < 0) faults.push(`no test notices ${survivor}`);
+    else unused.splice(at, 1);
+  }
+  return [...faults, ...unused.map((mutant) => `listed, but no survivor: ${mutant}`)];
+}

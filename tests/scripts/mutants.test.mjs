@@ -1,0 +1,38 @@
+// The mutation stages run seldom, so the gate checks what they stand on.
+import assert from 'node:assert/strict';
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { mustRun } from '../../npm/lib/run.mjs';
+import { DECISIONS, PURE, writeCrates } from '../../scripts/mutants/crates.ts';
+import { faultsOf } from '../../scripts/mutants/survivors.ts';
+
+const cwd = mkdtempSync(join(tmpdir(), 'sealpost-mutants-'));
+after(() => rmSync(cwd, { recursive: true }));
+writeCrates(cwd);
+
+test('cargo resolves both crates, without the database engine', async () => {
+  const { stdout } = await mustRun('cargo tree', 'cargo', ['tree', '--workspace', '--prefix', 'none'], { cwd });
+  assert.match(stdout, /^decisions v/m);
+  assert.doesNotMatch(stdout, /^libsql-ffi/m);
+});
+
+test('their code and tests name no module and no file that the crates lack', () => {
+  const lacking = globSync('{src,decisions}/**/*.rs', { cwd }).flatMap((path) => {
+    const code = readFileSync(join(cwd, path), 'utf8').replace(/^\s*\/\/.*/gm, '');
+    const named = (pattern) => [...code.matchAll(pattern)].map(([, name]) => name);
+    const modules = [...named(/\bcrate::(\w+)::/g), ...named(/\b(sealpost_testkit)::/g)];
+    if (path.startsWith('decisions')) modules.push(...named(/\bsuper::(?!super)([a-z_]+)::/g));
+    const files = named(/include_(?:str|bytes)!\("(.*?)"/g).filter((file) => !existsSync(join(cwd, path, '..', file)));
+    return [...modules.filter((name) => ![...PURE, ...DECISIONS].includes(name)), ...files].map((name) => `${path}: ${name}`);
+  });
+  assert.deepEqual(lacking, []);
+});
+
+test('an entry excuses one survivor on any line, and goes when that does', () => {
+  const survivors = ['a.rs:1:2: replace < with <= in f', 'a.rs:7:2: replace < with <= in f'];
+  const excused = [['a.rs: replace < with <= in f', 'Both give the same.']];
+  assert.deepEqual(faultsOf(survivors, excused), [`no test notices ${survivors[1]}`]);
+  assert.deepEqual(faultsOf([], excused), [`listed, but no survivor: ${excused[0][0]}`]);
+});
