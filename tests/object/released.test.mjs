@@ -26,7 +26,8 @@ after(servers.close);
 writeFileSync(join(stack.home, 'released.db'), gunzipSync(stored('backup-15.db.gz')));
 const released = new BackupFile(join(stack.home, 'released.db'));
 const { id } = released.info();
-const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] - Date.now();
+// By then the pauses that the providers caused have run out.
+const ahead = released.column('SELECT max(updated_at) FROM outbox')[0] + HOUR_MS - Date.now();
 
 const build = join(stack.home, 'build');
 cpSync(buildDir, build, { recursive: true });
@@ -64,11 +65,7 @@ test('every row and every file is restored', async (context) => {
 });
 
 test("the requests that it froze for SMTP and SES go out once with their bytes, and its provider's pause ends", async () => {
-  let passedMs = HOUR_MS;
   const isOver = async () => {
-    await until(async () => (await stack.sql('SELECT 1 FROM outbox WHERE claim_expires_at > ?', [Date.now() + ahead + passedMs])).length === 0);
-    passedMs += HOUR_MS / 60;
-    await stack.fetch(`/__clock?ahead=${ahead + passedMs}`);
     await stack.tick();
     const sql = "SELECT cause FROM outbox WHERE id IN (?, ?) AND status <> 'sent' UNION SELECT scope FROM pauses WHERE scope LIKE 'provider:%'";
     assert.deepEqual(await stack.sql(sql, [frozen.smtp.id, frozen.ses.id]), []);

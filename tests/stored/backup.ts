@@ -10,10 +10,11 @@ export const BACKUP_SETTINGS = { PROVIDER: 'resend, report:cloudflare, notice:sm
 /** A mail server and an SES that take all mails or none, and keep the bytes that they were offered. */
 export async function startMimeServers(isUp: boolean) {
   const offered = { smtp: [] as string[], ses: [] as string[] };
-  const smtp = await startSmtp(0, async (mime) => {
+  const take = async (mime: Buffer) => {
     const id = `smtp-${offered.smtp.push(mime.toString())}`;
     return isUp ? { status: 200, isTaken: true, id } : { status: 503, isTaken: false };
-  });
+  };
+  const smtp = await startSmtp(0, take, async () => undefined);
   const ses = await serve('127.0.0.1:0', async (request, response) => {
     const MessageId = `ses-${offered.ses.push((await bodyOf(request)).toString())}`;
     if (isUp) response.end(JSON.stringify({ MessageId }));

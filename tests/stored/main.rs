@@ -332,6 +332,9 @@ async fn every_mail_comes_to_its_end() {
         let (mut faults, mut ended) = (Vec::new(), 0);
         for (end, stages) in ENDS {
             for stage in stages.split(' ').filter(|stage| mails.contains_key(*stage)) {
+                // From 0.4.0 on, the release itself has canceled the dead letter that it copied.
+                let is_replaced = mails[stage]["answer"]["cause"] == "replaced_by_copy";
+                let end = if is_replaced { "canceled" } else { end };
                 faults.extend(end_of(&program, &at_provider, stage, end, &mails[stage]).await);
                 ended += 1;
             }
