@@ -13,7 +13,7 @@ export const ABOUT_SECONDS = {
   death: 10,
   answers: 30,
   sending: 60,
-  smtp: 90,
+  smtp: 100,
   first: 60,
   start: 20,
   rows: 10,

@@ -20,7 +20,7 @@ export async function smtp(stack: Stack): Promise<Line[]> {
   const [provider, server] = [await stack.provider(0), await stack.ending(startServer())];
   const variables = { ...UNPACED, PROVIDER: 'smtp', SMTP_URL: `smtp://${HOST}:${server.port}` };
   // One consumer has five connections, as the pool has.
-  const outboxes = await stack.both(provider, { variables, consumer: { max_concurrency: 1 } });
+  const outboxes = [...(await stack.both(provider, { variables, consumer: { max_concurrency: 1 } })), ...(await stack.both(provider, { variables }))];
   const senders = [withNodemailer(server.port), ...outboxes.map(withOutbox)];
   const round = async (send: Sender): Promise<number> => {
     const began = await send(provider.mails(MAILS, 'single'));
@@ -30,8 +30,11 @@ export async function smtp(stack: Stack): Promise<Line[]> {
     return (MAILS * 1_000) / (Math.max(...times) - began);
   };
   await inTurns(1, senders, round);
-  const [direct, sealpost = Number.NaN, object] = (await inTurns(ROUNDS, senders, round)).map(median);
-  return [{ what: "Mails a second by SMTP, no pace, beside nodemailer's pool", unit: '', isRate: true, sealpost, object, direct }];
+  const [direct, ...rates] = (await inTurns(ROUNDS, senders, round)).map(median);
+  return ['one consumer', 'two consumers, the default'].map((consumers) => {
+    const [sealpost = Number.NaN, object] = rates.splice(0, outboxes.length / 2);
+    return { what: `Mails a second by SMTP, no pace: ${consumers}`, unit: '', isRate: true, sealpost, object, direct };
+  });
 }
 
 function withOutbox(outbox: Outbox): Sender {
