@@ -50,6 +50,7 @@ row!(Pause {
     scope,
     reason,
     until,
+    created_at,
     probing,
     mail_probes_at
 });

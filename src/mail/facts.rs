@@ -92,6 +92,8 @@ pub struct Pause {
     pub scope: String,
     /// What it is for.
     pub reason: String,
+    /// When it began (Unix ms).
+    pub created_at: i64,
     /// When it ends (Unix ms).
     pub until: i64,
     /// Whether a probe is running, so that the pause may end at any moment.

@@ -93,7 +93,7 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
     let world = world(&[]).await;
     fail(&world, "resend", "invalid_key");
     code(&world, "a").await;
-    world.run_queue_for(60 * MINUTE, 4 * MINUTE).await;
+    world.run_queue_for(40 * MINUTE, MINUTE).await;
     let id = code(&world, "b").await;
     assert_eq!(way(&world, &id).await, sent_by("cloudflare"));
     world.mailer.outages.take();

@@ -126,6 +126,18 @@ async fn a_bad_address_shows_that_earlier_calls_were_not_taken_either() {
 }
 
 #[tokio::test]
+async fn a_call_in_doubt_is_repeated_unchanged_after_a_refusal_that_blames_no_mail() {
+    let world = world().await;
+    let ids = world.notices(2).await;
+    world.mailer.fault("accept_then_drop", 1);
+    world.deliver().await;
+    answer_next(&world, "validation_error", "The domain is invalid");
+    run_to_the_end(&world).await;
+    assert_eq!(world.statuses(&ids).await, ["sent"; 2]);
+    assert_eq!((world.mailer.calls(), world.mailer.accepted()), (3, 2));
+}
+
+#[tokio::test]
 async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
     const BAD_ADDRESS: (&str, &str) = ("validation_error", "Invalid `to` field.");
     for (first, (name, message)) in [
@@ -133,7 +145,6 @@ async fn other_refusals_and_signs_of_acceptance_leave_the_doubt() {
             "accept_then_drop",
             ("invalid_attachment", "The file could not be fetched."),
         ),
-        ("accept_then_drop", ("validation_error", "The domain is invalid")),
         ("ok_without_id", BAD_ADDRESS),
         ("in_progress", BAD_ADDRESS),
     ] {

@@ -92,7 +92,8 @@ async fn a_limit_in_unknown_words_pauses_with_an_alarm_and_loses_no_mail() {
     assert!(world.mailer.calls() <= 3 + 20, "one probe a minute at most");
     world.mailer.answers.take();
     ids.iter().for_each(|_| ends(&world, "End", 250, &[]));
-    world.run_queue_for(240 * SECOND, 10 * SECOND).await;
+    // A refused mail waits five minutes at most, and then for the next tick.
+    world.run_queue_for(310 * SECOND, 10 * SECOND).await;
     assert_eq!(world.statuses(&ids).await, ["sent"; 8]);
     assert!(items(&world, "/v1/pauses").await.is_empty());
 }

@@ -75,6 +75,7 @@ pub(crate) fn pause(scope: &str, until: i64) -> Pause {
         scope: scope.to_owned(),
         reason: "manual".to_owned(),
         until,
+        created_at: 0,
         probing: false,
         mail_probes_at: None,
     }

@@ -8,7 +8,7 @@ use super::breaker::{Breaker, Signal};
 use super::decide::{Case, Decision, History, Next, Recipients, Role, SHORT_WAIT, Sender, decide};
 use super::refused_recipients::with_refused;
 use super::request::{ClaimedMail, ProviderRequest};
-use super::route::other_provider_in;
+use super::route::{other_provider_in, providers_of};
 use crate::config::{Config, Timing};
 use crate::db::consume::change::{Change, Reply};
 use crate::mail::attempt::{GivesUp, Outcome};
@@ -192,6 +192,7 @@ fn case(
         is_last_try: claimed.is_last_try(),
         was_refused: refused_at.is_some(),
         was_overtaken: refused_at.is_some_and(|at| breaker.streak(name).is_none_or(|streak| at < streak.since)),
+        may_fall_back: providers_of(mail, providers).len() > 1 && !providers.is_fallback_of(&mail.family, name),
         other_provider_in: other_provider_in(mail, name, providers, breaker, history.now),
         may_go_twice: config.program().may_go_twice(mail) && !history.is_a_batch,
     }

@@ -44,6 +44,9 @@ pub(super) struct Report {
     /// Whether a part of the mail's time went into waiting for a connection.
     #[serde(default)]
     pub(super) has_waited: bool,
+    /// Whether the server has accepted somebody in `to`.
+    #[serde(default)]
+    pub(super) reaches_to: bool,
 }
 
 impl Report {
@@ -78,6 +81,7 @@ pub(super) fn classify(answer: &MailAnswer) -> Answer {
         refused,
         has_timed_out,
         has_waited,
+        reaches_to,
     }) = Report::of(answer)
     else {
         return ambiguous(Code::Disconnected);
@@ -111,11 +115,20 @@ pub(super) fn classify(answer: &MailAnswer) -> Answer {
         },
         _ => refusal::meaning(step, &reply),
     };
-    // A health check has no mail that could be at fault.
-    if let (Answer::Unexplained { code }, HEALTH_CHECK_ID, Step::Sender) = (&answer, id.as_str(), step) {
-        return Answer::Unavailable { code: *code };
+    match (&answer, step) {
+        // A health check has no mail that could be at fault.
+        (&Answer::Unexplained { code }, Step::Sender) if id == HEALTH_CHECK_ID => Answer::Unavailable { code },
+        // The account works, so one address that stands in every mail pauses nothing.
+        (
+            Answer::Unexplained {
+                code: Code::RefusalUnexplained,
+            },
+            Step::Recipient,
+        ) if reaches_to => Answer::Declined {
+            code: Code::DeferredByServer,
+        },
+        _ => answer,
     }
-    answer
 }
 
 /// Those without whom the mail may have gone out. If it has not, those who are refused for good.

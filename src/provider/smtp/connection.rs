@@ -137,7 +137,7 @@ impl<S: Socket> Connection<S> {
         report.step = Step::Recipient;
         for one in &mut all {
             match self.command(&rcpt(one.email), 2).await {
-                Ok(_) => {}
+                Ok(_) => report.reaches_to |= !one.is_copy,
                 Err(Stop::Reply(reply)) => {
                     report.refused.push((one.email.to_owned(), reply.clone()));
                     if recipients::holds_everybody(&reply) {

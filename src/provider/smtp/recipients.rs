@@ -6,12 +6,11 @@ use super::refusal::{about_us, is_about_the_recipient, is_final_for_the_recipien
 use super::reply::Reply;
 use crate::ports::handover::LeaveOut;
 use crate::provider::mime::Frozen;
-use crate::provider::words::LIMIT;
 
 /// One address of the envelope.
 pub(super) struct Recipient<'a> {
     pub(super) email: &'a str,
-    is_copy: bool,
+    pub(super) is_copy: bool,
     /// The reply to its RCPT, unless that accepts it.
     pub(super) refusal: Option<Reply>,
 }
@@ -42,15 +41,18 @@ pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], leave_out: LeaveOut) -> Opt
     let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
     let holding = all.iter().enumerate().find_map(|(place, one)| {
         let reply = one.refusal.as_ref()?;
-        // A refusal of our account would have met the next recipient too.
-        let is_theirs = is_final_for_the_recipient(reply) || (reply.is_permanent() && last_accepted > Some(place));
-        let is_allowed = if one.is_copy {
-            leave_out >= LeaveOut::Copies && last_accepted.is_some()
-        } else {
-            leave_out == LeaveOut::Anybody && reaches_to
+        // A limit of our account may spare a local archive in `bcc`, and may begin between two recipients.
+        let may_be_ours = reply.words().may_be_about_us() && !is_about_the_recipient(reply);
+        let is_passed_over = reply.is_permanent() && last_accepted > Some(place) && !may_be_ours;
+        let needed = match (reaches_to, is_passed_over) {
+            _ if is_final_for_the_recipient(reply) => LeaveOut::Nobody,
+            _ if may_be_ours && !one.is_copy => return Some(reply),
+            (true, true) => LeaveOut::Nobody,
+            (true, false) if one.is_copy && !may_be_ours => LeaveOut::Copies,
+            (false, false) if !one.is_copy || last_accepted.is_none() => return Some(reply),
+            _ => LeaveOut::Anybody,
         };
-        let is_our_limit = reply.words().say(LIMIT) && !is_about_the_recipient(reply);
-        (!is_theirs && (!is_allowed || is_our_limit)).then_some(reply)
+        (leave_out < needed).then_some(reply)
     });
     holding.or_else(|| all.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
 }

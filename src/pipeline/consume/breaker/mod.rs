@@ -13,6 +13,8 @@ use crate::mail::findings::{Findings, NewPause, Streak};
 use crate::mail::order::Gather;
 use crate::mail::providers::pause_scope;
 use crate::mail::time::Millis;
+use crate::provider::code::{ProviderCode as Code, ends_by_itself};
+use crate::provider::{self, Provider};
 
 /// How often a mail that waits for a probe is looked at. The queue keeps its message for so short a wait.
 pub(super) const PROBE_POLL: Duration = Duration::from_secs(2);
@@ -22,6 +24,8 @@ const STREAK_PEOPLE: usize = 3;
 const STREAK_MAILS: usize = 6;
 /// The ticks in which a health check may show a fault of the account, before a mail has to.
 const HEALTH_CHECK_TICKS: u32 = 2;
+/// The time between two mails that probe for an unclear fault grows by this factor at most.
+const HIDDEN_GROWTH_MAX: u32 = 8;
 
 /// What an answer says about its provider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,7 +122,7 @@ impl<'a> Breaker<'a> {
     }
 
     pub(super) fn scope(&self, scope: &str, now: Millis) -> Scope {
-        let Some(pause) = self.pauses.iter().find(|pause| pause.scope == scope) else {
+        let Some(pause) = self.pause_of(scope) else {
             return Scope::Free;
         };
         match (pause.until > now.get(), pause.probing, self.probes.contains(scope)) {
@@ -126,6 +130,25 @@ impl<'a> Breaker<'a> {
             (false, _, false) => Scope::RanOut(pause.mail_probes_at.map(Millis::new)),
             _ => Scope::PausedUntil(now.plus(PROBE_POLL)),
         }
+    }
+
+    /// Whether a provider is paused for an answer that left a mail in doubt, or would have.
+    pub(super) fn is_unclear(&self, provider: &str) -> bool {
+        // A mail server says these before it has the mail.
+        let has_dialogue = provider::named(provider).is_some_and(Provider::has_dialogue);
+        let is_clear = |reason: &str| {
+            Cause::ProviderRateLimited == reason
+                || (has_dialogue
+                    && [Code::Unreachable, Code::ServiceUnavailable]
+                        .iter()
+                        .any(|code| code.as_str() == reason))
+        };
+        self.pause_of(&pause_scope(provider))
+            .is_some_and(|pause| ends_by_itself(&pause.reason) && !is_clear(&pause.reason))
+    }
+
+    fn pause_of(&self, scope: &str) -> Option<&'a Pause> {
+        self.pauses.iter().find(|pause| pause.scope == scope)
     }
 
     /// The pauses that a call of this mail probes.
@@ -194,7 +217,17 @@ impl<'a> Breaker<'a> {
                     );
                 }
             }
-            Signal::Fails(failure) => {
+            Signal::Fails(mut failure) => {
+                // Each probe of such a pause costs a mail, so the time to the next grows with the pause's age.
+                if let Some(pause) = self
+                    .pause_of(&pause_scope(provider))
+                    .filter(|_| self.is_unclear(provider))
+                {
+                    let age = now.since(Millis::new(pause.created_at));
+                    failure.hidden_for = failure
+                        .hidden_for
+                        .map(|time| age.clamp(time, time.saturating_mul(HIDDEN_GROWTH_MAX)));
+                }
                 self.pause(
                     own_scope.unwrap_or_else(|| self.config.paused_with(provider)),
                     failure,

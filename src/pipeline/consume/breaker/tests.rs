@@ -44,6 +44,7 @@ pub(crate) fn pause(scope: &str, ends_in: i64) -> Pause {
         scope: scope.to_owned(),
         reason: String::new(),
         until: NOW.get() + ends_in,
+        created_at: 0,
         probing: false,
         mail_probes_at: None,
     }
@@ -133,5 +134,38 @@ fn a_probe_ends_or_renews_the_pauses_that_guard_it_and_no_other() {
             cools_down.then(|| NOW.plus(FAILURE.first))
         );
         assert!(breaker.findings.streaks.is_empty());
+    }
+}
+
+#[test]
+fn mails_probe_for_an_unclear_fault_more_seldom_as_it_lasts() {
+    for (provider, reason, first, expected) in [
+        ("resend", "service_unavailable", 200, 200),
+        ("resend", "service_unavailable", 30, 100),
+        ("smtp", "timed_out", 10, 80),
+        ("smtp", "service_unavailable", 10, 10),
+        ("resend", "provider_rate_limited", 10, 10),
+        ("resend", "forbidden", 10, 10),
+    ] {
+        let (config, pauses) = (
+            config("smtp"),
+            [Pause {
+                reason: reason.to_owned(),
+                ..pause(&pause_scope(provider), 0)
+            }],
+        );
+        let mut breaker = Breaker::new(&config, &pauses, Vec::new());
+        let hidden_for = Some(Duration::from_secs(first));
+        breaker.hear(
+            Signal::Fails(Failure { hidden_for, ..FAILURE }),
+            &mail("a"),
+            provider,
+            NOW,
+        );
+        assert_eq!(
+            breaker.findings.pauses[0].mail_probes_at,
+            Some(NOW.get() + expected * 1_000),
+            "{provider} {reason}"
+        );
     }
 }

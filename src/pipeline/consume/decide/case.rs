@@ -38,6 +38,8 @@ pub(crate) struct Case {
     pub(crate) was_refused: bool,
     /// Whether it has accepted other mail since then.
     pub(crate) was_overtaken: bool,
+    /// Whether it is not at its fallback, and has one that has not refused it for good.
+    pub(crate) may_fall_back: bool,
     /// How long the mail's other provider is still paused, if it has one that has never refused it.
     pub(crate) other_provider_in: Option<Duration>,
     /// Whether `at_least_once` still allows a second copy.

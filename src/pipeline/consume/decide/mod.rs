@@ -132,9 +132,7 @@ pub(super) fn decide(answer: &Answer, mut case: Case, mut timing: Timing) -> (De
                     Signal::Nothing,
                 )
             }
-            (Code::DomainNotVerified, Sender::Foreign) if case.other_provider_in.is_none() => {
-                (refused(code, case), Signal::Works)
-            }
+            (Code::DomainNotVerified, Sender::Foreign) if !case.may_fall_back => (refused(code, case), Signal::Works),
             (Code::DomainNotVerified, Sender::Own | Sender::Foreign | Sender::Former) => {
                 (kept(code, false, case, timing), Signal::Nothing)
             }

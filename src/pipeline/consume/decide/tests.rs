@@ -14,7 +14,7 @@ fn decided(answer: &Answer, words: &str) -> String {
     for word in words.split_whitespace() {
         match word {
             "keyless" => provider = "smtp",
-            "own" => case.role = Role::Own,
+            "own" => (case.role, case.may_fall_back) = (Role::Own, true),
             "fallback" => case.role = Role::Fallback,
             "former" => case.role = Role::Former,
             "own_sender" => case.sender = Sender::Own,
@@ -138,6 +138,7 @@ fn each_answer_has_one_decision() {
             ("former_sender doubt", "refused: Waits(5s) domain_not_verified try; Nothing"),
             ("foreign_sender", "refused: Ends(Failed) domain_not_verified try; Works"),
             ("foreign_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
+            ("foreign_sender own", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
             ("own_sender last_try", "refused: Waits(30s) domain_not_verified Outdated ForNow; Nothing"),
             ("own_sender own other_free", "refused: Waits(1s) domain_not_verified Outdated ForNow; Nothing"),
         ]),

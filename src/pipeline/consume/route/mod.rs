@@ -14,6 +14,10 @@ use crate::mail::time::Millis;
 
 /// So many short rate limits weigh as much as one refusal.
 pub(super) const RATE_LIMITS_PER_REFUSAL: u32 = 3;
+/// For so many claims a mail prefers a provider that has put it off to one that may leave it in doubt.
+const SPARED_CLAIMS: u32 = 4;
+/// How often a mail that waits for a health check is looked at.
+const HEALTH_CHECK_POLL: Duration = Duration::from_secs(20);
 
 /// The providers that a mail may take. The one that has refused it least comes first, or else its family's.
 pub(super) fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
@@ -61,6 +65,13 @@ pub(super) fn choose(
                 let is_needed = mail_probes_at.is_some_and(|at| at <= now) && mail.claim_count == 1;
                 (!is_needed).then_some((cause, Millis::new(i64::MAX)))
             }
+            // The probe could leave it in doubt, so it keeps to its other provider: while health checks fail, or else for a few claims.
+            Scope::RanOut(at)
+                if cause == Cause::ProviderDown && providers.len() > 1 && breaker.is_unclear(provider) =>
+            {
+                let is_spared = at.is_none_or(|at| at > now && mail.claim_count <= SPARED_CLAIMS);
+                is_spared.then(|| (cause, now.plus(HEALTH_CHECK_POLL)))
+            }
             // Mails that may be refused for their own sake leave the probe to others first.
             Scope::RanOut(Some(at)) if at > now && setbacks(mail, provider) > 0 && breaker.refuses_all(provider) => {
                 Some((Cause::ProviderBraked, at))
@@ -90,6 +101,7 @@ pub(super) fn other_provider_in(
     let other = others.find(|other| setbacks(mail, other) == 0)?;
     Some(match breaker.scope(&pause_scope(other), now) {
         Scope::PausedUntil(until) => until.since(now),
+        Scope::RanOut(_) if breaker.is_unclear(other) => HEALTH_CHECK_POLL,
         Scope::Free | Scope::RanOut(_) => Duration::ZERO,
     })
 }

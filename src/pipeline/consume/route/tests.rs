@@ -30,6 +30,8 @@ fn routed(words: &str) -> (String, Option<u64>) {
             "never" => mail.refusals = mail.refusals_with(Refusal::ForGood, provider, NOW),
             "slow" => mail.refusals = mail.refusals_with(Refusal::RateLimit, provider, NOW),
             "first_copy" => mail.first_copy_provider = Some(provider.to_owned()),
+            "unclear" => "timed_out".clone_into(&mut pauses.last_mut().unwrap().reason),
+            "waited_long" => mail.claim_count = 5,
             "waited" => mail.claim_count = 2,
             _ => panic!("{fact}"),
         }
@@ -81,6 +83,21 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ("resend:ran_out smtp:needs_mail_soon", "smtp"),
         ("resend:needs_mail_soon smtp:needs_mail", "smtp"),
         ("resend:ran_out smtp:paused behind", "provider_down 2s"),
+        ("resend:ran_out resend:unclear smtp:refused mail:waited_long", "smtp"),
+        (
+            "resend:ran_out resend:unclear smtp:ran_out smtp:unclear",
+            "provider_down 20s",
+        ),
+        ("resend:ran_out resend:unclear smtp:never", "resend"),
+        ("resend:needs_mail_soon resend:unclear smtp:paused", "provider_down 7s"),
+        (
+            "resend:needs_mail_soon resend:unclear smtp:paused mail:waited_long",
+            "resend",
+        ),
+        (
+            "resend:needs_mail resend:unclear smtp:paused mail:family_ran_out",
+            "resend",
+        ),
         ("mail:family_ran_out", "resend"),
         ("mail:family_ran_out behind", "paused 2s"),
         ("resend:needs_mail_soon smtp:never streak", "resend"),
@@ -97,6 +114,13 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
 
 #[test]
 fn the_other_provider_counts_until_it_has_refused_the_mail() {
-    let times = ["", "smtp:ran_out", "smtp:paused", "smtp:refused"].map(|words| routed(words).1);
-    assert_eq!(times, [Some(0), Some(0), Some(7), None]);
+    let times = [
+        "",
+        "smtp:ran_out",
+        "smtp:ran_out smtp:unclear",
+        "smtp:paused",
+        "smtp:refused",
+    ]
+    .map(|words| routed(words).1);
+    assert_eq!(times, [Some(0), Some(0), Some(20), Some(7), None]);
 }

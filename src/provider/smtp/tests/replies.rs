@@ -106,8 +106,13 @@ fn whom_a_mail_goes_without() {
     let body = addressed(&["a@example.net", "b@example.net"], &["c@example.net"]);
     for (replies, leave_out, wanted, left_out) in [
         ([ok, ok, gone], Nobody, "Accepted", "c"),
-        ([no, gone, ok], Nobody, "Accepted", "ab"),
-        ([ok, ok, no], Nobody, KEPT, ""),
+        ([gone, gone, ok], Nobody, "Accepted", "ab"),
+        ([no, ok, ok], Nobody, "Accepted", "a"),
+        ([no, gone, ok], Copies, KEPT, "b"),
+        ([no, gone, ok], Anybody, "Accepted", "ab"),
+        (["554 5.7.1 Over 300 mails this hour", gone, ok], Anybody, KEPT, "b"),
+        (["554 5.7.1 Over 300 mails this hour", ok, ok], Anybody, declined, ""),
+        ([ok, ok, no], Nobody, declined, ""),
         ([ok, ok, no], Copies, "Accepted", "c"),
         ([no, ok, later], Nobody, declined, ""),
         ([ok, ok, later], Copies, "Accepted", "c"),
@@ -117,8 +122,9 @@ fn whom_a_mail_goes_without() {
         ([gone, gone, later], Anybody, declined, "ab"),
         ([no, gone, gone], Anybody, KEPT, "bc"),
         ([gone, "552 Mailbox full", gone], Nobody, REFUSED, "abc"),
-        ([ok, "552 Too many recipients", ok], Anybody, KEPT, ""),
-        ([ok, ok, "550 Hourly quota used up"], Anybody, KEPT, ""),
+        ([ok, "552 Too many recipients", ok], Anybody, declined, ""),
+        ([ok, ok, "550 Hourly quota used up"], Copies, declined, ""),
+        ([ok, ok, "550 User quota exceeded"], Anybody, "Accepted", "c"),
         (
             ["550 Relay denied", ok, ok],
             Anybody,
