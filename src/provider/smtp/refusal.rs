@@ -88,8 +88,7 @@ pub(super) fn about_us(step: Step, reply: &Reply) -> Option<Answer> {
         _ if names_sender && !words.say("this recipient") => misconfigured(Code::DomainNotVerified),
         (Step::Sender, _) if words.say("authenticat") => unexplained(Code::Unauthorized),
         (Step::Sender, _) if denies_relay || words.say("sender|domain|from ") => misconfigured(Code::DomainNotVerified),
-        // Exchange says the same of a group that takes no mail from outside.
-        (Step::Recipient, _) if words.say("authenticat") && !words.say("resolver rst") => {
+        (Step::Recipient, _) if words.say("authenticat") && !is_about_the_recipient(reply) => {
             unexplained(Code::Unauthorized)
         }
         _ => return None,
@@ -118,6 +117,8 @@ pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
         !words.may_be_about_us() && !words.say(US_OR_THE_SERVER) && !words.say("send|spam|block|polic|denied")
     };
     match reply.status().and_then(|status| status.get(2..)) {
+        // Exchange says "authentication required" of a group that takes no mail from outside.
+        _ if words.say("resolver rst") => true,
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.say(NO_SUCH_USER) => {
             is_clear(&words.without("account|verif"))
         }
