@@ -49,6 +49,8 @@ pub enum Subject {
     Deploys,
     /// Which versions have a fallback, and what befalls one provider alone.
     Fallback,
+    /// Mail servers and SES, second copies, and the outage of a quiet app.
+    Routes,
 }
 
 /// All subjects, in the order of their tapes, by their names.
@@ -72,10 +74,11 @@ pub const NAMES: [&str; SUBJECTS] = [
     "urgent",
     "deploys",
     "fallback",
+    "routes",
 ];
 
 /// How many subjects there are.
-pub const SUBJECTS: usize = 19;
+pub const SUBJECTS: usize = 20;
 
 /// The tapes of one run.
 pub type Tapes = [Vec<u32>; SUBJECTS];

@@ -1,27 +1,21 @@
-//! Runs with `FALLBACK_PROVIDER`: Resend and Cloudflare's binding stand in for each other, in all versions or in some. All other
-//! faults go on. A last scene shows that mails move to the fallback and come back (F3).
+//! Runs with `FALLBACK_PROVIDER`: any provider stands in for any other, in all versions or in some. All other faults go on.
 
-use std::cell::Cell;
+use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
-use sealpost::mail::providers::pause_scope;
 use sealpost_provider_model::fault::{Fault, FaultKind};
 
 use super::choices::{Choices, Subject};
 use super::faults::provider_name;
-use super::paced::Pace;
-use super::report::Invariant::F3;
-use super::run::settle;
-use super::scenes::{state, wait};
-use super::setting::{PLAIN_FAMILY, Profile, Program};
+use super::setting::{Profile, Program};
 use super::sim::Sim;
-use super::{recovery, schedule};
 
 const ABOUT: Subject = Subject::Fallback;
-/// How many of a thousand runs have a fallback. Few profiles send through the binding, so more of their runs have one.
-const RUNS_PERMILLE: u32 = 150;
+/// How many of a thousand runs have a fallback. Most profiles send through Resend, so fewer of their runs have one.
+const RESEND_RUNS_PERMILLE: u32 = 150;
 const BINDING_RUNS_PERMILLE: u32 = 350;
+const OTHER_RUNS_PERMILLE: u32 = 600;
+const PROVIDERS: [&str; 4] = ["resend", "cloudflare", "ses", "smtp"];
 /// What an outage of one provider is made of. Each call meets one of its faults.
 const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::InvalidKey, FaultKind::UnverifiedDomain],
@@ -31,13 +25,31 @@ const OUTAGES: [&[FaultKind]; 6] = [
     &[FaultKind::Refuse, FaultKind::InternalError],
     &[FaultKind::Refuse],
 ];
-/// From the request until the fallback has a mail, in ms: a wait of 1 s that the queue may round up to 2 s, 2 s by which two clocks
-/// differ, and 2 s for the calls at the slowest pace and the round trips.
-const MOVED_MS: i64 = 6_000;
-/// By how much two clocks differ at most, in ms.
-const SKEW_MS: i64 = 2_000;
-/// A tick removes a pause that nobody has probed this long after its end, in ms.
-const FORGOTTEN_MS: i64 = 600_000;
+/// More of them for a mail server and SES: limits in unknown words, a sandbox, late refusals.
+const MORE_OUTAGES: [&[FaultKind]; 3] = [
+    &[FaultKind::MonthlyQuota, FaultKind::InProgress],
+    &[FaultKind::Conflict],
+    &[FaultKind::InternalError, FaultKind::OkHtml],
+];
+
+/// What all versions of a run have, whether or not they set `FALLBACK_PROVIDER`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Routes {
+    /// The provider that stands in for the profile's.
+    pub other: &'static str,
+    at_least_once: bool,
+}
+
+impl Routes {
+    /// The families with `at_least_once`.
+    pub const fn twice(self) -> &'static [&'static str] {
+        if self.at_least_once {
+            &["invitation", "notice"]
+        } else {
+            &[]
+        }
+    }
+}
 
 /// Who has a fallback in one run, and what befalls one provider alone.
 #[derive(Clone, Debug, Default)]
@@ -50,34 +62,62 @@ pub struct Fallback {
     down: BTreeMap<&'static str, &'static [FaultKind]>,
     /// The provider that the run's other faults leave alone.
     pub spared: Option<&'static str>,
-    /// The provider whose key is wrong in the last scene.
-    locked_out: Cell<Option<&'static str>>,
+    pub routes: Routes,
+    /// Whether an API looks at a request's fields first, so that a health check shows few of its faults.
+    pub blinds_checks: bool,
+    /// The fault that each provider has in the scene of the quiet app.
+    pub in_the_scene: RefCell<BTreeMap<&'static str, FaultKind>>,
 }
 
 impl Fallback {
     /// Drawn from a tape of its own.
     pub fn draw(choices: &Choices, profile: Profile) -> Self {
-        let (permille, own, other) = match profile {
-            Profile::Binding => (BINDING_RUNS_PERMILLE, "cloudflare", "resend"),
-            Profile::Usual | Profile::Short | Profile::WindowZero | Profile::Paced | Profile::ShortWindow => {
-                (RUNS_PERMILLE, "resend", "cloudflare")
-            }
+        let own = profile.provider();
+        let permille = match own {
+            "resend" => RESEND_RUNS_PERMILLE,
+            "cloudflare" => BINDING_RUNS_PERMILLE,
+            _ => OTHER_RUNS_PERMILLE,
         };
         if !choices.chance(ABOUT, permille) {
             return Self::default();
         }
+        let others = Vec::from_iter(PROVIDERS.into_iter().filter(|other| *other != own));
+        let other = choices.one(Subject::Routes, &others);
         let mut down = BTreeMap::from([(own, choices.one(ABOUT, &OUTAGES[..4]))]);
         down.extend(
             choices
                 .chance(ABOUT, 600)
                 .then(|| (other, choices.one(ABOUT, &OUTAGES))),
         );
+        for (provider, kinds) in &mut down {
+            if PROVIDERS[2..].contains(provider) && choices.chance(Subject::Routes, 500) {
+                *kinds = choices.one(Subject::Routes, &MORE_OUTAGES);
+            }
+        }
         Self {
             outage_ms: choices.one(ABOUT, &[0, 60_000, 300_000, 1_800_000, 1_800_000]),
             down,
             versions: std::array::from_fn(|_| !choices.chance(ABOUT, 200)),
             spared: choices.chance(ABOUT, 400).then(|| choices.one(ABOUT, &[own, other])),
-            locked_out: Cell::default(),
+            routes: Routes {
+                other,
+                at_least_once: choices.chance(Subject::Routes, 400),
+            },
+            blinds_checks: choices.chance(Subject::Routes, 400),
+            in_the_scene: RefCell::default(),
+        }
+    }
+
+    /// That of a run in which nothing is drawn.
+    pub fn calm(profile: Profile) -> Self {
+        let has_one = profile == Profile::SecondCopy;
+        Self {
+            versions: [has_one; 3],
+            routes: Routes {
+                other: "resend",
+                at_least_once: has_one,
+            },
+            ..Self::default()
         }
     }
 
@@ -93,54 +133,8 @@ impl Fallback {
     pub fn fault_of(&self, sim: &Sim, provider: &str) -> Option<(Fault, &'static str)> {
         let is_on = !sim.quiet.get() && sim.now() - sim.setting.start_ms < self.outage_ms;
         let kinds = self.down.get(provider).filter(|_| is_on);
-        let wrong_key = (self.locked_out.get() == Some(provider)).then_some(FaultKind::InvalidKey);
-        let kind = wrong_key.or(kinds.map(|kinds| sim.choices.one(ABOUT, kinds)))?;
+        let in_the_scene = self.in_the_scene.borrow().get(provider).copied();
+        let kind = in_the_scene.or(kinds.map(|kinds| sim.choices.one(ABOUT, kinds)))?;
         Some((Fault::once(kind), provider_name(kind)))
     }
-}
-
-/// Plays the scene if the last version has a fallback; whether it did. The key of the mails' own provider is wrong for a while, and
-/// nobody lifts its pause: either a probe ends it, or a tick.
-pub fn play(sim: &Rc<Sim>) -> bool {
-    let fallback = &sim.setting.fallback;
-    if !fallback.is_set_in(Program::Last) {
-        return false;
-    }
-    let own = sim.config(Program::Last).providers.usual;
-    let is_free = sim.store.pauses().is_empty() && sim.setting.pace == Pace::default() && !recovery::is_hindered(sim);
-    sim.note(|| format!("the key of {own} is wrong"));
-    fallback.locked_out.set(Some(own));
-    sim.recovery.is_timed.set(true);
-    let facts = state(sim, 950..953, PLAIN_FAMILY);
-    wait(sim, MOVED_MS);
-    sim.recovery.is_timed.set(false);
-    if !is_free {
-        settle(sim);
-    }
-    for fact in facts {
-        sim.oracle.has_left(&fact.name, F3, "although the fallback works");
-    }
-
-    sim.note(|| format!("the key of {own} is mended"));
-    fallback.locked_out.set(None);
-    let paused_until = || sim.store.pauses().get(&pause_scope(own)).map(|pause| pause.until);
-    wait(
-        sim,
-        paused_until().map_or(0, |until| until - sim.now()).max(0) + SKEW_MS,
-    );
-    if sim.choices.chance(ABOUT, 300) {
-        wait(sim, FORGOTTEN_MS);
-        schedule::fire(sim);
-        wait(sim, schedule::TICK_MS);
-    } else {
-        let probe = state(sim, 953..954, PLAIN_FAMILY).remove(0);
-        settle(sim);
-        sim.oracle.has_left(&probe.name, F3, "although both providers work");
-    }
-    // Without the pause, F2 lets no mail go to the fallback.
-    if paused_until().is_some() {
-        sim.oracle
-            .violation(F3, format!("{own} works again, and is still paused"));
-    }
-    true
 }

@@ -142,6 +142,8 @@ pub const APP_ENDPOINT: [&str; 5] = [
 pub static ALL: std::sync::LazyLock<Vec<&'static str>> = std::sync::LazyLock::new(|| {
     let mut all: Vec<&'static str> = DATABASE.iter().map(|fault| fault.name()).collect();
     all.extend(PROVIDER.iter().map(|(_, name)| *name));
+    all.extend(super::ports::smtp::FAULTS.iter().map(|(_, name, ..)| *name));
+    all.extend(super::ports::ses::FAULTS.iter().map(|(_, name, _)| *name));
     all.extend(QUEUE);
     all.extend(OTHERS);
     all.extend(super::deploys::CHANGES);

@@ -26,6 +26,7 @@ mod lane;
 mod ledger;
 mod letters;
 mod oracle;
+mod outage;
 mod paced;
 mod pausing;
 mod people;

@@ -57,13 +57,19 @@ pub enum Invariant {
     E5,
     /// No mail fails because the fallback refuses it.
     F1,
-    /// A paused provider gets only repetitions and probes, and the fallback only the mails of a paused provider.
+    /// While a mail's own provider works it gets the mail, and while either works the mail is no needless probe of the other.
     F2,
-    /// Mails leave through the fallback while their own provider fails, and return when it works again.
+    /// Mails return to their own provider when it works again.
     F3,
+    /// A mail fails only by a refusal that was about it.
+    A1,
+    /// A mail to a mail server is in doubt from its handover on, and not before.
+    A2,
+    /// A mail that was certainly not taken goes out soon while a provider would take it.
+    A3,
 }
 
-pub const INVARIANTS: [Invariant; 28] = [
+pub const INVARIANTS: [Invariant; 31] = [
     Invariant::I1,
     Invariant::I2,
     Invariant::I3,
@@ -92,6 +98,9 @@ pub const INVARIANTS: [Invariant; 28] = [
     Invariant::F1,
     Invariant::F2,
     Invariant::F3,
+    Invariant::A1,
+    Invariant::A2,
+    Invariant::A3,
 ];
 
 impl Invariant {
@@ -123,8 +132,11 @@ impl Invariant {
             Self::E4 => "events go out at once, and again after a wait",
             Self::E5 => "no row for an app that does not listen",
             Self::F1 => "the fallback's refusal fails no mail",
-            Self::F2 => "each call goes where the pauses allow",
-            Self::F3 => "mails move to the fallback, and return",
+            Self::F2 => "no needless move, no needless probe",
+            Self::F3 => "mails return to a provider that works again",
+            Self::A1 => "only its own refusal fails a mail",
+            Self::A2 => "doubt begins with the handover",
+            Self::A3 => "a mail goes out while a provider would take it",
         }
     }
 }
@@ -174,11 +186,16 @@ pub const BOUND: &[&str] = &[
     "app: an event arrived twice",
     "app: an operator sent an event again",
     "app: a cursor expired",
-    "fallback: Cloudflare for Resend",
-    "fallback: Resend for Cloudflare",
+    "fallback: to Cloudflare",
+    "fallback: to Resend",
+    "fallback: to SES",
+    "fallback: to a mail server",
     "fallback: a mail in doubt stayed",
-    "fallback: a provider was probed",
+    "fallback: a mail probed in a check's place",
     "fallback: it refused a mail",
+    "fallback: a second copy",
+    "fallback: a health check",
+    "at once: a call to SES or a mail server",
 ];
 
 /// Counts of one run or of many.

@@ -9,10 +9,10 @@ use super::apps;
 use super::callers;
 use super::choices::{Choices, Tapes};
 use super::deploys;
-use super::fallback;
 use super::ledger;
 use super::letters;
 use super::oracle::Violation;
+use super::outage;
 use super::paced;
 use super::pausing;
 use super::people;
@@ -76,7 +76,7 @@ pub fn run(choices: Choices, store: &Rc<Store>, planted: &'static Planted, keep_
         run_until(&sim, sim.now() + TIDY_MS);
         settle(&sim);
     }
-    if !is_caught(&sim) && (fallback::play(&sim) || recovery::play(&sim)) {
+    if !is_caught(&sim) && (outage::play(&sim) || recovery::play(&sim)) {
         settle(&sim);
     }
     if !is_caught(&sim) {

@@ -41,7 +41,7 @@ pub struct Scenes {
     /// What the next call meets.
     next: Cell<Option<FaultKind>>,
     /// The provider refuses every call that names this address.
-    refused: RefCell<Option<String>>,
+    pub refused: RefCell<Option<String>>,
 }
 
 impl Scenes {

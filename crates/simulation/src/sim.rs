@@ -103,6 +103,7 @@ impl Sim {
                 .iter()
                 .map(|one| (one.provider, ms(one.window.usable())))
                 .collect(),
+            twice: setting.fallback.routes.twice(),
             skew_ms: ms(timing.skew),
             call_ms: ms(timing.provider_timeout),
             is_restricted: setting.whole.is_restricted.contains(&true) || setting.deploys.any(|one| one.is_restricted),

@@ -9,6 +9,7 @@ use sealpost_in_memory::queue::Message;
 
 use super::callers;
 use super::choices::{Choices, Tapes};
+use super::fallback::Fallback;
 use super::faults::DatabaseFault;
 use super::kernel::TaskId;
 use super::people;
@@ -48,6 +49,7 @@ impl Setting {
             programs: vec![Program::First],
             instances: 1,
             skews: vec![0],
+            fallback: Fallback::calm(profile),
             ..Self::draw(&Choices::from_tapes(&Tapes::default()))
         }
     }

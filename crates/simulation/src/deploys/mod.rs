@@ -9,7 +9,7 @@ mod settings;
 use std::rc::Rc;
 
 pub use answers::{Seen, end};
-pub use requests::WAYS;
+pub use requests::{WAYS, has_two_reply_addresses};
 pub use settings::{CHANGED_FAMILIES, CHANGES, Deployment};
 
 use super::choices::{Choices, Subject};

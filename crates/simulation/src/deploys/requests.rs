@@ -230,6 +230,14 @@ fn intents(mails: &[Fact]) -> Json {
 }
 
 /// Resend carries two reply addresses, and Cloudflare does not.
+/// Whether a request has the reply addresses with which the binding cannot carry its mail.
+pub fn has_two_reply_addresses(body: &str) -> bool {
+    let both = two_addresses();
+    [0, 1]
+        .iter()
+        .all(|at| both[at].as_str().is_some_and(|address| body.contains(address)))
+}
+
 fn two_addresses() -> Json {
     json!(["help@example.com", "sales@example.com"])
 }

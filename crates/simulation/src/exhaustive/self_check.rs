@@ -37,6 +37,7 @@ static TRUSTS_KEYS: Planted = Planted {
             crate::urgent::Urgency::None,
             crate::setting::Program::First,
             false,
+            Default::default(),
         )
         .config
         .providers

@@ -71,6 +71,16 @@ pub const ALL: &[Pair] = &[
         ..USUAL
     },
     Pair {
+        name: "two consumers, a mail server",
+        profile: Profile::Smtp,
+        ..USUAL
+    },
+    Pair {
+        name: "two consumers, a first copy",
+        profile: Profile::SecondCopy,
+        ..USUAL
+    },
+    Pair {
         name: "two consumers, the row is over soon",
         profile: Profile::Short,
         facts: one_with_an_end,

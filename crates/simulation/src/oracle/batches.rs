@@ -20,6 +20,7 @@ impl State {
         of_batches
             .map(|(key, _)| key.clone())
             .chain([row.key.clone()])
+            .chain(self.answers.first_copies.get(&row.id).cloned())
             .collect()
     }
 
@@ -82,7 +83,10 @@ impl State {
                 .chain([&key.to_owned()])
                 .any(|key| self.batches.contains_key(key));
             let given_up = |other: &String| batched || self.keys_given_up.contains(other);
-            if others.iter().any(|other| !given_up(other) || self.may_have_gone(other)) {
+            if others
+                .iter()
+                .any(|other| !given_up(other) || (self.may_have_gone(other) && !self.is_a_first_copy(other)))
+            {
                 self.broken(Invariant::I5, format!("{fact} was requested under two keys"));
             }
         }

@@ -28,7 +28,8 @@ impl Oracle {
         if who.role == Role::Intake {
             state.report.event(match through.0 {
                 "cloudflare" => "at once: a call to Cloudflare",
-                _ => "at once: a call to Resend",
+                "resend" => "at once: a call to Resend",
+                _ => "at once: a call to SES or a mail server",
             });
         }
         state.calls.push(Call {
@@ -37,6 +38,8 @@ impl Oracle {
             at: now,
             learned: None,
             accepted: false,
+            rows: state.rows_under(key).into_iter().map(|row| row.id).collect(),
+            has_ended: false,
         });
         state.calls.len() - 1
     }
@@ -80,10 +83,13 @@ impl Oracle {
             state.mail_of.insert(id.to_owned(), row.clone());
         }
         let row = row_id.as_ref().and_then(|id| state.rows.get(id)).cloned();
+        let has_two = row_id
+            .as_ref()
+            .is_some_and(|id| state.answers.first_copies.contains_key(id));
         let owed = row.map_or_else(|| fact.clone(), |row| state.obligation(&row));
         let ids = state.accepted.entry(owed.clone()).or_default();
         ids.push(id.to_owned());
-        if ids.len() > 1 {
+        if ids.len() > 1 + usize::from(has_two) {
             let what = format!("{owed} was accepted {} times", ids.len());
             state.broken(Invariant::I2, what);
         }
@@ -121,7 +127,13 @@ impl Oracle {
 
     /// The worker read the answer.
     pub fn call_ends(&self, call: CallId, answer: &MailAnswer) {
-        self.inner.borrow_mut().calls[call].learned = Some(learned(answer));
+        let call = &mut self.inner.borrow_mut().calls[call];
+        call.has_ended = true;
+        call.learned = Some(match call.provider {
+            // The server has said what its dialogue shows.
+            "smtp" => call.learned.unwrap_or(Learned::Doubt),
+            _ => learned(answer),
+        });
     }
 }
 
@@ -202,7 +214,7 @@ impl State {
             wrong.push("after its time");
         }
         wrong.extend(self.out_of_its_times(&row.id, local));
-        let in_doubt = |call: &&Call| call.key == key && matches!(call.learned, None | Some(Learned::Doubt));
+        let in_doubt = |call: &&Call| call.key == key && call.is_unclear();
         if self.calls.iter().filter(in_doubt).any(|call| call.provider != provider) {
             wrong.push("that another provider may have taken");
         }
@@ -298,7 +310,9 @@ fn learned(answer: &MailAnswer) -> Learned {
                 .as_ref()
                 .and_then(|body| serde_json::from_slice::<serde_json::Value>(body).ok());
             let is_id = |json: &serde_json::Value| {
-                let id = json["id"].as_str().or(json["messageId"].as_str());
+                let id = ["id", "messageId", "MessageId"]
+                    .iter()
+                    .find_map(|name| json[name].as_str());
                 id.is_some_and(|id| !id.is_empty())
             };
             let is_list = |json: &serde_json::Value| {

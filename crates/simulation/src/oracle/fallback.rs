@@ -1,5 +1,6 @@
 //! What a version with a fallback promises. The fallback's refusal ends no mail (F1). Repetitions aside, the fallback gets a mail only
-//! while its own provider is paused, and a paused provider gets one call of a claim, as a probe that keeps later claims away (F2).
+//! if its own provider is paused or has had it, and while one provider works, a mail probes the other only where a health check may
+//! be blind (F2).
 //!
 //! A worker reads the pauses with its claim, which it may repeat. So a call is wrong only if it is wrong by every state of the pauses
 //! since the claim. That a mail in doubt stays with its provider is part of I2, I5 and I6.
@@ -10,30 +11,39 @@ use std::rc::Rc;
 use sealpost::mail::providers::pause_scope;
 
 use super::{Oracle, State, Who};
+use crate::deploys::has_two_reply_addresses;
 use crate::report::Invariant::{F1, F2};
 use crate::store::{OutboxRow, PauseRow};
 
 #[derive(Default)]
 pub(super) struct Account {
-    /// The invocations that have a fallback and have called.
+    /// The invocations that have a fallback.
     pub(super) workers: BTreeSet<u64>,
     /// The pauses as they stood, from which transaction on.
     pub(super) history: BTreeMap<u64, Rc<BTreeMap<String, PauseRow>>>,
-    /// When each claim began on its worker's clock, by its token.
-    claimed_at: BTreeMap<String, i64>,
+
     /// The rows that went to the fallback, by the token of their claim and their id.
     moved: BTreeSet<(String, String)>,
-    /// The claims that have probed a provider.
-    probes: BTreeSet<(String, &'static str)>,
 }
 
 impl Oracle {
+    /// An invocation begins with `FALLBACK_PROVIDER`.
+    pub fn has_a_fallback(&self, who: Who) {
+        self.inner.borrow_mut().pauses.fallback.workers.insert(who.invocation);
+    }
+
     /// A worker that has a fallback is about to call a provider. `own` is that of its families.
-    pub fn routed(&self, who: Who, now: i64, key: &str, provider: &'static str, own: &str) {
+    pub fn routed(
+        &self,
+        who: Who,
+        now: i64,
+        (key, body): (&str, &str),
+        provider: &'static str,
+        [own, fallback]: [&str; 2],
+    ) {
         let state = &mut *self.inner.borrow_mut();
         let rows = state.rows_under(key);
         let account = &mut state.pauses.fallback;
-        account.workers.insert(who.invocation);
         // A call without a claim is the business of I6.
         let Some(token) = rows.iter().find_map(|row| row.token.clone()) else {
             return;
@@ -49,32 +59,34 @@ impl Oracle {
         let history = &account.history;
         let first = history.range(..=state.tokens[&token].1).next_back();
         let since = history.range(first.map_or(0, |(at, _)| *at)..);
-        let ends_of = |provider| {
-            let ends = since
-                .clone()
-                .map(|(_, stood)| Some(stood.get(&pause_scope(provider))?.until));
-            Vec::from_iter(ends)
-        };
+        let pauses_of = |provider| since.clone().map(move |(_, stood)| stood.get(&pause_scope(provider)));
+        let earlier = state
+            .calls
+            .iter()
+            .filter(|call| rows.iter().any(|row| call.rows.contains(&row.id)));
+        let other = if provider == own { fallback } else { own };
+        // A first copy may have been given up after a crash, without any call.
+        let is_a_copy = rows.iter().any(|row| state.answers.first_copies.contains_key(&row.id));
+        let other_works = pauses_of(other).all(|pause| pause.is_none())
+            && earlier.clone().all(|call| call.provider != other)
+            && !is_a_copy
+            && !(other == "cloudflare" && has_two_reply_addresses(body));
         let mut wrong = Vec::new();
         if provider != own {
             state.report.event(match provider {
-                "cloudflare" => "fallback: Cloudflare for Resend",
-                _ => "fallback: Resend for Cloudflare",
+                "cloudflare" => "fallback: to Cloudflare",
+                "resend" => "fallback: to Resend",
+                "ses" => "fallback: to SES",
+                _ => "fallback: to a mail server",
             });
-            if ends_of(own).iter().all(Option::is_none) {
-                wrong.push("although its own provider is not paused");
-            }
+            wrong.extend(other_works.then_some("although its own provider works"));
         }
-        if let Some(ends) = ends_of(provider).into_iter().collect::<Option<Vec<_>>>() {
-            state.report.event("fallback: a provider was probed");
-            if ends.iter().all(|end| *end > now + who.skew) {
-                wrong.push("while that is paused");
-            }
-            if ends.iter().all(|end| *end <= account.claimed_at[&token]) {
-                wrong.push("as a probe that keeps nobody away");
-            }
-            if !account.probes.insert((token, provider)) {
-                wrong.push("as the second probe of its claim");
+        if other_works && pauses_of(provider).all(|pause| pause.is_some()) {
+            state.report.event("fallback: a mail probed in a check's place");
+            let needs_a_mail =
+                |pause: &PauseRow| pause.strikes == 0 || pause.mail_probes_at.is_some_and(|at| at <= now + who.skew);
+            if !pauses_of(provider).flatten().any(needs_a_mail) || earlier.count() > 0 {
+                wrong.push("as a probe, although its other provider works");
             }
         }
         state.report.checked(F2);
@@ -87,10 +99,7 @@ impl Oracle {
 impl State {
     /// A row has changed. The claim under which it went to the fallback must not fail it.
     pub(super) fn survives_the_fallback(&mut self, old: &OutboxRow, row: &OutboxRow) {
-        let account = &mut self.pauses.fallback;
-        if let Some(token) = &row.token {
-            account.claimed_at.entry(token.clone()).or_insert(row.updated_at);
-        }
+        let account = &self.pauses.fallback;
         let claim = old.token.clone().map(|token| (token, row.id.clone()));
         if !claim.is_some_and(|claim| account.moved.contains(&claim)) {
             return;

@@ -162,7 +162,8 @@ impl State {
         let Some((_, link)) = self.links.iter().find(|(of, _)| of == id) else {
             return;
         };
-        if !body.contains(link.as_str()) {
+        // MIME has it in quoted-printable.
+        if !body.replace(r"=\r\n", "").replace("=3D", "=").contains(link.as_str()) {
             let what = format!("the mail of {id} says another link than its letter");
             self.broken(Invariant::I5, what);
         }

@@ -3,6 +3,7 @@
 //! Its truth is what the provider accepted and which bytes it saw, what callers were told, which messages were given
 //! up, and the rows as they stand after each transaction. It asks the code under test nothing.
 
+mod answers;
 pub mod arrows;
 mod batches;
 mod calls;
@@ -102,6 +103,10 @@ pub struct Call {
     pub learned: Option<Learned>,
     /// The mail went out by this very call.
     pub accepted: bool,
+    /// The ids of its rows.
+    pub rows: Vec<String>,
+    /// The worker waits for it no more.
+    pub has_ended: bool,
 }
 
 /// What an answer tells its reader, by the oracle's own reading.
@@ -185,6 +190,7 @@ struct State {
     call_ms: i64,
     is_restricted: bool,
     removed: &'static [&'static str],
+    answers: answers::Account,
     pace: pace::Account,
     order: order::Account,
     pauses: pauses::Account,
@@ -204,6 +210,8 @@ pub struct Limits {
     pub is_restricted: bool,
     /// The families that a deployment removes.
     pub removed: &'static [&'static str],
+    /// The families with `at_least_once`.
+    pub twice: &'static [&'static str],
 }
 
 impl Oracle {
@@ -216,6 +224,7 @@ impl Oracle {
             state.call_ms = limits.call_ms;
             state.is_restricted = limits.is_restricted;
             state.removed = limits.removed;
+            state.answers.twice = limits.twice;
         }
         oracle
     }

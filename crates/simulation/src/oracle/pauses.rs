@@ -1,5 +1,6 @@
-//! Pauses. What is promised: no attempt is opened while a pause of its family or of everything is in force on the clock of
-//! the one who opens it; what an operator was told is paused stays so until then, or until somebody orders a lift. Once it
+//! Pauses. What is promised: no attempt is opened while a pause of its family, its provider or everything is in force on the
+//! clock of the one who opens it; what an operator was told is paused stays so until then, or until somebody orders a lift.
+//! Nobody takes a probe before the pause or the last probe has run out, and a health check needs one too. Once a pause
 //! has run out, a claim of its rows is its probe and makes a single call of them; a mail that is given back without a call
 //! gives the probe back. A pause that is lifted, or that its probe has ended or left, wakes in the same transaction
 //! whatever it put aside and no other pause keeps.
@@ -7,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use sealpost::mail::providers::PAUSE_PREFIX;
+use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
 
 use super::{Oracle, Role, State, Who, fallback};
 use crate::report::Invariant;
@@ -23,11 +24,31 @@ pub(super) struct Account {
     to_be_lifted: BTreeSet<String>,
     /// The pauses that each claim is the probe of, by its token, and the keys of the calls made for each.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
-    /// The pauses of providers have promises of their own.
+    /// The invocations that have taken a probe and made no health check yet, with its scope.
+    probers: BTreeSet<(u64, String)>,
+    /// The choice between two providers has promises of its own.
     pub(super) fallback: fallback::Account,
 }
 
+/// The scopes whose pauses hold a row back.
+fn scopes_of(row: &OutboxRow) -> Vec<String> {
+    let scopes = ["*".to_owned(), row.family.clone()].into_iter();
+    scopes.chain(row.provider.as_deref().map(pause_scope)).collect()
+}
+
 impl Oracle {
+    /// A tick is about to check the health of a provider.
+    pub fn checks_health(&self, who: Who, provider: &str) {
+        let mut state = self.inner.borrow_mut();
+        state.report.event("fallback: a health check");
+        if !state.pauses.probers.remove(&(who.invocation, pause_scope(provider))) {
+            state.broken(
+                Invariant::P3,
+                format!("{provider} gets a health check that is not its probe"),
+            );
+        }
+    }
+
     /// An operator was told that this is paused until then.
     pub fn is_paused(&self, scope: &str, until: i64) {
         let pauses = &mut self.inner.borrow_mut().pauses;
@@ -73,6 +94,17 @@ impl State {
             history.insert(self.transactions, Rc::clone(&stand));
         }
         let local = now + who.skew;
+        for (scope, pause) in stand.iter().filter(|(_, pause)| pause.probe.is_some()) {
+            if let Some(old) = before.get(scope).filter(|old| old.probe != pause.probe) {
+                self.pauses.probers.insert((who.invocation, scope.clone()));
+                if old.until > local {
+                    self.broken(
+                        Invariant::P3,
+                        format!("{scope} is probed before its pause or its last probe is over"),
+                    );
+                }
+            }
+        }
         for (id, row) in rows {
             let old = rows_before.get(id);
             if row.cause == "paused" && old.is_none_or(|old| old.cause != "paused") {
@@ -113,7 +145,7 @@ impl State {
     /// call. Its pause goes on until the probe's end.
     fn probe_was_proved(&mut self, row: &OutboxRow, token: &str) {
         for (scope, keys) in self.pauses.probes.get_mut(token).into_iter().flatten() {
-            if scope == "*" || *scope == row.family {
+            if scopes_of(row).contains(scope) {
                 keys.insert(row.batch.as_ref().unwrap_or(&row.key).clone());
             }
         }
@@ -145,12 +177,12 @@ impl State {
             let Some(token) = pause.probe.as_ref().filter(|_| pause.until > local) else {
                 continue;
             };
-            let own = self.tokens.get(token).is_none_or(|(owner, _)| *owner == who.invocation);
+            let own = self.pauses.probers.contains(&(who.invocation, scope.clone()));
             if !who.role.sends() || !own {
                 continue;
             }
             self.report.checked(Invariant::P3);
-            let of_scope = |row: &OutboxRow| scope == "*" || row.family == *scope;
+            let of_scope = |row: &OutboxRow| scopes_of(row).contains(scope);
             let claimed = rows
                 .values()
                 .any(|row| row.token.as_ref() == Some(token) && of_scope(row));
@@ -177,7 +209,7 @@ impl State {
                 .get(scope)
                 .is_some_and(|pause| pause.probe.as_deref() == Some(token))
         };
-        for scope in ["*", row.family.as_str()] {
+        for scope in scopes_of(row).iter().map(String::as_str) {
             if is_probe(scope) {
                 let probes = self.pauses.probes.entry(token.to_owned()).or_default();
                 probes.entry(scope.to_owned()).or_default();
@@ -188,7 +220,7 @@ impl State {
                 self.report.checked(Invariant::P3);
                 if pause.until > local {
                     self.broken(Invariant::P3, format!("{} is opened while {scope} is paused", row.id));
-                } else if !is_probe(scope) && !is_probe("*") {
+                } else if !is_probe(scope) {
                     let what = format!("{} is opened past the probe of {scope}", row.id);
                     self.broken(Invariant::P3, what);
                 }
@@ -255,11 +287,11 @@ impl State {
                     .is_some_and(|(owner, _)| *owner == who.invocation)
             })
             .collect();
-        let families: BTreeSet<String> = self.rows_under(key).into_iter().map(|row| row.family).collect();
+        let scopes: BTreeSet<String> = self.rows_under(key).iter().flat_map(scopes_of).collect();
         let mut wrong = Vec::new();
         for token in tokens {
             for (scope, keys) in self.pauses.probes.get_mut(&token).into_iter().flatten() {
-                if scope != "*" && !families.contains(scope) {
+                if !scopes.contains(scope) {
                     continue;
                 }
                 self.report.checked(Invariant::P3);

@@ -148,6 +148,7 @@ impl State {
     fn moved(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         self.claims(who, now, old, row);
         self.survives_the_fallback(old, row);
+        self.follows_from_its_answers(old, row);
         self.report.checked(Invariant::I4);
         if row.status == "sent" && old.status != "sent" {
             self.sent_at.insert(row.id.clone(), self.transactions);
@@ -166,7 +167,7 @@ impl State {
             }
         }
         if old.key != row.key {
-            self.another_key(old, row);
+            self.another_key(who, old, row);
         }
         self.batched(old, row);
         let given_up = old.key != row.key || (old.batch.is_some() && row.batch.is_none());
@@ -176,9 +177,12 @@ impl State {
     }
 
     /// A mail gets another key with its next request, where nothing may have been accepted under the first.
-    fn another_key(&mut self, old: &OutboxRow, row: &OutboxRow) {
+    fn another_key(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         self.report.event("request: of one mail given up");
-        if old.sha256.is_none() || row.sha256.is_some() || self.may_have_gone(&old.key) {
+        if old.sha256.is_none()
+            || row.sha256.is_some()
+            || (self.may_have_gone(&old.key) && !self.gets_a_second_copy(who, old))
+        {
             self.broken(Invariant::I5, format!("{} has another key now", row.id));
         }
         self.keys_given_up.insert(old.key.clone());

@@ -84,7 +84,8 @@ impl State {
         self.report.checked(Invariant::I1);
         let files = mail["attachments"].take();
         let files = files.as_array().into_iter().flatten().map(|file| &file["content"]);
-        if !files.eq(&truth.files) {
+        let parts = mail["parts"].as_array().into_iter().flatten();
+        if !files.chain(parts.filter_map(|part| part.get("file"))).eq(&truth.files) {
             self.broken(Invariant::I1, format!("{fact} goes out without its own attachments"));
         }
         for one in &truth.recipients {

@@ -38,22 +38,21 @@ pub static GIVEN_UP_IN_DOUBT: Planted = Planted {
     breaks: Invariant::I5,
     sql: &[
         (
-            " o.doubts, o.window_anchor_at",
-            " iif(o.request_id <> o.idempotency_key, 0, o.doubts) AS doubts, o.window_anchor_at",
+            " AS doubts, o.first_copy_provider",
+            " * (o.request_id IS o.idempotency_key) AS doubts, o.first_copy_provider",
         ),
         (
             "max(m.status IN ('sent', 'unknown')) AS may_be_accepted",
             "0 AS may_be_accepted",
         ),
         (
-            "AND (m.doubts > 0 OR m.status IN ('sent', 'unknown', 'processing')))",
-            "AND false)",
+            "NOT given_up.is_first_copy) OR o.status IN ('sent', 'unknown', 'processing')",
+            "false)",
         ),
     ],
     schema: &[(
-        "(NEW.request_sha256 IS NOT NULL OR OLD.doubts > 0 OR EXISTS (SELECT 1 FROM outbox m
-    WHERE m.request_id = OLD.request_id AND (m.doubts > 0 OR m.status IN ('sent', 'unknown'))))",
-        "NEW.request_sha256 IS NOT NULL",
+        "SELECT raise(ABORT, 'a request that may have been accepted')",
+        "SELECT 1",
     )],
     ..BASE
 };

@@ -44,7 +44,10 @@ static DOUBT_DECIDES_NOTHING: Planted = Planted {
         ("iif(doubts > 0, 'unknown'", "iif(false, 'unknown'"),
         ("iif(doubts = 0,", "iif(true,"),
         ("iif(o.doubts > 0 AND", "iif(false AND"),
-        (" o.doubts, o.window_anchor_at", " 0 AS doubts, o.window_anchor_at"),
+        (
+            " AS doubts, o.first_copy_provider",
+            " * (0) AS doubts, o.first_copy_provider",
+        ),
     ],
     schema: &[("(doubts = 0 OR status NOT IN", "(true OR status NOT IN")],
     ..BASE

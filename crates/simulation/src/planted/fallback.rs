@@ -1,10 +1,10 @@
-//! Bugs of the fallback: a mail moves that must stay, or a provider's pause does not begin, hold or end.
+//! Bugs of routing: a mail moves that must stay or stays that must move, a provider's pause does not hold or end, a handover is not kept.
 
 use super::Planted;
 use super::whole::in_sql;
-use crate::report::Invariant::{F1, F2, F3, I2};
+use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, I3, P3};
 
-pub static ALL: [Planted; 6] = [
+pub static ALL: [Planted; 17] = [
     // The consumer sees no doubt while a provider is paused. The guards in the statement and in the schema are removed too.
     Planted {
         schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
@@ -13,13 +13,10 @@ pub static ALL: [Planted; 6] = [
             I2,
             &[
                 (
-                    " o.doubts, o.window_anchor_at",
-                    " iif(EXISTS (SELECT 1 FROM pauses WHERE scope LIKE 'provider:%'), 0, o.doubts) AS doubts, o.window_anchor_at",
+                    " AS doubts, o.first_copy_provider",
+                    " * (NOT EXISTS (SELECT 1 FROM pauses WHERE scope LIKE 'provider:%')) AS doubts, o.first_copy_provider",
                 ),
-                (
-                    "AND (m.doubts > 0 OR m.status IN ('sent', 'unknown', 'processing')))",
-                    "AND m.status IN ('sent', 'unknown', 'processing'))",
-                ),
+                ("NOT given_up.is_first_copy", "false"),
             ],
         )
     },
@@ -34,32 +31,111 @@ pub static ALL: [Planted; 6] = [
         )],
     ),
     in_sql(
-        "fallback: the pause of a provider is not looked at",
-        F2,
+        "fallback: attempts are opened in a provider's pause",
+        P3,
         &[(
-            "AS probing FROM pauses",
-            "AS probing FROM (SELECT * FROM pauses WHERE scope NOT LIKE 'provider:%')",
-        )],
-    ),
-    in_sql(
-        "fallback: a probe is never started",
-        F2,
-        &[(
-            "UPDATE pauses SET until = :probe_ends WHERE scope = :scope",
-            "UPDATE pauses SET until = :probe_ends WHERE false AND scope = :scope",
+            "p.scope IN ('*', o.family, 'provider:' || o.provider)",
+            "p.scope IN ('*', o.family)",
         )],
     ),
     in_sql(
         "fallback: a good answer does not end the pause",
         F3,
         &[(
-            "scope = :scope RETURNING 1 AS is_new",
-            "false AND scope = :scope RETURNING 1 AS is_new",
+            "DELETE FROM pauses WHERE probe_token",
+            "DELETE FROM pauses WHERE scope NOT LIKE 'provider:%' AND probe_token",
         )],
     ),
     in_sql(
-        "fallback: a pause that nobody probes stays for ever",
+        "fallback: a pause is forgotten by time",
+        F2,
+        &[(
+            "scope LIKE 'provider:%' AND scope NOT IN",
+            "scope LIKE 'provider:%' AND until <= (SELECT max(updated_at) + 600000 FROM outbox) OR false AND scope NOT IN",
+        )],
+    ),
+    in_sql(
+        "fallback: any new mail probes",
+        F2,
+        &[("iif(strikes = 0, 0, mail_probes_at)", "0")],
+    ),
+    in_sql(
+        "fallback: no mail probes for a blind health check",
         F3,
-        &[("until <= :ended_by", "false AND until <= :ended_by")],
+        &[("iif(strikes = 0, 0, mail_probes_at)", "NULL")],
+    ),
+    in_sql(
+        "fallback: a blind health check ends the pause",
+        F2,
+        &[(" AS is_proof", " OR true AS is_proof")],
+    ),
+    in_sql(
+        "fallback: a health check does not wait for its turn",
+        P3,
+        &[("(probe_token = :token OR (until", "(true OR (until")],
+    ),
+    in_sql(
+        "fallback: a mail forgets who has refused it",
+        A3,
+        &[("coalesce(change.refusals, outbox.refusals)", "outbox.refusals")],
+    ),
+    in_sql(
+        "second copy: the first request is never given up",
+        A3,
+        &[("NOT given_up.is_first_copy", "true")],
+    ),
+    in_sql(
+        "smtp: an attempt counts before its handover",
+        A2,
+        &[("iif(m.value ->> 'has_dialogue', :now, NULL)", "NULL")],
+    ),
+    in_sql(
+        "smtp: the handover stores nothing",
+        A2,
+        &[("SET ruled_out_at = NULL", "SET ruled_out_at = ruled_out_at")],
+    ),
+    in_sql(
+        "smtp: a lost claim hands its mail over",
+        A2,
+        &[(
+            "o.id = attempts.outbox_id AND o.claim_token = :token)\nRETURNING",
+            "o.id = attempts.outbox_id AND o.settled_at IS NULL AND :token = :token)\nRETURNING",
+        )],
+    ),
+    // The guards in the statement and in the schema are removed too.
+    Planted {
+        schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
+        ..in_sql(
+            "second copy: a third one follows",
+            I2,
+            &[
+                (
+                    "o.first_copy_provider, o.refusals",
+                    "NULL AS first_copy_provider, o.refusals",
+                ),
+                (
+                    " AND o.first_copy_provider IS NULL) AS is_first_copy",
+                    ") AS is_first_copy",
+                ),
+            ],
+        )
+    },
+    in_sql(
+        "second copy: its refusal rules out the first",
+        I3,
+        &[(
+            "AND request_id = (SELECT request_id FROM outbox WHERE id = attempts.outbox_id)",
+            "",
+        )],
+    ),
+    in_sql(
+        "refusals: one in unknown words fails the mail",
+        A1,
+        &[(
+            "json_each(:changes) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
+            "(SELECT iif(value ->> 'cause' = 'refusal_unexplained',
+                json_set(value, '$.status', 'failed', '$.next_attempt_at', NULL, '$.relay_at', NULL), value) AS value
+              FROM json_each(:changes)) c JOIN outbox o ON o.id = c.value ->> 'id') AS change",
+        )],
     ),
 ];

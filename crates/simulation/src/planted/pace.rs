@@ -100,11 +100,11 @@ static PAUSE_OF_A_FAMILY_IGNORED: Planted = Planted {
     name: "the pause of a family is not looked at",
     breaks: Invariant::P3,
     sql: &[
-        ("AS probing FROM pauses", "AS probing FROM pauses WHERE scope = '*'"),
         (
-            "p.scope IN ('*', o.family) AND p.probe_token",
-            "p.scope = '*' AND p.probe_token",
+            "AS probing FROM pauses",
+            "AS probing FROM pauses WHERE scope = '*' OR scope LIKE 'provider:%'",
         ),
+        ("p.scope IN ('*', o.family, 'provider:'", "p.scope IN ('*', 'provider:'"),
     ],
     ..BASE
 };
@@ -150,8 +150,8 @@ static PROBE_WITHOUT_A_CALL: Planted = Planted {
     name: "a probe without a call is kept",
     breaks: Invariant::P3,
     sql: &[(
-        "WHERE probe_token = :token\n  AND NOT EXISTS",
-        "WHERE probe_token = '' AND :token = :token\n  AND NOT EXISTS",
+        "probe_token = NULL, until = :now\nWHERE probe_token",
+        "probe_token = NULL, until = :now\nWHERE false AND probe_token",
     )],
     ..BASE
 };
@@ -160,7 +160,7 @@ static PROBE_WITHOUT_A_CALL: Planted = Planted {
 static PROBE_REPEATED_LATE: Planted = Planted {
     name: "a probe without a result is repeated minutes later",
     breaks: Invariant::P4,
-    sql: &[(":now + min(:step_ms *", ":now + max(:step_ms *")],
+    sql: &[(":now + coalesce(:waits ->>", ":now + coalesce(300000, :waits ->>")],
     ..BASE
 };
 

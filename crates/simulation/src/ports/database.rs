@@ -136,10 +136,15 @@ fn marks_as_published(transaction: &Transaction) -> bool {
     statements.any(|statement| statement.sql.contains("cause = 'published'"))
 }
 
+fn hands_over(transaction: &Transaction) -> bool {
+    let mut statements = transaction.statements.iter();
+    statements.any(|statement| statement.sql.starts_with("UPDATE attempts SET ruled_out_at = NULL"))
+}
+
 impl Exchange for SimDatabase {
     async fn once(&self, transaction: &Transaction) -> Result<Vec<Rows>, WireError> {
-        // An intake publishes while it sends, and that asks for no slot.
-        if self.who.role == Role::Intake && marks_as_published(transaction) {
+        // An intake publishes while it sends, and a dialogue hands its mail over. Neither asks for a slot.
+        if (self.who.role == Role::Intake && marks_as_published(transaction)) || hands_over(transaction) {
             return self.exchange(transaction).await;
         }
         self.sim.oracle.asks(self.who, self.sim.now());

@@ -4,17 +4,21 @@ use std::rc::Rc;
 
 use sealpost::config::policy::Policy;
 use sealpost::mail::time::Millis;
-use sealpost::ports::{LookUp, MailAnswer, MailRequest, Mailer};
+use sealpost::ports::handover::Handover;
+use sealpost::ports::{HEALTH_CHECK_PREFIX, LookUp, MailAnswer, MailRequest, Mailer};
 use sealpost_provider_model::answer::Reply;
 use sealpost_provider_model::effect::Wire;
 use sealpost_provider_model::fault::{Fault, FaultKind, RetryAfter};
 use sealpost_provider_model::model::{Next, Ticket};
 use sealpost_testkit::provider;
 
+use super::ses;
+use super::smtp::{self, NoHandover};
 use crate::choices::Subject;
 use crate::faults::{OTHERS, provider_name};
 use crate::oracle::{CallId, Who};
-use crate::script::Io;
+use crate::report::Invariant;
+use crate::script::{Io, Scripted};
 use crate::setting::Profile;
 use crate::sim::Sim;
 
@@ -23,13 +27,15 @@ pub struct SimMailer {
     pub(super) sim: Rc<Sim>,
     pub(super) who: Who,
     pub(super) scope: String,
-    /// The provider of its families, if this version has a fallback.
-    pub(super) own: Option<&'static str>,
+    /// The provider of its families and the fallback, if this version has one.
+    pub(super) ways: Option<[&'static str; 2]>,
     /// What this version knows of the families.
     pub(super) policy: &'static Policy,
     /// Whether this version has `ALLOWED_RECIPIENTS`.
     pub(super) is_restricted: bool,
     pub(super) timeout: i64,
+    /// Its `MAIL_FROM`.
+    pub(super) sender: &'static str,
 }
 
 /// A send that the provider works on. It ends its work even when nobody waits for the answer any more.
@@ -113,21 +119,91 @@ impl SimMailer {
         Some((fault, name))
     }
 
-    async fn call(&self, key: &str, body: &str, request: &MailRequest<'_>) -> MailAnswer {
+    /// Whether a mail has a sender of its own, which is always `app`, in another domain than `MAIL_FROM`.
+    fn is_foreign(&self, body: &str) -> bool {
+        let domain = self.sender.trim_end_matches('>').rsplit('@').next().unwrap_or_default();
+        body.split("app@").skip(1).any(|rest| !rest.starts_with(domain))
+    }
+
+    pub(super) fn meets(&self, fault: &'static str) {
+        self.sim.counted(fault);
+        self.sim.note(|| format!("#{} {fault}", self.who.invocation));
+    }
+
+    /// A request without a recipient. It meets the faults that a mail would, unless the provider refuses it before they show.
+    async fn check_health(&self, request: &MailRequest<'_>) -> MailAnswer {
+        let (sim, body) = (&self.sim, request.body.whole());
+        sim.note(|| format!("#{} checks the health of {}", self.who.invocation, request.provider));
+        sim.oracle.public_text("a health check", &body);
+        sim.oracle.checks_health(self.who, request.provider);
+        let scripted = sim.script.next(self.who, Io::Provider);
+        let fault = scripted
+            .provider()
+            .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
+            .or_else(|| self.fault(request.provider));
+        let is_blind = sim.setting.fallback.blinds_checks && request.provider != "smtp";
+        let shows =
+            |fault: &Fault| !is_blind || [FaultKind::InvalidKey, FaultKind::RefuseConnection].contains(&fault.kind);
+        let fault = fault.map(|(fault, _)| fault).filter(shows);
+        let met = (fault.as_ref().map(|fault| fault.kind), scripted);
+        match request.provider {
+            "smtp" => return smtp::converse(self, (None, request), met, None::<&NoHandover>).await,
+            "ses" => return ses::exchange(self, (None, &body), met).await,
+            _ => scripted.before(sim).await,
+        }
+        let Next::Answered(outcome) = self.arrives(fault, request.idempotency_key, &body, request) else {
+            sim.oracle
+                .violation(Invariant::I2, "a health check is taken for a mail".to_owned());
+            return MailAnswer::Disconnected;
+        };
+        scripted.after(sim).await;
+        let (answer, stalls) = provider::answer(request, outcome.reply, outcome.wire);
+        sim.kernel
+            .sleep(if stalls { self.timeout } else { sim.latency() })
+            .await;
+        answer
+    }
+
+    async fn call(
+        &self,
+        key: &str,
+        body: &str,
+        request: &MailRequest<'_>,
+        handover: Option<&impl Handover>,
+    ) -> MailAnswer {
         let sim = &self.sim;
         sim.oracle.sends_its_families(self.policy, key);
         if self.is_restricted {
             sim.oracle.names_the_allowed(body);
         }
-        if let Some(own) = self.own {
-            sim.oracle.routed(self.who, sim.now(), key, request.provider, own);
+        if let Some(ways) = self.ways {
+            sim.oracle
+                .routed(self.who, sim.now(), (key, body), request.provider, ways);
             sim.note(|| format!("#{} chooses {}", self.who.invocation, request.provider));
         }
         let call = sim
             .oracle
             .call_begins(self.who, sim.now(), key, body, (request.provider, &self.scope));
         sim.note(|| format!("#{} calls with {} bytes", self.who.invocation, body.len()));
-        let answer = self.exchange(call, key, body, request).await;
+        let scripted = sim.script.next(self.who, Io::Provider);
+        let fault = scripted
+            .provider()
+            .or_else(|| sim.recovery.fault_of(sim, body))
+            .or_else(|| sim.scenes.fault_of(body))
+            .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
+            .or_else(|| self.fault(request.provider));
+        let kind = fault.as_ref().map(|(fault, _)| fault.kind);
+        // These two name the domain, so that a refusal of the mail's own sender cannot be about the account.
+        let judges_domains = ["resend", "cloudflare"].contains(&request.provider);
+        let has_a_bad_sender = kind == Some(FaultKind::UnverifiedDomain) && judges_domains && self.is_foreign(body);
+        if kind == Some(FaultKind::Refuse) || has_a_bad_sender {
+            sim.oracle.is_bad(call);
+        }
+        let answer = match request.provider {
+            "smtp" => smtp::converse(self, (Some(call), request), (kind, scripted), handover).await,
+            "ses" => ses::exchange(self, (Some(call), body), (kind, scripted)).await,
+            _ => self.exchange(call, key, body, request, (fault, scripted)).await,
+        };
         sim.note(|| match &answer {
             MailAnswer::Response { status, .. } => format!("#{} is answered {status}", self.who.invocation),
             MailAnswer::TimedOut => format!("#{} waits in vain", self.who.invocation),
@@ -137,16 +213,32 @@ impl SimMailer {
         answer
     }
 
-    async fn exchange(&self, call: CallId, key: &str, body: &str, request: &MailRequest<'_>) -> MailAnswer {
+    fn arrives(&self, fault: Option<Fault>, key: &str, body: &str, request: &MailRequest<'_>) -> Next {
+        let sim = &self.sim;
+        sim.with_provider(&self.scope, |model| {
+            if let Some(fault) = fault {
+                model.faults().add(vec![fault]).expect("a rule fits");
+            }
+            // A provider without a window keeps no keys: it takes whatever comes for a new mail.
+            let key = (sim.setting.profile != Profile::WindowZero).then_some(key);
+            let arrival = provider::arrive(model, Millis::new(sim.now()), request, key, body);
+            model.faults().clear();
+            arrival
+        })
+    }
+
+    /// A call to Resend or the binding.
+    async fn exchange(
+        &self,
+        call: CallId,
+        key: &str,
+        body: &str,
+        request: &MailRequest<'_>,
+        (fault, scripted): (Option<(Fault, &'static str)>, Scripted),
+    ) -> MailAnswer {
         let sim = &self.sim;
         let began = sim.now();
-        let scripted = sim.script.next(self.who, Io::Provider);
-        let fault = scripted
-            .provider()
-            .or_else(|| sim.recovery.fault_of(sim, body))
-            .or_else(|| sim.scenes.fault_of(body))
-            .or_else(|| sim.setting.fallback.fault_of(sim, request.provider))
-            .or_else(|| self.fault(request.provider));
+
         let slow = fault.as_ref().is_some_and(|(fault, _)| fault.kind == FaultKind::Slow);
         let (there, back) = (sim.latency(), sim.latency());
         // The request is on its way; who dies here never reaches the provider.
@@ -160,19 +252,9 @@ impl SimMailer {
             fault
         };
         if let Some((_, name)) = &fault {
-            sim.counted(name);
-            sim.note(|| format!("#{} {name}", self.who.invocation));
+            self.meets(name);
         }
-        let arrival = sim.with_provider(&self.scope, |model| {
-            if let Some((fault, _)) = &fault {
-                model.faults().add(vec![fault.clone()]).expect("a rule fits");
-            }
-            // A provider without a window keeps no keys: it takes whatever comes for a new mail.
-            let key = (sim.setting.profile != Profile::WindowZero).then_some(key);
-            let arrival = provider::arrive(model, Millis::new(sim.now()), request, key, body);
-            model.faults().clear();
-            arrival
-        });
+        let arrival = self.arrives(fault.map(|(fault, _)| fault), key, body, request);
         let (reply, wire) = match arrival {
             Next::Answered(outcome) => {
                 if !provider::is_binding(request) && outcome.reply.body.contains("Invalid `to` field") {
@@ -217,10 +299,8 @@ impl SimMailer {
         }
         answer
     }
-}
 
-impl Mailer for SimMailer {
-    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+    async fn offer(&self, request: MailRequest<'_>, handover: Option<&impl Handover>) -> MailAnswer {
         let sim = &self.sim;
         let (key, body) = (sim.planted.request)(request.idempotency_key, &request.body.whole(), self.who.invocation);
         let poison = sim.setting.poison.as_ref();
@@ -230,12 +310,26 @@ impl Mailer for SimMailer {
         if sim.recovery.kills(sim, &body) {
             sim.die_of_it(self.who).await;
         }
-        let mut answer = self.call(&key, &body, &request).await;
+        let mut answer = self.call(&key, &body, &request, handover).await;
         if sim.planted.calls_again && matches!(answer, MailAnswer::Disconnected | MailAnswer::TimedOut) {
-            answer = self.call(&key, &body, &request).await;
+            answer = self.call(&key, &body, &request, handover).await;
         }
         (sim.planted.answer)(answer)
     }
+}
+
+impl Mailer for SimMailer {
+    async fn send(&self, request: MailRequest<'_>) -> MailAnswer {
+        if request.idempotency_key.starts_with(HEALTH_CHECK_PREFIX) {
+            return self.check_health(&request).await;
+        }
+        self.offer(request, None::<&NoHandover>).await
+    }
+
+    async fn send_in_dialogue(&self, request: MailRequest<'_>, handover: &impl Handover) -> MailAnswer {
+        self.offer(request, Some(handover)).await
+    }
+
     async fn look_up(&self, provider: &'static str, query: LookUp<'_>) -> MailAnswer {
         let sim = &self.sim;
         let began = sim.now();

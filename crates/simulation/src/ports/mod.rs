@@ -5,6 +5,8 @@ mod broker;
 mod database;
 mod file_store;
 mod mailer;
+pub mod ses;
+pub mod smtp;
 mod webhook;
 
 use std::rc::Rc;
@@ -62,6 +64,9 @@ impl Worker {
             who,
         };
         let config = sim.config(instance.program);
+        if config.providers.fallback.is_some() {
+            sim.oracle.has_a_fallback(who);
+        }
         let deployed = sim.setting.deployed_at(sim.now());
         let has_store = deployed.map_or(sim.setting.whole.has_store, |one| one.has_store);
         let exchange = SimDatabase {
@@ -82,7 +87,11 @@ impl Worker {
                 sim: Rc::clone(sim),
                 who,
                 scope: config.provider_scope.clone(),
-                own: config.providers.fallback.map(|_| config.providers.usual),
+                sender: &config.sender.from,
+                ways: config
+                    .providers
+                    .fallback
+                    .map(|fallback| [config.providers.usual, fallback]),
                 policy: deployed.map_or(config.policy, |one| one.policy(config.policy)),
                 is_restricted: deployed.map_or(sim.setting.whole.restricts(instance.program), |one| one.is_restricted),
                 timeout: ms(config.timing.provider_timeout),

@@ -7,7 +7,7 @@ use facts::fact;
 pub use facts::{Fact, crowd, fact_of, hash_of};
 pub use sealpost_testkit::START_MS;
 use versions::{PROFILES, PROGRAMS, Version};
-pub use versions::{Profile, Program, version};
+pub use versions::{Profile, Program, SMTP_URL, version};
 
 use super::choices::{Choices, Subject};
 use super::deploys::Deploys;
@@ -90,6 +90,11 @@ impl Setting {
     pub fn draw(choices: &Choices) -> Self {
         let about = Subject::Setting;
         let profile = choices.one(about, &PROFILES);
+        let profile = match choices.below(Subject::Routes, 20) {
+            16 => Profile::Ses,
+            17.. => Profile::Smtp,
+            _ => profile,
+        };
         let count = 1 + choices.below(about, 5);
         let start = Start::draw(choices);
         let mut facts: Vec<Fact> = (0..count).map(|number| fact(choices, number, start.at)).collect();
@@ -156,6 +161,7 @@ impl Setting {
             self.urgency,
             program,
             self.fallback.is_set_in(program),
+            self.fallback.routes,
         )
     }
 }

@@ -1,6 +1,7 @@
 //! The versions of the program that a run may have, and their settings.
 
-use std::sync::OnceLock;
+use std::collections::BTreeMap;
+use std::sync::Mutex;
 
 use sealpost::config::Config;
 use sealpost::config::policy::{FamilyVersion, Policy};
@@ -8,10 +9,14 @@ use sealpost::mail::family::Mode;
 use sealpost_testkit::config_with;
 
 use super::{HELD_FAMILY, SHADOW_FAMILY, SWITCHED_FAMILY};
-use crate::paced::{self, Pace};
+use crate::fallback::Routes;
+use crate::paced::Pace;
 use crate::times;
-use crate::urgent::{URGENCIES, Urgency};
+use crate::urgent::Urgency;
 use crate::whole::REQUESTED_FAMILY;
+
+/// No socket is opened for it.
+pub const SMTP_URL: &str = "smtps://user:password@mail.invalid";
 
 /// A version of the program with its settings.
 pub struct Version {
@@ -33,8 +38,15 @@ pub enum Profile {
     ShortWindow,
     /// Cloudflare Email Service: no keys, and events that name nothing but its own id.
     Binding,
+    /// Amazon SES: no keys.
+    Ses,
+    /// A mail server: no keys, and a dialogue.
+    Smtp,
+    /// The same with Resend as its fallback and `at_least_once`, for runs in which nothing is drawn.
+    SecondCopy,
 }
 
+/// Those of Resend and the binding.
 pub const PROFILES: [Profile; 6] = [
     Profile::Usual,
     Profile::Short,
@@ -73,15 +85,31 @@ impl Profile {
                 ("PROVIDER_WINDOW_MS", "600000"),
                 ("PROVIDER_WINDOW_MARGIN_MS", "300000"),
             ],
-            Self::Binding => &[("PROVIDER", "cloudflare"), ("EMAIL", "a binding")],
+            Self::Binding | Self::Ses | Self::Smtp | Self::SecondCopy => &[],
         }
     }
 
-    const fn other_provider(self) -> &'static [(&'static str, &'static str)] {
+    pub const fn provider(self) -> &'static str {
         match self {
-            Self::Binding => &[("PROVIDER", "resend")],
-            Self::Usual | Self::Short | Self::WindowZero | Self::Paced | Self::ShortWindow => Self::Binding.settings(),
+            Self::Binding => "cloudflare",
+            Self::Ses => "ses",
+            Self::Smtp | Self::SecondCopy => "smtp",
+            Self::Usual | Self::Short | Self::WindowZero | Self::Paced | Self::ShortWindow => "resend",
         }
+    }
+}
+
+/// The settings with which a provider is reached. All versions have Resend's.
+fn access(provider: &str) -> &'static [(&'static str, &'static str)] {
+    match provider {
+        "cloudflare" => &[("EMAIL", "a binding")],
+        "ses" => &[
+            ("SES_REGION", "eu-west-1"),
+            ("AWS_ACCESS_KEY_ID", "ID"),
+            ("AWS_SECRET_ACCESS_KEY", "secret"),
+        ],
+        "smtp" => &[("SMTP_URL", SMTP_URL)],
+        _ => &[],
     }
 }
 
@@ -176,27 +204,45 @@ pub fn version(
     urgency: Urgency,
     program: Program,
     has_fallback: bool,
+    routes: Routes,
 ) -> &'static Version {
-    const POLICIES: usize = paced::PACES.len() * URGENCIES.len() * PROGRAMS.len();
-    static POLICY: [OnceLock<Policy>; POLICIES] = [const { OnceLock::new() }; _];
-    static VERSIONS: [OnceLock<Version>; 2 * PROFILES.len() * POLICIES] = [const { OnceLock::new() }; _];
-    let policy = (pace as usize * URGENCIES.len() + urgency as usize) * PROGRAMS.len() + program as usize;
-    VERSIONS[(2 * profile as usize + usize::from(has_fallback)) * POLICIES + policy].get_or_init(|| {
-        let mut settings = program.settings().to_vec();
-        if program == Program::OtherProvider {
-            settings.extend(profile.other_provider());
-        }
-        if has_fallback {
-            let has_the_binding = (profile == Profile::Binding) != (program == Program::OtherProvider);
-            let fallback = if has_the_binding { "resend" } else { "cloudflare" };
-            settings.extend([("FALLBACK_PROVIDER", fallback), ("EMAIL", "a binding")]);
+    static MADE: Mutex<BTreeMap<([u8; 5], Routes), &Version>> = Mutex::new(BTreeMap::new());
+    let key = [
+        profile as u8,
+        pace as u8,
+        urgency as u8,
+        program as u8,
+        has_fallback.into(),
+    ];
+    let mut made = MADE.lock().expect("nothing panics with it");
+    made.entry((key, routes)).or_insert_with(|| {
+        let (own, fallback) = match (program == Program::OtherProvider, profile.provider()) {
+            (true, "resend") => ("cloudflare", "resend"),
+            (true, first) => ("resend", first),
+            (false, first) => (first, routes.other),
+        };
+        let mut settings = [
+            program.settings(),
+            &[("PROVIDER", own)],
+            access(own),
+            access(profile.provider()),
+        ]
+        .concat();
+        settings.extend(has_fallback.then_some(("FALLBACK_PROVIDER", fallback)));
+        // Mails may be left that were frozen for the fallback.
+        if has_fallback || matches!(program, Program::Last | Program::LastOtherAccount) {
+            settings.extend(access(routes.other));
         }
         // The first of a name counts.
         settings.extend(pace.settings());
         settings.extend(profile.settings());
         let mut config = config_with(&settings);
-        config.policy = POLICY[policy].get_or_init(|| Policy::of(urgency.kinds(pace.kinds(program.kinds()))));
+        let mut kinds = urgency.kinds(pace.kinds(program.kinds()));
+        for FamilyVersion { family, .. } in &mut kinds {
+            family.at_least_once = routes.twice().contains(&family.name);
+        }
+        config.policy = Box::leak(Box::new(Policy::of(kinds)));
         config.timing = config.timing.for_families(config.policy);
-        Version { config }
+        Box::leak(Box::new(Version { config }))
     })
 }

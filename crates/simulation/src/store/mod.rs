@@ -62,6 +62,7 @@ pub struct PauseRow {
     pub until: i64,
     pub probe: Option<String>,
     pub strikes: i64,
+    pub mail_probes_at: Option<i64>,
 }
 
 /// What the oracle looks at in an attempt.
@@ -70,7 +71,7 @@ pub struct AttemptRow {
     pub outbox_id: String,
     pub token: String,
     pub outcome: Option<String>,
-    /// Whether a verdict or a later refusal has shown that it was not accepted.
+    /// Whether a verdict or a later refusal has shown that it was not accepted, or its dialogue has had no handover.
     pub is_ruled_out: bool,
 }
 

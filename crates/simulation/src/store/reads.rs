@@ -91,7 +91,7 @@ impl Store {
     fn read_pauses(&self) -> BTreeMap<String, PauseRow> {
         let mut statement = self
             .connection
-            .prepare_cached("SELECT scope, until, probe_token, reason, strikes FROM pauses")
+            .prepare_cached("SELECT scope, until, probe_token, reason, strikes, mail_probes_at FROM pauses")
             .expect("the schema is as the oracle knows it");
         let rows = statement
             .query_map([], |row| {
@@ -100,6 +100,7 @@ impl Store {
                     until: row.get(1)?,
                     probe: row.get(2)?,
                     strikes: row.get(4)?,
+                    mail_probes_at: row.get(5)?,
                 };
                 Ok((row.get(0)?, pause))
             })

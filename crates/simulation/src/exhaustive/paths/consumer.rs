@@ -170,6 +170,39 @@ pub const ALL: &[Path] = &[
         ..USUAL
     },
     Path {
+        name: "consumer, one row, a mail server",
+        profile: Profile::Smtp,
+        at_least: &[(Io::Database, 4), (Io::Provider, 1), (Io::Acknowledge, 1)],
+        ..USUAL
+    },
+    Path {
+        name: "consumer, three rows, a mail server",
+        profile: Profile::Smtp,
+        facts: three,
+        prepare: |stage| stage.enqueued(&[0, 1, 2]),
+        go: |stage| _ = stage.consumer(&[0, 1, 2], &[]),
+        at_least: &[(Io::Database, 4), (Io::Provider, 3), (Io::Acknowledge, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, one row, SES",
+        profile: Profile::Ses,
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a first copy",
+        profile: Profile::SecondCopy,
+        ..USUAL
+    },
+    Path {
+        name: "consumer, a second copy",
+        profile: Profile::SecondCopy,
+        prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        ..USUAL
+    },
+    Path {
         name: "consumer, paced",
         profile: Profile::Paced,
         facts: five,

@@ -6,7 +6,7 @@ use super::Path;
 use crate::oracle::Role;
 use crate::script::Io;
 use crate::setting::{Fact, HELD_FAMILY, Profile, START_MS, fact_of};
-use crate::stage::{LOST_ANSWER, Stage};
+use crate::stage::{LOST_ANSWER, Stage, UNAVAILABLE};
 
 const ALWAYS: (Option<i64>, Option<i64>) = (None, None);
 /// A message that nobody understands.
@@ -126,6 +126,19 @@ const OTHERS: &[Path] = &[
         go: |stage| _ = stage.tick(),
         role: Role::Relay,
         at_least: &[(Io::Database, 4), (Io::Queue, 1)],
+        pairs: false,
+        ..USUAL
+    },
+    Path {
+        name: "relay, a health check",
+        profile: Profile::SecondCopy,
+        prepare: |stage| {
+            stage.called(&[0], UNAVAILABLE);
+            stage.wait(60_000);
+        },
+        go: |stage| _ = stage.tick(),
+        role: Role::Relay,
+        at_least: &[(Io::Database, 4), (Io::Provider, 1)],
         pairs: false,
         ..USUAL
     },

@@ -1,0 +1,238 @@
+//! The scene of a quiet app: one mail every three minutes, while its provider has the same fault all the time. Nothing else goes
+//! wrong, ticks come every minute, and no operator helps. All is judged by the calls that the providers saw.
+//!
+//! - A3: A mail that was certainly not taken goes out soon while a provider would take it. With `at_least_once`, so does one in doubt.
+//! - F2: While the fallback works, at most one mail in half an hour is put in doubt.
+//! - F3: When the provider works again, new mails return to it.
+
+use std::rc::Rc;
+
+use sealpost::mail::providers::pause_scope;
+use sealpost_provider_model::fault::FaultKind as Kind;
+
+use super::choices::Subject;
+use super::faults::PROVIDER;
+use super::oracle::Call;
+use super::paced::Pace;
+use super::ports::ms;
+use super::report::Invariant::{A1, A3, F2, F3};
+use super::scenes::{state, wait};
+use super::schedule::{self, TICK_MS};
+use super::setting::{PLAIN_FAMILY, Program};
+use super::sim::Sim;
+use super::{recovery, run};
+
+const ABOUT: Subject = Subject::Routes;
+/// The number of the scene's first fact.
+const FACTS_FROM: u32 = 950;
+/// Between two mails, in ticks.
+const APART_TICKS: i64 = 3;
+/// From the request until the fallback has a mail, in ms, beside the time for which the first call hangs: a wait of 1 s that the
+/// queue may round up to 2 s, 2 s by which two clocks differ, and 2 s for the calls at the slowest pace and the round trips.
+const MOVED_MS: i64 = 6_000;
+/// A mail moves after three short rate limits, in ms: each lasts up to 5 s, by another clock.
+const RATE_LIMITS_MS: i64 = 20_000;
+/// From the end of an outage until its mails have left, in ticks: the longest wait of 15 minutes, and two ticks.
+const RECOVERED_TICKS: i64 = 17;
+/// After an unclear answer, no mail probes for this many ticks.
+const BLIND_TICKS: i64 = 30;
+/// Outages of Resend and of the binding. A mail server and SES have one for each fault.
+const OF_THE_OTHERS: [Kind; 8] = [
+    Kind::InvalidKey,
+    Kind::UnverifiedDomain,
+    Kind::DailyQuota,
+    Kind::RateLimit,
+    Kind::ServiceUnavailable,
+    Kind::RefuseConnection,
+    Kind::Stall,
+    Kind::AcceptThenDrop,
+];
+
+struct Scene<'a> {
+    sim: &'a Rc<Sim>,
+    own: &'static str,
+    fault: Kind,
+    has_a_way_out: bool,
+    family: &'static str,
+    facts: Vec<String>,
+}
+
+/// Plays the scene if the last version has a fallback, and in every second run with a mail server or SES alone; whether it did.
+pub fn play(sim: &Rc<Sim>) -> bool {
+    let providers = &sim.config(Program::Last).providers;
+    let (own, fallback) = (providers.usual, providers.fallback);
+    let takes_mime = |provider| ["smtp", "ses"].contains(&provider);
+    let is_wanted = fallback.is_some() || (takes_mime(own) && sim.choices.chance(ABOUT, 500));
+    let is_slow = [Pace::Domain, Pace::Family, Pace::Each].contains(&sim.setting.pace);
+    let is_untimed = is_slow || recovery::is_hindered(sim);
+    if !is_wanted {
+        return false;
+    }
+    let faults = PROVIDER
+        .iter()
+        .map(|(kind, _)| *kind)
+        .filter(|kind| *kind != Kind::Refuse);
+    let faults = Vec::from_iter(faults.filter(|kind| takes_mime(own) || OF_THE_OTHERS.contains(kind)));
+    let in_its_sandbox = fallback.filter(|fallback| takes_mime(fallback) && sim.choices.chance(ABOUT, 300));
+    let mut scene = Scene {
+        sim,
+        own,
+        fault: sim.choices.one(ABOUT, &faults),
+        has_a_way_out: fallback.is_some() && in_its_sandbox.is_none(),
+        family: sim.choices.one(ABOUT, &[PLAIN_FAMILY, "invitation"]),
+        facts: Vec::new(),
+    };
+    let down = &sim.setting.fallback.in_the_scene;
+    sim.recovery.is_timed.set(true);
+    if is_untimed {
+        // Only the end counts.
+        down.borrow_mut().extend(fallback.map(|_| (own, Kind::InvalidKey)));
+        let fact = scene.new_mail();
+        run::settle(sim);
+        sim.oracle.has_left(&fact, A3, "although a provider works");
+    } else {
+        scene.returns();
+        scene.has_one_bad_mail();
+        sim.note(|| format!("an outage of {own} begins"));
+        down.borrow_mut().insert(own, scene.fault);
+        down.borrow_mut()
+            .extend(in_its_sandbox.map(|fallback| (fallback, Kind::Conflict)));
+        let began = sim.now();
+        for _ in 0..sim.choices.one(ABOUT, &[1, 4, 13]) {
+            scene.sends_in_the_outage(began);
+        }
+        sim.note(|| format!("the outage of {own} ends"));
+        down.borrow_mut().remove(own);
+        scene.recovers();
+    }
+    down.take();
+    run::settle(sim);
+    scene.returns();
+    sim.recovery.is_timed.set(false);
+    true
+}
+
+impl Scene<'_> {
+    fn new_mail(&mut self) -> String {
+        let number = FACTS_FROM + self.facts.len() as u32;
+        let fact = state(self.sim, number..number + 1, self.family).remove(0).name;
+        self.facts.push(fact.clone());
+        fact
+    }
+
+    /// Lets so many ticks pass, or fewer if it is done before.
+    fn ticks(&self, count: i64, is_done: impl Fn() -> bool) {
+        for _ in (0..count).take_while(|_| !is_done()) {
+            schedule::fire(self.sim);
+            wait(self.sim, TICK_MS);
+        }
+    }
+
+    fn is_in_doubt(&self, fact: &str) -> bool {
+        self.sim.oracle.calls_for(fact).iter().any(Call::is_unclear)
+    }
+
+    fn is_paused(&self) -> bool {
+        self.sim.store.pauses().contains_key(&pause_scope(self.own))
+    }
+
+    /// It fails at once, and stops nobody: the next mail has the same bounds as any.
+    fn has_one_bad_mail(&mut self) {
+        let sim = self.sim;
+        if sim.choices.chance(ABOUT, 300) {
+            let bad = state(sim, FACTS_FROM - 1..FACTS_FROM, self.family).remove(0);
+            sim.scenes.refused.replace(Some(bad.to));
+            wait(sim, MOVED_MS);
+            if sim.oracle.row_of(&bad.name).is_none_or(|row| row.status != "failed") {
+                sim.oracle.violation(
+                    A1,
+                    format!("{} was refused for its own sake, and has not failed", bad.name),
+                );
+            }
+            let next = self.new_mail();
+            wait(sim, MOVED_MS);
+            sim.oracle.has_left(&next, A3, "after one bad mail");
+        }
+    }
+
+    fn sends_in_the_outage(&mut self, since: i64) {
+        let (sim, was_paused) = (self.sim, self.is_paused());
+        let (fact, began) = (self.new_mail(), sim.now());
+        wait(
+            sim,
+            MOVED_MS + RATE_LIMITS_MS * i64::from(self.fault == Kind::RateLimit),
+        );
+        if sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended) {
+            let has_its_dot = self.own == "smtp" && self.is_in_doubt(&fact);
+            wait(
+                sim,
+                ms(sim.config(Program::Last).timing.provider_timeout) * if has_its_dot { 3 } else { 1 },
+            );
+        }
+        let is_in_doubt = self.is_in_doubt(&fact);
+        if is_in_doubt && (self.own, self.fault) == ("smtp", Kind::Slow) {
+            sim.oracle
+                .violation(A3, format!("nobody has waited for the last reply to {fact}"));
+        }
+        if self.has_a_way_out {
+            if !is_in_doubt || sim.setting.fallback.routes.twice().contains(&self.family) {
+                sim.oracle.has_left(&fact, A3, "although the fallback works");
+            }
+            sim.oracle.report().checked(F2);
+            let allowed = 1 + (began - since) / (BLIND_TICKS * TICK_MS);
+            if is_in_doubt && self.facts.iter().filter(|fact| self.is_in_doubt(fact)).count() as i64 > allowed {
+                let how = if was_paused {
+                    "as a probe"
+                } else {
+                    "for want of a pause"
+                };
+                sim.oracle.violation(
+                    F2,
+                    format!("{fact} is one more mail in doubt, {how}, and the fallback works"),
+                );
+            }
+        }
+        wait(sim, began + TICK_MS - sim.now());
+        self.ticks(APART_TICKS - 1, || false);
+        schedule::fire(sim);
+    }
+
+    fn recovers(&self) {
+        let oracle = &self.sim.oracle;
+        if self.fault == Kind::DailyQuota {
+            self.waits_for_the_pauses();
+        }
+        let has_gone = |fact: &String| {
+            oracle
+                .calls_for(fact)
+                .iter()
+                .any(|call| call.accepted || call.is_unclear())
+        };
+        self.ticks(RECOVERED_TICKS, || self.facts.iter().all(has_gone));
+        for fact in self.facts.iter().filter(|fact| !self.is_in_doubt(fact)) {
+            oracle.has_left(fact, A3, "long after the outage");
+        }
+    }
+
+    fn waits_for_the_pauses(&self) {
+        let end = self.sim.store.pauses().values().map(|pause| pause.until).max();
+        run::run_until(self.sim, end.unwrap_or_default());
+    }
+
+    /// All works. A health check ends the pause, or where that may be blind, the next mail.
+    fn returns(&mut self) {
+        let sim = self.sim;
+        self.waits_for_the_pauses();
+        self.ticks(APART_TICKS, || sim.store.pauses().is_empty());
+        if self.is_paused() {
+            wait(sim, BLIND_TICKS * TICK_MS);
+        }
+        let fact = self.new_mail();
+        wait(sim, MOVED_MS);
+        sim.oracle.has_left(&fact, F3, "although all works");
+        if self.is_paused() || sim.oracle.calls_for(&fact).iter().any(|call| call.provider != self.own) {
+            sim.oracle
+                .violation(F3, format!("{} works again, and is still passed over", self.own));
+        }
+    }
+}

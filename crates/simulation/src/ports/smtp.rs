@@ -1,0 +1,297 @@
+//! A mail server, to which the program's own SMTP client talks. Each call has a connection of its own, and every second one
+//! offers PIPELINING.
+
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use sealpost::mail::time::Millis;
+use sealpost::ports::handover::{Handover, LeaveOut};
+use sealpost::ports::socket::{Broken, Security, Socket, Sockets};
+use sealpost::ports::{Clock, MailAnswer, MailRequest};
+use sealpost::provider::smtp::{Client, Smtp};
+use sealpost::provider::{Access, Call, Provider};
+use sealpost_provider_model::fault::FaultKind as Kind;
+
+use super::mailer::SimMailer;
+use super::ms;
+use crate::oracle::{CallId, Learned};
+use crate::script::Scripted;
+use crate::setting::SMTP_URL;
+use Act::{Cut, Hang, Late, Say};
+
+/// What the server replies to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Step {
+    Greeting,
+    Hello,
+    Login,
+    Sender,
+    Recipient,
+    Data,
+    /// The final dot, of a mail that it does not take.
+    Dot,
+    /// The final dot, of a mail that it has taken.
+    Taken,
+    Other,
+}
+
+/// What it does in the place of its usual reply.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Act {
+    Say(&'static str),
+    Cut,
+    Hang,
+    /// It replies a fifth later than a call's time limit.
+    Late,
+}
+
+/// What each fault of a run is at a mail server. Those that only HTTP has stand for those that only SMTP has.
+#[rustfmt::skip]
+pub const FAULTS: [(Kind, &str, Step, Act); 25] = [
+    (Kind::RefuseConnection, "smtp: connection refused", Step::Greeting, Cut),
+    (Kind::ServiceUnavailable, "smtp: 421 at once", Step::Greeting, Say("421 4.3.2 Service not available")),
+    (Kind::BadGatewayHtml, "smtp: 421 to a recipient", Step::Recipient, Say("421 4.4.2 Closing the channel")),
+    (Kind::InvalidKey, "smtp: wrong password", Step::Login, Say("535 5.7.8 Authentication failed")),
+    (Kind::UnverifiedDomain, "smtp: sender refused", Step::Sender, Say("553 5.7.1 Sender address rejected: not owned by user")),
+    (Kind::RateLimit, "smtp: too fast", Step::Sender, Say("454 Throttling failure: Maximum sending rate exceeded")),
+    (Kind::DailyQuota, "smtp: the day's quota", Step::Data, Say("550 5.4.5 Daily user sending quota exceeded")),
+    (Kind::MonthlyQuota, "smtp: the hour's limit", Step::Dot, Say("554 5.7.1 sender is over 300 mails this hour")),
+    (Kind::OkWithoutId, "smtp: account not active", Step::Sender, Say("502 5.7.0 account awaits activation")),
+    (Kind::InProgress, "smtp: unknown words to a recipient", Step::Recipient, Say("550 Kontingent aufgebraucht")),
+    (Kind::HoldAccepted, "smtp: unknown words after the dot", Step::Dot, Say("554 Plafond atteint")),
+    (Kind::OkNullId, "smtp: 552 about a quota", Step::Dot, Say("552 the quota of your plan is used up")),
+    (Kind::OkHtml, "smtp: 450 about a quota", Step::Dot, Say("450 mail send quota exceeded")),
+    (Kind::InternalError, "smtp: 451 after the dot", Step::Dot, Say("451 service failure")),
+    (Kind::NoContent, "smtp: greylisted", Step::Recipient, Say("450 4.2.0 Greylisted, try again later")),
+    (Kind::Conflict, "smtp: sandbox", Step::Recipient, Say("554 5.7.1 Relay access denied")),
+    (Kind::Refuse, "smtp: a virus", Step::Dot, Say("554 5.7.1 Message rejected: virus found")),
+    (Kind::Stall, "smtp: hangs at the sender", Step::Sender, Hang),
+    (Kind::StallAfterHeaders, "smtp: hangs at DATA", Step::Data, Hang),
+    (Kind::ConflictHtml, "smtp: hangs after the dot", Step::Dot, Hang),
+    (Kind::StallBodyAccepted, "smtp: cut after the dot", Step::Dot, Cut),
+    (Kind::AcceptThenStall, "smtp: accepted, never answered", Step::Taken, Hang),
+    (Kind::AcceptThenDrop, "smtp: accepted, connection cut", Step::Taken, Cut),
+    (Kind::TruncatedJson, "smtp: accepted, reply garbled", Step::Taken, Say("25")),
+    (Kind::Slow, "smtp: accepted, late reply", Step::Taken, Late),
+];
+
+/// One call, as the server has it.
+struct Dialogue<'a> {
+    mailer: &'a SimMailer,
+    /// None for a health check.
+    call: Option<CallId>,
+    fault: Option<Kind>,
+    scripted: Scripted,
+    /// What it has yet to reply to.
+    steps: RefCell<VecDeque<Step>>,
+    is_in_the_message: Cell<bool>,
+    recipients: RefCell<Vec<String>>,
+    /// Its name for the mail.
+    queue_id: String,
+    /// The program's name for it.
+    message_id: String,
+}
+
+/// Has the client offer this request.
+pub(super) async fn converse(
+    mailer: &SimMailer,
+    (call, request): (Option<CallId>, &MailRequest<'_>),
+    (fault, scripted): (Option<Kind>, Scripted),
+    handover: Option<&impl Handover>,
+) -> MailAnswer {
+    let access = Access {
+        key: SMTP_URL.to_owned(),
+        ..Access::default()
+    };
+    let Some(Call::Smtp(server, mail)) = Smtp.sending(&access, request, Millis::new(0)) else {
+        panic!("a request for a mail server has its form");
+    };
+    let frozen: serde_json::Value = serde_json::from_str(&request.body.whole()).expect("it is JSON");
+    let queue_id = format!("Q{}", call.unwrap_or_default());
+    let dialogue = Dialogue {
+        mailer,
+        call,
+        fault,
+        scripted,
+        steps: RefCell::default(),
+        is_in_the_message: Cell::new(false),
+        recipients: RefCell::default(),
+        message_id: format!("{}.{queue_id}", frozen["id"].as_str().unwrap_or_default()),
+        queue_id,
+    };
+    dialogue.shows(Some(Learned::NotAccepted));
+    mailer.sim.kernel.sleep(mailer.sim.latency()).await;
+    scripted.before(&mailer.sim).await;
+    let timeout = Duration::from_millis(mailer.timeout.unsigned_abs());
+    let client = Client::new(&dialogue);
+    match handover.map(|handover| Watched(&dialogue, handover)) {
+        Some(watched) => {
+            client
+                .send_in_dialogue(&server, &mail, &dialogue, timeout, &watched)
+                .await
+        }
+        None => client.send(&server, &mail, &dialogue, timeout).await,
+    }
+}
+
+impl Dialogue<'_> {
+    /// What the worker can know by now.
+    fn shows(&self, learned: Option<Learned>) {
+        if let Some(call) = self.call {
+            self.mailer.sim.oracle.call_shows(call, learned);
+        }
+    }
+
+    fn fault_at(&self, step: Step) -> Option<(&'static str, Act)> {
+        let found = FAULTS
+            .iter()
+            .find(|fault| Some(fault.0) == self.fault && fault.2 == step);
+        found.map(|(_, name, _, act)| (*name, *act))
+    }
+
+    fn gets_the_dot(&self) {
+        let (sim, who) = (&self.mailer.sim, self.mailer.who);
+        let call = self.call.expect("a health check has no message");
+        sim.note(|| format!("#{} writes the final dot", who.invocation));
+        sim.oracle.writes_the_dot(who, sim.now(), call);
+        self.shows(None);
+        let takes = self.fault_at(Step::Dot).is_none();
+        self.steps
+            .borrow_mut()
+            .push_back(if takes { Step::Taken } else { Step::Dot });
+        if takes {
+            sim.note(|| format!("the provider accepts {}", self.message_id));
+            sim.oracle.accepted(call, &self.recipients.borrow(), &self.message_id);
+        }
+    }
+
+    fn usual_reply(&self, step: Step) -> String {
+        match step {
+            Step::Greeting => "220 ready",
+            Step::Hello if self.call.is_some_and(|call| call % 2 == 1) => {
+                "250-hello\r\n250-PIPELINING\r\n250 AUTH PLAIN"
+            }
+            Step::Hello => "250-hello\r\n250 AUTH PLAIN",
+            Step::Login => "235 welcome",
+            Step::Data if self.recipients.borrow().is_empty() => "554 5.5.1 no valid recipients",
+            Step::Data => "354 go on",
+            Step::Dot | Step::Taken => return format!("250 queued as {}", self.queue_id),
+            Step::Sender | Step::Recipient | Step::Other => "250 ok",
+        }
+        .to_owned()
+    }
+}
+
+impl Sockets for &Dialogue<'_> {
+    type Socket = Self;
+
+    async fn connect(&self, _host: &str, _port: u16, _security: Security) -> Result<Self, Broken> {
+        self.steps.replace([Step::Greeting].into());
+        Ok(self)
+    }
+}
+
+impl Socket for &Dialogue<'_> {
+    async fn read(&mut self) -> Result<Vec<u8>, Broken> {
+        let sim = &self.mailer.sim;
+        let step = self
+            .steps
+            .borrow_mut()
+            .pop_front()
+            .expect("the client reads no reply too many");
+        let fault = self.fault_at(step);
+        if let Some((name, _)) = fault {
+            self.mailer.meets(name);
+        }
+        let is_last = [Step::Dot, Step::Taken].contains(&step);
+        if is_last {
+            self.scripted.after(sim).await;
+            sim.way_back(sim.latency()).await;
+        }
+        let reply = match fault.map(|(_, act)| act) {
+            Some(Say(reply)) => reply.to_owned(),
+            Some(Cut) => return Err(Broken),
+            Some(Hang) => std::future::pending().await,
+            Some(Late) => {
+                sim.kernel.sleep(self.mailer.timeout * 6 / 5).await;
+                self.usual_reply(step)
+            }
+            None => self.usual_reply(step),
+        };
+        self.is_in_the_message.set(reply.starts_with("354"));
+        if step == Step::Dot {
+            self.shows(Some(Learned::NotAccepted));
+        } else if is_last && reply.starts_with("250") {
+            self.shows(Some(Learned::Accepted));
+        }
+        Ok(format!("{reply}\r\n").into_bytes())
+    }
+
+    async fn write(&mut self, bytes: &[u8]) -> Result<(), Broken> {
+        if self.is_in_the_message.get() {
+            if bytes == b".\r\n" || bytes.ends_with(b"\r\n.\r\n") {
+                self.gets_the_dot();
+            }
+            return Ok(());
+        }
+        for line in str::from_utf8(bytes).expect("a command is text").lines() {
+            self.recipients
+                .borrow_mut()
+                .extend(line.strip_prefix("RCPT TO:").map(str::to_owned));
+            self.steps.borrow_mut().push_back(match &line[..4] {
+                "EHLO" => Step::Hello,
+                "AUTH" => Step::Login,
+                "MAIL" => Step::Sender,
+                "RCPT" => Step::Recipient,
+                "DATA" => Step::Data,
+                _ => Step::Other,
+            });
+        }
+        Ok(())
+    }
+
+    async fn start_tls(&mut self) -> Result<(), Broken> {
+        Ok(())
+    }
+
+    fn close_after(self, _bytes: &[u8]) {}
+}
+
+/// The client's time limits are no steps of a script.
+impl Clock for Dialogue<'_> {
+    fn now(&self) -> Millis {
+        Millis::new(self.mailer.sim.now() + self.mailer.who.skew)
+    }
+
+    async fn sleep(&self, duration: Duration) {
+        self.mailer.sim.kernel.sleep(ms(duration)).await;
+    }
+}
+
+/// Tells the oracle that the client asks for the handover.
+struct Watched<'a, H>(&'a Dialogue<'a>, &'a H);
+
+impl<H: Handover> Handover for Watched<'_, H> {
+    fn may_leave_out(&self) -> LeaveOut {
+        self.1.may_leave_out()
+    }
+
+    async fn begin(&self) -> Option<Duration> {
+        self.0.mailer.sim.oracle.reaches_the_handover(self.0.call?);
+        self.1.begin().await
+    }
+}
+
+/// A call that is no dialogue has none.
+pub(super) enum NoHandover {}
+
+impl Handover for NoHandover {
+    fn may_leave_out(&self) -> LeaveOut {
+        match *self {}
+    }
+
+    async fn begin(&self) -> Option<Duration> {
+        match *self {}
+    }
+}
