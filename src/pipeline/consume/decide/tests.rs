@@ -35,6 +35,7 @@ fn decided(answer: &Answer, words: &str) -> String {
             "batch" => case.history.is_a_batch = true,
             "tried" => case.history.attempt_count = 8,
             "idle" => case.history.idle_claims = 8,
+            "slowed_thrice" => case.history.idle_claims = 3,
             "expiring" => case.history.not_after = Some(Millis::new(40_000)),
             "key_ending" => case.history.now = Millis::new(23 * 3_600_000 - 3_000),
             _ => panic!("{word}"),
@@ -159,7 +160,7 @@ fn each_answer_has_one_decision() {
         (throttled(ThrottleKind::Rate, 2), &[
             ("own other_free", "throttled: Waits(2s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
             ("own other_paused", "throttled: Waits(5s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
-            ("own other_free idle", "throttled: Waits(120s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
+            ("own other_free slowed_thrice", "throttled: Waits(40s) provider_rate_limited RateLimit; SlowDown 2s..300s"),
         ]),
         (throttled(ThrottleKind::Rate, 10), &[("", "throttled: Waits(10s) paused; Fails 10s..10s hidden 130s")]),
         (throttled(ThrottleKind::Day, 7_200), &[
