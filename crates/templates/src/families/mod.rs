@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use jiff::{Span, SpanRelativeTo};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
@@ -183,7 +184,7 @@ impl TryFrom<String> for QuietHours {
     }
 }
 
-/// A duration in seconds, written as on the command line (`10m`).
+/// A duration in seconds, written as on the command line (`10m`) or as in an intent (`PT10M`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "toml::Value")]
 pub struct Lifetime(pub u32);
@@ -193,9 +194,10 @@ impl TryFrom<toml::Value> for Lifetime {
 
     fn try_from(value: toml::Value) -> Result<Self, String> {
         let seconds = || {
-            let mut units = [('s', 1), ('m', 60), ('h', 3_600), ('d', 86_400)].into_iter();
-            let text = value.as_str()?;
-            units.find_map(|(unit, seconds)| text.strip_suffix(unit)?.parse::<u32>().ok()?.checked_mul(seconds))
+            // With colons, it may be meant as a time of day.
+            let span: Span = value.as_str().filter(|text| !text.contains(':'))?.trim().parse().ok()?;
+            let seconds = span.to_duration(SpanRelativeTo::days_are_24_hours()).ok()?.as_secs();
+            u32::try_from(seconds).ok()
         };
         match seconds() {
             Some(seconds) if (1..=LIFETIME_DAYS_MAX * 86_400).contains(&seconds) => Ok(Self(seconds)),

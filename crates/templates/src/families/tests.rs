@@ -129,7 +129,7 @@ fn each_broken_rule_is_named_with_file_and_family() {
 #[test]
 fn a_lifetime_has_a_unit_of_fixed_length() {
     let seconds = |text: &str| Lifetime::try_from(toml::Value::from(text)).ok().map(|read| read.0);
-    for text in ["90m", "5400s"] {
+    for text in ["90m", " 90 min ", "90 minutes", "1h30m", "1.5h", "5400s", "PT90M"] {
         assert_eq!(seconds(text), Some(5_400), "{text}");
     }
     assert_eq!(["1s", "366d"].map(seconds), [Some(1), Some(31_622_400)]);
