@@ -1,6 +1,6 @@
 //! The media type and charset of a file, for the providers that have to name them.
 
-use crate::mail::message::attachment::{Attachment, Bytes};
+use crate::mail::message::attachment::{Attachment, Bytes, FileContent};
 
 /// The media type of a file for which neither the caller nor its name gives one.
 pub(super) const TYPE_DEFAULT: &str = "application/octet-stream";
@@ -44,6 +44,19 @@ pub(super) fn type_of(file: &Attachment) -> &str {
     file.content_type
         .as_deref()
         .unwrap_or_else(|| suggested_by(&file.file_name))
+}
+
+/// The same, with the charset of a text that names none, if its bytes are at hand.
+pub(super) fn type_with_charset(file: &Attachment) -> String {
+    let (given, lower) = (type_of(file), type_of(file).to_ascii_lowercase());
+    if lower.starts_with("text/")
+        && !lower.contains("charset")
+        && let FileContent::Bytes(bytes) = &file.content
+        && let Some(charset) = charset_of(bytes)
+    {
+        return format!("{}; charset={charset}", given.trim_end_matches([';', ' ']));
+    }
+    given.to_owned()
 }
 
 /// The charset that the bytes of a text prove. A wrong one is worse than none, for which mail programs guess.

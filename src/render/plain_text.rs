@@ -17,7 +17,7 @@ const SENTENCE_WORDS_MIN: usize = 4;
 /// Rows within more tables than this are not joined, since each level reads its text again.
 const TABLE_DEPTH_MAX: usize = 32;
 
-pub(super) fn tokens(html: &str) -> impl Iterator<Item = Token> {
+fn tokens(html: &str) -> impl Iterator<Item = Token> {
     let mut emitter = DefaultEmitter::default();
     emitter.naively_switch_states(true);
     Tokenizer::new_with_emitter(html, emitter).flatten()

@@ -9,12 +9,13 @@ RANDOM_MAILS = 400
 PIECE_BYTES = 3 * 64 * 1024
 TEXTS = [
     "Hello", "Grüße", " before", "after ", "two  spaces   and more " * 6 + ".", "ü  a  ü", "a" + " " * 150 + "b",
-    "=?utf-8?B?SGk=?=", "x=?utf-8?q?a b?=y", "=?nothing?q?=ZZ?=", "=?utf-8?q?open ü", "what?= =? why",
+    "=?utf-8?B?SGk=?= ü", "=?utf-8?B?S?=", "=?utf-8?x?a?=", "=??q?a?=",
+    "x=?utf-8?q?a b?=y", "=?nothing?q?=ZZ?=", "=?utf-8?q?open ü", "what?= =? why",
     'Lovelace, Ada "the first" (Ltd.) <a@b>; 100%', "Dr. Jürgen Müller-Lüdenscheidt von der Großen Höhe", "it's *",
     "請求書" * 50, "🎉" * 100, "Служба поддержки интернет-магазина", "مرحبا بالعالم", "a\u00a0b\u3000c", "s" * 190, "word " * 38 + ".",
 ]
 LONG_TEXTS = ["s" * 989, "s" * 990, "s" * 998, "ü" * 499, "a" + " " * 996 + "b", "a" + " " * 997, "\\" * 400]
-SCRAPS = [" ", " ", "  ", "a", "word", "x" * 30, "ü", "日本語", "🎉", "=?", "?=", "=?utf-8?q?a?=", *"\"'()<>,;:@.%*_=\\"]
+SCRAPS = [" ", " ", "  ", "a", "word", "x" * 30, "ü", "日本語", "🎉", "=?", "?=", "=?utf-8?q?a=Z?=", *"\"'()<>,;:@.%*_=\\"]
 IDS = [f"<{number}.=?a?q?b?=@example.com>" for number in range(200)]
 LINK = "<https://example.com/" + "t" * 2000 + ">"
 # Name, value, what stands unencoded in the mail, and what is read if that is not the value.
@@ -66,8 +67,9 @@ SHOWING = [
     '<img src="cid:a@b">', "<IMG SRC=CID:a@b>", "<img src='cid:a%40b'>", '<td background="cid:a&#64;b">',
     '<p style="background:url(&quot;cid:a@b&quot;)">', "<style>p{background:url(cid:a@b)}</style>",
     '<!--[if mso]><v:fill src="cid:a@b"/><![endif]-->', '<img srcset="cid:c 1x, cid:a@b 2x">',
+    '<a href="cid:a@b">a</a>', '<img src="cid:A@B">', '<img src="cid:<a@b>">',
 ]
-NOT_SHOWING = [None, "<p>Hi", '<img src="cid:a@b2">', "<p>cid:a@b</p>", '<!-- <img src="cid:a@b"> -->', '<a href="cid:a@b">a</a>']
+NOT_SHOWING = [None, "<p>Hi", '<img src="cid:a@b2">', '<img src="cid:a@b.c">', "<p>a@b</p>"]
 
 
 def present(**members):
@@ -95,6 +97,8 @@ for name, value, raw, read in STRUCTURED:
 for name, given, content, media_type, parameters in FILES:
     for stored in [False, True]:
         mail(files=[file(name, given, content, type=media_type, parameters=parameters), file("b.pdf")], stored=stored)
+for content, name in [(EML, "Forwarded"), (EML + b"\xfc", "Forwarded.eml")]:
+    mail(files=[file("Forwarded", "message/rfc822", content, filename=name)], stored=True)
 for html in SHOWING + NOT_SHOWING:
     for content_id in ["a@b", "<a@b>"]:
         mail(html=html, files=[file("a.txt"), file("a.png", content_id=content_id, shown=html in SHOWING)], stored=True)

@@ -162,6 +162,62 @@ fn at_cloudflare_only_a_file_that_is_shown_is_inline() {
     );
 }
 
+#[test]
+fn at_cloudflare_a_text_file_names_its_charset() {
+    for (given, content, wanted) in [
+        ("text/csv;", "w7w=", "text/csv; charset=utf-8"),
+        ("text/csv", "/A==", "text/csv"),
+        ("text/csv; Charset=latin1", "aGk=", "text/csv; Charset=latin1"),
+        ("image/png", "aGk=", "image/png"),
+    ] {
+        let file = json!({ "given": { "filename": "a", "contentType": given, "content": content } });
+        let mail = json!({ "content": { "subject": "s", "text": "t" }, "files": [file] });
+        let body: Json = serde_json::from_str(&frozen(&Cloudflare, &mail).0).unwrap();
+        assert_eq!(body["attachments"][0]["type"], wanted);
+    }
+}
+
+/// The unfolded message that has this text as its names, subject, header and file name.
+fn with_everywhere(text: &str) -> String {
+    let file = json!({ "given": { "filename": text, "content": "aGk=" } });
+    let content = json!({ "subject": text, "text": "t", "headers": { "X-A": text } });
+    sent(frozen(
+        &Ses,
+        &json!({ "name": text, "content": content, "files": [file] }),
+    ))
+    .replace("\r\n ", " ")
+}
+
+#[test]
+fn what_the_caller_has_encoded_passes_unchanged() {
+    for (text, quote) in [
+        ("=?utf-8?q?Doe=2C_John?=", ""),
+        ("=?ISO-8859-1?Q?=D6l?= and =?UTF-8?B?w7w=?= =?UTF-8?b?w7w?=", ""),
+        (&format!("=?UTF-8?B?{}?=", STANDARD.encode("ü".repeat(50))), ""),
+        ("=?UTF-8?B?w7w=?=.pdf", "\""),
+        ("=?utf-8?q?Doe,_John?=", "\""),
+    ] {
+        let mime = with_everywhere(text);
+        for line in [
+            format!("\nTo: {quote}{text}{quote} <"),
+            format!("Subject: {text}\r"),
+            format!("X-A: {text}\r"),
+            format!("filename=\"{text}\""),
+        ] {
+            assert!(mime.contains(&line), "{line} in {mime}");
+        }
+    }
+}
+
+#[test]
+fn a_subject_or_a_name_is_encoded_as_a_whole() {
+    let text = "Alerte de sécurité critique";
+    let (mime, word) = (with_everywhere(text), STANDARD.encode(text));
+    for name in ["Subject", "From"] {
+        assert!(mime.contains(&format!("{name}: =?utf-8?B?{word}?=")), "{mime}");
+    }
+}
+
 /// Each entry has a body as a release froze it, its stored files, and the message that this release sent for it.
 fn released() -> Vec<Json> {
     serde_json::from_str(include_str!("frozen.json")).unwrap()
@@ -201,7 +257,7 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn any_value_is_one_header_in_short_lines_of_ascii(value in r#"([<>()",\\@:. aü🎉]|[<>()", ü]|=\?|\?=| {1000}|x{970}){0,12}[aü>)"]"#) {
+    fn any_value_is_one_header_in_short_lines_of_ascii(value in r#"([<>()",\\@:. aü🎉]|[<>()", ü]|=\?|\?=|=\?a\?[qb]\?|=\?a\?q\?b\?=| {1000}|x{970}){0,12}[aü>)"]"#) {
         let headers = json!({ "List-Id": value, "Message-ID": value, "X-A": value });
         let mime = sent(frozen(&Ses, &json!({ "content": { "subject": "s", "text": "t", "headers": headers } })));
         let lines = Vec::from_iter(mime.split_once("\r\nMIME-Version").unwrap().0.split("\r\n"));

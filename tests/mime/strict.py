@@ -20,13 +20,13 @@ def leaves(part, parent=None):
 
 def check_file(mime, part, parent, given, reads):
     parameters = dict(part["Content-Type"].params)
-    same("filename", part["Content-Disposition"].params["filename"], given["filename"])
-    same("name", parameters.pop("name", None), given["filename"])
+    name = reads.get("filename", given["filename"])
+    same("filename", part["Content-Disposition"].params["filename"], name)
+    same("name", parameters.pop("name", None), name)
     if "type" in reads:
         same("type", (part.get_content_type(), parameters), (reads["type"], reads["parameters"]))
     same("place", (parent, part.get_content_disposition()), ("related", "inline") if reads.get("shown") else ("mixed", "attachment"))
-    if "contentId" in given:
-        same("id", part["Content-ID"], f"<{given['contentId'].strip('<>')}>")
+    same("id", part["Content-ID"], f"<{given['contentId'].strip('<>')}>" if reads.get("shown") else None)
     content = base64.b64decode(given["content"])
     if part.get_content_maintype() == "message":
         same("encoding", part["Content-Transfer-Encoding"], "7bit")

@@ -57,6 +57,7 @@ async fn the_whole_message_goes_through_both_providers_and_no_bcc_shows() {
         intent["from"] = json!("billing@example.com");
         intent["replyTo"] = json!(["help@example.com"]);
         intent["headers"] = json!({ "List-Unsubscribe": "<https://example.com/u>", "In-Reply-To": "<1@example.com>" });
+        intent["content"]["html"] = json!("<img src=cid:logo>");
         intent["attachments"] = json!([{ "filename": "logo.png", "content": "QUJD", "contentId": "logo" }]);
         let id = world.record(&[intent]).await.remove(0);
         world.transport.take_requests();

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::answer::Answer;
-use super::file_types::type_of;
+use super::file_types::type_with_charset;
 use super::outline::Outline;
 use super::settings::{BadSetting, Settings};
 use super::summary::{MailSummary, leading_members, of_members, one_or_list};
@@ -77,7 +77,7 @@ enum Mailbox {
 struct Attached<'a> {
     filename: &'a str,
     #[serde(rename = "type")]
-    content_type: &'a str,
+    content_type: String,
     disposition: &'static str,
     #[serde(rename = "contentId", skip_serializing_if = "Option::is_none")]
     content_id: Option<&'a str>,
@@ -94,7 +94,7 @@ impl<'a> Attached<'a> {
         } = attachment;
         Self {
             filename: file_name,
-            content_type: type_of(attachment),
+            content_type: type_with_charset(attachment),
             disposition: if is_shown { "inline" } else { "attachment" },
             content_id: content_id.as_deref().filter(|_| is_shown),
             content: content.base64(),

@@ -1,4 +1,4 @@
-//! A file's `Content-Type` and encoding, which for a text or an attached mail depend on its bytes.
+//! A file's type, name and encoding, which for a text or an attached mail depend on its bytes.
 //!
 //! The bytes of a stored file are at hand only when it is sent. So a change here changes requests that are frozen already.
 
@@ -25,6 +25,7 @@ pub(super) struct Label {
     media_type: String,
     parameters: Vec<(String, String)>,
     name: String,
+    is_inline: bool,
 }
 
 /// A stretch of a message.
@@ -38,7 +39,8 @@ pub(super) enum Stretch<'a> {
 
 impl Label {
     /// Leaves out the caller's parameters that are malformed or repeated, or would give the file a second name.
-    pub(super) fn of(file: &Attachment) -> Self {
+    pub(super) fn of(file: &Attachment, is_inline: bool) -> Self {
+        // Not in `type_of`: a provider that writes the message itself might encode a file of this type.
         let is_mail = file.content_type.is_none() && file.file_name.to_ascii_lowercase().ends_with(".eml");
         let given = if is_mail { "message/rfc822" } else { type_of(file) };
         let (media_type, mut rest) = given.split_once(';').unwrap_or((given, ""));
@@ -66,6 +68,7 @@ impl Label {
             media_type: media_type.trim().to_ascii_lowercase(),
             parameters,
             name: file.file_name.clone(),
+            is_inline,
         }
     }
 
@@ -79,13 +82,22 @@ impl Label {
         // What has parts or headers of its own must not be encoded (RFC 2045, section 6.4), so it goes as mere bytes.
         let is_composite = self.is("multipart/") || self.is("message/");
         let media_type = if is_composite { TYPE_DEFAULT } else { &self.media_type };
-        self.content_type(media_type, found) + "Content-Transfer-Encoding: base64\r\n\r\n"
+        // Then only its ending tells that it is a mail. That of a name in encoded words is not known.
+        let has_ending = [".eml", "?="]
+            .iter()
+            .any(|end| self.name.to_ascii_lowercase().ends_with(end));
+        let ending = if self.is("message/rfc822") && !has_ending {
+            ".eml"
+        } else {
+            ""
+        };
+        self.headers(&format!("{}{ending}", self.name), media_type, found) + "Content-Transfer-Encoding: base64\r\n\r\n"
     }
 
     /// The last headers and the content of a file that [`Self::needs_bytes`].
     pub(super) fn with<'a>(&self, bytes: Cow<'a, Bytes>) -> [Stretch<'a>; 2] {
         if self.is("message/") && is_7bit_mail(&bytes) {
-            let head = self.content_type(&self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
+            let head = self.headers(&self.name, &self.media_type, &[]) + "Content-Transfer-Encoding: 7bit\r\n";
             return [Stretch::Text(head), Stretch::Mail(bytes)];
         }
         let charset = self.is("text/").then(|| charset_of(&bytes)).flatten();
@@ -99,14 +111,18 @@ impl Label {
         self.media_type.starts_with(kind)
     }
 
-    fn content_type(&self, media_type: &str, found: &[(&str, Option<&str>)]) -> String {
+    fn headers(&self, name: &str, media_type: &str, found: &[(&str, Option<&str>)]) -> String {
         let mut line = media_type.to_owned();
         line.extend(self.parameters.iter().map(|(key, value)| parameter(key, value)));
         let missing = found
             .iter()
             .filter(|(key, _)| self.parameters.iter().all(|(given, _)| given != key));
         line.extend(missing.filter_map(|(key, value)| Some(parameter(key, (*value)?))));
-        folded("Content-Type", &(line + &parameter("name", &self.name)))
+        let disposition = if self.is_inline { "inline" } else { "attachment" };
+        folded(
+            "Content-Disposition",
+            &format!("{disposition}{}", parameter("filename", name)),
+        ) + &folded("Content-Type", &(line + &parameter("name", name)))
     }
 }
 

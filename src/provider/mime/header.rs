@@ -1,9 +1,10 @@
 //! Writes headers in ASCII and in short lines, so that a mail program reads what was given.
 //!
-//! Only the words that need it are encoded (RFC 2047). Ids, links and addresses thus stay readable, also in a header that is unknown here.
+//! A subject or a name is encoded as a whole (RFC 2047), because some programs drop the spaces beside an encoded word. Elsewhere only
+//! the words that need it are, so that ids, links and addresses stay readable, also in a header that is unknown here.
 
 use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
+use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD};
 use percent_encoding::{AsciiSet, CONTROLS, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::mail::message::address::{self, Address};
@@ -35,11 +36,11 @@ pub(super) fn given(name: &str, value: &str) -> String {
 
 /// A mailbox for the header of this name, on one line.
 pub(super) fn mailbox(header: &str, address: &Address) -> String {
-    let is_atom = |word: &str| word.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let is_special = |character| "()<>[]:;@\\,.\"".contains(character);
     match &address.name {
-        Some(name) if !name.is_ascii() || name.contains("=?") => {
-            format!("{} <{}>", encoded_unless(header, name, &is_atom), address.email)
-        }
+        Some(name) if !is_ready(name) => format!("{} <{}>", encoded(header, name), address.email),
+        // Strict readers decode nothing in quotation marks.
+        Some(name) if name.contains("=?") && !name.contains(is_special) => format!("{name} <{}>", address.email),
         Some(_) => address.mailbox(),
         None => format!("<{}>", address.email),
     }
@@ -47,7 +48,7 @@ pub(super) fn mailbox(header: &str, address: &Address) -> String {
 
 /// `; key="value"`, or the form of RFC 2231 for a value that would be misread in quotation marks.
 pub(super) fn parameter(key: &str, value: &str) -> String {
-    if value.is_ascii() && !value.contains("=?") {
+    if is_ready(value) {
         return format!("; {key}=\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\""));
     }
     let escaped = |text| utf8_percent_encode(text, ESCAPED_IN_PARAMETER);
@@ -115,22 +116,51 @@ fn encoded(header: &str, text: &str) -> String {
     Vec::from_iter(chunks.map(|chunk| format!("=?utf-8?B?{}?=", STANDARD.encode(chunk)))).join(" ")
 }
 
-/// Neighbours are encoded together, because readers drop the space between two encoded words.
-fn encoded_unless(header: &str, text: &str, stays: &dyn Fn(&str) -> bool) -> String {
-    let words = Vec::from_iter(words(text));
+/// Whether a text is ASCII, and each `=?` in it opens a well-formed encoded word. Many libraries hand texts over like that.
+fn is_ready(mut text: &str) -> bool {
+    let is_ascii = text.is_ascii();
+    while let Some((_, opened)) = text.split_once("=?") {
+        let Some(rest) = after_encoded_word(opened) else {
+            return false;
+        };
+        text = rest;
+    }
+    is_ascii
+}
+
+/// What follows `charset?encoding?text?=`.
+fn after_encoded_word(opened: &str) -> Option<&str> {
+    let mut parts = opened.splitn(4, '?');
+    let (charset, encoding, text) = (parts.next()?, parts.next()?, parts.next()?);
+    let is_charset = !charset.is_empty()
+        && charset
+            .bytes()
+            .all(|byte| byte.is_ascii_alphanumeric() || b"-_*".contains(&byte));
+    let is_escape = |after: &str| after.get(..2).is_some_and(|digits| hex::decode(digits).is_ok());
+    let is_text = match encoding {
+        "B" | "b" => STANDARD_NO_PAD.decode(text.trim_end_matches('=')).is_ok(),
+        "Q" | "q" => !text.contains(' ') && text.split('=').skip(1).all(is_escape),
+        _ => false,
+    };
+    parts.next()?.strip_prefix('=').filter(|_| is_charset && is_text)
+}
+
+/// Text in which every character counts, also a space at its ends, unless the caller has encoded it.
+fn unstructured(name: &str, text: &str) -> String {
+    let is_encoded = text.contains("=?") && is_ready(text);
+    let words = Vec::from_iter(words(if is_encoded { text.trim() } else { text }));
+    let fits = |word: &str| word.is_ascii() && word.len() <= room(name) && word.trim() == word;
+    if words.iter().copied().all(fits) && (is_ready(text) || !text.contains("?=")) {
+        return words.join(" ");
+    }
+    let stays = |word: &str| name != "Subject" && fits(word) && !word.contains("=?");
+    // Neighbours are encoded together, because readers drop the space between two encoded words.
     let runs = words.chunk_by(|one, next| !stays(one) && !stays(next));
     let runs = runs.map(|run| match run {
         [word] if stays(word) => (*word).to_owned(),
-        _ => encoded(header, &run.join(" ")),
+        _ => encoded(name, &run.join(" ")),
     });
     Vec::from_iter(runs).join(" ")
-}
-
-/// Text in which every character counts, also a space at its ends and what looks like an encoded word.
-fn unstructured(name: &str, text: &str) -> String {
-    let fits = |word: &str| word.is_ascii() && word.len() <= room(name) && word.trim() == word;
-    let has_closing = text.contains("?=") || !words(text).all(fits);
-    encoded_unless(name, text, &|word| fits(word) && !(has_closing && word.contains("=?")))
 }
 
 /// Ids, links or addresses, with names and comments. What is ASCII is taken to be in the header's own syntax.

@@ -8,7 +8,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::Part;
 use super::file::Label;
-use super::header::{self, folded, parameter};
+use super::header::{self, folded};
 use crate::mail::message::address::{self, Address};
 use crate::mail::message::attachment::Attachment;
 use crate::mail::message::recipients::Role;
@@ -52,10 +52,10 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     // No text and no attached mail can contain its own hash, so none ends a part.
     let texts = [html.as_deref(), text.as_deref(), Some(*outbox_id)];
     let hash = texts.into_iter().flatten().fold(Sha256::new(), Sha256::chain_update);
-    let label = |file| Some(Label::of(file)).filter(Label::needs_bytes);
+    let label = |file, is_shown| Some(Label::of(file, is_shown)).filter(Label::needs_bytes);
     let contents = attachments
         .iter()
-        .filter_map(|file| label(file).and_then(|_| file.content.base64()));
+        .filter_map(|file| label(file, false).and_then(|_| file.content.base64()));
     let hash = contents.fold(hash, Sha256::chain_update).finalize();
     let mark = hex::encode(hash.first_chunk::<16>().unwrap_or(&[0; 16]));
 
@@ -75,7 +75,11 @@ pub(super) fn parts(message: &Message<'_>) -> (Vec<Part>, Vec<Option<Label>>) {
     parts.extend(multipart("mixed", &mark, with(content, &attached)));
     (
         parts,
-        shown.iter().chain(&attached).map(|(file, _)| label(file)).collect(),
+        shown
+            .iter()
+            .chain(&attached)
+            .map(|(file, is_shown)| label(file, *is_shown))
+            .collect(),
     )
 }
 
@@ -125,13 +129,14 @@ fn text_part(content_type: &'static str, text: &str) -> Vec<Part> {
 }
 
 fn file_part((file, is_shown): (&Attachment, bool)) -> Vec<Part> {
-    let disposition = if is_shown { "inline" } else { "attachment" };
-    let name = parameter("filename", &file.file_name);
-    let mut head = folded("Content-Disposition", &format!("{disposition}{name}"));
-    head.extend(inline::id_of(file).map(|id| folded("Content-ID", &format!("<{id}>"))));
+    // Outlook takes any part with an id for inline, and does not list it.
+    let id = inline::id_of(file).filter(|_| is_shown);
     vec![
-        Part::Text(head),
-        Part::Text(Label::of(file).head(&[])),
+        Part::Text(
+            id.map(|id| folded("Content-ID", &format!("<{id}>")))
+                .unwrap_or_default(),
+        ),
+        Part::Text(Label::of(file, is_shown).head(&[])),
         Part::File(file.content.base64().unwrap_or_default()),
     ]
 }
