@@ -62,7 +62,10 @@ async fn the_app_hears_of_a_bounce_that_names_the_one_who_was_refused() {
         assert_eq!(items(&world, "/v1/suppressions").await.len(), suppressions);
         assert_eq!(world.intent(&id).await["delivery"], "bounced");
         let email = ok(world.get(&format!("/emails/{id}"), PRODUCER).await);
-        assert_eq!(json!([email["to"], email["last_event"]]), json!([[ada], "bounced"]));
+        assert_eq!(
+            json!([email["to"], email["bcc"], email["last_event"]]),
+            json!([[ada], [archive], "bounced"])
+        );
         for (person, state) in [(refused, "bounced"), (taken, "sent")] {
             let found = ok(order(&world, "/v1/mails/search", &json!({ "q": person })).await);
             assert_eq!(found["items"][0]["state"], state);

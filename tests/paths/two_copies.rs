@@ -92,8 +92,8 @@ async fn an_event_before_the_second_copy_spares_it() {
     );
 }
 
-#[tokio::test]
-async fn an_event_during_the_second_call_keeps_its_own_provider_and_both_copies_are_heard() {
+/// Both copies were accepted, and the mail has the id of the first.
+async fn proved_during_the_second_call() -> (TestWorld, String) {
     let (world, id) = first_copy(WAYS[0]).await;
     world.mailer.hold_next.set(true);
     tokio::join!(second_copy(&world, &id), async {
@@ -107,6 +107,24 @@ async fn an_event_during_the_second_call_keeps_its_own_provider_and_both_copies_
         tell(&world, "resend", 0, "email.sent").await;
         world.mailer.let_go.set(true);
     });
+    (world, id)
+}
+
+#[tokio::test]
+async fn a_dropped_second_copy_counts_unless_the_first_is_delivered() {
+    for (first, delivery, alarms) in [("email.failed", "failed", 1), ("email.delivered", "delivered", 0)] {
+        let (world, id) = proved_during_the_second_call().await;
+        tell(&world, "cloudflare", 1, "email.failed").await;
+        tell(&world, "resend", 0, first).await;
+        world.tick().await;
+        assert_eq!(world.intent(&id).await["delivery"], delivery);
+        assert_eq!(items(&world, "/v1/alarms").await.len(), alarms);
+    }
+}
+
+#[tokio::test]
+async fn an_event_during_the_second_call_keeps_its_own_provider_and_both_copies_are_heard() {
+    let (world, id) = proved_during_the_second_call().await;
     tell(&world, "resend", 0, "email.failed").await;
     tell(&world, "cloudflare", 1, "email.delivered").await;
     assert_eq!(
@@ -135,10 +153,8 @@ async fn a_late_bounce_of_the_first_copy_suppresses_and_raises_no_alarm() {
     }
 }
 
-#[tokio::test]
-async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
-    let (mut world, id) = first_copy(WAYS[1]).await;
-    second_copy(&world, &id).await;
+/// Another mail with the same recipient and subject, which Cloudflare takes without an answer.
+async fn unclear_and_alike(world: &mut TestWorld) -> String {
     world.config = sealpost_testkit::with_provider("cloudflare").await.config;
     world.lift("provider:cloudflare").await;
     let mut alike = notice_with_key("a");
@@ -146,6 +162,27 @@ async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
     let other = world.record(&[alike]).await.remove(0);
     world.mailer.fault("accept_then_drop", 1);
     world.deliver_ids(&[&other]).await;
+    other
+}
+
+#[tokio::test]
+async fn a_first_copy_that_an_event_has_named_stands_in_the_way_of_no_proof() {
+    let (mut world, id) = first_copy(WAYS[1]).await;
+    second_copy(&world, &id).await;
+    tell(&world, "cloudflare", 0, "email.delivered").await;
+    let other = unclear_and_alike(&mut world).await;
+    tell(&world, "cloudflare", 0, "email.bounced").await;
+    assert_eq!(world.intent(&id).await["delivery"], "bounced");
+    assert_eq!(world.status(&other).await, "unknown");
+    tell(&world, "cloudflare", 2, "email.delivered").await;
+    assert_eq!(world.status(&other).await, "sent");
+}
+
+#[tokio::test]
+async fn an_event_without_a_tag_about_the_first_copy_proves_no_other_mail() {
+    let (mut world, id) = first_copy(WAYS[1]).await;
+    second_copy(&world, &id).await;
+    let other = unclear_and_alike(&mut world).await;
     tell(&world, "cloudflare", 0, "email.delivered").await;
     assert_eq!(world.status(&other).await, "unknown");
 }

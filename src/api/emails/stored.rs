@@ -12,14 +12,13 @@ use crate::http::answers::{Time, answers};
 use crate::http::message::{Request, Response};
 use crate::mail::codes::RefusalCode;
 use crate::mail::id::as_stored;
-use crate::mail::message::recipients::Role;
 use crate::mail::status::Status;
 use crate::mail::time::Millis;
 use crate::operate::cancel;
 use crate::operate::handler::Failure;
 use crate::operate::story::time;
 use crate::pipeline::intake::default_deadlines;
-use crate::pipeline::view::{MailView, ShownHead, Wording, mailbox};
+use crate::pipeline::view::{MailView, ShownHead, Wording};
 use crate::ports::{Clock as _, World};
 
 /// Mails of a page where the caller does not say, as at Resend.
@@ -147,13 +146,8 @@ fn shown<'a>(email: &'a Email, config: &Config, request: &Request<'_>, now: Mill
             reply_to,
             headers: _,
         },
-        [mut to, cc, bcc],
+        [to, cc, bcc],
     ) = (view.head(), view.mailboxes());
-    if to.is_empty() && email.delivery.as_deref() == Some("bounced") {
-        // The mail server took only the copies. Resend, too, names those for whom a mail bounced.
-        let named = view.named().filter(|(role, _)| *role == Role::To);
-        to = named.map(|(_, address)| mailbox(address)).collect();
-    }
     let or_null = |list: Vec<String>| Some(list).filter(|list| !list.is_empty());
     let listed = ListedEmail {
         id: &email.mail.id,

@@ -2,6 +2,7 @@
 -- this recipient has the id. The account does not matter: two versions may name it differently.
 -- A body may have megabytes, so only its start is returned, from which the provider reads the subject.
 -- A mail that was sent twice on purpose has one id in its row, so its attempts and receipts tell of the other copy.
+-- It is left out once events have named another id for each of its unclear calls.
 SELECT {sent_twice}, o.status,
   iif(o.first_copy_provider IS NULL, o.window_anchor_at,
     (SELECT min(opened_at) FROM attempts WHERE outbox_id = o.id)) AS first_call_at,
@@ -13,9 +14,12 @@ SELECT {sent_twice}, o.status,
 FROM outbox o
 WHERE o.id IN {mails_to_recipient} AND iif(o.first_copy_provider IS NULL,
     o.provider = :provider AND (o.doubts > 0 OR o.cause = 'verdict_not_sent') AND o.provider_message_id IS NULL,
-    EXISTS (SELECT 1 FROM attempts a WHERE a.outbox_id = o.id
+    (SELECT count(*) FROM attempts a WHERE a.outbox_id = o.id
       AND coalesce(a.provider, o.first_copy_provider) = :provider
-      AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id)))
+      AND (coalesce(a.outcome, 'ambiguous') = 'ambiguous' OR a.provider_message_id = :message_id))
+    > (SELECT count(DISTINCT r.message_id) FROM receipts r
+      WHERE r.outbox_id = o.id AND r.provider = :provider AND r.message_id <> :message_id
+        AND NOT EXISTS (SELECT 1 FROM attempts WHERE outbox_id = o.id AND provider_message_id = r.message_id)))
   AND NOT EXISTS (SELECT 1 FROM outbox known
     WHERE known.id IN {mails_to_recipient} AND known.provider_message_id = :message_id)
 ORDER BY o.seq DESC
