@@ -46,6 +46,8 @@ pub enum Alarm {
     DeadLetters,
     /// The provider accepted these mails and then did not send them.
     MailsDropped,
+    /// Mails reached their deadline after a failed try. With a short one, they never count as late.
+    MailsExpired,
     /// Fewer rows exist than were recorded.
     RowsMissing,
     /// The app's endpoint has not accepted these events for too long.
@@ -60,7 +62,7 @@ pub enum Alarm {
 
 impl Alarm {
     /// Every alarm.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::RowsLate,
         Self::LettersLate,
         Self::QueueStuck,
@@ -72,6 +74,7 @@ impl Alarm {
         Self::InputParked,
         Self::DeadLetters,
         Self::MailsDropped,
+        Self::MailsExpired,
         Self::RowsMissing,
         Self::WebhookFails,
         Self::BouncesHigh,
@@ -98,6 +101,7 @@ impl Alarm {
             Self::InputParked => "input_parked",
             Self::DeadLetters => "dead_letters",
             Self::MailsDropped => "mails_dropped",
+            Self::MailsExpired => "mails_expired",
             Self::RowsMissing => "rows_missing",
             Self::WebhookFails => "webhook_fails",
             Self::BouncesHigh => "bounces_high",
@@ -141,6 +145,9 @@ impl Alarm {
             }
             Self::MailsDropped => {
                 "The provider took these mails within the last day, and then did not send them: a quota, a domain, a key. Its events say why."
+            }
+            Self::MailsExpired => {
+                "These mails expired within the last day, after a try had failed. Each mail's page has the provider's answer."
             }
             Self::RowsMissing => {
                 "Rows were removed from the outbox by somebody else than Sealpost. Compare with a backup before anything is replayed, then accept it."

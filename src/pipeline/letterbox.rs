@@ -24,12 +24,16 @@ use crate::mail::codes::LogCode;
 use crate::mail::intent::{Intent, parse_intent};
 use crate::mail::json;
 use crate::mail::problem::Problem;
+use crate::mail::time::Millis;
 use crate::pipeline::intake::{Families, build_answer, is_exact_copy, new_intents_without_store, refusals};
 use crate::ports::database::DatabaseError;
 use crate::ports::{Clock as _, Field, Level, Log as _, World};
 
 /// Letters that one transaction adopts at most: as many as an intake records, for the same reasons.
 pub const LETTERS_MAX: usize = 100;
+
+/// The least `created_at` that is believed, in Unix ms (2001). One in seconds, or 0, would let every mail expire.
+const CREATED_AT_MIN_MS: i64 = 1_000_000_000_000;
 
 /// Which letters to adopt.
 #[derive(Clone, Copy, Debug)]
@@ -76,10 +80,17 @@ pub async fn adopt_letters<W: World>(
     // A row of the letterbox has at most 4 MB, and an outage of the store must not hold up the letters behind it.
     let families = Families::of(world, config).without_file_store();
     let (mut intents, mut readable, mut refused) = (Vec::new(), Vec::new(), Vec::new());
+    let mut asked_at = Vec::new();
     for letter in &letters {
         match parse_letter(letter, &families) {
             Ok(intent) => {
                 intents.push(intent);
+                let is_believed = (CREATED_AT_MIN_MS..now.get()).contains(&letter.created_at);
+                asked_at.push(if is_believed {
+                    Millis::new(letter.created_at)
+                } else {
+                    now
+                });
                 readable.push(letter.id.as_str());
             }
             Err(code) => refused.push(Refused {
@@ -90,7 +101,7 @@ pub async fn adopt_letters<W: World>(
     }
     let mut unique: Vec<NewIntent> = Vec::with_capacity(intents.len());
     let mut understood = Vec::with_capacity(intents.len());
-    let new = new_intents_without_store(world, config, &intents, now);
+    let new = new_intents_without_store(world, config, &intents, &asked_at, now);
     let refusals = refusals(world, &intents, &new).await?;
     for ((intent, letter), refusal) in new.into_iter().zip(readable).zip(refusals) {
         if let Some(code) = refusal.map(first_code) {

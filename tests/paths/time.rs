@@ -474,6 +474,28 @@ async fn on_every_way_in_a_mail_expires_by_default_and_stays_a_duplicate() {
 }
 
 #[tokio::test]
+async fn the_default_deadline_of_a_letter_counts_from_when_the_app_wrote_it() {
+    for (minutes_ago, unit_ms, deadline, status) in [
+        (4, 1, "01T12:06", "sent"),
+        (180, 1, "01T09:10", "expired"),
+        (-60, 1, "01T12:10", "sent"),
+        (0, 1_000, "01T12:10", "sent"),
+    ] {
+        let world = expiring_world().await;
+        world.put_letter("letter-1", &notice_with_key("a").to_string()).await;
+        let written: i64 = (world.clock.now().get() - minutes_ago * 60_000) / unit_ms;
+        world
+            .sql("UPDATE letterbox SET created_at = ?1", vec![written.into()])
+            .await;
+        let woken = world.post("/v1/wake", PRODUCER, &json!({ "ids": ["letter-1"] })).await;
+        let id = woken.body["intents"][0]["id"].as_str().unwrap();
+        world.run_for(MINUTE, MINUTE).await;
+        assert_eq!(window(&world, id).await[1], on_the(deadline));
+        assert_eq!(world.status(id).await, status);
+    }
+}
+
+#[tokio::test]
 async fn the_default_deadline_moves_with_a_rescheduled_mail() {
     let world = expiring_world().await;
     let mail = with(

@@ -2,11 +2,13 @@
 
 use std::time::Duration;
 
+use sealpost::ports::MailAnswer;
 use serde_json::json;
 
 use crate::pauses::{dashboard, sign_in};
 use sealpost_testkit::{
-    DAY, HOUR, MINUTE, TestWorld, config_with, hear, items, look, notice_with_key, one_sent, order, unknown_row,
+    DAY, HOUR, MINUTE, TestWorld, config_with, hear, items, look, notice_with_key, one_sent, order, policy_with,
+    unknown_row,
 };
 
 async fn alarms(world: &TestWorld) -> Vec<String> {
@@ -191,6 +193,32 @@ async fn mails_that_the_provider_took_and_dropped_are_an_alarm_for_a_day() {
     world.clock.advance(DAY);
     world.tick().await;
     assert_eq!(alarms(&world).await.len(), 0);
+}
+
+#[tokio::test]
+async fn a_mail_that_expires_is_an_alarm_only_after_a_failed_try() {
+    for (code, text) in [(554, "5.7.1 not today"), (451, "service failure")] {
+        let mut world = TestWorld::with(config_with(crate::smtp::SETTINGS)).await;
+        world.config.policy = policy_with(|family| family.expires_after_s = Some(600));
+        world.record(&[notice_with_key("untried")]).await;
+        world.clock.advance(HOUR);
+        world.run_for(2 * MINUTE, MINUTE).await;
+        assert_eq!((world.count("expired").await, alarms(&world).await.len()), (1, 0));
+        let report = json!({ "id": "m", "step": "End", "reply": { "code": code, "text": text }, "refused": [] });
+        world
+            .mailer
+            .answers
+            .borrow_mut()
+            .extend((0..20).map(|_| MailAnswer::Response {
+                status: code,
+                headers: Vec::new(),
+                body: Some(report.to_string().into_bytes()),
+            }));
+        world.record(&[notice_with_key("refused")]).await;
+        world.run_for(30 * MINUTE, 2 * MINUTE).await;
+        assert_eq!(world.count("expired").await, 2);
+        assert_eq!(alarms(&world).await, ["mails_expired"]);
+    }
 }
 
 #[tokio::test]

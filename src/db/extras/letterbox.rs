@@ -26,6 +26,8 @@ pub struct Letter {
     pub seq: i64,
     /// How often the app has written it anew.
     pub edits: i64,
+    /// When the app wrote it, by the app's clock (Unix ms).
+    pub created_at: i64,
 }
 
 /// Reopens letters that were refused because their family was unknown, if this version knows it. They rest first,

@@ -32,17 +32,18 @@ const PRIORITY_DEFAULT: u8 = 5;
 
 /// Makes a row with a new id for each intent. Large files go to the file store, if there is one.
 pub(crate) fn new_intents<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis) -> Vec<NewIntent> {
-    rows_of(world, config, intents, now, LargeFiles::ToStore)
+    rows_of(world, config, intents, &[], now, LargeFiles::ToStore)
 }
 
-/// The same, but all files stay in the database.
+/// The same, but all files stay in the database, and the default deadline of each intent counts from its time in `asked_at`.
 pub(crate) fn new_intents_without_store<W: World>(
     world: &W,
     config: &Config,
     intents: &[Intent],
+    asked_at: &[Millis],
     now: Millis,
 ) -> Vec<NewIntent> {
-    rows_of(world, config, intents, now, LargeFiles::InDatabase)
+    rows_of(world, config, intents, asked_at, now, LargeFiles::InDatabase)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,12 +53,19 @@ enum LargeFiles {
     InDatabase,
 }
 
-fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis, large: LargeFiles) -> Vec<NewIntent> {
+fn rows_of<W: World>(
+    world: &W,
+    config: &Config,
+    intents: &[Intent],
+    asked_at: &[Millis],
+    now: Millis,
+    large: LargeFiles,
+) -> Vec<NewIntent> {
     let owners = Arc::new(Owners::of_caller(config));
     let has_store = large == LargeFiles::ToStore && world.file_store().is_some();
     let mut database_room = REQUEST_DATABASE_BYTES_MAX;
     let mut new: Vec<NewIntent> = Vec::with_capacity(intents.len());
-    for intent in intents {
+    for (at, intent) in intents.iter().enumerate() {
         let id = outbox_id(&intent.prefix, now, world.random());
         let files = intent.attachments.iter().filter(|_| intent.refusal.is_none());
         let attachments = files.enumerate().map(|(position, attachment)| {
@@ -67,7 +75,13 @@ fn rows_of<W: World>(world: &W, config: &Config, intents: &[Intent], now: Millis
             new_attachment(attachment, (!stays).then(|| object_key(config, &id, position)))
         });
         let attachments = attachments.collect();
-        let times = send_times(world.zones(), config, intent, now);
+        let times = send_times(
+            world.zones(),
+            config,
+            intent,
+            asked_at.get(at).copied().unwrap_or(now),
+            now,
+        );
         let hashes = Hashes::of_intent(config, &owners, intent);
         let mut row = new_intent(config, intent, hashes, times, id, attachments, now);
         // The provider's batch call takes no files, and bulk mails wait for the relay.
@@ -153,17 +167,20 @@ pub(crate) fn default_deadlines(zones: &impl Zones, config: &Config, at: Millis)
 }
 
 /// Combines window, delay, quiet hours and the default deadline.
-fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, now: Millis) -> SendTimes {
+fn send_times(zones: &impl Zones, config: &Config, intent: &Intent, asked_at: Millis, now: Millis) -> SendTimes {
     let opens = intent.window.opens.max(intent.delay.map(|delay| now.plus(delay)));
     let at = opens.unwrap_or(now).max(now);
     let (family, zone) = (config.policy.family(&intent.family), intent.letter.time_zone.as_deref());
     let permitted = family.map_or(at, |family| outside_quiet_hours(zones, family, zone, at));
-    let never = intent.window.closes.is_some_and(|end| permitted >= end);
+    let due = opens.unwrap_or(asked_at).max(asked_at);
+    let by_default = || family?.default_deadline(outside_quiet_hours(zones, family?, zone, due));
+    let not_after = intent.window.closes.or_else(by_default);
+    let never = not_after.is_some_and(|end| permitted >= end);
     let not_before = if permitted > at { Some(permitted) } else { opens };
     SendTimes {
         not_before: if never { intent.window.opens } else { not_before },
         never,
-        not_after: intent.window.closes.or_else(|| family?.default_deadline(permitted)),
+        not_after,
     }
 }
 
