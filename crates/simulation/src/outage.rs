@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use sealpost::mail::providers::pause_scope;
+use sealpost::mail::providers::{PAUSE_PREFIX, pause_scope};
 use sealpost_provider_model::fault::FaultKind as Kind;
 
 use super::choices::Subject;
@@ -36,6 +36,8 @@ const RATE_LIMITS_MS: i64 = 20_000;
 const RECOVERED_TICKS: i64 = 17;
 /// After an unclear answer, no mail probes for this many ticks.
 const BLIND_TICKS: i64 = 30;
+/// That time grows with the age of the pause, up to this.
+const BLIND_TICKS_MAX: i64 = 240;
 /// Outages of Resend and of the binding. A mail server and SES have one for each fault.
 const OF_THE_OTHERS: [Kind; 8] = [
     Kind::InvalidKey,
@@ -224,13 +226,29 @@ impl Scene<'_> {
         let sim = self.sim;
         self.waits_for_the_pauses();
         self.ticks(APART_TICKS, || sim.store.pauses().is_empty());
-        if self.is_paused() {
-            wait(sim, BLIND_TICKS * TICK_MS);
+        if let Some(at) = sim
+            .store
+            .pauses()
+            .values()
+            .filter_map(|pause| pause.mail_probes_at)
+            .max()
+        {
+            wait(sim, (at - sim.now()).clamp(0, BLIND_TICKS_MAX * TICK_MS) + TICK_MS);
+            self.ticks(1, || false);
         }
         let fact = self.new_mail();
         wait(sim, MOVED_MS);
         sim.oracle.has_left(&fact, F3, "although all works");
-        if self.is_paused() || sim.oracle.calls_for(&fact).iter().any(|call| call.provider != self.own) {
+        for scope in sim
+            .store
+            .pauses()
+            .keys()
+            .filter(|scope| scope.starts_with(PAUSE_PREFIX))
+        {
+            sim.oracle
+                .violation(F3, format!("all works, and {scope} is still paused"));
+        }
+        if sim.oracle.calls_for(&fact).iter().any(|call| call.provider != self.own) {
             sim.oracle
                 .violation(F3, format!("{} works again, and is still passed over", self.own));
         }

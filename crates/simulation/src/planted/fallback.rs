@@ -4,7 +4,7 @@ use super::Planted;
 use super::whole::in_sql;
 use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, I3, P3};
 
-pub static ALL: [Planted; 17] = [
+pub static ALL: [Planted; 18] = [
     // The consumer sees no doubt while a provider is paused. The guards in the statement and in the schema are removed too.
     Planted {
         schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
@@ -53,6 +53,11 @@ pub static ALL: [Planted; 17] = [
             "scope LIKE 'provider:%' AND scope NOT IN",
             "scope LIKE 'provider:%' AND until <= (SELECT max(updated_at) + 600000 FROM outbox) OR false AND scope NOT IN",
         )],
+    ),
+    in_sql(
+        "fallback: its own pause waits for a mail",
+        F3,
+        &[("OR scope = :standby", "OR false AND scope = :standby")],
     ),
     in_sql(
         "fallback: any new mail probes",

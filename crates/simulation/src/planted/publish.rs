@@ -112,8 +112,8 @@ static PAUSED_WITH_OTHERS: Planted = Planted {
     name: "a pause of one family holds back the others",
     breaks: Invariant::I12,
     sql: &[(
-        "SELECT scope, reason, until, iif(strikes",
-        "SELECT '*' AS scope, reason, until, iif(strikes",
+        "scope, reason, until, iif(strikes",
+        "'*' AS scope, reason, until, iif(strikes",
     )],
     ..BASE
 };
