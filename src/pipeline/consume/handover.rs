@@ -3,6 +3,7 @@
 
 use core::cell::{Cell, RefCell};
 use core::time::Duration;
+use std::rc::Rc;
 
 use futures_util::lock::Mutex;
 
@@ -29,8 +30,10 @@ pub(super) struct Handovers {
     waiting: RefCell<Vec<String>>,
     /// The results since the last one.
     pub(super) finished: RefCell<Vec<Change>>,
-    /// The attempts that count. It is locked during a transaction.
-    begun: Mutex<Vec<String>>,
+    /// The attempts that it lets count, once it has run. The first call that waits for it holds the lock, and runs it.
+    next: RefCell<Rc<Mutex<Option<Vec<String>>>>>,
+    /// Locked while a transaction runs.
+    running: Mutex<()>,
 }
 
 /// The consumer's side of one dialogue.
@@ -56,36 +59,28 @@ impl<W: World> Handover for Dialogue<'_, W> {
     }
 
     async fn begin(&self) -> Option<Duration> {
-        let (
-            Self {
-                world,
-                timing,
-                claim,
-                shared,
-                ..
-            },
-            attempt,
-        ) = (self, &self.claimed.attempt);
+        let (shared, clock, attempt) = (self.shared, self.world.clock(), &self.claimed.attempt);
         shared.waiting.borrow_mut().push(attempt.clone());
-        let mut begun = shared.begun.lock().await;
-        if shared.waiting.borrow().contains(attempt) {
-            let (attempts, finished) = (shared.waiting.take(), shared.finished.take());
-            match hand_over(
-                world.database(),
-                &claim.token,
-                world.clock().now(),
+        let next = Rc::clone(&shared.next.borrow());
+        let mut begun = next.lock().await;
+        if begun.is_none() {
+            let _running = shared.running.lock().await;
+            let (attempts, finished, _) = (shared.waiting.take(), shared.finished.take(), shared.next.take());
+            let result = hand_over(
+                self.world.database(),
+                &self.claim.token,
+                clock.now(),
                 &attempts,
                 &finished,
             )
-            .await
-            {
-                Ok(attempts) => begun.extend(attempts),
-                Err(error) => world.log().warn(LogCode::OpenFailed, error.code()),
-            }
+            .await;
+            let result = result.inspect_err(|error| self.world.log().warn(LogCode::OpenFailed, error.code()));
+            *begun = Some(result.unwrap_or_default());
         }
-        let left = claim.expires_at.minus(timing.skew).since(world.clock().now());
-        let goes_on = begun.contains(attempt) && left >= timing.provider_timeout / LAST_REPLY_SHARE;
+        let left = self.claim.expires_at.minus(self.timing.skew).since(clock.now());
+        let counts = begun.as_ref().is_some_and(|begun| begun.contains(attempt));
+        let goes_on = counts && left >= self.timing.provider_timeout / LAST_REPLY_SHARE;
         self.is_called_off.set(!goes_on);
-        goes_on.then(|| left.min(timing.last_reply_time()))
+        goes_on.then(|| left.min(self.timing.last_reply_time()))
     }
 }
