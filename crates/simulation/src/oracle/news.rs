@@ -221,12 +221,25 @@ impl State {
                 continue;
             };
             self.report.checked(Invariant::I1);
-            let mut possible = self
+            let possible = self
                 .happened
                 .iter()
                 .filter(|told| told.message_id == *message_id && counts(told))
                 .filter(|told| weight(told) >= weight(last) || (last.may_be_absence && is_delivery(told)));
-            if !possible.any(|told| row.delivery.as_deref() == Some(word(told.news))) {
+            // Of a mail with two copies, the one that arrives makes up for one that was dropped.
+            let is_dropped = |told: &Told| ["failed", "suppressed"].contains(&told.news);
+            let of_the_other = self
+                .happened
+                .iter()
+                .filter(|told| told.message_id != *message_id && self.mail_of.get(&told.message_id) == Some(&row.id))
+                .filter(|told| match is_delivery(told) {
+                    true => weight(last).0 == 0 || is_dropped(last) || last.may_be_absence,
+                    false => weight(told).0 > weight(last).0 && !(is_dropped(told) && is_delivery(last)),
+                });
+            if !possible
+                .chain(of_the_other)
+                .any(|told| row.delivery.as_deref() == Some(word(told.news)))
+            {
                 broken.push((
                     Invariant::I1,
                     format!(
