@@ -9,7 +9,7 @@ pub enum LeaveOut {
     Nobody,
     /// Those in `cc` and `bcc`.
     Copies,
-    /// Also those in `to`, if another one in `to` is accepted or the refusal is permanent.
+    /// Also those in `to`, if another one in `to` is accepted.
     Anybody,
 }
 

@@ -24,8 +24,8 @@ pub(crate) const ADOPTION: usize = 4;
 pub(crate) const RECONCILIATION: usize = 2;
 /// The end of a tick: the queue's backlog, the tick's record, alarms, and a reconciliation or else the operator log.
 pub(crate) const TICK_END: usize = REQUEST + REPEATED + ALARMS + RECONCILIATION;
-/// The health checks of a tick: two transactions, and a call for each provider.
-pub(crate) const HEALTH_CHECKS: usize = 6;
+/// The health checks of a tick: two transactions, and three calls for each of two providers.
+pub(crate) const HEALTH_CHECKS: usize = 8;
 /// A sweep of the file store: read the position, ask which objects no row names.
 pub(crate) const FILE_SWEEP: usize = 2;
 /// A look-up beside its calls: which mails are due, begin, finish, and one repetition.

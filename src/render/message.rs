@@ -162,7 +162,11 @@ pub fn compose<'a>(sender: &'a Sender, draft: &Draft<'a>) -> Result<Message<'a>,
 impl Message<'_> {
     /// The message with a text part that is made from its HTML; `None` if it has one, or the HTML has no words.
     pub fn with_text_part(&self) -> Option<Self> {
-        let text = plain_text::of_html(self.html.as_deref().filter(|_| self.text.is_none())?);
+        let text = plain_text::of_html(
+            self.html
+                .as_deref()
+                .filter(|_| self.text.as_deref().is_none_or(|text| text.trim().is_empty()))?,
+        );
         (!text.trim().is_empty()).then(|| Self {
             text: Some(text.into()),
             ..self.clone()

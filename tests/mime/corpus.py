@@ -21,6 +21,7 @@ LINK = "<https://example.com/" + "t" * 2000 + ">"
 # Name, value, what stands unencoded in the mail, and what is read if that is not the value.
 STRUCTURED = [
     ("List-Id", "Grüße <news.example.com>", "<news.example.com>", None),
+    ("List-Id", "Café, Bar | Ideen <a.example>", "<a.example>", None),
     ("List-Id", "Новости " * 20 + "<news.example.com>", "<news.example.com>", None),
     ("list-id", '"Grüße, <alle>"<news.example.com>', "<news.example.com>", "Grüße, <alle> <news.example.com>"),
     ("List-Id", "=?utf-8?q?Gr=C3=BC=C3=9Fe?= <a.example>", "<a.example>", "Grüße <a.example>"),

@@ -103,6 +103,28 @@ async fn a_pause_stays_until_a_health_check_that_has_failed_passes() {
 }
 
 #[tokio::test]
+async fn one_good_answer_among_errors_ends_no_pause() {
+    let world = world_with(&[], true).await;
+    fail(&world, "resend", "service_unavailable");
+    code(&world, "a").await;
+    world.run_without_ticks(MINUTE).await;
+    world.tick().await;
+    world.clock.advance(MINUTE);
+    world
+        .mailer
+        .answers
+        .borrow_mut()
+        .push_back(sealpost::ports::MailAnswer::Response {
+            status: 422,
+            headers: Vec::new(),
+            body: None,
+        });
+    world.tick().await;
+    assert!(world.mailer.answers.borrow().is_empty());
+    assert_eq!(column(&world, "/v1/pauses", "scope").await, ["provider:resend"]);
+}
+
+#[tokio::test]
 async fn a_health_check_that_never_failed_proves_nothing_and_a_mail_probes_later() {
     for (fault, minutes) in [("daily_quota", 17), ("accept_then_drop", 30)] {
         let world = world_with(&[], true).await;

@@ -87,7 +87,8 @@ pub async fn record_tick(
     let pruned = prune::add(&mut transaction, now, tick.prune_settled_until);
     transaction.add(query!(
         "relay/forget_provider_pauses",
-        scopes = json(&tick.pause_scopes)
+        scopes = json(&tick.pause_scopes),
+        now = now
     ));
     transaction.add(pauses::wake(None, now));
     transaction.add(kept_back::released(&tick.sender, now));

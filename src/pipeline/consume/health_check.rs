@@ -3,6 +3,8 @@
 //! A tick takes the probes (one transaction), makes the calls, and writes what they show (one transaction). After a crash in
 //! between, the probes are overdue before the next tick.
 
+use core::time::Duration;
+
 use futures_util::future::join_all;
 
 use super::breaker::{Failure, Signal};
@@ -21,6 +23,11 @@ use crate::ports::{Clock as _, HEALTH_CHECK_PREFIX, Log as _, MailRequest, Maile
 use crate::provider;
 use crate::provider::code::ends_by_itself;
 
+/// The checks in a row that end a pause. A provider that fails every other call passes one.
+const PASSES: u32 = 3;
+/// The time between them, which the lowest rate limit allows.
+const PASS_DISTANCE: Duration = Duration::from_millis(1_100);
+
 /// Checks each provider whose own pause has run out. It does nothing without a fallback.
 pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, config: &Config) {
     if config.providers.fallback.is_some()
@@ -32,33 +39,31 @@ pub(in crate::pipeline) async fn check_paused_providers<W: World>(world: &W, con
 
 async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseError> {
     let (token, now) = (claim_token(world.random()), world.clock().now());
-    let overdue_at = now.plus(config.timing.provider_timeout).plus(config.timing.skew);
+    let check_time = config.timing.provider_timeout.saturating_add(PASS_DISTANCE);
+    let overdue_at = now.plus(check_time.saturating_mul(PASSES)).plus(config.timing.skew);
     let checks = start_health_checks(world.database(), &config.providers, &token, now, overdue_at).await?;
     if checks.is_empty() {
         return Ok(());
     }
-    let key = format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
-    let signals = join_all(checks.iter().map(|check| call(world, config, &check.scope, &key))).await;
+    let signals = join_all(checks.iter().map(|check| last_signal(world, config, check))).await;
     let mut findings = Findings::default();
     for (HealthCheck { scope, is_proof }, signal) in checks.into_iter().zip(signals) {
-        match signal.unwrap_or(Signal::Nothing) {
-            // A check that has shown the fault will also show its end.
-            Signal::Fails(failure) => {
-                // An outage is checked at every tick. Wrong passwords at that rate could lock the account.
-                let max = if ends_by_itself(failure.reason) {
-                    failure.first
-                } else {
-                    failure.max
-                };
-                findings
-                    .pauses
-                    .push(Failure { max, ..failure }.pause(vec![scope], None, None));
-            }
-            Signal::Accepted | Signal::Works | Signal::Unexplained { .. } => {
-                findings.ended.extend(is_proof.then(|| scope.clone()));
-                findings.probed.push(scope);
-            }
-            Signal::Nothing | Signal::StillFails(_) | Signal::SlowDown(_) => findings.probed.push(scope),
+        if let Some(Signal::Fails(failure)) = signal {
+            // An outage is checked at every tick. Wrong passwords at that rate could lock the account.
+            let max = if ends_by_itself(failure.reason) {
+                failure.first
+            } else {
+                failure.max
+            };
+            // A check that has shown the fault will also show its end, so no mail has to.
+            findings
+                .pauses
+                .push(Failure { max, ..failure }.pause(vec![scope], None, None));
+        } else {
+            findings
+                .ended
+                .extend((is_proof && passes(signal)).then(|| scope.clone()));
+            findings.probed.push(scope);
         }
     }
     let settled = settle(world.database(), &token, world.clock().now(), &[], &findings).await?;
@@ -66,7 +71,26 @@ async fn check_all<W: World>(world: &W, config: &Config) -> Result<(), DatabaseE
     Ok(())
 }
 
-async fn call<W: World>(world: &W, config: &Config, scope: &str, key: &str) -> Option<Signal> {
+const fn passes(signal: Option<Signal>) -> bool {
+    matches!(
+        signal,
+        Some(Signal::Accepted | Signal::Works | Signal::Unexplained { .. })
+    )
+}
+
+async fn last_signal<W: World>(world: &W, config: &Config, check: &HealthCheck) -> Option<Signal> {
+    let mut signal = call(world, config, &check.scope).await;
+    for _ in 1..PASSES {
+        if check.is_proof && passes(signal) {
+            world.clock().sleep(PASS_DISTANCE).await;
+            signal = call(world, config, &check.scope).await;
+        }
+    }
+    signal
+}
+
+async fn call<W: World>(world: &W, config: &Config, scope: &str) -> Option<Signal> {
+    let key = &format!("{HEALTH_CHECK_PREFIX}{}", claim_token(world.random()));
     let provider = provider::named(scope.strip_prefix(PAUSE_PREFIX)?)?;
     let body = provider.health_check(&address::parse(&config.sender.from).ok()?.email);
     let request = MailRequest {

@@ -26,6 +26,16 @@ pub(super) fn given(name: &str, value: &str) -> String {
     let is_of_addresses = lower.ends_with("-to") && !lower.starts_with("x-");
     let ascii = if lower == MESSAGE_ID && !value.contains('<') {
         structured(name, &format!("<{}>", value.trim()))
+    } else if let ("list-id", Some((phrase, id))) = (lower.as_str(), value.rsplit_once('<'))
+        && !phrase.is_ascii()
+        && !phrase.starts_with('"')
+    {
+        // It has one name, whatever commas and brackets are in that.
+        format!(
+            "{} {}",
+            encoded(name, phrase.trim()),
+            structured(name, &format!("<{id}"))
+        )
     } else if is_of_addresses || is_of_ids_or_links(&lower) {
         structured(name, value)
     } else {
@@ -153,7 +163,9 @@ fn unstructured(name: &str, text: &str) -> String {
     if words.iter().copied().all(fits) && (is_ready(text) || !text.contains("?=")) {
         return words.join(" ");
     }
-    let stays = |word: &str| name != "Subject" && fits(word) && !word.contains("=?");
+    // Services that read JSON from a header are known to take it only when it is encoded as a whole.
+    let is_one_piece = name == "Subject" || text.starts_with('{');
+    let stays = |word: &str| !is_one_piece && fits(word) && !word.contains("=?");
     // Neighbours are encoded together, because readers drop the space between two encoded words.
     let runs = words.chunk_by(|one, next| !stays(one) && !stays(next));
     let runs = runs.map(|run| match run {

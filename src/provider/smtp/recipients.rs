@@ -44,13 +44,14 @@ pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], leave_out: LeaveOut) -> Opt
         // A limit of our account may spare a local archive in `bcc`, and may begin between two recipients.
         let may_be_ours = reply.words().may_be_about_us() && !is_about_the_recipient(reply);
         let is_passed_over = reply.is_permanent() && last_accepted > Some(place) && !may_be_ours;
-        let needed = match (reaches_to, is_passed_over) {
+        let is_of_a_mailbox = reply.status().is_some_and(|status| status.starts_with("5.2."));
+        let needed = match (one.is_copy, reaches_to) {
             _ if is_final_for_the_recipient(reply) => LeaveOut::Nobody,
-            _ if may_be_ours && !one.is_copy => return Some(reply),
-            (true, true) => LeaveOut::Nobody,
-            (true, false) if one.is_copy && !may_be_ours => LeaveOut::Copies,
-            (false, false) if !one.is_copy || last_accepted.is_none() => return Some(reply),
-            _ => LeaveOut::Anybody,
+            (_, true) if is_passed_over || (one.is_copy && is_of_a_mailbox) => LeaveOut::Nobody,
+            (true, true) if !may_be_ours => LeaveOut::Copies,
+            (false, true) if !may_be_ours => LeaveOut::Anybody,
+            (true, _) if last_accepted.is_some() => LeaveOut::Anybody,
+            _ => return Some(reply),
         };
         (leave_out < needed).then_some(reply)
     });

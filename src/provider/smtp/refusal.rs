@@ -112,18 +112,22 @@ pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
     } else {
         words.without("temporar|later")
     };
-    let is_closed = words.say("full |quota|storage|disabled|inactive");
+    let is_closed = words.say("full |quota|overquota|storage|disabled|inactive");
     let is_clear = |words: &Words| {
         !words.may_be_about_us() && !words.say(US_OR_THE_SERVER) && !words.say("send|spam|block|polic|denied")
     };
     match reply.status().and_then(|status| status.get(2..)) {
         // Exchange says "authentication required" of a group that takes no mail from outside.
         _ if words.say("resolver rst") => true,
+        // RFC 7504: their domain takes no mail.
+        _ if reply.code == 556 => true,
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") if words.say(NO_SUCH_USER) => {
             is_clear(&words.without("account|verif"))
         }
         Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => is_clear(&words),
-        Some("2.2") if is_closed && words.say("mailbox|inbox|over quota") => is_clear(&words.without("quota|exceed")),
+        Some("2.2") if is_closed && words.say("mailbox|inbox|over quota|overquota") => {
+            is_clear(&words.without("quota|exceed"))
+        }
         _ => (words.say(NO_SUCH_USER) || (is_closed && words.say("mailbox"))) && is_clear(&words),
     }
 }

@@ -15,9 +15,11 @@ use crate::mail::time::Millis;
 /// So many short rate limits weigh as much as one refusal.
 pub(super) const RATE_LIMITS_PER_REFUSAL: u32 = 3;
 /// For so many claims a mail prefers a provider that has put it off to one that may leave it in doubt.
-const SPARED_CLAIMS: u32 = 4;
+const SPARED_CLAIMS: u32 = 3;
+/// The same while that one's health checks fail: half an hour. It has an end, because the check itself may be at fault.
+const SPARED_CLAIMS_WHILE_DOWN: u32 = 120;
 /// How often a mail that waits for a health check is looked at.
-const HEALTH_CHECK_POLL: Duration = Duration::from_secs(20);
+const HEALTH_CHECK_POLL: Duration = Duration::from_secs(15);
 
 /// The providers that a mail may take. The one that has refused it least comes first, or else its family's.
 pub(super) fn providers_of(mail: &Mail, providers: &Providers) -> Vec<&'static str> {
@@ -65,11 +67,14 @@ pub(super) fn choose(
                 let is_needed = mail_probes_at.is_some_and(|at| at <= now) && mail.claim_count == 1;
                 (!is_needed).then_some((cause, Millis::new(i64::MAX)))
             }
-            // The probe could leave it in doubt, so it keeps to its other provider: while health checks fail, or else for a few claims.
+            // The probe could leave it in doubt, so it keeps to its other provider for a while.
             Scope::RanOut(at)
                 if cause == Cause::ProviderDown && providers.len() > 1 && breaker.is_unclear(provider) =>
             {
-                let is_spared = at.is_none_or(|at| at > now && mail.claim_count <= SPARED_CLAIMS);
+                let is_spared = match at {
+                    Some(at) => at > now && mail.claim_count <= SPARED_CLAIMS,
+                    None => mail.claim_count <= SPARED_CLAIMS_WHILE_DOWN,
+                };
                 is_spared.then(|| (cause, now.plus(HEALTH_CHECK_POLL)))
             }
             // Mails that may be refused for their own sake leave the probe to others first.
@@ -98,7 +103,7 @@ pub(super) fn other_provider_in(
     now: Millis,
 ) -> Option<Duration> {
     let mut others = providers.ways_of(&mail.family).filter(|other| *other != provider);
-    let other = others.find(|other| setbacks(mail, other) == 0)?;
+    let other = others.find(|other| refusals(mail, other) == 0)?;
     Some(match breaker.scope(&pause_scope(other), now) {
         Scope::PausedUntil(until) => until.since(now),
         Scope::RanOut(_) if breaker.is_unclear(other) => HEALTH_CHECK_POLL,
@@ -108,11 +113,14 @@ pub(super) fn other_provider_in(
 
 /// How often a provider has refused the mail, or left its first copy unclear.
 fn setbacks(mail: &Mail, provider: &str) -> u32 {
-    let refusals = mail.refusals_by(provider);
-    let refusals = refusals.map_or(0, |those| {
+    refusals(mail, provider).saturating_add(u32::from(mail.first_copy_provider.as_deref() == Some(provider)))
+}
+
+fn refusals(mail: &Mail, provider: &str) -> u32 {
+    let those = mail.refusals_by(provider);
+    those.map_or(0, |those| {
         those.count.saturating_add(those.rate_limits / RATE_LIMITS_PER_REFUSAL)
-    });
-    refusals.saturating_add(u32::from(mail.first_copy_provider.as_deref() == Some(provider)))
+    })
 }
 
 #[cfg(test)]

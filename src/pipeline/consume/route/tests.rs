@@ -32,6 +32,7 @@ fn routed(words: &str) -> (String, Option<u64>) {
             "first_copy" => mail.first_copy_provider = Some(provider.to_owned()),
             "unclear" => "timed_out".clone_into(&mut pauses.last_mut().unwrap().reason),
             "waited_long" => mail.claim_count = 5,
+            "waited_very_long" => mail.claim_count = 121,
             "waited" => mail.claim_count = 2,
             _ => panic!("{fact}"),
         }
@@ -86,7 +87,7 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ("resend:ran_out resend:unclear smtp:refused mail:waited_long", "smtp"),
         (
             "resend:ran_out resend:unclear smtp:ran_out smtp:unclear",
-            "provider_down 20s",
+            "provider_down 15s",
         ),
         ("resend:ran_out resend:unclear smtp:never", "resend"),
         ("resend:needs_mail_soon resend:unclear smtp:paused", "provider_down 7s"),
@@ -96,6 +97,10 @@ fn a_mail_is_a_probe_only_where_nothing_else_can_be() {
         ),
         (
             "resend:needs_mail resend:unclear smtp:paused mail:family_ran_out",
+            "resend",
+        ),
+        (
+            "resend:ran_out resend:unclear smtp:refused mail:waited_very_long",
             "resend",
         ),
         ("mail:family_ran_out", "resend"),
@@ -122,5 +127,5 @@ fn the_other_provider_counts_until_it_has_refused_the_mail() {
         "smtp:refused",
     ]
     .map(|words| routed(words).1);
-    assert_eq!(times, [Some(0), Some(0), Some(20), Some(7), None]);
+    assert_eq!(times, [Some(0), Some(0), Some(15), Some(7), None]);
 }

@@ -1,0 +1,86 @@
+//! How long an answer makes a mail wait.
+
+use proptest::prelude::*;
+
+use super::*;
+use crate::provider::answer::until_midnight;
+
+fn wait_of(answer: &Answer) -> Option<u64> {
+    if let Answer::Throttled { wait, .. } | Answer::InProgress { wait } | Answer::Ambiguous { wait: Some(wait), .. } =
+        answer
+    {
+        return Some(wait.as_secs());
+    }
+    None
+}
+
+#[test]
+fn waits() {
+    const MINUTE: u64 = 60;
+    const DAY: u64 = 86_400;
+    let rate = Error("rate_limit_exceeded", "");
+    let day = Error("daily_quota_exceeded", "");
+    let month = Error("monthly_quota_exceeded", "");
+    let running = Error("concurrent_idempotent_requests", "");
+    // (status, body, Retry-After, seconds)
+    let cases = [
+        (429, rate, None, Some(1)),
+        (429, rate, Some("17"), Some(17)),
+        (429, rate, Some("0"), Some(1)),
+        (429, rate, Some("99999999999999999999"), Some(DAY)),
+        (429, rate, Some("-5"), Some(1)),
+        (429, rate, Some("Wed, 21 Oct 2026 23:30:20 GMT"), Some(20)),
+        // A quota: the provider's time, but not the rate limit's second; else just after midnight UTC.
+        (429, day, None, Some(31 * MINUTE)),
+        (429, day, Some("1"), Some(10 * MINUTE)),
+        (429, day, Some("7200"), Some(7200)),
+        (429, day, Some("soon"), Some(31 * MINUTE)),
+        (429, month, None, Some(31 * MINUTE)),
+        (429, month, Some("1000000"), Some(DAY)),
+        (409, running, None, Some(5)),
+        (409, running, Some("2"), Some(2)),
+        (503, HTML, Some("120"), Some(120)),
+        (503, HTML, None, None),
+        (408, HTML, Some("3"), Some(3)),
+        (400, HTML, Some("4"), Some(4)),
+    ];
+    for (status, body, header, seconds) in cases {
+        assert_eq!(
+            wait_of(&answer(status, body, header)),
+            seconds,
+            "{status} {body:?} {header:?}"
+        );
+    }
+}
+
+#[test]
+fn midnight_is_never_more_than_a_day_away() {
+    let day = Duration::from_secs(86_400);
+    for now in [0, 1, 86_399_999, 86_400_000, -1, i64::MIN, i64::MAX] {
+        let wait = until_midnight(Millis::new(now));
+        assert!(wait > Duration::ZERO && wait <= day, "{now}: {wait:?}");
+    }
+    assert_eq!(until_midnight(Millis::new(86_399_999)), Duration::from_millis(1));
+}
+
+proptest! {
+    #[test]
+    fn no_answer_makes_it_panic_or_wait_for_ever(
+        status in prop_oneof![any::<u16>(), 100u16..600],
+        retry_after in prop::option::of(".{0,80}"),
+        body in prop::option::of(prop_oneof![
+            prop::collection::vec(any::<u8>(), 0..200),
+            "\\{\"(id|name|message)\":\"[^\"\\\\]{0,40}\"\\}".prop_map(String::into_bytes),
+        ]),
+        now in any::<i64>(),
+    ) {
+        let response = MailAnswer::Response { status, headers: crate::provider::retry_after::as_headers(retry_after), body };
+        let answer = classify(&response, Millis::new(now));
+        if matches!(answer, Answer::Accepted { .. }) {
+            prop_assert!((200..=299).contains(&status));
+        }
+        if let Some(seconds) = wait_of(&answer) {
+            prop_assert!((1..=86_400).contains(&seconds));
+        }
+    }
+}
