@@ -199,6 +199,11 @@ impl Stage {
     /// Called once with this outcome, and due again.
     pub fn called(&self, numbers: &[usize], outcome: Injection) {
         self.enqueued(numbers);
+        self.called_again(numbers, outcome);
+    }
+
+    /// The same for rows that are due.
+    pub fn called_again(&self, numbers: &[usize], outcome: Injection) {
         self.doing(Step::NthOf(Io::Provider, 0), outcome);
         self.consumed(numbers);
         self.until_due(numbers);

@@ -46,7 +46,21 @@ static TRUSTS_KEYS: Planted = Planted {
     ..NOTHING
 };
 
-static EXPECTED: [Expected; 3] = [
+static RULES_OUT_THE_FIRST_COPY: Planted = Planted {
+    name: "second copy: its refusal rules out the first",
+    breaks: Invariant::I3,
+    sql: &[(
+        "AND request_id = (SELECT request_id FROM outbox WHERE id = attempts.outbox_id)",
+        "",
+    )],
+    ..NOTHING
+};
+
+static EXPECTED: [Expected; 4] = [
+    Expected {
+        planted: &RULES_OUT_THE_FIRST_COPY,
+        path: "consumer, both copies in doubt",
+    },
     Expected {
         planted: &FORGETS_WHATEVER_HAPPENED,
         path: "consumer, a fresh row",
@@ -62,8 +76,11 @@ static EXPECTED: [Expected; 3] = [
 ];
 
 /// How many planted bugs were not found, or not by a crash point.
-pub fn main() -> usize {
-    EXPECTED.iter().filter(|expected| !is_found(expected)).count()
+pub fn main(only: &str) -> usize {
+    EXPECTED
+        .iter()
+        .filter(|expected| expected.path.contains(only) && !is_found(expected))
+        .count()
 }
 
 fn is_found(expected: &Expected) -> bool {

@@ -294,7 +294,7 @@ pub fn main(only: Option<&str>) -> i32 {
         began.elapsed(),
         runs as f64 / began.elapsed().as_secs_f64()
     );
-    faults += if only.is_none() { self_check::main() } else { 0 };
+    faults += self_check::main(only.unwrap_or_default());
     println!("interleavings: {runs} runs, {violations} violations, {faults} faults of the harness");
     i32::from(violations + faults > 0)
 }

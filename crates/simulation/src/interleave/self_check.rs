@@ -56,7 +56,21 @@ static MARKS_WHAT_WAS_CLAIMED: Planted = Planted {
     ..NOTHING
 };
 
-static EXPECTED: [Expected; 3] = [
+static HANDS_OVER_WITHOUT_ITS_CLAIM: Planted = Planted {
+    name: "smtp: a lost claim hands its mail over",
+    breaks: Invariant::A2,
+    sql: &[(
+        "o.id = attempts.outbox_id AND o.claim_token = :token)\nRETURNING",
+        "o.id = attempts.outbox_id AND o.settled_at IS NULL AND :token = :token)\nRETURNING",
+    )],
+    ..NOTHING
+};
+
+static EXPECTED: [Expected; 4] = [
+    Expected {
+        planted: &HANDS_OVER_WITHOUT_ITS_CLAIM,
+        pair: "two consumers, a mail server",
+    },
     Expected {
         planted: &CLAIMS_WHAT_IS_CLAIMED,
         pair: "two consumers, a fresh row",
@@ -72,8 +86,11 @@ static EXPECTED: [Expected; 3] = [
 ];
 
 /// How many planted bugs were not found.
-pub fn main() -> usize {
-    EXPECTED.iter().filter(|expected| !is_found(expected)).count()
+pub fn main(only: &str) -> usize {
+    EXPECTED
+        .iter()
+        .filter(|expected| expected.pair.contains(only) && !is_found(expected))
+        .count()
 }
 
 fn is_found(expected: &Expected) -> bool {

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Call, CallId, Learned, Oracle, State, Who};
-use crate::report::Invariant::{A1, A2, I2, I6};
+use crate::report::Invariant::{A1, A2, I2, I3, I6};
 use crate::store::OutboxRow;
 
 #[derive(Default)]
@@ -74,7 +74,7 @@ impl Call {
 
 impl State {
     /// A row has changed.
-    pub(super) fn follows_from_its_answers(&mut self, old: &OutboxRow, row: &OutboxRow) {
+    pub(super) fn follows_from_its_answers(&mut self, who: Who, old: &OutboxRow, row: &OutboxRow) {
         if row.status == "failed" && old.status == "processing" {
             self.report.checked(A1);
             if !self.answers.bad.contains(&row.id) {
@@ -84,11 +84,22 @@ impl State {
                 );
             }
         }
+        let first_copy = self.answers.first_copies.get(&row.id);
+        if row.doubts == 0 && row.status == "retry" && first_copy.is_some_and(|key| self.may_have_gone(key)) {
+            self.broken(
+                I3,
+                format!("{} has forgotten that its first copy may have gone out", row.id),
+            );
+        }
         if row.doubts > old.doubts && old.status != "sent" && row.provider.as_deref() == Some("smtp") {
             self.report.checked(A2);
             if !self.answers.handed_over.contains(&row.id) {
                 self.broken(A2, format!("{} is in doubt before its handover", row.id));
-            } else if old.token.is_none() {
+            } else if old
+                .token
+                .as_ref()
+                .is_none_or(|token| self.tokens[token].0 != who.invocation)
+            {
                 self.broken(A2, format!("{} is handed over without a claim", row.id));
             }
         }

@@ -177,7 +177,10 @@ impl State {
             let Some(token) = pause.probe.as_ref().filter(|_| pause.until > local) else {
                 continue;
             };
-            let own = self.pauses.probers.contains(&(who.invocation, scope.clone()));
+            let own = self
+                .tokens
+                .get(token)
+                .is_some_and(|(owner, _)| *owner == who.invocation);
             if !who.role.sends() || !own {
                 continue;
             }

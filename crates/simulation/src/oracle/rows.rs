@@ -148,7 +148,7 @@ impl State {
     fn moved(&mut self, who: Who, now: i64, old: &OutboxRow, row: &OutboxRow) {
         self.claims(who, now, old, row);
         self.survives_the_fallback(old, row);
-        self.follows_from_its_answers(old, row);
+        self.follows_from_its_answers(who, old, row);
         self.report.checked(Invariant::I4);
         if row.status == "sent" && old.status != "sent" {
             self.sent_at.insert(row.id.clone(), self.transactions);

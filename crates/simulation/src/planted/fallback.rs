@@ -2,9 +2,9 @@
 
 use super::Planted;
 use super::whole::in_sql;
-use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, I3, P3};
+use crate::report::Invariant::{A1, A2, A3, F1, F2, F3, I2, P3};
 
-pub static ALL: [Planted; 18] = [
+pub static ALL: [Planted; 16] = [
     // The consumer sees no doubt while a provider is paused. The guards in the statement and in the schema are removed too.
     Planted {
         schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
@@ -99,14 +99,6 @@ pub static ALL: [Planted; 18] = [
         A2,
         &[("SET ruled_out_at = NULL", "SET ruled_out_at = ruled_out_at")],
     ),
-    in_sql(
-        "smtp: a lost claim hands its mail over",
-        A2,
-        &[(
-            "o.id = attempts.outbox_id AND o.claim_token = :token)\nRETURNING",
-            "o.id = attempts.outbox_id AND o.settled_at IS NULL AND :token = :token)\nRETURNING",
-        )],
-    ),
     // The guards in the statement and in the schema are removed too.
     Planted {
         schema: super::batches::GIVEN_UP_IN_DOUBT.schema,
@@ -125,14 +117,6 @@ pub static ALL: [Planted; 18] = [
             ],
         )
     },
-    in_sql(
-        "second copy: its refusal rules out the first",
-        I3,
-        &[(
-            "AND request_id = (SELECT request_id FROM outbox WHERE id = attempts.outbox_id)",
-            "",
-        )],
-    ),
     in_sql(
         "refusals: one in unknown words fails the mail",
         A1,

@@ -3,7 +3,7 @@
 use super::{ALWAYS, ORPHAN, Path, STRANGE, USUAL, notices, three};
 use crate::script::Io;
 use crate::setting::{BATCH_FAMILY, Fact, Profile, START_MS, fact_of};
-use crate::stage::{LOST_ANSWER, REFUSED};
+use crate::stage::{LOST_ANSWER, REFUSED, UNAVAILABLE};
 
 fn one_invitation() -> Vec<Fact> {
     vec![fact_of(0, "invitation", ALWAYS, true)]
@@ -200,6 +200,17 @@ pub const ALL: &[Path] = &[
         name: "consumer, a second copy",
         profile: Profile::SecondCopy,
         prepare: |stage| stage.called(&[0], LOST_ANSWER),
+        ..USUAL
+    },
+    Path {
+        name: "consumer, both copies in doubt",
+        profile: Profile::SecondCopy,
+        prepare: |stage| {
+            stage.called(&[0], LOST_ANSWER);
+            stage.called_again(&[0], UNAVAILABLE);
+            stage.wait(60_000);
+        },
+        pairs: false,
         ..USUAL
     },
     Path {
