@@ -211,7 +211,16 @@ impl Scene<'_> {
                 .any(|call| call.accepted || call.is_unclear())
         };
         self.ticks(RECOVERED_TICKS, || self.facts.iter().all(has_gone));
-        for fact in self.facts.iter().filter(|fact| !self.is_in_doubt(fact)) {
+        // Greylisting is about the recipient, so it uses up the mail's tries.
+        let is_given_up = |fact: &str| {
+            (self.own, self.fault) == ("smtp", Kind::NoContent)
+                && oracle.row_of(fact).is_some_and(|row| row.status == "dead_letter")
+        };
+        for fact in self
+            .facts
+            .iter()
+            .filter(|fact| !self.is_in_doubt(fact) && !is_given_up(fact))
+        {
             oracle.has_left(fact, A3, "long after the outage");
         }
     }

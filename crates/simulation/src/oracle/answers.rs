@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Call, CallId, Learned, Oracle, State, Who};
+use super::{CallId, Learned, Oracle, State, Who};
 use crate::report::Invariant::{A1, A2, I2, I3, I6};
 use crate::store::OutboxRow;
 
@@ -64,6 +64,22 @@ impl Oracle {
         let has_it = |call: &&Call| state.row_of.get(fact).is_some_and(|id| call.rows.contains(id));
         state.calls.iter().filter(has_it).cloned().collect()
     }
+}
+
+/// A call as the world saw it.
+#[derive(Clone, Debug)]
+pub struct Call {
+    pub key: String,
+    pub provider: &'static str,
+    pub at: i64,
+    /// What the worker learned; `None` while it runs, or where it died.
+    pub learned: Option<Learned>,
+    /// The mail went out by this very call.
+    pub accepted: bool,
+    /// The ids of its rows.
+    pub rows: Vec<String>,
+    /// The worker waits for it no more.
+    pub has_ended: bool,
 }
 
 impl Call {

@@ -23,6 +23,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+pub use answers::Call;
 pub use calls::CallId;
 pub use events::{DAY_MS, KEPT_MS, Routes, SOON_MS};
 pub use news::Told;
@@ -91,22 +92,6 @@ pub struct Truth {
     pub name: Option<String>,
     /// Contents of its attachments, in base64.
     pub files: Vec<String>,
-}
-
-/// A call as the world saw it.
-#[derive(Clone, Debug)]
-pub struct Call {
-    pub key: String,
-    pub provider: &'static str,
-    pub at: i64,
-    /// What the worker learned; `None` while it runs, or where it died.
-    pub learned: Option<Learned>,
-    /// The mail went out by this very call.
-    pub accepted: bool,
-    /// The ids of its rows.
-    pub rows: Vec<String>,
-    /// The worker waits for it no more.
-    pub has_ended: bool,
 }
 
 /// What an answer tells its reader, by the oracle's own reading.

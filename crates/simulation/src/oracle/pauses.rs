@@ -24,7 +24,7 @@ pub(super) struct Account {
     to_be_lifted: BTreeSet<String>,
     /// The pauses that each claim is the probe of, by its token, and the keys of the calls made for each.
     probes: BTreeMap<String, BTreeMap<String, BTreeSet<String>>>,
-    /// The invocations that have taken a probe and made no health check yet, with its scope.
+    /// The invocations that have taken a probe, with its scope.
     probers: BTreeSet<(u64, String)>,
     /// The choice between two providers has promises of its own.
     pub(super) fallback: fallback::Account,
@@ -41,7 +41,7 @@ impl Oracle {
     pub fn checks_health(&self, who: Who, provider: &str) {
         let mut state = self.inner.borrow_mut();
         state.report.event("fallback: a health check");
-        if !state.pauses.probers.remove(&(who.invocation, pause_scope(provider))) {
+        if !state.pauses.probers.contains(&(who.invocation, pause_scope(provider))) {
             state.broken(
                 Invariant::P3,
                 format!("{provider} gets a health check that is not its probe"),

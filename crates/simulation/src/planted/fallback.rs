@@ -50,8 +50,8 @@ pub static ALL: [Planted; 16] = [
         "fallback: a pause is forgotten by time",
         F2,
         &[(
-            "scope LIKE 'provider:%' AND scope NOT IN",
-            "scope LIKE 'provider:%' AND until <= (SELECT max(updated_at) + 600000 FROM outbox) OR false AND scope NOT IN",
+            "(strikes = 0 AND until <= :now) OR scope NOT IN",
+            "until <= :now OR scope NOT IN",
         )],
     ),
     in_sql(
