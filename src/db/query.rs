@@ -37,6 +37,7 @@ const FRAGMENTS: &[(&str, &str)] = fragments![
     "email",
     "erase_from_requests",
     "event_is_about_one",
+    "expired_after_error",
     "failing_deliveries",
     "formerly_named",
     "found_mail",

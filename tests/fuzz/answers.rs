@@ -82,7 +82,11 @@ pub fn response() -> impl Strategy<Value = (u16, Option<String>, Option<Vec<u8>>
         (status, Some(changed(&document, &changes)))
     });
     let any = (status, body());
-    (prop_oneof![2 => fitting, 1 => any], retry_after)
+    let refusal = changes(NAMES).prop_map(|changes| {
+        let error = json!({ "name": "invalid_attachment", "message": "The attachment is empty." });
+        (422, Some(changed(&error, &changes)))
+    });
+    (prop_oneof![2 => fitting, 1 => any, 2 => refusal], retry_after)
         .prop_map(|((status, body), retry_after)| (status, retry_after, body))
 }
 

@@ -26,9 +26,7 @@ WITH found (code, figure) AS MATERIALIZED (
     WHERE delivery = 'failed' AND settled_at > :told_since LIMIT 1000))
   UNION ALL SELECT * FROM (SELECT 'webhook_fails',
     (SELECT count(*) FROM ({failing_deliveries} AND since <= :late_since LIMIT 1000))
-  UNION ALL SELECT 'mails_expired', (SELECT count(*) FROM (SELECT 1 FROM unreached_mails
-    WHERE status = 'expired' AND settled_at > :told_since AND EXISTS (SELECT 1 FROM attempts a
-      WHERE a.outbox_id = unreached_mails.id AND a.error <> 'window_missed') LIMIT 1000))
+  UNION ALL SELECT 'mails_expired', (SELECT count(*) FROM ({expired_after_error} LIMIT 1000))
   UNION ALL SELECT 'rows_missing', (SELECT max(0, recorded - counted - coalesce((SELECT accepted FROM reconciliations
     WHERE accepted IS NOT NULL ORDER BY day DESC LIMIT 1), 0)) FROM reconciliations ORDER BY day DESC LIMIT 1)))))
 INSERT INTO alarms (code, figure, since, seen_at, told_at, told_figure, unheard)

@@ -229,7 +229,7 @@ fn kept(code: Code, is_the_mails: bool, case: &Case, timing: &Timing) -> Decisio
     let counts_as_try = is_the_mails && !code.is_of_the_set_up() && case.role != Role::Fallback;
     let wait = |base, earlier: u32| backoff(base, earlier.saturating_add(1), history.random);
     let wait = match (code.is_of_the_set_up(), counts_as_try) {
-        (true, _) => wait(timing.pause, history.idle_claims),
+        (true, _) => wait(timing.pause, history.idle_claims).min(PAUSE_MAX),
         (_, true) => wait(timing.backoff_base, history.attempt_count),
         _ => wait(timing.backoff_base, history.idle_claims).min(OUTAGE_WAIT_MAX),
     };
