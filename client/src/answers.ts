@@ -172,7 +172,9 @@ export interface Story {
   createdAt: string;
   updatedAt: string;
   settledAt: string | null;
-  attempts: { id: string; openedAt: string; closedAt: string | null; outcome: string | null; httpStatus: number | null; code: string | null }[];
+  /** In a family with `at_least_once`: it was sent a second time, or is about to be. */
+  secondCopy?: { firstProvider: string; provider: string | null; text: string };
+  attempts: { id: string; openedAt: string; closedAt: string | null; outcome: string | null; httpStatus: number | null; code: string | null; provider?: string }[];
   events: { from: Status | null; to: Status; cause: string; at: string; replayBatch?: string }[];
   /** `recipientUnclear`: a bounce or complaint that suppressed nobody, since the provider does not say whom it is about. */
   receipts: { news: string; detail: string | null; at: string; receivedAt: string; recipientUnclear: boolean }[];

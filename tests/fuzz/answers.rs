@@ -82,11 +82,11 @@ pub fn response() -> impl Strategy<Value = (u16, Option<String>, Option<Vec<u8>>
         (status, Some(changed(&document, &changes)))
     });
     let any = (status, body());
-    let refusal = changes(NAMES).prop_map(|changes| {
-        let error = json!({ "name": "invalid_attachment", "message": "The attachment is empty." });
-        (422, Some(changed(&error, &changes)))
+    let refusal = hostile::text().prop_map(|message| {
+        let error = json!({ "name": "invalid_attachment", "message": message });
+        (422, Some(error.to_string().into_bytes()))
     });
-    (prop_oneof![2 => fitting, 1 => any, 2 => refusal], retry_after)
+    (prop_oneof![4 => fitting, 2 => any, 1 => refusal], retry_after)
         .prop_map(|((status, body), retry_after)| (status, retry_after, body))
 }
 

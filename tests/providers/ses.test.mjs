@@ -163,8 +163,11 @@ describe('Amazon SES', () => {
     fault = { status: 503, type: 'ServiceUnavailable', message: 'No.' };
     await tried(mail());
     assert.deepEqual(Object.keys(await pauses()), ['provider:ses']);
-    fault = undefined;
-    await resume();
+    // The first check meets the fault, so the second proves its end.
+    for (fault of [fault, undefined]) {
+      await stack.sql('UPDATE pauses SET until = 1');
+      await stack.tick();
+    }
     const { Content, Destination } = JSON.parse(calls[1].body);
     assert.deepEqual([Object.values(Destination).flat(), await stack.sql('SELECT scope FROM pauses')], [[], []]);
     assert.doesNotMatch(atob(Content.Raw.Data), /^(to|cc|bcc):/im);
