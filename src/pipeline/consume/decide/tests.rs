@@ -146,6 +146,7 @@ fn each_answer_has_one_decision() {
         (Answer::Misconfigured { code: Code::TestingRecipient }, &[
             ("new", "not_sent: Waits(60s) paused; Fails 60s..900s hidden 180s"),
             ("idle", "refused: Waits(900s) testing_recipient Outdated ForNow; Works"),
+            ("idle fallback", "refused: Waits(300s) testing_recipient Outdated ForNow; Works"),
             ("new probe", "refused: Waits(30s) testing_recipient Outdated ForNow; Works"),
             ("fallback other_paused", "refused: Waits(3s) testing_recipient Outdated ForNow; Works"),
         ]),
