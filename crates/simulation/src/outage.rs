@@ -160,11 +160,13 @@ impl Scene<'_> {
     fn sends_in_the_outage(&mut self, since: i64) {
         let (sim, was_paused) = (self.sim, self.is_paused());
         let (fact, began) = (self.new_mail(), sim.now());
-        wait(
-            sim,
-            MOVED_MS + RATE_LIMITS_MS * i64::from(self.fault == Kind::RateLimit),
-        );
-        if sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended) {
+        // The shortest timeout ends within the time for the move, so whether the call hangs is seen before that.
+        wait(sim, MOVED_MS / 2);
+        let is_running = || sim.oracle.calls_for(&fact).first().is_some_and(|call| !call.has_ended);
+        let hangs = is_running();
+        let rate_limits = RATE_LIMITS_MS * i64::from(self.fault == Kind::RateLimit);
+        wait(sim, began + MOVED_MS + rate_limits - sim.now());
+        if hangs || is_running() {
             let has_its_dot = self.own == "smtp" && self.is_in_doubt(&fact);
             wait(
                 sim,
