@@ -14,6 +14,13 @@ const QUESTIONS = [
   'SELECT applied_at FROM schema_migrations WHERE version = 1',
 ];
 
+/** What tells of the secrets. These may read a whole table, so they are asked only for a Worker that lacks one. */
+const ABOUT_SECRETS = [
+  'SELECT group_concat(DISTINCT secret_id) FROM intent_keys WHERE outbox_id = (SELECT id FROM outbox WHERE resend = 0 ORDER BY seq DESC LIMIT 1)',
+  `SELECT json_object('hash', recipient_hash, 'address', lower(body ->> '$.to.email'))
+   FROM outbox CROSS JOIN letters ON outbox_id = id WHERE iif(json_valid(body), body ->> '$.to.email', NULL) NOTNULL ORDER BY seq DESC LIMIT 1`,
+];
+
 export interface Turso {
   hasMails: boolean;
   /** Whether mails have files in R2. */
@@ -21,6 +28,10 @@ export interface Turso {
   isOpen: boolean;
   /** The moment of its first migration, if it has had one. That names it under any address, and a copy has it too. */
   createdAt: string | undefined;
+  /** The ids of the `KEY_SECRETS` that its newest mail was recorded with. */
+  keyIds: string[] | undefined;
+  /** An address, and what `RECIPIENT_SECRET` has made of it. */
+  recipient: { address: string; hash: string } | undefined;
 }
 
 interface Result {
@@ -29,19 +40,21 @@ interface Result {
 }
 
 /** What the database has, or why it cannot be used. Nothing for the Durable Object. */
-export async function readTurso(environment: Environment, token: string): Promise<Turso | string | undefined> {
+export async function readTurso(environment: Environment, token: string, lacksSecret = false): Promise<Turso | string | undefined> {
   if (environment.object) return undefined;
-  const requests = [...QUESTIONS.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
+  const questions = lacksSecret ? [...QUESTIONS, ...ABOUT_SECRETS] : QUESTIONS;
+  const requests = [...questions.map((sql) => ({ type: 'execute', stmt: { sql } })), { type: 'close' }];
   const { status, body, error } = await ask<{ results: Result[] }>(`${readSettings(environment).databaseUrl}/v2/pipeline`, token, { requests });
-  const results = QUESTIONS.map((_, at) => body.results?.[at]);
+  const results = questions.map((_, at) => body.results?.[at]);
   if (!results.every((result) => result?.response?.result?.rows || /no such (table|column)/.test(result?.error?.message ?? ''))) {
     const why = [400, 401, 403].includes(status) ? 'refuses the token' : `did not say whether it has mails (${error ?? status}); check DATABASE_URL`;
     return `Nothing was uploaded: the database ${why}. ${newToken(environment)}`;
   }
-  const [hasMails, hasFiles, isOpen, createdAt] = results.map((result) => result?.response?.result?.rows?.[0]?.[0]?.value);
+  const [hasMails, hasFiles, isOpen, createdAt, ids, sample] = results.map((result) => result?.response?.result?.rows?.[0]?.[0]?.value);
   const other = createdAt && environment.others().find((each) => readKept(each).databaseCreatedAt === createdAt);
   if (other) return `${sharedDatabase(environment, other)}; a copy will not do. Nothing was uploaded.`;
-  return { hasMails: Boolean(hasMails), hasFiles: Boolean(hasFiles), isOpen: Boolean(isOpen), createdAt };
+  const [keyIds, recipient] = [ids?.split(','), sample && JSON.parse(sample)];
+  return { hasMails: Boolean(hasMails), hasFiles: Boolean(hasFiles), isOpen: Boolean(isOpen), createdAt, keyIds, recipient };
 }
 
 /** Returns the database's `createdAt`. */

@@ -44,9 +44,10 @@ export async function deploy({ environment: name = '', wait = '0', ...flags }: R
 /** Makes the plan. On a terminal, it asks for each secret that is missing. */
 async function planWithAnswers(facts: Facts): Promise<Plan> {
   const { environment, shell, kept } = facts;
+  const lacksSecret = ['KEY_SECRETS', 'RECIPIENT_SECRET'].some((name) => !facts.secretNames.includes(name));
   for (;;) {
     const token = shell.DATABASE_TOKEN ?? kept.DATABASE_TOKEN;
-    if (token) facts.turso ??= await readTurso(environment, token);
+    if (token) facts.turso ??= await readTurso(environment, token, lacksSecret);
     try {
       return makePlan(facts, (secrets) => readSettings(environment, secrets, facts.secretNames));
     } catch (error) {

@@ -7,7 +7,7 @@ import type { Turso } from './database.ts';
 import { databaseName, type Environment, filesAt } from './environment.ts';
 import { adminTokens, type Kept, readKept } from './secrets.ts';
 import type { Listing } from './tokens/token.ts';
-import { ask, askAsAdmin, type Health } from './worker.ts';
+import { type Answer, ask, askAsAdmin, type Health } from './worker.ts';
 
 /** Where the mails of a database have gone, and the variables of the version that took them over. */
 export interface Move {
@@ -63,13 +63,15 @@ export interface Facts {
   queues: string[];
   /** Whether a bucket that no other environment names is seen to exist. */
   hasBucket: boolean;
-  /** Whether a Sealpost answers at its address, although none is `running`. */
-  isAddressTaken: boolean;
+  /** What `/health` has answered at the address of `running`, or else at the project's. */
+  health: Answer<Health>;
   /** Those of the Worker with its name; nothing if there is no such Worker. */
   bindings: Binding[] | undefined;
   secretNames: string[];
   /** Nothing if no Sealpost has its name, reads its queue, or has the name that this machine last deployed. */
   running: Running | undefined;
+  /** That Worker's last upload. It is not the deployed version after a rollback or `wrangler versions upload`. */
+  newest: Running | undefined;
   /** Its database at Turso, or why that could not be read. */
   turso?: Turso | string | undefined;
 }
@@ -92,14 +94,15 @@ export async function readFacts(environment: Environment, account: Account, flag
     const bound = name === config.name ? bindings : await api.bindings(name);
     if (bound && isSealpost(bound)) running ??= await asked(runningOf(name, bound), environment, api, kept);
   }
-  running &&= await beforeRollback(running, api);
-  const isAddressTaken = !running && Boolean(await troublesAt(environment.variable('PUBLIC_URL')));
+  const newest = running && runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
+  const url = (running && (running.vars.PUBLIC_URL ?? kept.workerUrl)) ?? environment.variable('PUBLIC_URL') ?? '';
+  const health = await ask<Health>(`${url.trim().replace(/\/+$/, '')}/health`);
   const shell = Object.fromEntries(Object.entries(process.env).map(([name, value]) => [name, value?.trim() || undefined]));
   const names = queues.map((queue) => queue.queue_name);
   const { bucket_name: bucket, jurisdiction } = environment.bucket ?? {};
   const isOwn = bucket && environment.others().every((other) => other.bucket?.bucket_name !== bucket);
   const hasBucket = Boolean(isOwn && (await api.hasBucket(bucket, jurisdiction)));
-  return { environment, isAddressNew, flag, shell, kept, now: Date.now(), subdomain, queues: names, hasBucket, isAddressTaken, bindings, secretNames, running };
+  return { environment, isAddressNew, flag, shell, kept, now: Date.now(), subdomain, queues: names, hasBucket, health, bindings, secretNames, running, newest };
 }
 
 export function runningOf(name: string, bindings: Binding[]): Running {
@@ -115,19 +118,6 @@ export function runningOf(name: string, bindings: Binding[]): Running {
     filesAt: bucket && filesAt(bucket, name, vars),
     endpoints: endpointsOf({ vars, services }).map((endpoint) => endpoint.name),
   };
-}
-
-const troublesAt = async (url = ''): Promise<string[] | undefined> => (await ask<Health>(`${url.trim().replace(/\/+$/, '')}/health`)).body.troubles;
-
-/** After a rollback past a move, the deployed version has a closed database. The mails are with the version that `deploy` uploaded last. */
-async function beforeRollback(running: Running, api: Api): Promise<Running> {
-  const newest = runningOf(running.name, (await api.bindings(running.name, 'newest')) ?? []);
-  const isLater = newest.vars.DEPLOYMENT_ID ? newest.vars.DEPLOYMENT_ID !== running.vars.DEPLOYMENT_ID : newest.vars.AWAITED_BACKUP;
-  if (!isLater || newest.database === running.database || running.state?.move === null) return running;
-  const troubles = (await troublesAt(running.vars.PUBLIC_URL)) ?? [];
-  // The former database may have been destroyed since.
-  const isOutOfUse = troubles.some((trouble) => /^database_(closed|refused|ambiguous)/.test(trouble));
-  return isOutOfUse ? { ...newest, migrationTag: running.migrationTag, isRolledBack: true } : running;
 }
 
 async function asked(running: Running, environment: Environment, api: Api, kept: Kept): Promise<Running> {

@@ -26,6 +26,32 @@ export const isBackup = (awaited: string | undefined): boolean => awaited?.start
 
 export const isAnyBackup = (awaited: string | undefined): boolean => awaited?.startsWith(MARKS['await-backup']) ?? false;
 
+/** The version whose database has the mails. Fails where the deployed and the newest one differ in that, and nothing shows which is right. */
+export function versionWithMails({ environment, running, newest, health: { body } }: Facts): Running | undefined {
+  if (!running || !newest || newest.database === running.database) return running;
+  const { state, vars } = running;
+  const troubles = (body.deployment ?? undefined) === vars.DEPLOYMENT_ID ? body.troubles : undefined;
+  const isOpen = state ? !state.isClosed : troubles?.every((trouble) => !/^(database_|setting)/.test(trouble));
+  if (isOpen || state?.move === null) return running;
+  // Only `deploy` gives these new values. An upload of a branch lacks or inherits them, but so do most versions of 0.4.0.
+  const hasRun = ['DEPLOYMENT_ID', 'AWAITED_BACKUP'].some((name) => newest.vars[name] && newest.vars[name] !== vars[name]);
+  if (hasRun && (state || troubles?.includes('database_closed'))) return { ...newest, migrationTag: running.migrationTag, isRolledBack: true };
+  if (state?.move) return running;
+  throw new Failure(`The deployed version has ${running.database}, which is closed or did not answer, and the newest version has ${newest.database}. Nothing was uploaded.
+The wrong one would lack mails, or send some a second time. \`${environment.wrangler('deployments list')}\` shows which versions have run.
+If the mails were moved and the Worker was rolled back, return to the last version that had them, and name its database in wrangler.toml:
+  ${environment.wrangler('versions deploy')}
+If they have never left ${running.database}, as after the upload of a branch, name that in wrangler.toml, and make a newer version, which gets no requests:
+  ${environment.wrangler('versions upload')}
+Then run \`${environment.command('deploy')}\` again.`);
+}
+
+/** Whether a Sealpost has given this answer to `/health`; nothing if one may be behind it. */
+export function isAddressTaken({ status, body, error }: Facts['health']): boolean | undefined {
+  if (body.troubles || body.code?.startsWith('setting')) return true;
+  return [200, 404].includes(status) || ['ENOTFOUND', 'ERR_INVALID_URL'].includes(error ?? '') ? false : undefined;
+}
+
 export function planTerms(facts: Facts, turso: Turso | undefined): Terms {
   const { environment, running, flag, kept, now } = facts;
   const [state, epoch] = [running?.state, Number(running?.vars.DATABASE_EPOCH ?? 0)];
@@ -49,9 +75,10 @@ Name ${movedTo} in wrangler.toml, and run \`${environment.command('deploy')}\`. 
     // People also make the bucket beforehand, so it counts only beside the secrets of a deployment.
     const remains = facts.queues.length > 0 ? 'its queues are' : facts.hasBucket && (facts.shell.KEY_SECRETS ?? kept.keySecrets) && 'its bucket is';
     const sign = kept.workerUrl ? 'this machine has deployed it before' : remains && !isBegun && `${remains} there`;
-    if (facts.isAddressTaken && !isInUse && !sign)
+    if (isAddressTaken(facts.health) && !isInUse && !sign)
       throw new Failure(`Another Sealpost answers at PUBLIC_URL, and this one would lack its mails. Nothing was uploaded.
-Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.`);
+Give ${environment.title} an address of its own. If you have renamed the Worker and its queues, put their names back.
+To replace that Sealpost, save its mails with \`backup --close\`, and run \`${environment.command('deploy')} --await-backup\`.`);
     if (isInUse || !sign) return { epoch: 0, awaited: undefined };
     return { ...anew('await-backup'), loss: `Cloudflare has no Worker ${environment.config.name}, although ${sign}` };
   }

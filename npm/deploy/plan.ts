@@ -3,7 +3,7 @@ import { Failure } from '../lib/say.mjs';
 import { checkSubdomain } from './address.ts';
 import type { Turso } from './database.ts';
 import { type Facts, isSealpost } from './facts.ts';
-import { checkObjectStays, isBackup, planTerms, type Terms } from './move.ts';
+import { checkObjectStays, isAddressTaken, isBackup, planTerms, type Terms, versionWithMails } from './move.ts';
 import { addedPlacement } from './placement.ts';
 import { isCi, isWorkersBuilds, Secrets } from './secret-plan.ts';
 import { keptPath } from './secrets.ts';
@@ -13,6 +13,8 @@ import { tokenFindings } from './tokens/findings.ts';
 export type Step = 'address' | 'migrate' | 'secrets' | 'queues' | 'retire' | 'upload' | 'events';
 
 export interface Plan {
+  /** The version whose mails the new one takes over. */
+  running: Facts['running'];
   /** In their order, each with what it does. */
   steps: [Step, string][];
   warnings: string[];
@@ -23,9 +25,10 @@ export interface Plan {
 }
 
 /** `settingsWith` reads the project's settings with these secrets. */
-export function makePlan(facts: Facts, settingsWith: (secrets: Record<string, string>) => Settings): Plan {
-  const { environment, running, shell, turso } = facts;
-  checkWorkerIsOurs(facts);
+export function makePlan(read: Facts, settingsWith: (secrets: Record<string, string>) => Settings): Plan {
+  checkWorkerIsOurs(read);
+  const facts = { ...read, running: versionWithMails(read) };
+  const { environment, running, shell, turso, health } = facts;
   checkSubdomain(environment, facts.subdomain);
   const secrets = new Secrets(facts, settingsWith({}));
   if (typeof turso === 'string') throw new Failure(turso);
@@ -33,6 +36,7 @@ export function makePlan(facts: Facts, settingsWith: (secrets: Record<string, st
   checkObjectStays(facts, turso, terms);
   const hasFiles = checkFilesStay(facts, turso, terms);
   secrets.addLasting(earlierMails(facts, turso, terms));
+  if (turso?.hasMails) secrets.checkLasting(turso);
   const secretNames = [...facts.secretNames, ...Object.keys(secrets.upload)];
   const tokens = tokenFindings(environment, { runningVars: running?.vars, secretNames, listing: running?.listing });
   if (tokens.refusals.length > 0) throw new Failure(`${tokens.refusals.join('\n')}\nNothing was uploaded.`);
@@ -45,6 +49,8 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
     warnings.push(
       `this looks like CI, and only ${keptPath(environment)} will have ${generated}. Cloudflare does not show them again, and apps and restores need them: save that file, or pass your own (docs/ci.md)`,
     );
+  if (!running && !terms.awaited && !turso?.hasMails && isAddressTaken(health) === undefined)
+    warnings.push(`PUBLIC_URL did not tell whether another Sealpost runs there (${health.error ?? health.status}). If one does, this one lacks its mails`);
   if (terms.loss)
     warnings.push(
       `${terms.loss}. So it stays closed until a backup is restored${running ? '' : '. It has only the first two tokens, even if those had been removed: add the others under their former names'}`,
@@ -53,7 +59,7 @@ Make them yourself, keep a copy, and add them to the build's secrets. docs/ci.md
   else if (facts.flag && running?.state?.move) warnings.push(`--${facts.flag} has no effect in this run, which only finishes an earlier move`);
   else if (facts.flag && running && running.database !== environment.database && !terms.retire)
     warnings.push(`${running.database} is not closed, so a rollback would send its waiting mails`);
-  return { steps: stepsOf(facts, secrets, terms), warnings, secrets, terms, hasFiles };
+  return { running, steps: stepsOf(facts, secrets, terms), warnings, secrets, terms, hasFiles };
 }
 
 /** Fails unless the Worker that wrangler would replace is this environment's own, or there is none. */

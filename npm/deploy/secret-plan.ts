@@ -1,7 +1,8 @@
 // Plans which secrets go with an upload. One that the Worker has is replaced only if this command was given it.
-import { randomBytes } from 'node:crypto';
+import { createHmac, randomBytes } from 'node:crypto';
 import { Failure } from '../lib/say.mjs';
 import { withSecrets } from '../lib/webhook.mjs';
+import type { Turso } from './database.ts';
 import type { Facts } from './facts.ts';
 import { needsOf } from './needs.ts';
 import { type Kept, keptPath } from './secrets.ts';
@@ -14,6 +15,13 @@ const SECRET_BYTES = 32;
 const APP_WEBHOOK = 'APP_WEBHOOK_SECRETS';
 
 const random = (encoding: BufferEncoding): string => randomBytes(SECRET_BYTES).toString(encoding);
+
+/** As `recipient_hash` in src/mail/proof/keys/, which stored hashes keep from ever changing. */
+function recipientHash(secret: string, address: string): string {
+  const mac = createHmac('sha256', Buffer.from(secret, 'base64'));
+  for (const text of ['sealpost/recipient/1', address]) mac.update('t').update(Buffer.byteLength(text).toString(16).padStart(8, '0'), 'hex').update(text);
+  return mac.digest('hex');
+}
 
 /** Workers Builds keeps no file of a build. */
 export const isWorkersBuilds = (shell: Facts['shell']): boolean => Boolean(shell.WORKERS_CI ?? shell.WRANGLER_CI_OVERRIDE_NAME);
@@ -60,11 +68,27 @@ export class Secrets {
 Its mails were recorded with ${name}, which is neither at Cloudflare nor on this machine. With a new one, a repeated request would be a second mail. Nothing was uploaded.
 Whoever deployed it first has keySecrets and recipientSecret in ${keptPath(environment)}. With those, run:
   KEY_SECRETS=… RECIPIENT_SECRET=… ${environment.command('deploy')}`);
-      if (hasMails && shell[name] && kept[key] && shell[name] !== kept[key])
-        throw new Failure(`${name} of this shell is not ${key} of ${keptPath(environment)}, and earlier mails need the right one. Nothing was uploaded.
+      if (shell[name] && kept[key] && shell[name] !== kept[key])
+        throw new Failure(`${name} of this shell is not ${key} of ${keptPath(environment)}, and earlier mails and backups need the right one. Nothing was uploaded.
 Unset the variable, or keep a copy of that file and remove the entry.`);
       this.#set(name, shell[name] ?? kept[key] ?? `${name === 'KEY_SECRETS' ? 'k1:' : ''}${random('base64')}`, key);
     }
+  }
+
+  /** Compares those two with the newest mail at Turso. No restore follows that would. */
+  checkLasting({ keyIds = [], recipient }: Turso): void {
+    const [{ environment, running, flag }, { KEY_SECRETS: keys, RECIPIENT_SECRET: secret }] = [this.#facts, this.upload];
+    const lacking = keyIds.filter((id) => keys?.split(',').every((entry) => !entry.trim().startsWith(`${id}:`)));
+    const isOther = secret && recipient && recipientHash(secret, recipient.address) !== recipient.hash;
+    const faults = [lacking.length > 0 && `${lacking.join(' and ')}, which this KEY_SECRETS lacks`, isOther && 'another RECIPIENT_SECRET'].filter(Boolean);
+    const fault = faults.length > 0 && `newest mail in ${environment.database} was recorded with ${faults.join(', and with ')}`;
+    const harm = 'With other secrets than the last Worker had, repeated requests are second mails, or suppressions do not hold';
+    if (fault && flag !== 'leave-mails')
+      throw new Failure(`The ${fault}. ${harm}. Nothing was uploaded.
+Pass that Worker's values: this copy may be from before a rotation, or another environment's.
+If they are lost, or you have retired that secret since, \`${environment.command('deploy')} --leave-mails\` goes on with these. The database keeps its mails.`);
+    const unproved = [(keys || !running) && 'KEY_SECRETS', (secret ? !recipient : !running) && 'RECIPIENT_SECRET'].filter(Boolean).join(' and ');
+    if (fault || unproved) this.warnings.push(`the ${fault || `mails in ${environment.database} cannot confirm the value of ${unproved}`}. ${harm}`);
   }
 
   #set(name: string, value: string, key = name, given = this.#facts.shell[name]): void {

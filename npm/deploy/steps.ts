@@ -103,7 +103,7 @@ export async function untilItWorks(deploying: Deploying): Promise<string[]> {
 async function until({ environment, url, id, waitMs }: Deploying, faultIn: (health: Answer<Health>) => string | undefined): Promise<Partial<Health>> {
   const another = `another Sealpost answers at ${url}: the version before, which can take minutes to end, or another Worker, if PUBLIC_URL is wrong`;
   for (let deadline = Date.now() + waitMs, tries = 0; ; tries += 1) {
-    const health = await ask<Health & { deployment: string }>(`${url}/health`);
+    const health = await ask<Health>(`${url}/health`);
     const [isOurs, isNew] = [health.body.deployment === id, health.status === 0 ? '. A new name can take some minutes to work' : ''];
     const fault = isOurs ? faultIn(health) : health.body.troubles ? another : `${faultOf(url, health) ?? another}${isNew}`;
     if (!fault) return health.body;

@@ -17,6 +17,8 @@ export interface Answer<Body> {
 export interface Health {
   status: string;
   troubles: string[];
+  /** The `DEPLOYMENT_ID` of the version that answers. */
+  deployment?: string | null;
   /** Only for operators. */
   schemaVersion: number;
 }

@@ -1,6 +1,7 @@
 // The plan of `deploy`, in one process.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { versionWithMails } from '../../npm/deploy/move.ts';
 import { sha256 } from '../../npm/deploy/tokens/token.ts';
 import { Failure } from '../../npm/lib/say.mjs';
 import { newMachine, planOf, World } from './deploy-world.mjs';
@@ -23,19 +24,25 @@ function play(seed, seen, trace) {
   const answering = () => one([world.deployed, world.deployed, one(world.versions)]);
 
   function deploy(machine) {
-    const options = { isLate: one([0, 0, 0, 0, 1]), diesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']) };
+    const options = { late: answering(), isDown: one([0, 0, 0, 0, 0, 0, 0, 1]), diesAt: one([0, 0, 0, 0, 0, 'queues', 'upload']) };
     const { running } = world.facts(machine, options);
     // Where the running version cannot close its database, the plan warns of this flag.
     if (running?.state && one([0, 0, 0, 0, 0, 0, 0, 1])) options.flag = 'leave-mails';
     const before = world.versions.at(-1)?.secrets;
+    const [last, { branch }] = [world.versions.at(-1), world];
+    const hasMoved = running && world.state(world.deployed).move;
     try {
-      const { terms } = world.deploy(machine, options);
-      trace.push(JSON.stringify([options, machine.vars, terms]));
+      const { terms, running: from } = world.deploy(machine, options);
+      trace.push(JSON.stringify([{ ...options, late: world.versions.indexOf(options.late) }, machine.vars, terms]));
+      if (from?.isRolledBack) note('forward to the newest version');
+      if (hasMoved && !branch) assert.equal(from.database, last.running.database, 'the plan starts from a former database');
+      if (branch) assert.ok(!from.isRolledBack, 'the plan starts from a branch');
       note(options.flag ?? (terms.loss ? 'loss' : terms.retire?.backup ? 'move' : running?.state?.move ? 'forward' : 'deployed'));
       if (options.flag) accepted = [];
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       note(running?.state?.move ? 'refused after a rollback' : 'refused');
+      if (error.message.includes('versions upload')) followAdvice(machine, last);
     }
     if (machine.shell.CI) machine.kept = {};
     const after = world.versions.at(-1)?.secrets;
@@ -45,6 +52,14 @@ function play(seed, seen, trace) {
       assert.ok(name === 'APP_WEBHOOK_SECRETS' && keepsAll, `${name} has changed unasked`);
       note('a further endpoint');
     }
+  }
+
+  /** Whoever knows where the mails are gets on, even while the Worker does not answer. */
+  function followAdvice(machine, last) {
+    note(world.branch ? 'unsure after a branch' : 'unsure after a rollback');
+    world.deployed = last;
+    if (world.branch) world.uploadBranch({ ...last.running.vars, DEPLOYMENT_ID: '', AWAITED_BACKUP: '' });
+    assert.equal(versionWithMails(world.facts(machine, { isDown: true })).database, last.running.database);
   }
 
   const always = [
@@ -77,9 +92,20 @@ function play(seed, seen, trace) {
     function rollback() {
       world.deployed = one(world.versions);
     },
+    function uploadBranch() {
+      if (one([0, 1])) world.uploadBranch(one(DATABASES));
+    },
+    function renameAllInClone() {
+      const isDown = one([0, 1]);
+      const { health } = world.facts(newMachine(), { isDown });
+      const plan = () => planOf({ ...new World().facts({ ...newMachine(BROUGHT), vars: one(DATABASES) }), health });
+      if (isDown) assert.match(String(plan().warnings), /did not tell whether another Sealpost/);
+      else assert.throws(plan, /Another Sealpost answers/);
+      note('address taken');
+    },
     function changeSecret({ shell }) {
       // Cloudflare refuses that after a rollback.
-      if (world.deployed !== world.versions.at(-1)) return;
+      if (world.branch || world.deployed !== world.versions.at(-1)) return;
       shell.SEALPOST_OPERATOR_TOKEN = `token ${draws}`.padEnd(32, '0').replace(' ', '_');
       const changes = [{ OPERATOR_TOKENS: ',' }, { OPERATOR_TOKENS: undefined }, { RESEND_API_KEY: `re_${draws}` }, { APP_WEBHOOK_SECRETS: `whsec_${draws}` }];
       world.publish(world.deployed.bindings, { [`OPERATOR_TOKEN_A_${draws}`]: sha256(shell.SEALPOST_OPERATOR_TOKEN), ...one(changes) });
@@ -118,6 +144,7 @@ test('no secret changes unasked, no mail is left behind unasked, and never are t
     }
   }
   const wanted = ['move', 'forward', 'loss', 'leave-mails', 'refused after a rollback', 'a further endpoint', 'restore open', 'restore into a moved database'];
+  wanted.push('forward to the newest version', 'unsure after a branch', 'unsure after a rollback', 'address taken');
   assert.deepEqual(
     wanted.filter((what) => !seen.has(what)),
     [],
@@ -145,6 +172,30 @@ test('a Worker of an earlier release is upgraded before it moves', () => {
   assert.throws(() => planOf(facts), /must be upgraded before a move/);
 });
 
+test('versions of 0.4.0 with two databases stop a deployment, unless the deployed one is seen to be open', () => {
+  const facts = deployedWith({});
+  const { DEPLOYMENT_ID: _, ...vars } = facts.running.vars;
+  const planWith = (body, AWAITED_BACKUP) => () => {
+    const newest = { vars: { ...vars, AWAITED_BACKUP }, database: 'one.turso.io' };
+    return planOf({ ...facts, running: { ...facts.running, vars, state: undefined }, newest, health: { body } });
+  };
+  for (const body of [{}, { troubles: ['database_busy'] }, { troubles: ['setting_invalid'] }, { troubles: [], deployment: 'another' }])
+    for (const awaited of [undefined, 'bkp_1']) assert.throws(planWith(body, awaited), /versions deploy.*versions upload/s);
+  assert.throws(planWith({ troubles: ['database_closed'] }), /versions deploy.*versions upload/s);
+  assert.throws(planWith({ troubles: ['database_closed'] }, 'bkp_1'), /The mails were moved to one\.turso\.io/);
+  assert.doesNotThrow(planWith({ troubles: ['rows_late'] }));
+});
+
+test('mails at Turso need every key secret of their last Worker, and what cannot be compared is named', () => {
+  const turso = { hasMails: true, isOpen: true, createdAt: '1', keyIds: ['k1', 'k2'] };
+  const planWith = (KEY_SECRETS, more) =>
+    planOf({ ...new World().facts({ ...newMachine({ ...BROUGHT, KEY_SECRETS, RECIPIENT_SECRET: 'b' }), vars: DATABASES[2] }), turso, ...more });
+  for (const keys of ['k1:a', 'k2:a', 'k1:a,k22:b']) assert.throws(() => planWith(keys), /with k[12], which this KEY_SECRETS lacks/);
+  assert.match(String(planWith('k1:a', { flag: 'leave-mails' }).warnings), /KEY_SECRETS lacks/);
+  for (const secretNames of [[], ['KEY_SECRETS', 'RECIPIENT_SECRET']])
+    assert.match(String(planWith('k2:b, k1:a', { secretNames }).warnings), /cannot confirm the value of KEY_SECRETS and RECIPIENT_SECRET/);
+});
+
 test('a database that has lost its tables gets new ones only once the Worker waits for a backup', () => {
   const { steps, terms } = planOf({ ...deployedWith(DATABASES[2]), turso: { hasMails: false, isOpen: false } });
   assert.deepEqual([steps.map(([step]) => step), terms.awaited.slice(0, 4)], [['secrets', 'upload', 'migrate', 'events'], 'any_']);
@@ -153,7 +204,8 @@ test('a database that has lost its tables gets new ones only once the Worker wai
 test('a bucket shows that a Worker was deleted, and the kept secrets of that Worker are not overwritten', () => {
   const facts = { ...new World().facts(newMachine({ ...BROUGHT, KEY_SECRETS: 'k1:a', RECIPIENT_SECRET: 'b' })), hasBucket: true };
   assert.match(planOf(facts).terms.loss, /its bucket is there/);
-  assert.throws(() => planOf({ ...facts, kept: { keySecrets: 'k1:b' } }), /KEY_SECRETS of this shell is not keySecrets/);
+  for (const flag of [undefined, 'leave-mails'])
+    assert.throws(() => planOf({ ...facts, flag, kept: { keySecrets: 'k1:b' } }), /KEY_SECRETS of this shell is not keySecrets/);
 });
 
 test('--await-backup closes no database that is in use', () => {

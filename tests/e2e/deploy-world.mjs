@@ -12,6 +12,8 @@ const VARS = { ENVIRONMENT: 'production', PUBLIC_URL: 'https://mail.acme.example
 /** More than a day passes between two commands. */
 const STEP_MS = 100_000_000;
 
+const bindingsOf = (vars) => [{ name: 'DATABASE' }, ...Object.entries(vars).map(([name, text]) => ({ type: 'plain_text', name, text }))];
+
 export const newMachine = (shell = {}) => ({ shell, kept: {}, vars: {}, config: {} });
 
 export class World {
@@ -20,6 +22,8 @@ export class World {
   /** Each with `bindings` and `secrets`. Any of them may still answer. */
   versions = [];
   deployed;
+  /** What `wrangler versions upload` has made since the last of them. It never answers. */
+  branch;
   databases = {};
 
   databaseOf({ running }) {
@@ -73,30 +77,43 @@ export class World {
     const secrets = JSON.parse(JSON.stringify({ ...this.versions.at(-1)?.secrets, ...changes }));
     this.deployed = { bindings, secrets, running: runningOf('sealpost', bindings) };
     this.versions.push(this.deployed);
+    this.branch = undefined;
+  }
+
+  uploadBranch(vars) {
+    this.branch = runningOf('sealpost', bindingsOf({ ...VARS, ...vars }));
+  }
+
+  health(version) {
+    if (!version) return { status: 404, body: {} };
+    const { isClosed } = this.state(version);
+    return { status: isClosed ? 503 : 200, body: { troubles: isClosed ? ['database_closed'] : [], deployment: version.running.vars.DEPLOYMENT_ID } };
   }
 
   deleteWorker() {
-    Object.assign(this, { versions: [], deployed: undefined });
+    Object.assign(this, { versions: [], deployed: undefined, branch: undefined });
     for (const name of Object.keys(this.databases)) if (!name.endsWith('.turso.io')) delete this.databases[name];
   }
 
-  facts({ shell, kept, vars, config }, { flag, isLate } = {}) {
+  /** `late` is a version that answers in place of the deployed one; with `isDown` none does. */
+  facts({ shell, kept, vars, config }, { flag, late = this.deployed, isDown } = {}) {
     const bound = { queues: { consumers: [{ queue: 'outbox' }] }, r2_buckets: [], send_email: [], durable_objects: { bindings: [{ name: 'DATABASE' }] } };
     const project = { name: 'sealpost', vars: { ...VARS, ...vars }, ...bound, ...config };
-    const environment = Object.assign(Object.create(Environment.prototype), { name: '', config: project });
+    const environment = Object.assign(Object.create(Environment.prototype), { name: '', config: project, wrangler: (words) => `wrangler ${words}` });
     const { deployed, queues } = this;
     const isAdmin =
       deployed && [kept.operatorToken, shell.SEALPOST_OPERATOR_TOKEN].some((token) => Object.values(deployed.secrets).includes(sha256(`${token}`)));
     const running = deployed && {
       ...deployed.running,
-      isNewest: deployed === this.versions.at(-1),
-      ...(isAdmin && !isLate && { state: this.state(deployed) }),
+      isNewest: !this.branch && deployed === this.versions.at(-1),
+      ...(isAdmin && late === deployed && !isDown && { state: this.state(deployed) }),
     };
     const found = this.databases[environment.database];
     const turso = vars.DATABASE_URL && { hasMails: found?.mails.length > 0, isOpen: Boolean(found) && !found.isClosed, createdAt: found?.createdAt };
     const secretNames = Object.keys(this.versions.at(-1)?.secrets ?? {});
+    const [newest, health] = [this.branch ?? this.versions.at(-1)?.running, isDown ? { status: 502, body: {} } : this.health(late)];
     this.now += STEP_MS;
-    return { environment, flag, shell, kept, now: this.now, queues, bindings: deployed?.bindings, secretNames, running, turso };
+    return { environment, flag, shell, kept, now: this.now, queues, bindings: deployed?.bindings, secretNames, running, newest, health, turso };
   }
 
   /** Makes the plan, and carries it out until it dies at the step `diesAt`. Throws a refusal. */
@@ -112,8 +129,7 @@ export class World {
       if (step === 'retire')
         Object.assign(this.databaseOf(this.deployed), { isClosed: true, move: { epoch: terms.epoch, to: environment.database, awaited: terms.awaited } });
       if (step !== 'upload') continue;
-      const vars = Object.entries({ ...environment.config.vars, ...variablesOf(terms, String(this.now)) });
-      this.publish([{ name: 'DATABASE' }, ...vars.map(([name, text]) => ({ type: 'plain_text', name, text }))], secrets.upload);
+      this.publish(bindingsOf({ ...environment.config.vars, ...variablesOf(terms, String(this.now)) }), secrets.upload);
       Object.assign(
         machine.kept,
         { workerUrl: VARS.PUBLIC_URL },

@@ -72,6 +72,22 @@ suite('a team', { concurrency: 2 }, () => {
     assert.doesNotMatch(await says(inClone('CI=true npx sealpost deploy'), 0), /restore|closed/);
   });
 
+  test("compares CI's secrets with the mails at Turso after the Worker was deleted", async (context) => {
+    const { project, says, edge, sent, add, post, sends } = await teamProject(context);
+    add(`DATABASE_URL = "${(await project.database()).url}"`);
+    const [key, secret] = [`k2:${random()}`, random()];
+    const deploy = (keys, recipient) =>
+      `CI=true ${AWS} DATABASE_TOKEN=token SEALPOST_PRODUCER_TOKEN=${'a'.repeat(32)} KEY_SECRETS=${keys} RECIPIENT_SECRET=${recipient} npx sealpost deploy`;
+    await says(deploy(key, secret), 0);
+    await sends('Ada');
+    await edge.delete();
+    await says(inClone(deploy(`k1:${random()}`, secret)), 1, /recorded with k2, which this KEY_SECRETS lacks\./);
+    await says(inClone(deploy(key, random())), 1, /recorded with another RECIPIENT_SECRET/);
+    await says(inClone(`${deploy(key, secret)} --dry-run`), 0, /^warning .*cannot confirm the value of KEY_SECRETS\./m);
+    await says(inClone(`${deploy(key, secret)} --leave-mails`), 0);
+    assert.deepEqual([(await post('Ada')).duplicate, sent], [true, ['Ada']]);
+  });
+
   test('keeps the secrets that an older file lacks, and moves once despite a late version and a rollback', async (context) => {
     const { project, account, says, edge, sent, add, post, sends } = await teamProject(context);
     add('APP_WEBHOOK_URL = "https://app.example/hook"');
