@@ -2,21 +2,23 @@
 
 use core::time::Duration;
 
-/// Whom a mail may go without, among the recipients that a server has not accepted and may accept later.
+/// How long a mail has waited for recipients whom a server does not accept.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum LeaveOut {
-    /// Nobody: the mail is tried again for all.
-    Nobody,
-    /// Those in `cc` and `bcc`.
-    Copies,
-    /// Also those in `to`, if another one in `to` is accepted.
-    Anybody,
+pub enum Waited {
+    /// Not yet for a few tries.
+    Briefly,
+    /// For a few tries.
+    Tries,
+    /// For longer than most greylisting lasts.
+    Minutes,
+    /// Until its last try.
+    ToTheEnd,
 }
 
 /// The consumer's side of one dialogue.
 pub trait Handover {
-    /// Whom the mail may go without.
-    fn may_leave_out(&self) -> LeaveOut;
+    /// How long the mail has waited for all its recipients.
+    fn waited(&self) -> Waited;
 
     /// Stores that the mail may be taken from now on, and returns how long to wait for the reply that says so. After `None` the
     /// dialogue must end without that step. It is bounded in time, and must not be dropped before it returns.

@@ -13,13 +13,13 @@ use crate::config::Timing;
 use crate::db::consume::change::Change;
 use crate::db::consume::open::hand_over;
 use crate::mail::codes::LogCode;
-use crate::ports::handover::{Handover, LeaveOut};
+use crate::ports::handover::{Handover, Waited};
 use crate::ports::{Clock as _, Log as _, World};
 
-/// After so many deferrals a mail goes without those in `cc` and `bcc` whom the server does not accept: about a minute.
-const DEFERRALS_FOR_COPIES: u32 = 3;
-/// After so many times `BACKOFF_BASE_MS` it also goes without those in `to`: eight minutes, which outlasts most greylisting.
-const BACKOFFS_FOR_ANYBODY: u32 = 48;
+/// The deferrals of [`Waited::Tries`]: about a minute.
+const WAITED_DEFERRALS: u32 = 3;
+/// The multiple of `BACKOFF_BASE_MS` of [`Waited::Minutes`]: eight minutes.
+const WAITED_BACKOFFS: u32 = 48;
 /// With less than the timeout divided by this left for the last reply, the mail would more likely be unknown than sent.
 const LAST_REPLY_SHARE: u32 = 5;
 
@@ -48,13 +48,13 @@ pub(super) struct Dialogue<'a, W> {
 }
 
 impl<W: World> Handover for Dialogue<'_, W> {
-    fn may_leave_out(&self) -> LeaveOut {
-        let patience = self.timing.backoff_base.saturating_mul(BACKOFFS_FOR_ANYBODY);
+    fn waited(&self) -> Waited {
+        let patience = self.timing.backoff_base.saturating_mul(WAITED_BACKOFFS);
         match self.claimed.mail.refusals.iter().find_map(|those| those.deferrals) {
-            _ if self.claimed.is_last_try() => LeaveOut::Anybody,
-            Some((_, since)) if since <= self.world.clock().now().minus(patience).get() => LeaveOut::Anybody,
-            Some((DEFERRALS_FOR_COPIES.., _)) => LeaveOut::Copies,
-            _ => LeaveOut::Nobody,
+            _ if self.claimed.is_last_try() => Waited::ToTheEnd,
+            Some((_, since)) if since <= self.world.clock().now().minus(patience).get() => Waited::Minutes,
+            Some((WAITED_DEFERRALS.., _)) => Waited::Tries,
+            _ => Waited::Briefly,
         }
     }
 

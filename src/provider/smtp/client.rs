@@ -11,7 +11,7 @@ use super::answers::{Report, Step};
 use super::connection::{Connection, Stop};
 use super::pool::{Pool, Slot};
 use super::refusal::limits_connections;
-use crate::ports::handover::{Handover, LeaveOut};
+use crate::ports::handover::{Handover, Waited};
 use crate::ports::socket::Sockets;
 use crate::ports::{Clock, MailAnswer};
 use crate::provider::mime::Mime;
@@ -35,8 +35,8 @@ type Held<'a, S> = (Slot<'a, Connection<S>>, Connection<S>);
 struct Unrecorded(Duration);
 
 impl Handover for Unrecorded {
-    fn may_leave_out(&self) -> LeaveOut {
-        LeaveOut::Nobody
+    fn waited(&self) -> Waited {
+        Waited::Briefly
     }
 
     async fn begin(&self) -> Option<Duration> {
@@ -76,7 +76,7 @@ impl<S: Sockets> Client<S> {
         let mut held = None;
         let offer = async {
             let (_, connection) = held.insert(self.begin(server, mail, clock, &mut report).await?);
-            connection.offer(mail, handover.may_leave_out(), &mut report).await
+            connection.offer(mail, handover.waited(), &mut report).await
         };
         let ended = match before(clock.sleep(timeout), offer).await {
             Some(Ok(end)) => match (handover.begin().await, &mut held) {

@@ -6,7 +6,7 @@ use base64::engine::general_purpose::STANDARD;
 use super::answers::{Report, Step};
 use super::reply::{self, REPLY_BYTES_MAX, Read, Reply};
 use super::{Server, recipients};
-use crate::ports::handover::LeaveOut;
+use crate::ports::handover::Waited;
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::mime::Mime;
 
@@ -124,12 +124,7 @@ impl<S: Socket> Connection<S> {
     }
 
     /// Names the recipients, and writes the message but for its end, which it returns. A health check stops before both.
-    pub(super) async fn offer(
-        &mut self,
-        mail: &Mime<'_>,
-        leave_out: LeaveOut,
-        report: &mut Report,
-    ) -> Result<String, Stop> {
+    pub(super) async fn offer(&mut self, mail: &Mime<'_>, waited: Waited, report: &mut Report) -> Result<String, Stop> {
         let mut all = recipients::of(&mail.frozen);
         if all.is_empty() {
             return Err(Stop::Reply(self.reset().await?));
@@ -148,7 +143,7 @@ impl<S: Socket> Connection<S> {
                 Err(stop) => return Err(stop),
             }
         }
-        if let Some(reply) = recipients::obstacle(&all, leave_out) {
+        if let Some(reply) = recipients::obstacle(&all, waited) {
             return Err(Stop::Reply(reply.clone()));
         }
         report.step = Step::Content;

@@ -2,9 +2,9 @@
 //! bring the others a second mail.
 
 use super::answers::Step;
-use super::refusal::{GREYLISTING, US_OR_THE_SERVER, about_us, is_about_the_recipient, is_final_for_the_recipient};
+use super::refusal::{about_us, is_final_for_the_recipient, may_be_ours};
 use super::reply::Reply;
-use crate::ports::handover::LeaveOut;
+use crate::ports::handover::Waited;
 use crate::provider::mime::Frozen;
 
 /// One address of the envelope.
@@ -36,7 +36,7 @@ pub(super) fn holds_everybody(reply: &Reply) -> bool {
 }
 
 /// The reply for which nobody gets the mail now, once each RCPT is answered.
-pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], leave_out: LeaveOut) -> Option<&'a Reply> {
+pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], waited: Waited) -> Option<&'a Reply> {
     let last_accepted = all.iter().rposition(|one| one.refusal.is_none());
     let reaches_to = all.iter().any(|one| !one.is_copy && one.refusal.is_none());
     let holding = all.iter().enumerate().find_map(|(place, one)| {
@@ -44,20 +44,15 @@ pub(super) fn obstacle<'a>(all: &'a [Recipient<'_>], leave_out: LeaveOut) -> Opt
             .refusal
             .as_ref()
             .filter(|reply| !is_final_for_the_recipient(reply))?;
-        // A limit of our account may spare a local archive in `bcc`, and may begin between two recipients.
-        let is_of_a_mailbox = matches!(reply.status().and_then(|status| status.get(2..)), Some("2.1" | "2.2"));
-        let may_be_ours = match one.is_copy {
-            true => reply.words().may_be_about_us() && !is_of_a_mailbox,
-            false => reply.words().may_be_about_us() || (reply.is_permanent() && reply.words().say(US_OR_THE_SERVER)),
+        // A limit of our account may spare a local address, and may begin between two recipients.
+        let needed = match (one.is_copy, may_be_ours(reply)) {
+            _ if last_accepted.is_none() || !(one.is_copy || reaches_to) => return Some(reply),
+            (_, false) if reply.is_permanent() && last_accepted > Some(place) => Waited::Briefly,
+            (true, false) => Waited::Tries,
+            (true, true) | (false, false) => Waited::Minutes,
+            (false, true) => Waited::ToTheEnd,
         };
-        let is_theirs = reaches_to && (!may_be_ours || is_about_the_recipient(reply));
-        let needed = match (one.is_copy, is_theirs) {
-            (_, true) if reply.is_permanent() && last_accepted > Some(place) => LeaveOut::Nobody,
-            (true, true) if !reply.words().say(GREYLISTING) => LeaveOut::Copies,
-            (true, _) | (_, true) if last_accepted.is_some() => LeaveOut::Anybody,
-            _ => return Some(reply),
-        };
-        (leave_out < needed).then_some(reply)
+        (waited < needed).then_some(reply)
     });
     holding.or_else(|| all.last()?.refusal.as_ref().filter(|_| last_accepted.is_none()))
 }

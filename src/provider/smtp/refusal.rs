@@ -15,11 +15,11 @@ pub(super) const BUSY: Answer = Answer::Throttled {
 };
 
 /// Further words with which a mail server speaks of us or of itself.
-pub(super) const US_OR_THE_SERVER: &str =
+const US_OR_THE_SERVER: &str =
     "you|from |relay|helo|ptr |reverse|spf |dkim|dmarc|rbl |login|logged|activity|suspicion|temporar|later|internal";
 const NO_SUCH_USER: &str = "user unknown|unknown user|recipient unknown|unknown recipient|no such|not exist|doesn t exist|\
     not found|invalid recipient|invalid mailbox|no mailbox|mailbox unavailable";
-pub(super) const GREYLISTING: &str = "greylist|graylist";
+const GREYLISTING: &str = "greylist|graylist";
 const SENDER: &str =
     "sender address|sender identity|sender verif|sendasdenied|send as this|sending domain|from address";
 
@@ -105,14 +105,8 @@ pub(super) fn limits_connections(reply: &Reply) -> bool {
 }
 
 /// Of a reply to RCPT: whether it is shown to be about that address or its mailbox, for now or for good.
-pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
-    let words = reply.words();
-    // Any 4xx may ask to come back.
-    let words = if reply.is_permanent() {
-        words
-    } else {
-        words.without("temporar|later")
-    };
+fn is_about_the_recipient(reply: &Reply) -> bool {
+    let words = reason(reply);
     let is_closed = words.say("full |quota|overquota|storage|disabled|inactive");
     let is_clear = |words: &Words| {
         !words.may_be_about_us() && !words.say(US_OR_THE_SERVER) && !words.say("send|spam|block|polic|denied")
@@ -130,6 +124,26 @@ pub(super) fn is_about_the_recipient(reply: &Reply) -> bool {
             is_clear(&words.without("quota|exceed"))
         }
         _ => (words.say(NO_SUCH_USER) || (is_closed && words.say("mailbox"))) && is_clear(&words),
+    }
+}
+
+/// Of a reply to RCPT: whether it gives a sign that the cause is with us or the server, and so may pass.
+pub(super) fn may_be_ours(reply: &Reply) -> bool {
+    let words = match reply.status().and_then(|status| status.get(2..)) {
+        // Beside a status of the recipient's address or mailbox, these words are expected.
+        Some("1.1" | "1.2" | "1.3" | "1.6" | "1.10") => reason(reply).without("you|from|account|verif"),
+        Some("2.1" | "2.2") => reason(reply).without("quota|exceed"),
+        _ => reason(reply),
+    };
+    words.may_be_about_us() || words.say(US_OR_THE_SERVER) || words.say(GREYLISTING)
+}
+
+/// A refusal's words, without those by which any 4xx asks to come back.
+fn reason(reply: &Reply) -> Words {
+    if reply.is_permanent() {
+        reply.words()
+    } else {
+        reply.words().without("temporar|later")
     }
 }
 

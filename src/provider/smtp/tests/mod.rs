@@ -16,7 +16,7 @@ use super::reply::{Read, Reply, read};
 use super::*;
 use crate::mail::proof::frozen::Assembled;
 use crate::ports::Clock;
-use crate::ports::handover::{Handover, LeaveOut};
+use crate::ports::handover::{Handover, Waited};
 use crate::ports::socket::{Broken, Security, Socket, Sockets};
 use crate::provider::tests::frozen;
 
@@ -65,10 +65,10 @@ impl Socket for Script {
 }
 
 /// Notes the handover among what is written, and answers it with this wait.
-struct Consumer(Script, LeaveOut, Option<Duration>);
+struct Consumer(Script, Waited, Option<Duration>);
 
 impl Handover for Consumer {
-    fn may_leave_out(&self) -> LeaveOut {
+    fn waited(&self) -> Waited {
         self.1
     }
 
@@ -102,14 +102,14 @@ const END: usize = 10;
 
 /// Sends one mail so many times. Returns the answers, and what was written.
 fn send(replies: &[&str], mails: usize) -> (Vec<MailAnswer>, String) {
-    converse(replies, &frozen(&Smtp), mails, LeaveOut::Nobody, Some(TIMEOUT))
+    converse(replies, &frozen(&Smtp), mails, Waited::Briefly, Some(TIMEOUT))
 }
 
 fn converse(
     replies: &[&str],
     body: &str,
     mails: usize,
-    leave_out: LeaveOut,
+    waited: Waited,
     wait: Option<Duration>,
 ) -> (Vec<MailAnswer>, String) {
     let script = Script::default();
@@ -118,7 +118,7 @@ fn converse(
         .borrow_mut()
         .0
         .extend(replies.iter().map(|reply| (*reply).to_owned()));
-    let (client, consumer) = (Client::new(script.clone()), Consumer(script.clone(), leave_out, wait));
+    let (client, consumer) = (Client::new(script.clone()), Consumer(script.clone(), waited, wait));
     let (server, mail) = (
         Server::parse(URL).unwrap(),
         Mime::of(Assembled::new(body, &[])).unwrap(),
@@ -211,7 +211,7 @@ fn a_cut_is_ambiguous_only_after_the_final_dot() {
 
 #[test]
 fn without_a_handover_the_connection_is_cut_before_the_dot() {
-    let (_, written) = converse(&WELL, &frozen(&Smtp), 1, LeaveOut::Nobody, None);
+    let (_, written) = converse(&WELL, &frozen(&Smtp), 1, Waited::Briefly, None);
     assert!(written.ends_with("DATA\r\n[handover]"), "{written}");
 }
 
@@ -232,7 +232,7 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
             &script,
             &addressed(&["a@example.net"], &[]),
             2,
-            LeaveOut::Nobody,
+            Waited::Briefly,
             Some(TIMEOUT),
         );
         assert_eq!(
@@ -249,14 +249,14 @@ fn the_replies_to_a_refused_group_of_commands_are_not_taken_for_the_next_mails()
 #[test]
 fn a_health_check_ends_after_the_sender() {
     let body = Smtp.health_check("Northwind <post@example.com>");
-    let (answers, written) = converse(&WELL, &body, 1, LeaveOut::Nobody, None);
+    let (answers, written) = converse(&WELL, &body, 1, Waited::Briefly, None);
     assert_eq!(meaning(&answers[0]), "Refused MissingRequiredField");
     assert!(written.ends_with("MAIL FROM:<post@example.com>\r\nRSET\r\nQUIT\r\n"));
     let (answers, _) = converse(
         &[&WELL[..SENDER], &["550 no"]].concat(),
         &body,
         1,
-        LeaveOut::Nobody,
+        Waited::Briefly,
         None,
     );
     assert_eq!(meaning(&answers[0]), "Unavailable RefusalUnexplained");

@@ -88,7 +88,7 @@ fn meanings(host: &Host, mails: usize) -> String {
         frozen(&Smtp),
     );
     let mail = Mime::of(Assembled::new(&body, &[])).unwrap();
-    let consumer = Consumer(Script::default(), LeaveOut::Nobody, Some(3 * TIMEOUT));
+    let consumer = Consumer(Script::default(), Waited::Briefly, Some(3 * TIMEOUT));
     let calls = stream::iter(0..mails).map(|_| client.send_in_dialogue(&server, &mail, host, TIMEOUT, &consumer));
     let mut all = pin!(
         calls

@@ -96,7 +96,7 @@ fn what_each_reply_means() {
 
 #[test]
 fn whom_a_mail_goes_without() {
-    use LeaveOut::{Anybody, Copies, Nobody};
+    use Waited::{Briefly, Minutes, ToTheEnd, Tries};
     let [ok, no, gone, later] = [
         "250 ok",
         "550 no",
@@ -105,58 +105,73 @@ fn whom_a_mail_goes_without() {
     ];
     let declined = "Declined DeferredByServer";
     let body = addressed(&["a@example.net", "b@example.net"], &["c@example.net"]);
-    for (replies, leave_out, wanted, left_out) in [
-        ([ok, ok, gone], Nobody, "Accepted", "c"),
-        ([gone, gone, ok], Nobody, "Accepted", "ab"),
-        ([ok, ok, "550 5.2.2 User quota exceeded"], Copies, "Accepted", "c"),
-        (["553 Relay check failed", ok, ok], Anybody, declined, ""),
-        ([no, ok, ok], Nobody, "Accepted", "a"),
-        ([ok, ok, "450 Greylisted"], Copies, declined, ""),
-        ([ok, ok, "451 4.3.0 Lookup failure"], Nobody, declined, ""),
-        ([ok, ok, "550 5.2.0 Hourly limit"], Copies, declined, ""),
-        ([no, gone, ok], Anybody, KEPT, "b"),
+    for (replies, waited, wanted, left_out) in [
+        ([ok, ok, gone], Briefly, "Accepted", "c"),
+        ([gone, gone, ok], Briefly, "Accepted", "ab"),
+        ([ok, ok, "550 5.2.2 User quota exceeded"], Tries, "Accepted", "c"),
+        (["553 Relay check failed", ok, ok], Minutes, declined, ""),
+        (["553 Relay check failed", ok, ok], ToTheEnd, "Accepted", "a"),
+        (
+            [ok, "550 5.1.1 User unknown, check your spelling", ok],
+            Briefly,
+            "Accepted",
+            "b",
+        ),
+        (
+            [ok, "550 5.7.1 Takes no mail from outside", ok],
+            ToTheEnd,
+            "Accepted",
+            "b",
+        ),
+        ([ok, ok, "550 5.2.2 Sender hourly quota exceeded"], Tries, declined, ""),
+        ([ok, ok, "550 You must be logged in"], Tries, declined, ""),
+        ([later, later, ok], ToTheEnd, declined, ""),
+        ([no, ok, ok], Briefly, "Accepted", "a"),
+        ([ok, ok, "450 Greylisted"], Tries, declined, ""),
+        ([ok, ok, "451 4.3.0 Lookup failure"], Briefly, declined, ""),
+        ([ok, ok, "550 5.2.0 Hourly limit"], Tries, declined, ""),
+        ([no, gone, ok], Minutes, KEPT, "b"),
         (
             [ok, ok, "552 5.2.2 Mailbox size limit exceeded"],
-            Nobody,
+            Briefly,
             "Accepted",
             "c",
         ),
         (
             ["556 Domain does not accept mail", "552 5.2.2 User is overquota", gone],
-            Nobody,
+            Briefly,
             REFUSED,
             "abc",
         ),
-        (["554 5.7.1 Over 300 mails this hour", gone, ok], Anybody, KEPT, "b"),
-        (["554 5.7.1 Over 300 mails this hour", ok, ok], Anybody, declined, ""),
-        ([ok, ok, no], Nobody, declined, ""),
-        ([ok, ok, no], Copies, "Accepted", "c"),
-        ([no, ok, later], Nobody, declined, ""),
-        ([ok, ok, later], Copies, "Accepted", "c"),
-        ([later, ok, ok], Copies, declined, ""),
-        ([later, ok, ok], Anybody, "Accepted", "a"),
-        ([later, later, ok], Anybody, declined, ""),
-        ([gone, gone, later], Anybody, declined, "ab"),
-        ([no, gone, gone], Anybody, KEPT, "bc"),
-        ([gone, "552 Mailbox full", gone], Nobody, REFUSED, "abc"),
-        ([ok, "552 Too many recipients", ok], Anybody, declined, ""),
-        ([ok, ok, "550 Hourly quota used up"], Copies, declined, ""),
-        ([ok, ok, "550 User quota exceeded"], Anybody, "Accepted", "c"),
+        (["554 5.7.1 Over 300 mails this hour", gone, ok], Minutes, KEPT, "b"),
+        (["554 5.7.1 Over 300 mails this hour", ok, ok], Minutes, declined, ""),
+        ([ok, ok, no], Briefly, declined, ""),
+        ([ok, ok, no], Tries, "Accepted", "c"),
+        ([no, ok, later], Briefly, declined, ""),
+        ([ok, ok, later], Tries, "Accepted", "c"),
+        ([later, ok, ok], Tries, declined, ""),
+        ([later, ok, ok], Minutes, "Accepted", "a"),
+        ([gone, gone, later], Minutes, declined, "ab"),
+        ([no, gone, gone], Minutes, KEPT, "bc"),
+        ([gone, "552 Mailbox full", gone], Briefly, REFUSED, "abc"),
+        ([ok, "552 Too many recipients", ok], Minutes, declined, ""),
+        ([ok, ok, "550 Hourly quota used up"], Tries, declined, ""),
+        ([ok, ok, "550 User quota exceeded"], Minutes, "Accepted", "c"),
         (
             ["550 Relay denied", ok, ok],
-            Anybody,
+            Minutes,
             "Misconfigured TestingRecipient",
             "",
         ),
     ] {
         let script = [&WELL[..TO], &replies, &WELL[DATA..]].concat();
-        let (answers, _) = converse(&script, &body, 1, leave_out, Some(TIMEOUT));
+        let (answers, _) = converse(&script, &body, 1, waited, Some(TIMEOUT));
         let refused = Smtp.refused_recipients(&answers[0]);
         let names = String::from_iter(refused.iter().filter_map(|one| one.address.email.get(..1)));
         assert_eq!(
             (&*meaning(&answers[0]), &*names),
             (wanted, left_out),
-            "{replies:?} {leave_out:?}"
+            "{replies:?} {waited:?}"
         );
     }
 }
@@ -180,7 +195,7 @@ fn only_a_recipient_who_does_not_exist_is_called_unknown() {
     ] {
         let mut script = WELL;
         script[CC] = reply;
-        let (mut answers, _) = converse(&script, &frozen(&Smtp), 1, LeaveOut::Anybody, Some(TIMEOUT));
+        let (mut answers, _) = converse(&script, &frozen(&Smtp), 1, Waited::Minutes, Some(TIMEOUT));
         let answer = answers.remove(0);
         let refused = Smtp
             .refused_recipients(&answer)
