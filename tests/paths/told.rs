@@ -100,6 +100,20 @@ async fn a_mail_to_somebody_else_that_names_the_person_is_erased_or_counted() {
 }
 
 #[tokio::test]
+async fn forgetting_confirms_no_guess_at_a_sensitive_text() {
+    let mut world = TestWorld::new().await;
+    let guess = "//app.example/in?code=481516&email=bo@example.com";
+    let mut intent = notice_with_key("k");
+    (intent["replyTo"], intent["content"]["text"]) = (json!("ann@example.com"), json!(format!("https:{guess}")));
+    send(&world, intent).await;
+    for (is_sensitive, address, count) in [(false, guess, 1), (true, guess, 0), (true, "ann@example.com", 1)] {
+        world.config.policy = policy_with(|family| family.sensitive = is_sensitive);
+        let done = order(&world, "/v1/recipients/forget", &json!({ "address": address })).await;
+        assert_eq!(done.body["elsewhere"], count, "{is_sensitive} {address}");
+    }
+}
+
+#[tokio::test]
 async fn a_mail_in_doubt_says_so_whatever_it_waits_for() {
     let world = TestWorld::new().await;
     let id = world.notices(1).await.remove(0);

@@ -5,11 +5,13 @@ use serde::Serialize;
 use super::cancel::BY_OPERATOR;
 use super::operator_log::{Attribution, line};
 use super::reveal::LISTED_DATA_BYTES_MAX;
+use crate::config::policy::Policy;
 use crate::db::query::json;
 use crate::db::row::{derive_with, row};
 use crate::db::stored_mail::StoredMail;
 use crate::db::transaction::{TransactionBuilder, read_all, read_first};
 use crate::mail::message::address::Address;
+use crate::mail::message::letter::Letter;
 use crate::mail::status::Status;
 use crate::ports::database::{Database, DatabaseError};
 
@@ -34,6 +36,22 @@ pub struct Person<'a> {
     pub cancels_waiting: bool,
     /// Whether every letter goes that has their address. It may stand in the footer of all mails.
     pub erases_elsewhere: bool,
+    /// The families, which say whose mails have secrets.
+    pub policy: &'a Policy,
+}
+
+impl Person<'_> {
+    /// Whether a letter has their address. In one with secrets only the sender and the reply addresses count: a link with
+    /// an address at its end is itself a valid address, so a hit could confirm a guess at its code.
+    fn is_named_in(&self, family: &str, body: &str) -> bool {
+        match Letter::from_json(body) {
+            Ok(letter) if self.policy.has_secrets(family, &letter) => {
+                let mut named = letter.head.from.iter().chain(&letter.head.reply_to);
+                named.any(|other| self.address.is_in(&other.email))
+            }
+            _ => self.address.is_in(body),
+        }
+    }
 }
 
 /// How much was removed, kind by kind.
@@ -295,6 +313,7 @@ async fn search_letters(
     struct Hit {
         place: i64,
         id: String,
+        family: String,
         body: String,
     }
     let email = person.address.hash_input();
@@ -318,12 +337,18 @@ async fn search_letters(
         ));
         let results = transaction.run(database).await?;
         let (mut next, mut bytes): (Option<i64>, usize) = (results.first(&after)?, 0);
-        for Hit { place, id, body } in results.all(&hits)? {
+        for Hit {
+            place,
+            id,
+            family,
+            body,
+        } in results.all(&hits)?
+        {
             bytes = bytes.saturating_add(body.len());
             if bytes >= PAGE_BYTES_MAX {
                 next = Some(place.saturating_sub(1));
             }
-            if !person.address.is_in(&body) || found.naming_mails.contains(&id) {
+            if !person.is_named_in(&family, &body) || found.naming_mails.contains(&id) {
                 continue;
             }
             if person.erases_elsewhere {
