@@ -59,12 +59,15 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
             return visit.page(status, "/mails", &plain("No mail found"), &body);
         }
     };
+    // The search by parts is logged, so a plain key makes none while personal data is hidden.
+    let is_key_alone = visit.reveals.is_none() && !visit.given.has("reveal") && bare(text) == text;
     let address = match (or_empty(&found.recipient_hash), found.items.as_slice()) {
         ("", []) => return by_parts(visit, text),
-        ("", _) if is_also_a_part(context, text, &found).await => return by_parts(visit, text),
+        ("", _) if !is_key_alone && is_also_a_part(context, text, &found).await => return by_parts(visit, text),
         // A key may hold an address, too.
         ("", [newest, others @ ..]) if others.is_empty() || text.contains('@') => mail_url(&newest.id),
         ("", _) => url("mails", &[("q", text)]),
+        _ if text.contains(' ') && is_also_a_part(context, text, &found).await => return by_parts(visit, text),
         (hash, []) if text.contains('@') && is_part_of_an_address(context, text, hash).await => {
             return by_parts(visit, text);
         }
@@ -73,15 +76,14 @@ async fn find<W: World>(context: &PageContext<'_, W>) -> Response {
     redirect(&address)
 }
 
-/// Whether a key, such as `4711`, also stands in other mails' subjects. That search is logged, so a plain key makes none while
-/// personal data is hidden.
+/// Whether a key such as `4711`, or an address among other words, also stands in other mails' subjects.
 async fn is_also_a_part<W: World>(context: &PageContext<'_, W>, text: &str, named: &FoundMails) -> bool {
-    let is_hidden = context.visit.reveals.is_none() && !context.visit.given.has("reveal");
-    if (is_hidden && bare(text) == text) || named.items.iter().any(|mail| text.contains(&mail.id)) {
+    if named.items.iter().any(|mail| text.contains(&mail.id)) {
         return false;
     }
     let found = context.read::<FoundByParts>(&Fields::of(&[("q", text)])).await;
-    found.is_ok_and(|found| found.items.len() > named.items.len())
+    let is_named = |id: &str| named.items.iter().any(|mail| mail.id == id);
+    found.is_ok_and(|found| found.items.iter().any(|mail| !is_named(&mail.id)))
 }
 
 /// Whether an address that has no mails is cut short, as `ada@example.co` is, and nobody whose page could show a suppression.

@@ -80,7 +80,7 @@ const SUPPRESSED: Obstacle = (
 );
 const OTHER_ADDRESS: Obstacle = (
     RefusalCode::OrderKnown,
-    "With this orderId the mail was sent to another address. Nothing was changed now; choose a new orderId.",
+    "With this orderId the mail was sent to other recipients. Nothing was changed now; choose a new orderId.",
 );
 
 #[derive(Deserialize)]
@@ -132,7 +132,10 @@ pub(crate) async fn answer<W: World>(context: Context<'_, W>) -> Result<Done<New
         (None, hash) => hash.map(|hash| hash.to_ascii_lowercase()),
     };
     if let Some(copy) = copy_with(&identity, &first, &copies, config) {
-        if copy.recipient_hash != *hash.as_ref().unwrap_or(&first.recipient_hash) {
+        let is_for_as_many = copy
+            .further_recipients
+            .is_none_or(|further| (further == 0) == hash.is_some());
+        if !is_for_as_many || copy.recipient_hash != *hash.as_ref().unwrap_or(&first.recipient_hash) {
             return Err(refused(OTHER_ADDRESS));
         }
         let mut known = new_copy(Some((copy.id.clone(), copy.seq)), copy.status);

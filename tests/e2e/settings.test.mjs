@@ -50,7 +50,7 @@ test('the local stack leaves out the rules of absent tokens, but no mistake', ()
 const token = (kind, name, rules) => ({ [`${secretStem(kind, name)}0123ABCD`]: `${name}:${sha256(name)} ${rules}` });
 const SECRETS = {
   PRODUCER_TOKENS: `app:${sha256('app')},legacy:${sha256('legacy')}`,
-  OPERATOR_TOKENS: sha256('first'),
+  OPERATOR_TOKENS: `${sha256('first')},monitor:${sha256('monitor')}`,
   ...token('app', 'shop', 'mails=own families=a'),
   ...token('operator', 'help-desk', 'role=admin'),
 };
@@ -95,6 +95,8 @@ test('each restriction that an upload drops is named', () => {
     [/^refused: .*would become admin.*token remove help-desk/, 'admin', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
     [/^the operator help-desk loses role=viewer/, '0.4.0', 'OPERATOR_RULES', 'help-desk: role=viewer', ''],
     [/^refused: .*would become admin/, '0.4.0', 'OPERATOR_RULES', `${sha256('first').slice(0, 8)}: role=support`, ''],
+    [/^refused: .*monitor would be let in as admin. Write "monitor: role=viewer".*$/, 'admin', 'OPERATOR_RULES', 'monitr: role=viewer', ''],
+    [/^$/, 'admin', 'OPERATOR_RULES', 'monitr: role=viewer', 'monitor: role=viewer'],
     [/raises bo@a.example from viewer to admin/, 'ci', 'OPERATOR_RULES', 'bo@a.example: role=viewer; @a.example: role=admin', '@a.example: role=admin'],
     [/^$/, 'ci', 'OPERATOR_RULES', 'bo@a.example: role=support; @a.example: role=viewer', '@a.example: role=viewer'],
     [/raises help-desk from viewer to support/, 'ci', 'OPERATOR_RULES', 'help-desk: role=viewer', 'help-desk: role=support'],

@@ -31,6 +31,9 @@ fn silent<D>(world: TestWorld<D>) -> TestWorld<D> {
     world
 }
 
+/// How long a future may wait.
+const WAIT_MAX: std::time::Duration = std::time::Duration::from_secs(60);
+
 struct Unpark(std::thread::Thread);
 
 impl std::task::Wake for Unpark {
@@ -40,13 +43,19 @@ impl std::task::Wake for Unpark {
 }
 
 /// What a future gives. It may have to wait for what another test's thread sets up.
+#[allow(clippy::disallowed_methods, reason = "this runs natively, and bounds real time")]
 pub fn now<T>(future: impl Future<Output = T>) -> T {
     let mut future = pin!(future);
     let waker = Waker::from(std::sync::Arc::new(Unpark(std::thread::current())));
+    let began = std::time::Instant::now();
     loop {
         if let Poll::Ready(output) = future.as_mut().poll(&mut Context::from_waker(&waker)) {
             return output;
         }
-        std::thread::park();
+        assert!(
+            began.elapsed() < WAIT_MAX,
+            "the future waits for something outside the process"
+        );
+        std::thread::park_timeout(WAIT_MAX);
     }
 }

@@ -86,9 +86,11 @@ suite('sealpost token', { concurrency: 2 }, () => {
     assert.deepEqual(await statuses(), [401, 200]);
     await says(token('remove vic.removed'), 1, /still named in OPERATOR_RULES/);
     assert.doesNotMatch(await says('npx sealpost deploy staging', 0), /\bvic\b/);
-    for (const name of ['vic.removed', 'shop']) await says(token(`remove ${name}`), 0);
+    await says(token('remove vic.removed'), 0);
+    await says(token('remove shop'), 0, /removing it too opens the mails/);
     assert.equal((await get(`${url}/v1/events`, shop)).status, 401);
     assert.doesNotMatch(await says(token('list'), 0, /shop\.removed admits nobody.* mails=own/), /\bvic\b/);
+    await says(token('remove shop.removed'), 0, /from other apps.*token add shop --app --rules 'mails=own' --env staging.*Removed from/s);
 
     const families = join(project.home, 'families.toml');
     writeFileSync(families, readFileSync(families, 'utf8').replace('[family.welcome]', '$&\nsensitive = true'));

@@ -51,10 +51,13 @@ async fn a_request_goes_to_resend_with_the_accounts_key_and_gets_its_answer() {
         headers: headers
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .to_vec(),
-        body: b"<p>No such contact".to_vec(),
+        body: b"<p>No such contact for re_account".to_vec(),
     });
     let answer = call(&world, SHOP, "DELETE //contacts/ada+1@example.org").await;
-    assert_eq!((answer.status, answer.bytes()), (404, b"<p>No such contact".to_vec()));
+    assert_eq!(
+        (answer.status, answer.bytes()),
+        (404, b"<p>No such contact for ******".to_vec())
+    );
     let passed_back = [
         ("retry-after", "2".to_owned()),
         ("cache-control", "no-store".to_owned()),

@@ -29,9 +29,10 @@ const MAILS: [(&str, &str, &str, &[&str]); 6] = [
             "Your order #4711 has been shi…",
             "(4711)",
             "order#4711",
-            "Re: [Ticket #99] Your order #4711",
             "4711?",
             "ada@example.com.",
+            "rfc822;ada@example.com",
+            "Final-Recipient: RFC822; ada@example.com",
             "<ada@example.com>,",
             "mailto:ada@example.com",
             "mailto:ada%40example.com?subject=Hi",
@@ -55,7 +56,7 @@ const MAILS: [(&str, &str, &str, &[&str]); 6] = [
         "Søren Kjær <sk@example.dk>",
         "Faktura 9021",
         "søren kjær sk@example.dk faktura 9021",
-        &["soren", "SØREN", "soeren kjaer", "#9021"],
+        &["soren", "SØREN", "Søren’s", "soeren kjaer", "#9021"],
     ),
     (
         "Łukasz Đorđević <l@example.pl>",
@@ -119,9 +120,25 @@ async fn what_people_paste_finds_its_mail_also_if_an_earlier_release_stored_it()
         "ada@example.com faktura",
         "Rachunek: Your order",
         "[9021] Your order",
+        "[Order #9021] Your order",
+        "inv:key-0",
         "soe",
     ] {
         assert_eq!(found(&world, q).await, [] as [String; 0], "{q}");
+    }
+}
+
+#[tokio::test]
+async fn a_subject_that_has_an_address_finds_its_mail() {
+    let world = TestWorld::new().await;
+    record(&world, "own", "ann@example.com", "Welcome").await;
+    let mut browser = Browser::sign_in(&world).await;
+    for (key, subject) in [
+        ("a", "New message from Ann (ann@example.com)"),
+        ("b", "Ann <ann@example.com> wrote"),
+    ] {
+        let id = record(&world, key, "help@example.com", subject).await;
+        assert!(browser.submit("Search", &[("q", subject)]).await.contains(&id), "{key}");
     }
 }
 

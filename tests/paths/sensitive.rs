@@ -3,12 +3,13 @@
 use sealpost::config::policy::Policy;
 use sealpost_testkit::{
     PRODUCER, TestWorld, config_with, event, file, hear, look, message_ids, notice_with_key, ok, order, policy_with,
-    post_event,
+    post_event, refusal,
 };
 use serde_json::{Value as Json, json};
 
 use crate::emails::email;
 use crate::message::{message, send, with_link};
+use crate::send_again::again;
 
 async fn send_email(world: &TestWorld, email: &Json) -> String {
     let answer = world.post("/emails", PRODUCER, email).await;
@@ -20,6 +21,11 @@ async fn send_email(world: &TestWorld, email: &Json) -> String {
 async fn bounce(world: &TestWorld, words: &str) {
     let bounce = json!({ "bounce": { "type": "Transient", "message": words } });
     hear(world, "b", &message_ids(world)[0], "email.bounced", bounce).await;
+}
+
+async fn assert_no_redirect(world: &TestWorld, id: &str) {
+    let refused = again(world, id, json!({ "to": "eve@example.com" })).await;
+    assert_eq!(refusal(&refused), (409, "secret_for_other_recipient"));
 }
 
 /// The answers that are made from a mail or from parked input.
@@ -99,6 +105,17 @@ async fn a_stored_mail_is_closed_once_its_family_is_sensitive_or_gone() {
 }
 
 #[tokio::test]
+async fn the_sender_of_a_sensitive_mail_shows_no_secret() {
+    let mut world = TestWorld::new().await;
+    world.config.policy = policy_with(|family| family.sensitive = true);
+    let mut mail = email("ada");
+    (mail["from"], mail["secret"]) = (json!("Say otter <hello@example.com>"), json!("otter"));
+    let id = send_email(&world, &mail).await;
+    let all = everything(&world, &id).await.concat();
+    assert!(all.contains("Say ******") && !all.contains("otter"), "{all}");
+}
+
+#[tokio::test]
 async fn input_that_names_no_family_and_no_mail_may_be_sensitive() {
     let mut world = TestWorld::new().await;
     let id = send(&world, notice_with_key("ada")).await;
@@ -127,6 +144,7 @@ async fn a_secret_beside_ready_content_is_hidden_also_where_markup_divides_it() 
         ids.push(send_email(&world, &mail).await);
     }
     for id in ids {
+        assert_no_redirect(&world, &id).await;
         let shown = message(&world, &id).await;
         assert_eq!(
             [&shown["subject"], &shown["text"], &shown["html"]],
@@ -144,6 +162,7 @@ async fn a_secret_among_the_data_is_one() {
     // More than a list reads.
     intent["data"]["unused"] = json!("x".repeat(50_000));
     let id = send(&world, intent).await;
+    assert_no_redirect(&world, &id).await;
     bounce(&world, "Blocked: s3cr3t").await;
     let all = everything(&world, &id).await.concat();
     assert!(all.contains("EUR 19.00") && !all.contains("s3cr3t"), "{all}");

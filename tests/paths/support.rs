@@ -329,3 +329,20 @@ async fn the_overview_says_what_was_wrong_with_refused_mails() {
     assert!(page.contains("An address has no @") && page.contains("after the @ is incomplete"));
     assert!(!page.contains("errors.md"));
 }
+
+#[tokio::test]
+async fn an_order_for_the_first_recipient_alone_is_not_one_for_all() {
+    let world = TestWorld::new().await;
+    let id = crate::message::send(&world, crate::recipients::to_four("k")).await;
+    let alone = Some("a@one.example.com");
+    for (order_id, first, other) in [("ticket-0001", alone, None), ("ticket-0002", None, alone)] {
+        for (to, wanted) in [
+            (first, (202, None)),
+            (first, (200, None)),
+            (other, (409, Some("order_known"))),
+        ] {
+            let answer = crate::send_again::again(&world, &id, json!({ "orderId": order_id, "to": to })).await;
+            assert_eq!((answer.status, answer.body["code"].as_str()), wanted, "{order_id}");
+        }
+    }
+}

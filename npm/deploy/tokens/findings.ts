@@ -2,7 +2,7 @@
 // this is where a misspelling is stopped.
 import { droppedRules, nearestName, type Parsed, parseSettings } from '../../lib/parser.mjs';
 import type { Environment } from '../environment.ts';
-import { droppedFromToken, hasOwnSecret, isReal, type Kind, type Listing, ownRulesOf, PREFIX, secretStem } from './token.ts';
+import { droppedFromToken, hasOwnSecret, idOf, isReal, type Kind, type Listing, ownRulesOf, PREFIX, secretStem } from './token.ts';
 
 export interface TokenFacts {
   /** Undefined on a first deployment. */
@@ -92,6 +92,12 @@ function freedApps(before: Parsed, after: Parsed, { secretNames, listing }: Toke
 function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, title: string): Findings {
   const { refusals, warnings }: Findings = { refusals: [], warnings: [] };
   const entryOf = (name: string) => after.operators.find((other) => other.name === name);
+  const operators = listing?.items.filter(({ kind }) => kind === 'operator') ?? [];
+  // The Worker shuts these out while a rule has no token. It spares the unnamed one of the first deployment.
+  const first = operators.find(({ secret }) => secret === 'OPERATOR_TOKENS');
+  const roleless = operators
+    .filter((token) => token !== first || token.name !== idOf(token.hash))
+    .filter((token) => isReal(token) && ownRulesOf(token) === '' && token.namedIn.length === 0 && !entryOf(token.name));
   for (const { name, role, rank, isToken } of before.operators) {
     const entry = entryOf(name) ?? entryOf(name.replace(/^.*@/, '@'));
     if (entry && entry.rank > rank) {
@@ -100,14 +106,22 @@ function freedOperators(before: Parsed, after: Parsed, { listing }: TokenFacts, 
       warnings.push(`OPERATOR_RULES raises ${name} from ${role} to ${entry.role}${why}`);
     }
     if (entry || !isToken || role === 'admin') continue;
-    const tokens = listing?.items.filter((token) => token.kind === 'operator' && token.name === name) ?? [];
+    const tokens = operators.filter((token) => token.name === name);
+    if (listing && tokens.length === 0) {
+      for (const other of roleless)
+        refusals.push(
+          `the deployed OPERATOR_RULES names ${name}, which has no token. Without that rule, the token ${other.name} would be let in as admin. Write "${other.name}: role=${role}", or the role that it should have`,
+        );
+      continue;
+    }
     const own = tokens.filter(isReal).map(ownRulesOf);
     const roles = own.flatMap((rules) => (rules === undefined ? [] : parseSettings({ OPERATOR_RULES: `${name}: ${rules || 'role=admin'}` }).operators));
     const higher = roles.find((each) => each.rank > rank);
     const loses = `the operator ${name} loses role=${role} of the deployed OPERATOR_RULES`;
     const remove = `To shut it out, run \`npx sealpost token remove ${name} --env ${title}\``;
     if (higher) refusals.push(`${loses}, and its token would become ${higher.role}. ${remove} first. To raise it, write "${name}: role=${higher.role}"`);
-    else if (tokens.length === 0 || own.includes(undefined)) warnings.push(`${loses}, and is an admin unless its token has a role or is removed. ${remove}`);
+    else if (!listing || own.includes(undefined))
+      warnings.push(`${loses}, and is an admin unless its token has a role or is removed. ${remove}. If the name was misspelt, correct it instead`);
   }
   return { refusals, warnings };
 }

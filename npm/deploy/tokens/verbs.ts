@@ -128,6 +128,7 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   for (const each of gone) checkIsSpare(place, each, left, secrets);
   const needed = gone.filter((each) => isNeeded(each, left));
   const kept = needed.filter(isReal).map(placeholderOf);
+  for (const each of needed) if (!isReal(each)) tell(whatOpens(place, each, left));
   for (const secret of new Set(gone.map((each) => each.secret))) {
     const others = [...left, ...kept].filter((other) => other.secret === secret);
     const [own] = isList(secret) ? [] : others;
@@ -136,12 +137,22 @@ export async function removeToken({ name = '', env, wait = '0' }: Options): Prom
   place.forget?.(token.hash);
   tell(`Removed from ${place.title}: the ${token.kind} token "${token.name}" (id ${idOf(token.hash)}).`);
   if (kept.length > 0) tell(`Its name and rules stay as ${token.name}${REMOVED}, which admits nobody, so that nobody else's rights change.`);
-  else if (needed.length > 0) tell(`Its rules "${ownRulesOf(token)}" no longer bind that name, or keep its mails from other apps.`);
+  if (kept.some(({ rules }) => rules.includes('mails=own'))) tell('Leave that in place: removing it too opens the mails of this app to other apps.');
   // Until then the Worker lists it, and the next removal from a list would bring it back.
   await untilFollowed(place, wait, async (url) => {
     const answer = await askAsAdmin<Listing>(`${url}/v1/tokens`, place.admins);
     return { answer, hasFollowed: isOfWorker(answer) ? !answer.body.items?.some(({ hash }) => hash === token.hash) : undefined };
   });
+}
+
+/** What follows from removing a placeholder whose rules still hold, and how to get them back. */
+function whatOpens(place: Place, token: Token, left: Token[]): string {
+  const [name, rules] = [token.name, ownRulesOf(token)];
+  const undo =
+    twinsOf(token, left).length > 0
+      ? `write "${name}: ${rules}" into PRODUCER_RULES, and deploy.`
+      : `run:\n  ${place.command(`token add ${name} --app --rules '${rules}'`)}`;
+  return `warning    "${rules}" will no longer bind ${name}, or keep its mails from other apps. To undo that, ${undo}`;
 }
 
 function findToken(place: Place, items: Token[], wanted: string): Token {

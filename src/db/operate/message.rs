@@ -57,6 +57,8 @@ pub struct CopyRow {
     pub recipient_hash: String,
     pub idempotency_key: String,
     pub created_at: i64,
+    /// How many it has beside its first; `None` if the original has only one.
+    pub further_recipients: Option<i64>,
 }
 
 /// A file of a mail. It has no `Debug`, because it is personal data.

@@ -22,44 +22,43 @@ const IN_WORD_BYTES_MIN: usize = 4;
 const ACROSS_WORDS_BYTES_MIN: usize = 8;
 /// A part of a link may be a token from this length on if it has a digit, and otherwise from twice this length.
 const TOKEN_BYTES_MIN: usize = 6;
-/// From this length on, a part is a token even beside a longer one. A shorter one may be the id of an order, which tags have too.
-const SURE_TOKEN_BYTES_MIN: usize = 20;
-/// The longest character reference of HTML that is decoded, such as `&#x00002F`, without its semicolon.
-const REFERENCE_BYTES_MAX: usize = 9;
+/// A longer part of a path may be a token even if it reads like the name of a page.
+const PAGE_NAME_BYTES_MAX: usize = 19;
+/// The longest character reference of HTML, without its semicolon.
+const REFERENCE_BYTES_MAX: usize = 32;
 
 /// The texts to hide. It has no `Debug`.
 #[derive(Clone, Default)]
 pub struct Secrets(Vec<String>);
 
 impl Secrets {
-    /// These values. Of a link, also its normal form and the tokens in it.
+    /// These values. Of a link, also its normal form and every part that may be a token.
     pub fn of<'a>(values: impl IntoIterator<Item = &'a str>) -> Self {
         let mut all = Vec::new();
         for value in values.into_iter().map(str::trim) {
             all.push(value.to_owned());
             if let Ok(url) = Url::parse(value) {
-                let [in_path, mut in_query] = tokens(&url);
+                let [mut in_path, mut in_query] = tokens(&url);
                 // An address to return to is not the link's token.
                 in_query.retain(|value| !["/", "%2F", "%2f", "http"].iter().any(|start| value.starts_with(start)));
-                let likeliest = in_query.iter().max_by_key(|token| token.len()).or(in_path.last());
-                let bytes_min = likeliest.map_or(0, |token| token.len());
-                let is_token = |part: &&&str| {
-                    let is_mixed = part.contains(|c: char| c.is_numeric() || c.is_uppercase());
-                    part.len() >= SURE_TOKEN_BYTES_MIN || (is_mixed && part.len() >= bytes_min)
-                };
-                let own = in_path
-                    .iter()
-                    .chain(&in_query)
-                    .filter(is_token)
-                    .chain(likeliest)
-                    .copied();
-                all.extend(own.chain([url.as_str()]).map(str::to_owned));
+                if in_path.len() + in_query.len() > 1 {
+                    in_path.retain(|part| !is_page_name(part));
+                }
+                all.extend(
+                    in_path
+                        .into_iter()
+                        .chain(in_query)
+                        .chain([url.as_str()])
+                        .map(str::to_owned),
+                );
                 // That address may have a token of its own, or be a token in base64.
                 for (_, value) in url.query_pairs() {
-                    let parts = value.split(['/', '?', '&', '=']);
+                    let parts = value
+                        .split(['/', '?', '&', '='])
+                        .filter(|part| !part.contains(['.', ':']));
                     all.extend(
                         parts
-                            .filter(|part| part.len() >= SURE_TOKEN_BYTES_MIN && !part.contains('.'))
+                            .filter(|part| may_be_token(part) && !is_page_name(part))
                             .map(str::to_owned),
                     );
                 }
@@ -158,12 +157,19 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '<' | '>'))
 }
 
+fn may_be_token(part: &str) -> bool {
+    let bytes_min = TOKEN_BYTES_MIN * if part.contains(char::is_numeric) { 1 } else { 2 };
+    part.len() >= bytes_min && !part.contains('@') && !part.contains("%40")
+}
+
+/// Such as `reset-password`, which the mail is likely to say in words.
+fn is_page_name(part: &str) -> bool {
+    let is_mixed = part.contains(|c: char| c.is_numeric() || c.is_uppercase());
+    part.len() <= PAGE_NAME_BYTES_MAX && part.contains(['-', '_']) && !is_mixed
+}
+
 /// The parts of a link that may be tokens: those of its path, and the values of its query and its fragment.
 fn tokens(url: &Url) -> [Vec<&str>; 2] {
-    let is_token = |part: &&str| {
-        let bytes_min = TOKEN_BYTES_MIN * if part.contains(char::is_numeric) { 1 } else { 2 };
-        part.len() >= bytes_min && !part.contains('@') && !part.contains("%40")
-    };
     let pairs = url.query().into_iter().chain(url.fragment());
     // A fragment may be a path with a query of its own.
     let route = url
@@ -174,8 +180,11 @@ fn tokens(url: &Url) -> [Vec<&str>; 2] {
     let pairs = pairs.flat_map(|text| text.split(['&', ';']));
     let values = pairs.map(|pair| pair.split_once('=').map_or(pair, |(_, value)| value));
     [
-        paths.flat_map(|path| path.split('/')).filter(is_token).collect(),
-        values.filter(is_token).collect(),
+        paths
+            .flat_map(|path| path.split('/'))
+            .filter(|part| may_be_token(part))
+            .collect(),
+        values.filter(|part| may_be_token(part)).collect(),
     ]
 }
 
@@ -213,17 +222,18 @@ fn bytes_of(letters: &[Letter]) -> Vec<u8> {
     letters.iter().map(|letter| letter.byte).collect()
 }
 
-/// The letters and digits of a text in lower case. Every other byte beyond ASCII counts as a letter.
+/// The letters and digits of a text, with those of ASCII in lower case.
 fn letters(text: &str) -> Vec<Letter> {
     let (mut bytes, mut starts) = (Vec::new(), Vec::new());
     for (at, byte) in text.bytes().enumerate() {
         bytes.push(byte);
         starts.push(at);
         // What an escape stands for may be part of the next, as in `%252F`.
-        while let Some((length, byte)) = escape_at_end(&bytes) {
+        while let Some((length, decoded)) = escape_at_end(&bytes) {
             bytes.truncate(bytes.len().saturating_sub(length));
-            bytes.push(byte);
-            starts.truncate(bytes.len());
+            starts.truncate(bytes.len() + 1);
+            bytes.extend(decoded);
+            starts.resize(bytes.len(), starts.last().copied().unwrap_or(at));
         }
     }
     let ends = starts.iter().skip(1).copied().chain([text.len()]);
@@ -242,31 +252,33 @@ fn letters(text: &str) -> Vec<Letter> {
     letters
 }
 
-/// The length of the escape that these bytes end in, and the byte that it stands for.
-fn escape_at_end(bytes: &[u8]) -> Option<(usize, u8)> {
-    let number = |digits: &[u8], radix| u8::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
+/// The length of the escape that these bytes end in, and the bytes that it stands for. A character beyond ASCII that is no letter
+/// or digit stands for a space, and so does each named reference but `&amp;`.
+fn escape_at_end(bytes: &[u8]) -> Option<(usize, Vec<u8>)> {
+    let number = |digits: &[u8], radix| u32::from_str_radix(core::str::from_utf8(digits).ok()?, radix).ok();
+    let character = |code| char::from_u32(code).unwrap_or(' ').to_string().into_bytes();
     match bytes {
-        // Unicode's spaces, dashes and invisible characters.
-        [.., 0xc2, 0xa0 | 0xad] => Some((2, b' ')),
-        [.., 0xe2, 0x80 | 0x81, 0x80..=0xbf] => Some((3, b' ')),
-        [.., b'%', high, low] => Some((3, number(&[*high, *low], 16)?)),
-        [.., b'\\', b'u', b'0', b'0', high, low] => Some((6, number(&[*high, *low], 16)?)),
+        [.., 0x80..=0xbf] => {
+            let last = (2..=4).find_map(|length| core::str::from_utf8(bytes.rchunks(length).next()?).ok())?;
+            (!last.contains(char::is_alphanumeric)).then(|| (last.len(), vec![b' ']))
+        }
         [before @ .., b';'] => {
             let length = before
                 .iter()
                 .rev()
                 .take(REFERENCE_BYTES_MAX)
                 .position(|byte| *byte == b'&')?;
-            let byte = match before.get(before.len().saturating_sub(length)..)? {
-                b"amp" => b'&',
-                b"lt" | b"gt" | b"quot" | b"apos" | b"nbsp" | b"thinsp" | b"ndash" | b"zwnj" | b"#160" | b"#8201"
-                | b"#8202" | b"#8203" | b"#8211" => b' ',
-                [b'#', b'x' | b'X', digits @ ..] => number(digits, 16)?,
-                [b'#', digits @ ..] => number(digits, 10)?,
+            let decoded = match before.get(before.len().saturating_sub(length)..)? {
+                b"amp" => vec![b'&'],
+                [b'#', b'x' | b'X', digits @ ..] => character(number(digits, 16)?),
+                [b'#', digits @ ..] => character(number(digits, 10)?),
+                [b'a'..=b'z' | b'A'..=b'Z', rest @ ..] if rest.iter().all(u8::is_ascii_alphanumeric) => vec![b' '],
                 _ => return None,
             };
-            Some((length + 2, byte))
+            Some((length + 2, decoded))
         }
+        [.., b'%', high, low] => Some((3, vec![u8::try_from(number(&[*high, *low], 16)?).ok()?])),
+        [.., b'\\', b'u', _, _, _, _] => Some((6, character(number(bytes.last_chunk::<4>()?, 16)?))),
         _ => None,
     }
 }
@@ -285,6 +297,7 @@ mod tests {
         let encoded = |text: &str| String::from_iter(form_urlencoded::byte_serialize(text.as_bytes()));
         for form in [
             LINK.to_owned(),
+            LINK.replace('\u{e9}', "&#233;"),
             LINK.replace('&', "&amp;").replace('/', "&#x2F;"),
             LINK.replace('&', "\\u0026").replace('/', "\\/"),
             Url::parse(LINK).unwrap().into(),
@@ -314,10 +327,12 @@ mod tests {
     }
 
     #[test]
-    fn an_id_beside_a_token_stays_and_a_grouped_code_goes() {
-        let secrets = Secrets::of(["https://a.example/ORD-4711?user=usr_123&sig=Zx81kQpp0Zx8", "482913"]);
-        let shown = secrets.hide("ORD-4711 usr_123 482\u{a0}913 482\u{2013}913 482&thinsp;913");
-        assert_eq!(shown, "ORD-4711 usr_123 ****** ****** ******");
+    fn a_grouped_code_and_a_nested_token_go() {
+        let secrets = Secrets::of(["482913"]);
+        let gaps = "\u{a0} – · 🔑 %C2%B7 \\u2009 &#xA0; &#x2009; &#x200B; &#8239; &ensp; &shy; &ZeroWidthSpace;";
+        for gap in gaps.split(' ') {
+            assert_eq!(secrets.hide(&format!("é 482{gap}913{gap}")), format!("é ******{gap}"));
+        }
         assert_eq!(secrets.hide("是482 913请"), "是******请");
         let secrets = Secrets::of(["https://a.example/?code=CfDJ8%2Fa1&next=%2Fr%2FZx81kQpp0Zx81kQpp0Zx8"]);
         assert_eq!(secrets.hide("CfDJ8/a1 Zx81kQpp0Zx81kQpp0Zx8"), "****** ******");
@@ -325,12 +340,18 @@ mod tests {
 
     #[test]
     fn a_token_is_found_wherever_its_link_has_it() {
-        for token in ["Zx81kQpp0", "qwertzuiopas"] {
+        for token in ["Zx81kQpp0", "qwertzuiopas", "482913"] {
             for link in ["reset-password/@?", "reset-password?token=@&", "r/@/new?", "#/r/@?"] {
                 let link = link.replace('@', token);
-                let link = format!("https://a.example/{link}callbackURL=https%3A%2F%2Fa.example%2Fwelcome");
-                let shown = Secrets::of([link.as_str()]).hide(&format!("Reset password: {token}"));
-                assert_eq!(shown, "Reset password: ******", "{link}");
+                for other in [
+                    "callbackURL=https%3A%2F%2Fa.example%2Fwelcome",
+                    "callbackURL=myapp%3A%2F%2Fhome",
+                    "utm_campaign=password_reset",
+                ] {
+                    let link = format!("https://a.example/{link}{other}");
+                    let shown = Secrets::of([link.as_str()]).hide(&format!("Reset password: {token}"));
+                    assert_eq!(shown, "Reset password: ******", "{link}");
+                }
             }
         }
     }

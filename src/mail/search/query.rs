@@ -14,7 +14,7 @@ const SHORT_LABEL_CHARS_MAX: usize = 3;
 /// The longer labels that mail programs, filters and tickets put before a subject, an address or an id.
 const LABELS: &str = "subject|betreff|objet|asunto|oggetto|assunto|onderwerp|emne|amne|temat|тема|from|mailto|email|e-mail|\
     reply-to|recipient|message-id|antw|antwort|doorst|svar|σχετ|external|extern|external email|spam|undeliverable|unzustellbar|\
-    automatic reply|automatische antwort|out of office";
+    automatic reply|automatische antwort|out of office|final-recipient|original-recipient";
 /// What ends a word also without a space.
 const SEPARATORS: &str = "\"<>()[]{},;|“”„«»‹›「」『』【】、。…—";
 /// A shorter word is not sought in its second spelling: as `jo`, `joe` would find every John.
@@ -40,15 +40,17 @@ fn is_label(text: &str) -> bool {
         && (is_short || LABELS.split('|').any(|label| label == name))
 }
 
-/// What follows a label, or a tag in brackets. An unknown tag goes only with a # in it or a label after it, as in `[Ticket 7] Re:`.
+/// What follows a label, or a tag in brackets. An unknown tag goes only with a label after it, as in `[Ticket 7] Re:`.
 fn after_label(text: &str) -> Option<&str> {
     fn after_colon(text: &str) -> Option<&str> {
         let (label, rest) = text.split_once([':', '：'])?;
-        is_label(label).then_some(rest)
+        // `inv:4711` is one word, and another key than `4711`. A wide colon has its space in it.
+        let is_apart = rest.starts_with(' ') || text.strip_suffix(rest)?.ends_with('：');
+        (is_apart && is_label(label)).then_some(rest)
     }
     let text = text.trim_start_matches(|one: char| !one.is_alphanumeric() && one != '[');
     match text.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-        Some((tag, rest)) if is_label(tag) || tag.contains('#') => Some(rest),
+        Some((tag, rest)) if is_label(tag) => Some(rest),
         Some((_, rest)) => after_colon(rest),
         None => after_colon(text),
     }
@@ -63,13 +65,15 @@ fn without_labels(text: &str) -> String {
     rest.to_owned()
 }
 
-/// The words of a text as they are written. Of a `mailto:` link, only the address is left.
+/// The words of a text as they are written, without a possessive. Of a `mailto:` link or a bounce's `rfc822;`, only
+/// the address is left.
 fn pieces(text: &str) -> Vec<String> {
     let unlinked = |piece: &str| match trimmed(piece).split_once(':') {
         Some((scheme, link)) if scheme.eq_ignore_ascii_case("mailto") => {
             let address = link.split('?').next().unwrap_or_default();
             format!("<{}>", percent_decode_str(address).decode_utf8_lossy())
         }
+        None if piece.eq_ignore_ascii_case("rfc822;") => String::new(),
         _ => piece.to_owned(),
     };
     let ends_word = |one: char| one == ' ' || SEPARATORS.contains(one);
@@ -77,6 +81,7 @@ fn pieces(text: &str) -> Vec<String> {
         visible(text).split_inclusive(ends_word).map(unlinked),
     ));
     let pieces = text.split(ends_word).map(trimmed);
+    let pieces = pieces.map(|piece| piece.trim_end_matches("'s").trim_end_matches("’s"));
     pieces.filter(|piece| !piece.is_empty()).map(str::to_owned).collect()
 }
 

@@ -70,13 +70,14 @@ impl<'a> MailView<'a> {
     }
 
     fn new(mail: &'a StoredMail, letter: Cow<'a, Letter>, config: &'a Config) -> Self {
-        let (letter, withheld) = if config.policy.is_sensitive(&mail.family) || letter.secrets().len() > SECRETS_MAX {
+        let secrets = letter.secrets();
+        let (letter, withheld) = if config.policy.is_sensitive(&mail.family) || secrets.len() > SECRETS_MAX {
             (Cow::Owned(letter.without_content()), Some(letter))
         } else {
             (letter, None)
         };
         Self {
-            secrets: Secrets::of(letter.secrets().iter().map(String::as_str)),
+            secrets: Secrets::of(secrets.iter().map(String::as_str)),
             withheld,
             mail,
             config,

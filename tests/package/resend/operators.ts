@@ -17,11 +17,15 @@ const CATALOGUE = Object.entries(paths)
 /** Resolves with what asks for a page of the dashboard, with personal data shown. */
 async function signIn(url: string, token: string) {
   const cookies: string[] = [];
-  async function page(path: string, form?: Record<string, string>): Promise<string> {
+  async function page(path: string, form?: Record<string, string>, mayRefuse = false): Promise<string> {
     const posted = form && { method: 'POST', body: new URLSearchParams(form) };
     const answer = await fetch(`${url}/dashboard${path}`, { redirect: 'manual', headers: { origin: url, cookie: cookies.join('; ') }, ...posted });
     cookies.push(...answer.headers.getSetCookie().map((cookie) => cookie.replace(/;.*/, '')));
-    return answer.text();
+    const [text, next] = [await answer.text(), answer.headers.get('location')];
+    if (next) return next + (await page(next.replace(/^\/dashboard/, ''), undefined, mayRefuse));
+    const isRefusal = [403, 404, 409, 410, 422].includes(answer.status) && !text.includes('There is no such page');
+    assert.ok(answer.status === 200 || (mayRefuse && isRefusal), `/dashboard${path}: ${answer.status}`);
+    return text;
   }
   await page('/sign-in', { token });
   await page('/show', { formWord: /name="formWord" value="([^"]*)"/.exec(await page(''))?.[1] ?? '' });
@@ -31,11 +35,11 @@ async function signIn(url: string, token: string) {
 /** Each answer under its surface, its operation and its mail's id. Changes are dry runs. */
 export async function seenBy(url: string, token: string, { ids, address, hash }: { ids: string[]; address: string; hash: string }) {
   const [seen, asked, page] = [new Map<string, string>(), new Set<string>(), await signIn(url, token)];
-  async function ask(method: string, path: string, body?: object): Promise<string> {
+  async function ask(method: string, path: string, body?: object): Promise<{ ok: boolean; text: string }> {
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json', accept: 'application/json, text/event-stream' };
     const answer = await fetch(`${url}${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
     assert.ok(answer.status !== 401 && answer.status < 500, `${path}: ${answer.status}`);
-    return answer.text();
+    return { ok: answer.ok, text: await answer.text() };
   }
   for (const id of ids) {
     const day = new Date().toISOString().slice(0, 10);
@@ -49,9 +53,11 @@ export async function seenBy(url: string, token: string, { ids, address, hash }:
       asked.add(name + filled);
       const { dryRun: _, ...given } = { ...inPath, ...body };
       const query = new URLSearchParams(Object.entries(given).map(([one, value]): [string, string] => [one, String(value)]));
-      seen.set(`request ${name} ${id}`, await ask(method, filled, body));
-      seen.set(`tool ${name} ${id}`, await ask('POST', '/mcp', { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given } }));
-      seen.set(`page ${name} ${id}`, await page(`/${name}?${query}`));
+      const { ok, text } = await ask(method, filled, body);
+      seen.set(`request ${name} ${id}`, text);
+      seen.set(`tool ${name} ${id}`, (await ask('POST', '/mcp', { jsonrpc: '2.0', id: 1, method: 'tools/call', params: { name, arguments: given } })).text);
+      // A page may refuse only what the request refuses.
+      seen.set(`page ${name} ${id}`, await page(`/${name}?${query}`, undefined, !ok));
     }
   }
   return seen;

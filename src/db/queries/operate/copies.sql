@@ -1,5 +1,8 @@
 -- The mails as which a mail was sent again, oldest first.
-SELECT id, seq, status, recipient_hash, idempotency_key, created_at
+SELECT id, seq, status, recipient_hash, idempotency_key, created_at,
+  CASE WHEN EXISTS (SELECT 1 FROM outbox_recipients WHERE outbox_id = :id AND position > 0)
+    THEN (SELECT count(*) FROM outbox_recipients WHERE outbox_id = outbox.id AND position > 0)
+  END AS further_recipients
 FROM outbox
 WHERE copy_of = :id OR resend_of = :id
 ORDER BY seq
